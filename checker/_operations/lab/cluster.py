@@ -65,7 +65,8 @@ class RunningCluster:
         self._history = History()
         self._interventions: list[Intervention] = []
         self._pauses: list[Pause] = []
-        self._settings, self._nodes = settings, nodes
+        self._settings = settings
+        self._nodes = nodes
         self._controller = nodes.ports[CONTROLLER]
         self._brokers = [node for node in nodes.ports if node != CONTROLLER]
         self._writes: dict[str, wire.Write] = {}
@@ -165,7 +166,9 @@ class RunningCluster:
         """SIGKILL. With `kept`, a power loss: unflushed records from that offset on are removed from the segment."""
         flushed = self._recovery_point(broker) if FLUSH in self._settings.values else 0
         self._nodes.kill(broker)
-        for segment in self._segments(broker) if kept is not None else ():
+        if kept is None:
+            return
+        for segment in self._segments(broker):
             size = sum(each.size for each in batches(segment) if each.base_offset < max(kept or 0, flushed))
             if size < segment.stat().st_size:
                 os.truncate(segment, size)
@@ -217,7 +220,9 @@ class RunningCluster:
 
     def _consumed(self) -> tuple[str, ...]:
         consumer = self._history.consumer
-        return tuple(consumer.records.values()) if consumer else ()
+        if not consumer:
+            return ()
+        return tuple(consumer.records.values())
 
     def _read_back(self) -> tuple[str, ...]:
         """Wait until every replica is in sync, and read from the leader."""
@@ -248,7 +253,8 @@ class RunningCluster:
         self._wait(f"{value} to be appended", lambda: write.acknowledged() is not None or value in self.log(leader))
 
     def _send(self, leader: int, value: str) -> wire.Write:
-        values, producer_id = self._settings.values, self._producer_ids.get(value, -1)
+        values = self._settings.values
+        producer_id = self._producer_ids.get(value, -1)
         port = self._nodes.ports[leader]
         return wire.Write(port, value, values[ACKS], _producer_id=producer_id, _has_key=CLEANUP in values)
 

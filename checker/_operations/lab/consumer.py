@@ -35,7 +35,8 @@ class JavaConsumer:
 
     def poll(self) -> Consumed:
         """An application that has got an exception polls no more."""
-        consumed, process = self.consumed, self._process
+        consumed = self.consumed
+        process = self._process
         if consumed.error:
             return consumed
         assert process.stdin is not None

@@ -89,8 +89,12 @@ class Driver(RunningCluster):
         link = self._relay.links[broker]
         if link.heartbeat:
             link.ended_epoch = link.heartbeat.broker_epoch
-        link.kept, link.heartbeat, link.metadata_limit = False, None, None
-        link._repeated, link._asked_to_stop, link._may_stop = None, False, not self._relay.holding
+        link.kept = False
+        link.heartbeat = None
+        link.metadata_limit = None
+        link._repeated = None
+        link._asked_to_stop = False
+        link._may_stop = not self._relay.holding
         self._nodes.start(broker, self._relay.ports)
 
     def _await_registration(self, broker: int) -> None:
@@ -178,8 +182,10 @@ class Driver(RunningCluster):
 
     def _fail_directory(self, broker: int) -> None:
         """The broker notices at its next checkpoint, and the controller hears of it in `fence`."""
-        link, disk = self._relay.links[broker], self._disk(broker)
-        link._repeated, link.heartbeats_pass = link.heartbeat, False
+        link = self._relay.links[broker]
+        disk = self._disk(broker)
+        link._repeated = link.heartbeat
+        link.heartbeats_pass = False
         disk.rename(disk.with_suffix(".failed"))
         disk.touch()
         self._failed_disks[broker] = disk
@@ -227,7 +233,8 @@ class Driver(RunningCluster):
     def _serve_fetch(self, follower: int, leader: int, diverges: bool = False, error: int = 0) -> None:
         """The response stays held."""
         self._answer_fetch(follower, leader)  # one of an earlier epoch, which the follower ignores
-        ours, theirs = self._view(follower), self._view(leader)
+        ours = self._view(follower)
+        theirs = self._view(leader)
         agree = ours and theirs and ours.leader == leader and ours.leader_epoch == theirs.leader_epoch
         if not (agree and theirs and follower in theirs.replicas):
             self._skip(f"{name_of(follower)} was not a follower of {name_of(leader)} in the same epoch")
@@ -373,9 +380,11 @@ class Driver(RunningCluster):
     def _consume(self, broker: int, offset: int | None = None) -> None:
         """The consumer, which gets its metadata from this broker too, polls until it has read that offset. Without one,
         it polls until it has a position from which it fetches."""
-        consumer, relay = self._consumer, self._relay
+        consumer = self._consumer
+        relay = self._relay
         assert consumer is not None
-        relay._consumer_reaches, relay._consumer_fetched = broker, False
+        relay._consumer_reaches = broker
+        relay._consumer_fetched = False
         self._note("lost-message", f"the consumer's requests to any broker but {name_of(broker)}")
 
         def is_done() -> bool:

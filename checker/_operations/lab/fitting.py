@@ -86,7 +86,8 @@ def candidates(state: ModelState) -> set[str]:
 def automatic_elections(states: Sequence[ModelState], steps: Sequence[Step], is_enabled: bool) -> Elections:
     """Raises `UsageError` if the setting `is_enabled` and the trace postpones an election that it would cause."""
     fitted: list[Any] = copy.deepcopy(list(states))
-    early, skipped = {}, set()
+    early = {}
+    skipped = set()
     for number in range(1, len(states)):
         quorum = fitted[number]["quorum"]
         if quorum["leader"] is not None or not candidates(states[number]):

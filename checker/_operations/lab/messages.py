@@ -58,7 +58,8 @@ def _awaits_response(own: ModelState) -> bool:
 def _of_fetch(at: Position) -> Operations | None:
     match at.action:
         case action if action in _SENDS:
-            follower, leader = at.broker("follower"), at.broker("leader")
+            follower = at.broker("follower")
+            leader = at.broker("leader")
             return [partial(Driver._serve_fetch, follower=follower, leader=leader, diverges=action != "send_fetch")]
         case "receive_record" | "receive_nothing" | "receive_divergence":
             _require_same_fetcher(at)
@@ -69,8 +70,9 @@ def _of_fetch(at: Position) -> Operations | None:
                 raise CannotForce("a fetcher that waits for a response sends no request")
             return [partial(Driver._delay_fetch, follower=at.broker("follower"), leader=broker_id(own["leader"]))]
         case "late_fetch_arrives":
-            is_dropped = LATE_REQUESTS in at.controls
-            return [] if is_dropped else [partial(Driver._deliver_late_fetch, follower=at.broker("follower"))]
+            if LATE_REQUESTS in at.controls:  # the user has asked to drop late requests
+                return []
+            return [partial(Driver._deliver_late_fetch, follower=at.broker("follower"))]
     return None
 
 
@@ -108,7 +110,10 @@ def _follows_its_fetch(at: Position) -> bool:
 def _changed(state: ModelState, leader: str) -> frozenset[int]:
     """The followers that the leader's pending request adds or removes."""
     own = state["replicas"][leader]
-    return frozenset(map(broker_id, set(own["proposal"]["isr"]) ^ set(own["isr"]) if own["proposal"]["isr"] else ()))
+    proposed_isr = own["proposal"]["isr"]
+    if not proposed_isr:
+        return frozenset()
+    return frozenset(map(broker_id, set(proposed_isr) ^ set(own["isr"])))
 
 
 def _late_copy(at: Position) -> Operations:
@@ -117,14 +122,17 @@ def _late_copy(at: Position) -> Operations:
     earlier = zip(at.states, at.earlier, strict=False)
     if changed not in {_changed(state, given["leader"]) for state, (action, given) in earlier if action in leaves_copy}:
         raise CannotForce("the model combines late requests here, and no leader has sent this one")
-    return [] if LATE_REQUESTS in at.controls else [partial(Driver._deliver_late_isr_request, changed=changed)]
+    if LATE_REQUESTS in at.controls:
+        return []
+    return [partial(Driver._deliver_late_isr_request, changed=changed)]
 
 
 def _read_partition(at: Position) -> Operations:
     """A leader sends one request at a time. So one that the record makes invalid gets its refusal first."""
     found = metadata.delivery(at.states[: at.number + 1], at.steps[: at.number])
     assert found is not None
-    leader, changed = at.broker("leader"), _changed(at.before, at.given["leader"])
+    leader = at.broker("leader")
+    changed = _changed(at.before, at.given["leader"])
     read = partial(Driver.deliver_metadata, broker=leader, step=found[1])
     if at.action == "leader_replays_known_change":
         return [partial(Driver._keep_isr_request, leader=leader, changed=changed), read] if changed else [read]

@@ -49,7 +49,8 @@ def steps_in(epoch: int, states: Sequence[ModelState]) -> list[int]:
 
 def delivery(states: Sequence[ModelState], steps: Sequence[Step]) -> tuple[str, int] | None:
     """The leader that reads metadata in the last of these steps, and the step up to which it reads."""
-    (action, given), now = steps[-1], len(steps)
+    action, given = steps[-1]
+    now = len(steps)
     leader = given.get("leader", states[now]["quorum"]["leader"])
     match action:
         case "become_leader":

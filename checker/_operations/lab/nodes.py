@@ -42,7 +42,8 @@ class LabError(TidegaugeError):
 
 def find_jdk() -> tuple[str, str]:
     """The paths of java and javac. Raises `MissingError`."""
-    java, javac = shutil.which("java"), shutil.which("javac")
+    java = shutil.which("java")
+    javac = shutil.which("javac")
     if java is None or javac is None:
         raise MissingError("lab needs a Java JDK, version 17 or later, on the PATH")
     return str(Path(java).absolute()), str(Path(javac).absolute())  # they are run in other directories
@@ -52,14 +53,17 @@ class Nodes:
     """Starts and kills nodes, whose files are in `folder`. `ports` are the ports they listen on."""
 
     def __init__(self, settings: Settings, brokers: Iterable[int], space: Workspace, folder: Path) -> None:
-        self.folder, self._settings, self._space = folder, settings, space
+        self.folder = folder
+        self._settings = settings
+        self._space = space
         self._java, javac = find_jdk()
         jars = kafka_jars(settings.version).resolve()
         launcher = _launcher(javac, jars, space)
         self._classpath = os.pathsep.join(map(str, (launcher, *sorted(jars.glob("*.jar")))))
         self._archive = launcher.with_suffix(".jsa")
-        self._patched = list(settings._patch.nodes.values()) if settings._patch else []
+        self._patched: list[int] = []
         if settings._patch:
+            self._patched = list(settings._patch.nodes.values())
             settings._patch.install(jars, space.folder / "patch")
         self._processes: dict[int, subprocess.Popen[bytes]] = {}
         self._pausers: dict[int, subprocess.Popen[bytes]] = {}
@@ -202,7 +206,8 @@ def _launcher(javac: str, jars: Path, space: Workspace) -> Path:
     launcher = jars.with_name(f"{jars.name}-lab-{key}.jar")
     if launcher.exists():
         return launcher
-    classes, built = space.folder / "classes", space.folder / launcher.name
+    classes = space.folder / "classes"
+    built = space.folder / launcher.name
     command = [javac, *(f"-J{option}" for option in _JVM), "-proc:none", "-d", str(classes), "-cp", f"{jars}/*"]
     status, output = run_guarded([*command, *map(str, _SOURCES)], space, jvm_environment())
     if status and failed_to_start(output):

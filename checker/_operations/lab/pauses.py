@@ -81,7 +81,9 @@ class Pauser(RunningCluster):
         self._paused: dict[int, float] = {}
 
     def boot(self, a: int, b: int, c: int) -> None:
-        self._a, self._b, self._c = a, b, c
+        self._a = a
+        self._b = b
+        self._c = c
         self.create([a, b, c])
         self.prefer(c)
         self._in_session = {a, b, c}

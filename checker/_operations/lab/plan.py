@@ -81,11 +81,13 @@ def plan_for(stored: StoredTrace, version: str, controls: Mapping[str, str]) -> 
     if rules.has_eligible_replicas and not release(version).supports_elr:
         stored = fitting.without_elr(stored, rules, version)
         notes.append("This Kafka has no ELR. The model without it has the same trace, and gives the predictions.")
-    trace, source = stored.trace, _kraft_source(stored)
+    trace = stored.trace
+    source = _kraft_source(stored)
     violates = trace.predicate.name if trace.is_counterexample and not trace.is_of_witness else None
     if violates and source.rules.isr_messages == "separate":
         trace, note = rescheduled(trace)
-        notes += [note] if note else []
+        if note:
+            notes.append(note)
     states: Sequence[ModelState] = [to_json(trace.protocol, state) for state in trace.states]
     steps: Sequence[fitting.Step] = [(step.action, parameters_of(trace.protocol, step)) for step in trace.steps]
     texts = [f"{action}({', '.join(map(_argument, given.values()))})" for action, given in steps]
@@ -137,7 +139,8 @@ class _Trace:
 
 
 def _moves(trace: _Trace) -> tuple[Move, ...]:
-    moves, refused = [], []
+    moves = []
+    refused = []
     for number, ((action, _), text) in enumerate(zip(trace.steps, trace.texts, strict=True), start=1):
         try:
             moves.append(Move(action, text, tuple(_in_context(trace, number)), trace.states[number]))
@@ -151,7 +154,8 @@ def _moves(trace: _Trace) -> tuple[Move, ...]:
 
 def _in_context(trace: _Trace, number: int) -> Iterator[Operation]:
     """The operations of a step, with what other steps require of it."""
-    (action, given), history = trace.steps[number - 1], trace.states[:number]
+    action, given = trace.steps[number - 1]
+    history = trace.states[:number]
     if trace.flushes and action == "lose_power" and view_of(history[-1]).logs != view_of(trace.states[number]).logs:
         raise CannotForce(f"with {FLUSH}=1, lab cannot stop a broker between an append and its flush")
     if trace.early and number in trace.early and len(fitting.candidates(trace.states[number])) > 1:
@@ -226,7 +230,8 @@ def _first_leader(start: ModelState, replaced: str | None) -> int:
 
 
 def _is_constructible(start: ModelState, replaced: str | None, min_isr: int) -> bool:
-    quorum, replicas = start["quorum"], start["replicas"]
+    quorum = start["quorum"]
+    replicas = start["replicas"]
     if quorum["leader"] is None or quorum["leader_epoch"] or quorum.get("removed") or quorum.get("eligible"):
         return False
     log = values_in(start, quorum["leader"])
@@ -247,7 +252,8 @@ def _setup(start: ModelState, replaced: str | None, min_isr: int) -> Iterator[Op
             why="It needs a leader in epoch 0, equal committed logs, every unfenced replica in the ISR, an empty ELR, "
             "and no reassignment except a replacement that the first step completes",
         )
-    quorum, leader = start["quorum"], _first_leader(start, replaced)
+    quorum = start["quorum"]
+    leader = _first_leader(start, replaced)
     log = values_in(start, quorum["leader"])
     assigned = [broker_id(name) for name in start["replicas"] if name not in quorum.get("adding", ())]
     followers = [each for each in assigned if each != leader]
@@ -257,8 +263,9 @@ def _setup(start: ModelState, replaced: str | None, min_isr: int) -> Iterator[Op
 
     yield partial(Driver.boot, replicas=[leader, *followers])
     yield from (partial(Driver.write, leader=leader, value=value) for value in log)
-    for follower in followers if log else ():
-        yield from catch_up(follower)
+    if log:
+        for follower in followers:
+            yield from catch_up(follower)
     for name, own in start["replicas"].items():
         if not own.get("up", True):
             yield partial(Driver.crash, broker=broker_id(name))
@@ -282,8 +289,12 @@ def _complete_replacement(start: ModelState, replaced: str) -> list[Operation]:
 
 
 def _operations(at: Position, settings: Settings) -> list[Operation]:
-    action, given, history = at.action, at.given, at.states[: at.number]
-    if (found := messages.operations(at)) is not None or (found := maintenance.operations(at, settings)) is not None:
+    action = at.action
+    given = at.given
+    history = at.states[: at.number]
+    if (found := messages.operations(at)) is not None:
+        return found
+    if (found := maintenance.operations(at, settings)) is not None:
         return found
     if action in SHRINKS:
         others = _keep_in_sync(at.before, given["leader"], leaving(given))
@@ -314,7 +325,10 @@ def _of_consumer(action: str, given: Mapping[str, Any]) -> list[Operation]:
 
 
 def _of_broker(at: Position) -> list[Operation]:
-    action, given, state, broker = at.action, at.given, at.before, at.broker("replica")
+    action = at.action
+    given = at.given
+    state = at.before
+    broker = at.broker("replica")
     match action:
         case "crash" | "lose_power":
             return [partial(Driver.crash, broker=broker, kept=given.get("kept"))]
@@ -355,7 +369,9 @@ def _of_leader(action: str, given: Mapping[str, Any], history: Sequence[ModelSta
 
 
 def _between_replicas(action: str, given: Mapping[str, Any], history: Sequence[ModelState]) -> list[Operation]:
-    follower, leader, state = broker_id(given["follower"]), broker_id(given["leader"]), history[-1]
+    follower = broker_id(given["follower"])
+    leader = broker_id(given["leader"])
+    state = history[-1]
     match action:
         case "follow":
             step = metadata.steps_in(given["epoch"], history)[-1]
@@ -380,8 +396,11 @@ def _between_replicas(action: str, given: Mapping[str, Any], history: Sequence[M
 
 
 def _of_reassignment(at: Position) -> list[Operation]:
-    action, name, state = at.action, at.given["replica"], at.before
-    broker, quorum = broker_id(name), state["quorum"]
+    action = at.action
+    name = at.given["replica"]
+    state = at.before
+    broker = broker_id(name)
+    quorum = state["quorum"]
     if action == "delete_log":
         if name not in quorum["removed"]:
             raise CannotForce("the replica has been assigned again, and KRaft has no deletion request to delay")
@@ -400,7 +419,9 @@ def _refresh(state: ModelState, leader: str | None) -> list[Operation]:
         return []
     if not metadata.has_messages(state):
         return [partial(Driver.deliver_metadata, broker=broker_id(leader))]
-    return [partial(Driver._send_metadata, broker=broker_id(leader))] if metadata.is_current(state, leader) else []
+    if metadata.is_current(state, leader):
+        return [partial(Driver._send_metadata, broker=broker_id(leader))]
+    return []
 
 
 def _keep_in_sync(state: ModelState, leader: str, removed: Sequence[str]) -> Iterator[Operation]:

@@ -38,7 +38,9 @@ def deleted_in(state: ModelState) -> tuple[str, ...]:
 
 
 def _consumed_in(state: ModelState) -> tuple[str, ...]:
-    read = state["consumer"]["position"]["read"].values() if "consumer" in state else ()
+    if "consumer" not in state:
+        return ()
+    read = state["consumer"]["position"]["read"].values()
     return tuple(f"m{record['id']}" for record in read if record["id"] is not None)
 
 
@@ -80,7 +82,8 @@ def epoch_answers(state: ModelState) -> Iterator[tuple[str, int, int, EpochAnswe
     """OffsetsForLeaderEpoch requests as (replica, current leader epoch, requested epoch, response), once all replicas
     have learned of the state's leader."""
     quorum = state["quorum"]
-    leader, now = quorum["leader"], quorum["leader_epoch"]
+    leader = quorum["leader"]
+    now = quorum["leader_epoch"]
     own = state["replicas"][leader]
     end = len(own["log"])
     model = EpochCaches(epochs=now + 2, log_size=end + 1)

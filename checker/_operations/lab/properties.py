@@ -24,7 +24,12 @@ class Read:
 
     @property
     def place(self) -> str:
-        when = "recovery" if self.step is None else f"step {self.step}" if self.step else "setup"
+        if self.step is None:
+            when = "recovery"
+        elif self.step:
+            when = f"step {self.step}"
+        else:
+            when = "setup"
         return f"from {self.broker} after {when}"
 
 
@@ -117,7 +122,8 @@ def _latest_went_back(history: History) -> Iterator[str]:
 
 
 def _missed_truncation(history: History) -> Iterator[str]:
-    consumer, final = history.consumer, history.reads[-1].records
+    consumer = history.consumer
+    final = history.reads[-1].records
     if consumer is None or consumer.error or consumer.resumed_at is None:
         return
     for offset, value in consumer.records.items():

@@ -112,7 +112,9 @@ class Relay:
         """Let all messages through from now on."""
         self.holding = False
         for link in self.links.values():
-            link.heartbeats_pass, link.metadata_limit, link._may_stop = True, None, True
+            link.heartbeats_pass = True
+            link.metadata_limit = None
+            link._may_stop = True
 
     def close(self) -> None:
         self._closed.set()

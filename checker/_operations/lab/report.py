@@ -128,7 +128,10 @@ def _ending(result: LabResult) -> Iterator[Line | list[Piece]]:
     yield BLANK
     yield line("After recovery, with every replica in sync")
     deletes = result.observed.deleted or (result.predicted and result.predicted.deleted)
-    for field in ("acknowledged", *(["deleted"] if deletes else []), "read_back", "lost"):
+    fields = ["acknowledged"]
+    if deletes:
+        fields.append("deleted")
+    for field in (*fields, "read_back", "lost"):
         ours = _names(getattr(result.predicted, field)) if result.predicted else "no prediction"
         theirs = _names(getattr(result.observed, field))
         is_compared = result.predicted is not None and field in ("read_back", "lost")
@@ -187,7 +190,8 @@ def _answer(answer: EpochAnswer) -> str:
 
 
 def _verdict(result: LabResult) -> str:
-    lost, violation = result.observed.lost, result.violation
+    lost = result.observed.lost
+    violation = result.violation
     noun = "record" if len(lost) == 1 else "records"
     loss = f"Kafka lost the acknowledged {noun} {listed(lost)}" if lost else "no acknowledged record was lost"
     sentences = [_finding(result, loss)]
@@ -211,7 +215,8 @@ def _verdict(result: LabResult) -> str:
 
 
 def _finding(result: LabResult, loss: str) -> str:
-    violation, controls = result.violation, result.settings.controls
+    violation = result.violation
+    controls = result.settings.controls
     control = f"Control run with {listed([*map('='.join, controls.items())])}" if controls else ""
     if result.settings._patch:
         control = f"Patched {control[0].lower()}{control[1:]}" if control else "Patched run"
@@ -219,9 +224,12 @@ def _finding(result: LabResult, loss: str) -> str:
         return f"{control or ('As predicted' if result.as_predicted else 'Not as predicted')}: {loss}"
     name = violation.property
     if violation.outcome == "not-checked":
-        start, claim = "Inconclusive" if result._follows_trace else "Not as predicted", f"{name} was not checked"
+        start = "Inconclusive" if result._follows_trace else "Not as predicted"
+        claim = f"{name} was not checked"
     elif violation.outcome == "not-observed":
-        start, claim = "Not reproduced", f"a violation of {name} was not observed"
+        start = "Not reproduced"
+        claim = f"a violation of {name} was not observed"
     else:
-        start, claim = "Reproduced" if result.as_predicted else "Not as predicted", f"{name} is violated"
+        start = "Reproduced" if result.as_predicted else "Not as predicted"
+        claim = f"{name} is violated"
     return f"{control or start}: {claim}. {violation.evidence[0].upper()}{violation.evidence[1:]}"

@@ -117,7 +117,9 @@ class LabResult:
             failed = bool(self.observed.lost) or outcome == "observed" or self._accepts_writes is False
         else:
             failed = not self._follows_trace or outcome == "not-observed"
-        return ExitCode.FAILED if failed else ExitCode.INCONCLUSIVE if outcome == "not-checked" else ExitCode.PASSED
+        if failed:
+            return ExitCode.FAILED
+        return ExitCode.INCONCLUSIVE if outcome == "not-checked" else ExitCode.PASSED
 
 
 def run_plan(plan: Plan, keep: Path | None = None, observer: Observer = SILENT) -> LabResult:
@@ -224,7 +226,9 @@ def _take(plan: Plan, move: Move, driver: RunningCluster, on_trace: bool) -> Ste
 def _unknown_elr(plan: Plan) -> frozenset[str]:
     """Setting up a replacement leaves the brokers that start fenced in the ELR."""
     quorum = plan.start["quorum"]
-    return frozenset(quorum["fenced"] if quorum.get("adding") else ())
+    if quorum.get("adding"):
+        return frozenset(quorum["fenced"])
+    return frozenset()
 
 
 def _observe(plan: Plan, driver: RunningCluster) -> View:

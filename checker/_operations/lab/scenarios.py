@@ -14,7 +14,8 @@ from tidegauge.checker._operations.lab.settings import ACKS, ELR, METADATA, MIN_
 from tidegauge.model.errors import UsageError
 from tidegauge.model.kafka.releases import release
 
-DISABLED_ELR, ABANDONED_FUTURE_LOG = "disabled-elr", "abandoned-future-log"
+DISABLED_ELR = "disabled-elr"
+ABANDONED_FUTURE_LOG = "abandoned-future-log"
 #: The controls of each scenario.
 SCENARIOS: Final = {DISABLED_ELR: (f"{ELR}=0", f"{ELR}=1"), ABANDONED_FUTURE_LOG: (f"{METADATA}=on-time", f"{ELR}=0")}
 A, B, C = BROKERS = (1, 2, 3)
@@ -32,10 +33,12 @@ def scenario_plan(name: str, version: str, controls: Mapping[str, str]) -> Plan:
         raise UsageError(f"Kafka {version} has no eligible leader replicas", instead="They need 4.0 or later")
     settings = Settings(full_version(version), values, controls, shrinks=False)
     if name == DISABLED_ELR:
-        settings, boot = replace(settings, _has_relay=False), partial(Pauser.create, replicas=BROKERS)
+        settings = replace(settings, _has_relay=False)
+        boot = partial(Pauser.create, replicas=BROKERS)
         moves = _disabled_elr(is_switched=ELR not in controls)
     else:
-        settings, boot = replace(settings, _two_disks=frozenset([B])), partial(Driver.boot, replicas=BROKERS)
+        settings = replace(settings, _two_disks=frozenset([B]))
+        boot = partial(Driver.boot, replicas=BROKERS)
         moves = _abandoned_future_log(is_late=METADATA not in controls)
     start = {"replicas": list("ABC")}
     return Plan(name, settings, start, (boot,), tuple(moves), _violates="NoAcknowledgedLoss", _is_scenario=True)

@@ -71,7 +71,8 @@ def _with_detours(search: _Search, texts: Sequence[str]) -> Iterator[str]:
     trace = search.trace
     for text, state in zip(texts, trace.states, strict=False):
         shown: ModelState = to_json(trace.protocol, state)
-        (action, given), around = search.named(text), [text]
+        action, given = search.named(text)
+        around = [text]
         if action in SHRINKS:
             for name in _lagging(shown, given):
                 fetches = ("fetch_nothing_if_matching", "send_fetch", "receive_nothing")
@@ -149,14 +150,16 @@ class _Search:
         return None
 
     def _choices(self, run: _Run, wanted: Sequence[str]) -> list[str]:
-        expansion, optional = self._expansion(run), []
+        expansion = self._expansion(run)
+        optional = []
         if expansion:
             given = self.named(expansion)[1]
             if (given["leader"], given["follower"]) not in run.fenced:
                 return [expansion]
             before = run.shown[-2]
-            if metadata.is_current(before, given["leader"]) and given["follower"] in fitting.candidates(before):
-                optional = [expansion] if expansion in wanted else []
+            can_read_metadata = metadata.is_current(before, given["leader"])
+            if can_read_metadata and given["follower"] in fitting.candidates(before) and expansion in wanted:
+                optional = [expansion]
         advance = f"advance_high_watermark(leader={run.advancing})"
         if run.advancing and self._is_enabled(run, advance) and not _waits(run, run.advancing):
             return [*optional, advance]
@@ -175,9 +178,11 @@ class _Search:
         return text if self._is_enabled(run, text) else None
 
     def _after(self, run: _Run, text: str) -> _Run:
-        protocol, (action, given) = self.trace.protocol, self.named(text)
+        protocol = self.trace.protocol
+        action, given = self.named(text)
         state = apply(protocol, self.steps[text], run.state)
-        shown, texts = (*run.shown, to_json(protocol, state)), (*run.texts, text)
+        shown = (*run.shown, to_json(protocol, state))
+        texts = (*run.texts, text)
         read = metadata.delivery(shown, [self.named(each) for each in texts])
         if action == "propose_expansion" and (given["leader"], given["follower"]) in run.fenced:
             read = given["leader"], len(texts)

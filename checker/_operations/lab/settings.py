@@ -26,7 +26,9 @@ ELR: Final = "eligible.leader.replicas.version"
 CLEANUP: Final = "cleanup.policy"
 RESET: Final = "auto.offset.reset"
 #: These controls change how the trace is forced, and are no settings of Kafka.
-METADATA, LATE_REQUESTS, FAILED_DIRECTORY = "metadata", "late-requests", "failed-directory"
+METADATA = "metadata"
+LATE_REQUESTS = "late-requests"
+FAILED_DIRECTORY = "failed-directory"
 _OF_SCHEDULE: Final = {METADATA: ("on-time",), LATE_REQUESTS: ("dropped",), FAILED_DIRECTORY: ("replaced",)}
 CONTROLS: Final = {
     ACKS: ("all", "1"),
@@ -124,7 +126,9 @@ class Settings:
     @property
     def format_arguments(self) -> list[str]:
         """Further arguments of `kafka-storage format`."""
-        return ["--feature", f"{ELR}={self.values[ELR]}"] if ELR in self.values else []
+        if ELR not in self.values:
+            return []
+        return ["--feature", f"{ELR}={self.values[ELR]}"]
 
     def properties(self, node: int, port: int, advertised: Mapping[int, int], *, _disks: Sequence[str] = ()) -> str:
         """The `server.properties` of a node that listens on `port`; nodes reach each other at the advertised ports."""

@@ -24,8 +24,12 @@ with warnings.catch_warnings():  # it loads its schemas with functions that Pyth
 
 _SECONDS: Final = 120
 _MEGABYTE: Final = 2**20
-EARLIEST, LATEST = -2, -1
-_TOPIC_RESOURCE, _BROKER_RESOURCE, _SET, _SAFE_DOWNGRADE = 2, 4, 0, 2
+EARLIEST = -2
+LATEST = -1
+_TOPIC_RESOURCE = 2
+_BROKER_RESOURCE = 4
+_SET = 0
+_SAFE_DOWNGRADE = 2
 _ANY_REPLICA: Final = -2  # as the replica id of ListOffsets, it lets followers respond
 #: The responses to a DeleteRecords request that has moved the leader's log start.
 DELETED: Final = ("accepted", "REQUEST_TIMED_OUT")
@@ -240,7 +244,8 @@ def shorten_fetch(frame: bytes, version: int, limit: int) -> bytes:
     response = consumer.FetchResponse.decode(frame, version=version, header=True)
     for topic in response.responses:
         for partition in topic.partitions:
-            data, end = bytes(partition.records or b""), 0
+            data = bytes(partition.records or b"")
+            end = 0
             while end + 12 <= len(data) and partition.high_watermark >= limit:
                 offset, length = struct.unpack_from(">qi", data, end)
                 if offset >= limit:
