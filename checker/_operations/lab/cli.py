@@ -1,4 +1,8 @@
-"""`tidegauge lab`."""
+"""Defines `tidegauge lab run`, which tests whether a counterexample of the model also happens on real brokers.
+
+The trace becomes a plan: the operations that force each step on a cluster. The plan's `_violates` names the property
+that should fail. A control run repeats the faults with a protective setting, under which nothing should be lost.
+"""
 
 from __future__ import annotations
 
@@ -89,8 +93,9 @@ def run(
     if pauses:
         plan = with_pauses(plan)
     if classes is not None:
+        # Some plans start a spare broker that the trace does not have.
         brokers = filter(None, [*plan.brokers, plan.settings._spare])
-        nodes = {"controller": CONTROLLER} | {name_of(each): each for each in brokers}
+        nodes = {"controller": CONTROLLER} | {name_of(broker): broker for broker in brokers}
         patch = read_patch(classes, patched, nodes, plan.settings.version)
         plan = replace(plan, settings=replace(plan.settings, _patch=patch))
     elif patched:
@@ -104,6 +109,7 @@ def run(
 
 
 def _plan(name: str, known: Known, version: str, controls: dict[str, str]) -> Plan:
+    """Plan a fixed scenario or a trace. `model_options` holds --spec and the other flags that give a trace's model."""
     if name in SCENARIOS and not Path(name).is_file():
         if known != NOTHING_KNOWN:
             raise UsageError(f"{name} has no model", instead="Leave out --spec, --policy, --protocol and --invariants")
@@ -114,7 +120,7 @@ def _plan(name: str, known: Known, version: str, controls: dict[str, str]) -> Pl
         if is_slip(name, SCENARIOS):
             error.instead = nearest(name, SCENARIOS)
         raise
-    stored = load(path, known)
-    if stored.warning:
-        warn(stored.warning)
-    return plan_for(stored, version, controls)
+    stored_trace = load(path, known)
+    if stored_trace.warning:
+        warn(stored_trace.warning)
+    return plan_for(stored_trace, version, controls)

@@ -1,4 +1,9 @@
-"""What can be seen of a running cluster, and what clients do to it, however its faults are forced."""
+"""Observes a running Kafka cluster for `tidegauge lab`, and acts on it as a producer, a consumer and an operator.
+
+The subclasses add the faults of a trace: `Driver` by holding messages, and `Pauser` by signals. Logs and metadata are
+read from the nodes' files, so that a stopped node can be inspected too. Clients send single requests through `wire`.
+What they see is collected in a `History`, from which a violation is judged.
+"""
 
 from __future__ import annotations
 
@@ -93,11 +98,13 @@ class RunningCluster:
         return self._history
 
     def _note(self, kind: Kind, what: str) -> None:
-        if (found := Intervention(len(self.marks), kind, what)) not in self._interventions:
-            self._interventions.append(found)
+        if (intervention := Intervention(len(self.marks), kind, what)) not in self._interventions:
+            self._interventions.append(intervention)
 
     def _skip(self, why: str) -> None:
-        """Most messages change nothing that is compared, so the report would not show that one was missing."""
+        """Note that a step was not fully forced. Most messages change nothing that is compared, so it would not
+        show.
+        """
         where = f"Step {len(self.marks)}" if self.marks else "The setup"
         if (note := f"{where} was not fully forced: {why}.") not in self._skipped:
             self._skipped.append(note)
@@ -107,21 +114,21 @@ class RunningCluster:
     def poll(self, condition: Callable[[], Found | None], seconds: float = GRACE) -> Found | None:
         """The first true value of the condition, or None when the time is up."""
         deadline = time.monotonic() + seconds
-        while not (found := condition()):
+        while not (value := condition()):
             self._require_working()
             if time.monotonic() > deadline:
                 return None
             time.sleep(_POLL_SECONDS)
-        return found
+        return value
 
     def _require_working(self) -> None:
         self._nodes.require_alive()
 
     def _wait(self, what: str, condition: Callable[[], Found | None]) -> Found:
-        found = self.poll(condition, PATIENCE)
-        if found is None:
+        value = self.poll(condition, PATIENCE)
+        if value is None:
             raise LabError(f"timed out after {PATIENCE} seconds waiting for {what}")
-        return found
+        return value
 
     # The nodes' files
 
@@ -136,11 +143,13 @@ class RunningCluster:
     def _stored(self, broker: int) -> dict[int, str]:
         start = self._log_start(broker)
         try:
-            found = [each for segment in self._segments(broker) for each in with_records(segment)]
+            stored_batches = [
+                batch_and_data for segment in self._segments(broker) for batch_and_data in with_records(segment)
+            ]
         except FileNotFoundError:  # Kafka has just deleted a segment
             return self._stored(broker)
-        stored = (each for batch, data in found for each in records(batch, data))
-        return {each.offset: (each.value or b"").decode() for each in stored if each.offset >= start}
+        stored_records = (record for batch, data in stored_batches for record in records(batch, data))
+        return {record.offset: (record.value or b"").decode() for record in stored_records if record.offset >= start}
 
     def _log_end(self, broker: int) -> int:
         return max(self._stored(broker), default=self._log_start(broker) - 1) + 1
@@ -164,12 +173,12 @@ class RunningCluster:
 
     def crash(self, broker: int, kept: int | None = None) -> None:
         """SIGKILL. With `kept`, a power loss: unflushed records from that offset on are removed from the segment."""
-        flushed = self._recovery_point(broker) if FLUSH in self._settings.values else 0
+        flushed_offset = self._recovery_point(broker) if FLUSH in self._settings.values else 0
         self._nodes.kill(broker)
         if kept is None:
             return
         for segment in self._segments(broker):
-            size = sum(each.size for each in batches(segment) if each.base_offset < max(kept or 0, flushed))
+            size = sum(batch.size for batch in batches(segment) if batch.base_offset < max(kept or 0, flushed_offset))
             if size < segment.stat().st_size:
                 os.truncate(segment, size)
                 self._note("edited-file", f"the segment of {name_of(broker)} was truncated to imitate a power loss")
@@ -195,14 +204,14 @@ class RunningCluster:
         return True
 
     def _log_start(self, broker: int) -> int:
-        """As the broker last reported it."""
+        """Return the log start offset, or the last reported value if the broker cannot be asked."""
         if self._serves(broker):
-            found = wire.list_offset(self._nodes.ports[broker], wire.EARLIEST)
-            self._log_starts[broker] = found if isinstance(found, int) else 0
+            response = wire.list_offset(self._nodes.ports[broker], wire.EARLIEST)
+            self._log_starts[broker] = response if isinstance(response, int) else 0
         return self._log_starts[broker]
 
     def _read(self, broker: int, step: int | None = None) -> Read | None:
-        """None if the broker does not serve the partition."""
+        """Fetch the whole log as a consumer would. Return None if the broker does not serve the partition."""
         port = self._nodes.ports[broker]
         fetched = wire.fetch_as_consumer(port, self._log_start(broker)) if self._serves(broker) else None
         if fetched and max(fetched[0], default=-1) >= fetched[1]:
@@ -231,15 +240,19 @@ class RunningCluster:
             partition = self.partition()
             if partition.leader < 0 or set(partition.isr) != set(partition.replicas):
                 return None
-            found = self._read(partition.leader)
-            return found if found and all(self._agrees(each, found) for each in partition.isr) else None
+            leader_read = self._read(partition.leader)
+            return (
+                leader_read
+                if leader_read and all(self._agrees(broker, leader_read) for broker in partition.isr)
+                else None
+            )
 
         self._history.reads.append(self._wait("all replicas to be in sync", read))
         self.poll(lambda: all(write.acknowledged() is not None for write in self._writes.values()))
         return tuple(self._history.reads[-1].records.values())
 
     def _agrees(self, broker: int, read: Read) -> bool:
-        """A follower never lowers its log start offset to the leader's."""
+        """Compare from the broker's own log start offset, which a follower never lowers to the leader's."""
         start = self._log_start(broker)
         return self._stored(broker) == {offset: value for offset, value in read.records.items() if offset >= start}
 
@@ -283,26 +296,26 @@ class RunningCluster:
 
     def _retry(self, leader: int, value: str) -> None:
         """The producer sends the same batch again. A leader that already has it responds with its offset."""
-        first = self._writes[value]
-        if first.acknowledged() or not self._serves(leader):
+        first_attempt = self._writes[value]
+        if first_attempt.acknowledged() or not self._serves(leader):
             return
-        first.close()
+        first_attempt.close()
         self._writes[value] = self._send(leader, value)
-        why = first._error or "no response"
+        why = first_attempt._error or "no response"
         self._note("retry", f"the idempotent producer of {value} got {why}, and retried only now, at {name_of(leader)}")
 
     # Admin requests
 
     def reassign(self, add: int | None = None, remove: int | None = None) -> None:
-        staying = [each for each in self._target() if each not in (add, remove)]
+        staying = [replica for replica in self._target() if replica not in (add, remove)]
         self._assign(staying if add is None else [*staying, add], "reassignment to")
 
     def _begin_long_reassignment(self, add: int) -> None:
         """Kafka completes a reassignment once all new replicas are in the ISR. The spare broker never gets there."""
         spare = self._settings._spare
         assert spare is not None
-        what = f"reassignment that also adds {name_of(spare)}, a further broker that does not catch up, to"
-        self._assign([*(each for each in self._target() if each not in (add, spare)), add, spare], what)
+        description = f"reassignment that also adds {name_of(spare)}, a further broker that does not catch up, to"
+        self._assign([*(replica for replica in self._target() if replica not in (add, spare)), add, spare], description)
 
     def _cancel_reassignment(self) -> None:
         if self.partition().is_reassigned:
@@ -322,7 +335,7 @@ class RunningCluster:
         """Move the broker to the front of the assignment: Kafka elects the first candidate, the model any."""
         target = self._target()
         if broker in target[1:]:
-            self._assign(sorted(target, key=lambda each: each != broker), "replicas reordered to")
+            self._assign(sorted(target, key=lambda replica: replica != broker), "replicas reordered to")
 
     def _assign(self, replicas: Sequence[int], what: str) -> None:
         wire.reassign(self._controller, replicas)
@@ -334,16 +347,18 @@ class RunningCluster:
 
     def _target(self) -> list[int]:
         partition = self.partition()
-        return [each for each in partition.replicas if each not in partition.removing]
+        return [replica for replica in partition.replicas if replica not in partition.removing]
 
     def _delete_records(self, leader: int, offset: int) -> None:
-        before = self._read(leader)
-        if before is None:
+        earlier_read = self._read(leader)
+        if earlier_read is None:
             return
         response = wire.delete_records(self._nodes.ports[leader], offset)
         if response in wire.DELETED:
-            if offset > before.high_watermark:  # what it removed would be taken for lost
+            if offset > earlier_read.high_watermark:  # what it removed would be taken for lost
                 raise LabError("DeleteRecords removed records that lab had not read")
-            self._history.deleted += tuple(value for at, value in before.records.items() if at < offset)
+            self._history.deleted += tuple(
+                value for position, value in earlier_read.records.items() if position < offset
+            )
             self._history.deleted_below = max(self._history.deleted_below, offset)
         self._note("admin-request", f"DeleteRecords below offset {offset} at {name_of(leader)} ({response})")

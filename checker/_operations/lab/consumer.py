@@ -1,4 +1,8 @@
-"""Kafka's Java consumer, in a JVM of its own. It has no group, so it does nothing between polls."""
+"""Runs Kafka's Java consumer in its own JVM, so that `tidegauge lab` can see whether it notices a truncated log.
+
+The process polls when it is sent a newline, and prints a record, its position or an error. It has no consumer group, so
+it does nothing between polls.
+"""
 
 from __future__ import annotations
 
@@ -34,7 +38,7 @@ class JavaConsumer:
         return self.consumed.resumed_at is not None
 
     def poll(self) -> Consumed:
-        """An application that has got an exception polls no more."""
+        """Poll once, and return all that was read so far. Like an application, stop polling after an exception."""
         consumed = self.consumed
         process = self._process
         if consumed.error:
@@ -59,6 +63,7 @@ class JavaConsumer:
         return consumed
 
     def _rewind(self, position: int) -> None:
+        """Forget the records from `position` on, since a consumer that has moved back reads them again."""
         self.consumed.records = {offset: value for offset, value in self.consumed.records.items() if offset < position}
 
     def close(self) -> None:

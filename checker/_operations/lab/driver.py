@@ -1,4 +1,9 @@
-"""What can be done to the cluster and seen of it. Every operation returns once its effect has been observed.
+"""The operations with which `tidegauge lab` forces a trace's steps on real brokers. Each waits to see its effect.
+
+The nodes talk through a relay, a proxy that holds each fetch and AlterPartition request as an `Exchange` until the
+driver forwards it. A broker's `link` in the relay controls its heartbeats, and how much of the metadata log it may
+read. While `link.kept` is set, the relay keeps the broker's session alive. Plans also call the methods with an
+underscore.
 
 The driver does not know the model. An operation that does not apply to the cluster as it is, such as a fetch from a
 broker that does not lead, is skipped. A run can therefore continue after Kafka has departed from the trace.
@@ -61,8 +66,12 @@ class Driver(RunningCluster):
     def _view(self, broker: int) -> Registration | None:
         """The partition as the broker has it, if it hosts a replica."""
         limit = self._relay.links[broker].metadata_limit or 0
-        known = [each.registration for each in self._cluster().changes(TOPIC, 0) if each.offset < limit]
-        return known[-1] if known and self._nodes.is_up(broker) and broker in known[-1].replicas else None
+        applied_states = [change.registration for change in self._cluster().changes(TOPIC, 0) if change.offset < limit]
+        return (
+            applied_states[-1]
+            if applied_states and self._nodes.is_up(broker) and broker in applied_states[-1].replicas
+            else None
+        )
 
     # Processes and sessions
 
@@ -74,7 +83,8 @@ class Driver(RunningCluster):
         for broker in sorted(self._settings._two_disks):
             self.deliver_metadata(broker)
             self._await_directory(broker)
-        for broker in sorted(self._brokers, key=lambda each: each == replicas[0]):  # the leader's lag timer starts last
+        # The leader comes last, so that its lag timer starts last.
+        for broker in sorted(self._brokers, key=lambda node: node == replicas[0]):
             self.deliver_metadata(broker)
 
     def _start_all(self) -> None:
@@ -184,6 +194,7 @@ class Driver(RunningCluster):
         """The broker notices at its next checkpoint, and the controller hears of it in `fence`."""
         link = self._relay.links[broker]
         disk = self._disk(broker)
+        # Keep the session alive with the last heartbeat from before the failure.
         link._repeated = link.heartbeat
         link.heartbeats_pass = False
         disk.rename(disk.with_suffix(".failed"))
@@ -231,12 +242,17 @@ class Driver(RunningCluster):
         self._answer_fetch(follower, leader, is_lost=not answered)
 
     def _serve_fetch(self, follower: int, leader: int, diverges: bool = False, error: int = 0) -> None:
-        """The response stays held."""
+        """Let the leader handle one fetch, and hold the response until `_answer_fetch`."""
         self._answer_fetch(follower, leader)  # one of an earlier epoch, which the follower ignores
-        ours = self._view(follower)
-        theirs = self._view(leader)
-        agree = ours and theirs and ours.leader == leader and ours.leader_epoch == theirs.leader_epoch
-        if not (agree and theirs and follower in theirs.replicas):
+        follower_view = self._view(follower)
+        leader_view = self._view(leader)
+        views_agree = (
+            follower_view
+            and leader_view
+            and follower_view.leader == leader
+            and follower_view.leader_epoch == leader_view.leader_epoch
+        )
+        if not (views_agree and leader_view and follower in leader_view.replicas):
             self._skip(f"{name_of(follower)} was not a follower of {name_of(leader)} in the same epoch")
             return
 
@@ -254,7 +270,7 @@ class Driver(RunningCluster):
         self._wait(f"{name_of(follower)} to fetch from {name_of(leader)}", succeeds)
 
     def _answer_fetch(self, follower: int, leader: int, is_lost: bool = False) -> None:
-        """The follower's next request shows that it has handled the response."""
+        """Deliver or drop the held response. The follower's next request shows that it has handled the response."""
         exchange = self._fetch_responses.pop((follower, leader), None)
         if exchange is None or exchange.ended:
             return
@@ -317,19 +333,19 @@ class Driver(RunningCluster):
 
     def apply_isr_request(self, leader: int) -> None:
         """Let the leader's requests through until one is applied. Its response is held until `deliver_metadata`."""
-        before = self.partition()
+        old_partition = self.partition()
 
         def applied() -> bool:
             exchange = self._forward(ALTER_PARTITION, leader, CONTROLLER)
             if exchange is None:
                 return False
-            if self.partition() == before:
+            if self.partition() == old_partition:
                 exchange.deliver.set()
                 return False
             self._isr_responses[leader] = exchange
             return True
 
-        if before.leader == leader:
+        if old_partition.leader == leader:
             self.poll(applied)
 
     def _refuse_isr_request(self, leader: int) -> None:
@@ -345,9 +361,9 @@ class Driver(RunningCluster):
 
     def _answer_isr_request(self, leader: int) -> None:
         if response := self._isr_responses.pop(leader, None):
-            known = len(self._nodes._output(leader))
+            output_length = len(self._nodes._output(leader))
             response.deliver.set()
-            self.poll(lambda: _HANDLED.search(self._nodes._output(leader), known))
+            self.poll(lambda: _HANDLED.search(self._nodes._output(leader), output_length))
         else:
             self._skip(f"no AlterPartition response to {name_of(leader)} was held")
 

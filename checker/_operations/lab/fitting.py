@@ -1,4 +1,9 @@
-"""Fits a trace to the settings that it stands for, or refuses it. A trace is never run under other settings."""
+"""Adapts a model's trace to what a real cluster can be configured to do, before `tidegauge lab` plans its steps.
+
+For example, a trace with eligible leader replicas (ELR) is replayed in the model without them if the chosen release
+lacks them. A trace that cannot be adapted is refused, and never run under other settings. In a state, `quorum` is the
+controller's view of the partition.
+"""
 
 from __future__ import annotations
 
@@ -31,9 +36,9 @@ _CONFIGURABLE: Final = {
 
 
 def require_configurable(rules: Variant) -> None:
-    chosen = {name: getattr(rules, name) for name in _CONFIGURABLE}
-    if others := [f"{name}={choice}" for name, choice in chosen.items() if choice not in _CONFIGURABLE[name]]:
-        why = f"It has {', '.join(others)}, for which lab cannot configure its topic or clients"
+    choices = {name: getattr(rules, name) for name in _CONFIGURABLE}
+    if unsupported := [f"{name}={choice}" for name, choice in choices.items() if choice not in _CONFIGURABLE[name]]:
+        why = f"It has {', '.join(unsupported)}, for which lab cannot configure its topic or clients"
         raise UsageError("this trace cannot be forced on a cluster", why=why)
 
 
@@ -50,21 +55,23 @@ def without_elr(stored: StoredTrace, rules: Variant, version: str) -> StoredTrac
         spec = stored.spec.changed(features={ELR: "0"}, invariants=["LeaderInIsr"])  # one that every model has
         protocol = spec.full_protocol()
         steps = {step_text(protocol, step): step for step in protocol.steps}
-        predicates = {each.name: each for each in (*protocol.properties, *protocol.witnesses)}
-        starts = {_leader(protocol, state): state for state in protocol.initial}
+        predicates = {condition.name: condition for condition in (*protocol.properties, *protocol.witnesses)}
+        start_by_leader = {_leader(protocol, state): state for state in protocol.initial}
         leader = _leader(trace.protocol, trace.states[0])
         predicate = trace.predicate if trace.is_walk else predicates[trace.predicate.name]
-        again = replay(protocol, predicate, starts[leader], [steps[step_text(trace.protocol, s)] for s in trace.steps])
+        replayed_trace = replay(
+            protocol, predicate, start_by_leader[leader], [steps[step_text(trace.protocol, s)] for s in trace.steps]
+        )
     except (KeyError, StaleTraceError, UsageError) as error:
         raise refusal from error
-    if again.is_counterexample != trace.is_counterexample:
+    if replayed_trace.is_counterexample != trace.is_counterexample:
         raise refusal
-    return StoredTrace(again, spec, stored.warning)
+    return StoredTrace(replayed_trace, spec, stored.warning)
 
 
 def _leader(protocol: Protocol, state: State) -> str | None:
-    shown: ModelState = to_json(protocol, state)
-    leader: str | None = shown["quorum"]["leader"]
+    state_json: ModelState = to_json(protocol, state)
+    leader: str | None = state_json["quorum"]["leader"]
     return leader
 
 
@@ -79,44 +86,53 @@ class Elections(NamedTuple):
 
 
 def candidates(state: ModelState) -> set[str]:
+    """Return the replicas that are assigned, unfenced and not shutting down."""
     quorum = state["quorum"]
     return set(state["replicas"]) - {*quorum["fenced"], *quorum.get("removed", ()), *quorum.get("shutting_down", ())}
 
 
 def automatic_elections(states: Sequence[ModelState], steps: Sequence[Step], is_enabled: bool) -> Elections:
-    """Raises `UsageError` if the setting `is_enabled` and the trace postpones an election that it would cause."""
-    fitted: list[Any] = copy.deepcopy(list(states))
+    """Move each unclean election up to the step that makes it possible, and renumber the leader epochs.
+
+    Raise `UsageError` if the setting `is_enabled` and the trace postpones an election that the setting would cause.
+    """
+    fitted_states: list[Any] = copy.deepcopy(list(states))
     early = {}
-    skipped = set()
+    skipped_epochs = set()
     for number in range(1, len(states)):
-        quorum = fitted[number]["quorum"]
+        quorum = fitted_states[number]["quorum"]
         if quorum["leader"] is not None or not candidates(states[number]):
             continue
-        end = next((later for later in range(number, len(states)) if states[later]["quorum"] != quorum), None)
-        if end is None or steps[end - 1][0] != "elect_by_hand":
+        next_change = next((later for later in range(number, len(states)) if states[later]["quorum"] != quorum), None)
+        if next_change is None or steps[next_change - 1][0] != "elect_by_hand":
             if is_enabled:
                 why = f"With {UNCLEAN}=true, Kafka elects a leader in step {number}, and the trace does not"
                 raise UsageError("this trace cannot be forced on a cluster", why=why)
             continue
         if states[number - 1]["quorum"]["leader"] is not None:
-            skipped.add(quorum["leader_epoch"])
-        early[number] = steps[end - 1][1]["replica"]
-        for state in fitted[number:end]:
-            state["quorum"] = dict(states[end]["quorum"])
+            skipped_epochs.add(quorum["leader_epoch"])
+        early[number] = steps[next_change - 1][1]["replica"]
+        for state in fitted_states[number:next_change]:
+            state["quorum"] = dict(states[next_change]["quorum"])
 
-    def real(epoch: int | None) -> int | None:
-        return None if epoch is None else epoch - sum(each < epoch for each in skipped)
+    def to_kafka_epoch(epoch: int | None) -> int | None:
+        return None if epoch is None else epoch - sum(skipped_epoch < epoch for skipped_epoch in skipped_epochs)
 
-    for state in fitted:
+    for state in fitted_states:
         for part in (state["quorum"], *state["replicas"].values()):
-            part["leader_epoch"] = real(part["leader_epoch"])
+            part["leader_epoch"] = to_kafka_epoch(part["leader_epoch"])
         if "unread" in state:
-            kept = {epoch: records for epoch, records in state["unread"].items() if int(epoch) not in skipped}
-            state["unread"] = {str(real(int(epoch))): records for epoch, records in kept.items()}
-        for own in state["replicas"].values():
-            cache = own["epoch_cache"]
-            own["epoch_cache"] = {str(real(int(epoch))): at for epoch, at in cache.items() if at is not None}
+            remaining_records = {
+                epoch: records for epoch, records in state["unread"].items() if int(epoch) not in skipped_epochs
+            }
+            state["unread"] = {str(to_kafka_epoch(int(epoch))): records for epoch, records in remaining_records.items()}
+        for replica in state["replicas"].values():
+            cache = replica["epoch_cache"]
+            replica["epoch_cache"] = {
+                str(to_kafka_epoch(int(epoch))): start for epoch, start in cache.items() if start is not None
+            }
     renumbered = [
-        (name, {**given, "epoch": real(given["epoch"])} if "epoch" in given else given) for name, given in steps
+        (name, {**arguments, "epoch": to_kafka_epoch(arguments["epoch"])} if "epoch" in arguments else arguments)
+        for name, arguments in steps
     ]
-    return Elections(fitted, renumbered, early)
+    return Elections(fitted_states, renumbered, early)

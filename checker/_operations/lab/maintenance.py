@@ -1,4 +1,10 @@
-"""The operations for an operator's work: clean stops, failed disks, changed settings and cancelled reassignments."""
+"""Plans an operator's steps for `tidegauge lab`: clean stops, failed disks, changed settings and cancelled
+reassignments.
+
+A step of the model's trace becomes a list of `Driver` calls, which are later made on real brokers. `CannotForce` says
+why a step has no such calls. `position` is the step within its trace: `given` has its arguments, `before` the model's
+state, and `controls` the user's --control options.
+"""
 
 from __future__ import annotations
 
@@ -14,23 +20,25 @@ from tidegauge.checker._operations.lab.settings import FAILED_DIRECTORY, NAMES, 
 
 
 def equipped(settings: Settings, states: Sequence[ModelState], steps: Sequence[fitting.Step]) -> Settings:
-    """The settings, with what these steps require of the brokers."""
+    """Add what the steps need: second disks, a spare broker that keeps a reassignment open, and unannounced stops."""
     actions = {action for action, _ in steps}
-    stops = (
-        given["replica"] not in state["quorum"]["fenced"]
-        for state, (action, given) in zip(states, steps, strict=False)
+    stops_while_unfenced = (
+        arguments["replica"] not in state["quorum"]["fenced"]
+        for state, (action, arguments) in zip(states, steps, strict=False)
         if action == "stop_unannounced"
     )
     return replace(
         settings,
-        _two_disks=frozenset(broker_id(given["replica"]) for action, given in steps if action == "fail_directory"),
+        _two_disks=frozenset(
+            broker_id(arguments["replica"]) for action, arguments in steps if action == "fail_directory"
+        ),
         _spare=len(states[0]["replicas"]) + 1 if "cancel_reassignment" in actions else None,
-        _announces_stops=not any(stops),
+        _announces_stops=not any(stops_while_unfenced),
     )
 
 
 def operations(at: Position, settings: Settings) -> Operations | None:
-    """None for any other step."""
+    """Return the calls that force the step, or None if it is not an operator's step."""
     match at.action:
         case "begin_shutdown" | "begin_shutdown_of_last_leader" | "begin_shutdown_and_elect":
             if not settings._announces_stops:
@@ -57,15 +65,15 @@ def operations(at: Position, settings: Settings) -> Operations | None:
 
 
 def preference(at: Position) -> Operations:
-    """Kafka elects the first candidate of the assignment, and the model any."""
+    """Put the model's next leader first in the assignment, since Kafka elects the first candidate and the model any."""
     if "successor" in at.given and fitting.candidates(at.before) - {at.given["replica"], at.given["successor"]}:
         return [partial(Driver.prefer, broker=at.broker("successor"))]
     return []
 
 
 def _require_started(at: Position) -> None:
-    own = (action for action, given in at.earlier if given.get("replica") == at.given["replica"])
-    changes = [action for action in own if action.startswith(("register", "unfence"))]
+    replica_actions = (action for action, arguments in at.earlier if arguments.get("replica") == at.given["replica"])
+    changes = [action for action in replica_actions if action.startswith(("register", "unfence"))]
     if changes and changes[-1].startswith("register"):
         raise CannotForce("a broker has not finished starting until it is unfenced")
 

@@ -1,4 +1,9 @@
-"""The operations for steps that send, delay or receive a single message."""
+"""Plans the steps that send, delay or receive a single message, for `tidegauge lab`.
+
+A step of the model's trace becomes a list of `Driver` calls, which are later made on real brokers. `CannotForce` says
+why a step has no such calls. `position` is the step within its trace: `given` has its arguments, `before` the model's
+state, and `controls` the user's --control options.
+"""
 
 from __future__ import annotations
 
@@ -17,9 +22,9 @@ _SENDS: Final = ("send_fetch", "send_diverging_fetch")
 
 
 def operations(at: Position) -> Operations | None:
-    """None for any other step."""
-    found = _of_fetch(at)
-    return _of_isr_change(at) if found is None and metadata.has_messages(at.before) else found
+    """Return the calls that force the step, or None if the step is not about a single message."""
+    fetch_operations = _of_fetch(at)
+    return _of_isr_change(at) if fetch_operations is None and metadata.has_messages(at.before) else fetch_operations
 
 
 def preparations(at: Position) -> Iterator[partial[None]]:
@@ -42,17 +47,19 @@ def _restart_lag_timers(at: Position) -> Iterator[partial[None]]:
     if not any(action in SHRINKS for action, _ in at.steps):
         return
     leader = at.given["leader"]
-    own = at.before["replicas"][leader]
-    next_shrink = next((leaving(given) for action, given in at.later if action in SHRINKS), [])
-    for name in own["isr"]:
-        other = at.before["replicas"][name]
-        is_idle = all(other[key] == own[key] for key in ("log", "leader_epoch")) and not _awaits_response(other)
-        if name not in (leader, *next_shrink) and is_idle and own["positions"][name] == len(own["log"]):
+    replica = at.before["replicas"][leader]
+    next_shrink = next((leaving(arguments) for action, arguments in at.later if action in SHRINKS), [])
+    for name in replica["isr"]:
+        follower = at.before["replicas"][name]
+        is_idle = all(follower[key] == replica[key] for key in ("log", "leader_epoch")) and not _awaits_response(
+            follower
+        )
+        if name not in (leader, *next_shrink) and is_idle and replica["positions"][name] == len(replica["log"]):
             yield partial(Driver.fetch, follower=broker_id(name), leader=broker_id(leader))
 
 
 def _awaits_response(own: ModelState) -> bool:
-    return any(each["fetched_from"] is not None for each in own.get("answers", {}).values())
+    return any(response["fetched_from"] is not None for response in own.get("answers", {}).values())
 
 
 def _of_fetch(at: Position) -> Operations | None:
@@ -65,10 +72,10 @@ def _of_fetch(at: Position) -> Operations | None:
             _require_same_fetcher(at)
             return [partial(Driver._answer_fetch, follower=at.broker("follower"), leader=at.broker("leader"))]
         case "delay_fetch":
-            own = at.before["replicas"][at.given["follower"]]
-            if _awaits_response(own):
+            replica = at.before["replicas"][at.given["follower"]]
+            if _awaits_response(replica):
                 raise CannotForce("a fetcher that waits for a response sends no request")
-            return [partial(Driver._delay_fetch, follower=at.broker("follower"), leader=broker_id(own["leader"]))]
+            return [partial(Driver._delay_fetch, follower=at.broker("follower"), leader=broker_id(replica["leader"]))]
         case "late_fetch_arrives":
             if LATE_REQUESTS in at.controls:  # the user has asked to drop late requests
                 return []
@@ -77,9 +84,11 @@ def _of_fetch(at: Position) -> Operations | None:
 
 
 def _require_same_fetcher(at: Position) -> None:
-    sent = (number for number, (action, given) in enumerate(at.earlier) if action in _SENDS and given == at.given)
-    since = at.states[max(sent) : at.number]
-    if any(state["replicas"][at.given["follower"]]["leader"] != at.given["leader"] for state in since):
+    send_indices = (
+        number for number, (action, arguments) in enumerate(at.earlier) if action in _SENDS and arguments == at.given
+    )
+    states_since_send = at.states[max(send_indices) : at.number]
+    if any(state["replicas"][at.given["follower"]]["leader"] != at.given["leader"] for state in states_since_send):
         raise CannotForce("with only one partition, a broker closes its fetcher when the leader changes")
 
 
@@ -104,23 +113,26 @@ def _of_isr_change(at: Position) -> Operations | None:
 
 
 def _follows_its_fetch(at: Position) -> bool:
-    return any(action in metadata.SERVED_FETCHES and given == at.given for action, given in at.earlier[-1:])
+    return any(action in metadata.SERVED_FETCHES and arguments == at.given for action, arguments in at.earlier[-1:])
 
 
 def _changed(state: ModelState, leader: str) -> frozenset[int]:
     """The followers that the leader's pending request adds or removes."""
-    own = state["replicas"][leader]
-    proposed_isr = own["proposal"]["isr"]
+    replica = state["replicas"][leader]
+    proposed_isr = replica["proposal"]["isr"]
     if not proposed_isr:
         return frozenset()
-    return frozenset(map(broker_id, set(proposed_isr) ^ set(own["isr"])))
+    return frozenset(map(broker_id, set(proposed_isr) ^ set(replica["isr"])))
 
 
 def _late_copy(at: Position) -> Operations:
+    """Deliver an AlterPartition request that a leader gave up on in an earlier step."""
     changed = frozenset(map(broker_id, at.given["changed"]))
-    leaves_copy = ("retry_alter_partition", "leader_replays_known_change")
+    abandoning_actions = ("retry_alter_partition", "leader_replays_known_change")
     earlier = zip(at.states, at.earlier, strict=False)
-    if changed not in {_changed(state, given["leader"]) for state, (action, given) in earlier if action in leaves_copy}:
+    if changed not in {
+        _changed(state, arguments["leader"]) for state, (action, arguments) in earlier if action in abandoning_actions
+    }:
         raise CannotForce("the model combines late requests here, and no leader has sent this one")
     if LATE_REQUESTS in at.controls:
         return []
@@ -128,12 +140,16 @@ def _late_copy(at: Position) -> Operations:
 
 
 def _read_partition(at: Position) -> Operations:
-    """A leader sends one request at a time. So one that the record makes invalid gets its refusal first."""
-    found = metadata.delivery(at.states[: at.number + 1], at.steps[: at.number])
-    assert found is not None
+    """Let the leader read a partition record.
+
+    A leader sends one AlterPartition request at a time, so a request that the record makes invalid gets its refusal
+    first.
+    """
+    delivery = metadata.delivery(at.states[: at.number + 1], at.steps[: at.number])
+    assert delivery is not None
     leader = at.broker("leader")
     changed = _changed(at.before, at.given["leader"])
-    read = partial(Driver.deliver_metadata, broker=leader, step=found[1])
+    read = partial(Driver.deliver_metadata, broker=leader, step=delivery[1])
     if at.action == "leader_replays_known_change":
         return [partial(Driver._keep_isr_request, leader=leader, changed=changed), read] if changed else [read]
     return [partial(Driver._clear_isr_request, leader=leader), read] if changed else [read]
@@ -143,7 +159,7 @@ def consequences(at: Position) -> Iterator[partial[None]]:
     """The metadata that a leader reads because of the step, other than records of the partition."""
     if not metadata.has_messages(at.before) or at.action.startswith(("become_leader", "leader_replays_")):
         return
-    if found := metadata.delivery(at.states[: at.number + 1], at.steps[: at.number]):
-        if not metadata.has_read_partition(at.before, found[0]):
+    if delivery := metadata.delivery(at.states[: at.number + 1], at.steps[: at.number]):
+        if not metadata.has_read_partition(at.before, delivery[0]):
             raise CannotForce("the leader would have to read the setting before an earlier record of the partition")
-        yield partial(Driver._send_metadata, broker=broker_id(found[0]))
+        yield partial(Driver._send_metadata, broker=broker_id(delivery[0]))

@@ -1,4 +1,7 @@
-"""How far a leader has read the metadata log, in a trace with separate ISR messages.
+"""Works out how far a real leader must have read the metadata log at each step of a trace that `tidegauge lab` forces.
+
+This matters if the model has separate messages for ISR changes. Its states then have the controller's view as `quorum`,
+and the records that the leader has yet to read as `unread`.
 
 The model has only the partition's records. A real leader also reads who is fenced, and neither asks to add such a
 follower nor waits for it. So a leader reads of a fencing at once, and of its end only when the trace needs that.
@@ -28,19 +31,23 @@ def has_messages(state: ModelState) -> bool:
 
 
 def has_read_partition(state: ModelState, leader: str | None) -> bool:
-    """It leads, and the rest of the metadata log has no record of the partition."""
+    """Return whether `leader` leads, and has no record of the partition left to read."""
     if leader is None or leader != state["quorum"]["leader"]:
         return False
-    own = state["replicas"][leader]
-    if own["leader_epoch"] != state["quorum"]["leader_epoch"] or own.get("known_record") or not own.get("up", True):
+    replica = state["replicas"][leader]
+    if (
+        replica["leader_epoch"] != state["quorum"]["leader_epoch"]
+        or replica.get("known_record")
+        or not replica.get("up", True)
+    ):
         return False
-    return not state["unread"][str(own["leader_epoch"])]["0"]["isr"]
+    return not state["unread"][str(replica["leader_epoch"])]["0"]["isr"]
 
 
 def is_current(state: ModelState, leader: str | None) -> bool:
-    """Reading the rest of the metadata log would change nothing that the model has."""
-    value = state["quorum"].get("min_insync")
-    return has_read_partition(state, leader) and state["replicas"][leader].get("min_insync") == value
+    """Return whether reading the rest of the metadata log would change nothing that the model has."""
+    min_isr = state["quorum"].get("min_insync")
+    return has_read_partition(state, leader) and state["replicas"][leader].get("min_insync") == min_isr
 
 
 def steps_in(epoch: int, states: Sequence[ModelState]) -> list[int]:
@@ -49,24 +56,24 @@ def steps_in(epoch: int, states: Sequence[ModelState]) -> list[int]:
 
 def delivery(states: Sequence[ModelState], steps: Sequence[Step]) -> tuple[str, int] | None:
     """The leader that reads metadata in the last of these steps, and the step up to which it reads."""
-    action, given = steps[-1]
-    now = len(steps)
-    leader = given.get("leader", states[now]["quorum"]["leader"])
+    action, arguments = steps[-1]
+    last_step = len(steps)
+    leader = arguments.get("leader", states[last_step]["quorum"]["leader"])
     match action:
         case "become_leader":
-            return leader, steps_in(given["epoch"], states)[0]
+            return leader, steps_in(arguments["epoch"], states)[0]
         case "leader_replays_partition":
             return leader, _last_record(states, steps, leader)
         case "leader_replays_known_change":
-            learned = _last(steps, "leader_learns_isr", leader)
-            return leader, _last(steps[:learned], "controller_alters_isr", leader)
+            response_step = _last(steps, "leader_learns_isr", leader)
+            return leader, _last(steps[:response_step], "controller_alters_isr", leader)
         case "leader_reads_min_insync":
-            return leader, now
+            return leader, last_step
         case "set_min_insync" if leader:
             before, after = (state["replicas"][leader]["min_insync"] for state in states[-2:])
-            return (leader, now) if after < before else None
-        case "fence" | "begin_shutdown" if is_current(states[now], leader):
-            return leader, now
+            return (leader, last_step) if after < before else None
+        case "fence" | "begin_shutdown" if is_current(states[last_step], leader):
+            return leader, last_step
     return None
 
 
@@ -76,8 +83,12 @@ def _last(steps: Sequence[Step], action: str, leader: str) -> int:
 
 def _last_record(states: Sequence[ModelState], steps: Sequence[Step], leader: str) -> int:
     """The step that wrote the ISR that the leader has in the last state. The model merges repetitions."""
-    own = states[-1]["replicas"][leader]
-    first, *later = steps_in(own["leader_epoch"], states)
+    replica = states[-1]["replicas"][leader]
+    election_step, *later_steps = steps_in(replica["leader_epoch"], states)
     isrs = [state["quorum"]["isr"] for state in states]
-    written = (each for each in later if isrs[each] != isrs[each - 1] or steps[each - 1][0] in _SAME_ISR_RECORDS)
-    return max((each for each in written if isrs[each] == own["isr"]), default=first)
+    writing_steps = (
+        number
+        for number in later_steps
+        if isrs[number] != isrs[number - 1] or steps[number - 1][0] in _SAME_ISR_RECORDS
+    )
+    return max((number for number in writing_steps if isrs[number] == replica["isr"]), default=election_step)

@@ -1,4 +1,9 @@
-"""The JVMs of the controller and the brokers, and their files."""
+"""Starts, pauses and kills the JVMs of the controller and the brokers for `tidegauge lab`, and manages their files.
+
+To start faster, the JVMs share an archive of loaded classes (class data sharing), which an earlier run has saved. Nodes
+that `settings._patch` names load the user's classes in place of Kafka's. Every process inherits the lease of the
+temporary workspace, a file descriptor that marks the folder as in use.
+"""
 
 from __future__ import annotations
 
@@ -69,7 +74,9 @@ class Nodes:
         self._pausers: dict[int, subprocess.Popen[bytes]] = {}
         self._stopping: set[int] = set()
         self._reserved = {node: _reserve_port() for node in (CONTROLLER, *brokers)}
-        self.ports: dict[int, int] = {node: each.getsockname()[1] for node, each in self._reserved.items()}
+        self.ports: dict[int, int] = {
+            node: reservation.getsockname()[1] for node, reservation in self._reserved.items()
+        }
         self._disks = {node: [self.directory(node)] for node in self.ports}  # each node's log.dirs
         for node in settings._two_disks:
             self._disks[node] = [folder / f"{node_name(node)}-disk-{number}" for number in (1, 2)]
@@ -87,14 +94,14 @@ class Nodes:
         disks = [disk.name for disk in self._disks[node]]
         text = self._settings.properties(node, self.ports[node], advertised, _disks=disks)
         properties.write_text(text, encoding="ascii")
-        sharing = f"-XX:SharedArchiveFile={self._archive}"
+        archive_option = f"-XX:SharedArchiveFile={self._archive}"
         if not self._archive.exists() and node == 1 and _has_base_archive(self._java):
-            sharing = f"-XX:ArchiveClassesAtExit={self._space.folder / self._archive.name}"
-        command = self._command(sharing, "Node", properties.name)
+            archive_option = f"-XX:ArchiveClassesAtExit={self._space.folder / self._archive.name}"
+        command = self._command(archive_option, "Node", properties.name)
         if node in self._patched:  # the archive is of the released classes
             command = self._command("-Xshare:auto", "Node", properties.name)
-            at = command.index(self._classpath)
-            command[at] = os.pathsep.join([str(self._space.folder / "patch"), self._classpath])
+            classpath_index = command.index(self._classpath)
+            command[classpath_index] = os.pathsep.join([str(self._space.folder / "patch"), self._classpath])
         if not all(disk.exists() for disk in self._disks[node]):
             command += ["format", "-t", _CLUSTER_ID, "-c", properties.name, *self._settings.format_arguments]
             command += ["--ignore-formatted"]
@@ -109,8 +116,8 @@ class Nodes:
         command = self._command(f"-XX:SharedArchiveFile={self._archive}", "Reader", *arguments)
         return self._spawn(command, self.folder / "consumer.log", subprocess.PIPE)
 
-    def _command(self, sharing: str, program: str, *arguments: str) -> list[str]:
-        options = [*_JVM, sharing, "-Xlog:disable", f"-Djava.io.tmpdir={self._space.folder}"]
+    def _command(self, archive_option: str, program: str, *arguments: str) -> list[str]:
+        options = [*_JVM, archive_option, "-Xlog:disable", f"-Djava.io.tmpdir={self._space.folder}"]
         return [self._java, *options, "-cp", self._classpath, f"tidegauge.{program}", *arguments]
 
     def _spawn(self, command: Sequence[str], log_file: Path, stdout: int | None = None) -> subprocess.Popen[bytes]:
@@ -182,8 +189,8 @@ class Nodes:
     def close(self) -> None:
         for node in list(self._processes):
             self.kill(node)
-        for each in self._reserved.values():
-            each.close()
+        for reservation in self._reserved.values():
+            reservation.close()
 
 
 def _reserve_port() -> socket.socket:
@@ -199,17 +206,17 @@ def _has_base_archive(java: str) -> bool:
     return (Path(java).resolve().parent.parent / "lib" / "server" / "classes.jsa").exists()
 
 
-def _launcher(javac: str, jars: Path, space: Workspace) -> Path:
+def _launcher(javac: str, jars: Path, workspace: Workspace) -> Path:
     """The jar of this package's Java classes, cached for each JDK and Kafka version."""
     jdk = f"{Path(javac).resolve()} {Path(javac).stat().st_mtime_ns}"
-    key = hashlib.sha256(b"".join([os.fsencode(jdk), *(each.read_bytes() for each in _SOURCES)])).hexdigest()[:12]
+    key = hashlib.sha256(b"".join([os.fsencode(jdk), *(source.read_bytes() for source in _SOURCES)])).hexdigest()[:12]
     launcher = jars.with_name(f"{jars.name}-lab-{key}.jar")
     if launcher.exists():
         return launcher
-    classes = space.folder / "classes"
-    built = space.folder / launcher.name
+    classes = workspace.folder / "classes"
+    new_jar = workspace.folder / launcher.name
     command = [javac, *(f"-J{option}" for option in _JVM), "-proc:none", "-d", str(classes), "-cp", f"{jars}/*"]
-    status, output = run_guarded([*command, *map(str, _SOURCES)], space, jvm_environment())
+    status, output = run_guarded([*command, *map(str, _SOURCES)], workspace, jvm_environment())
     if status and failed_to_start(output):
         raise MissingError("javac's JVM does not start", why=failure_reason(output))
     if status:
@@ -217,8 +224,8 @@ def _launcher(javac: str, jars: Path, space: Workspace) -> Path:
         missing = re.search(r"package kafka\S* does not exist", output)
         why, instead = (missing[0], f"Remove {jars}") if missing else (failure_reason(output), "Use JDK 17 or later")
         raise MissingError(f"javac cannot compile against Kafka {jars.name}", why=why, instead=instead)
-    with zipfile.ZipFile(built, "w") as jar:
+    with zipfile.ZipFile(new_jar, "w") as jar:
         for file in sorted(classes.rglob("*.class")):
             jar.write(file, file.relative_to(classes))
-    replace_file(launcher, built.read_bytes())
+    replace_file(launcher, new_jar.read_bytes())
     return launcher

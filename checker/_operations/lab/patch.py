@@ -1,4 +1,8 @@
-"""Compiled classes that some or all nodes load in place of Kafka's own."""
+"""Reads and validates `lab run --classes`: compiled classes that some or all nodes load in place of Kafka's own.
+
+Users test a fix this way. Classes that do not fit the release are refused, since the run would say nothing about the
+fix.
+"""
 
 from __future__ import annotations
 
@@ -33,25 +37,27 @@ class Patch:
 
     @property
     def classes(self) -> list[str]:
-        """Without nested ones."""
+        """The qualified names of the top-level classes."""
         return sorted({name.removesuffix(".class").partition("$")[0].replace("/", ".") for name in self.files})
 
     @property
     def digest(self) -> str:
-        each = (f"{hashlib.sha256(data).hexdigest()}  {name}\n" for name, data in sorted(self.files.items()))
-        return hashlib.sha256("".join(each).encode(errors="surrogateescape")).hexdigest()
+        checksums = (f"{hashlib.sha256(data).hexdigest()}  {name}\n" for name, data in sorted(self.files.items()))
+        return hashlib.sha256("".join(checksums).encode(errors="surrogateescape")).hexdigest()
 
     def install(self, jars: Path, target: Path) -> None:
-        """Nodes run from a copy, which a rebuild cannot change. Raises `UsageError` if the classes do not fit."""
-        released: set[str] = set()
+        """Copy the classes to `target`, where a rebuild cannot change them. Raise `UsageError` if they do not fit."""
+        released_files: set[str] = set()
         for jar in jars.glob("kafka*.jar"):
             with zipfile.ZipFile(jar) as archive:
-                released.update(archive.namelist())
-        used = {f"{name.decode()}.class" for data in self.files.values() for name in _REFERENCE.findall(data)}
-        if missing := used - released - self.files.keys():
+                released_files.update(archive.namelist())
+        referenced_files = {
+            f"{name.decode()}.class" for data in self.files.values() for name in _REFERENCE.findall(data)
+        }
+        if missing := referenced_files - released_files - self.files.keys():
             why = f"They use {min(missing).removesuffix('.class').replace('/', '.')}, which it does not have"
             raise UsageError(f"the classes in {self.folder} are not for Kafka {jars.name}", why=why, instead=REBUILD)
-        if released.isdisjoint(self.files):
+        if released_files.isdisjoint(self.files):
             raise UsageError(f"no class in {self.folder} replaces one of Kafka {jars.name}", instead=REBUILD)
         for name, data in self.files.items():
             (target / name).parent.mkdir(parents=True, exist_ok=True)
@@ -64,8 +70,10 @@ class Patch:
 
 
 def read_patch(given: Path, chosen: Sequence[str], nodes: Mapping[str, int], version: str) -> Patch:
-    """`chosen` are the values of `--patched`, and `nodes` those of the cluster. Raises `UsageError`."""
-    names = [name.strip() for each in chosen for name in each.split(",")] or list(nodes)
+    """Read the classes for the nodes that `--patched` names, or else for all `nodes`. Raise `UsageError` for bad
+    input.
+    """
+    names = [name.strip() for option in chosen for name in option.split(",")] or list(nodes)
     for name in names:
         if name not in nodes:
             raise UsageError(f"--patched: this cluster has no node {name!r}", instead=nearest(name, nodes))

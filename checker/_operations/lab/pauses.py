@@ -1,6 +1,8 @@
-"""A cluster driven by signals alone, with no relay and Kafka's default timeouts, and the re-election loss on it.
+"""Drives a real cluster by signals alone, with no proxy (relay) and Kafka's default timeouts, for `lab run --pauses`.
 
-Signals cannot order single messages, so that loss is one schedule for one trace, and not a translation of steps.
+This shows that the re-election loss needs no control over the network. In that bug, a re-elected leader acknowledges a
+record by a follower's old fetch offset, although the follower has truncated the record meanwhile. Signals cannot order
+single messages, so this is a hand-written schedule for that one trace.
 """
 
 from __future__ import annotations
@@ -43,16 +45,19 @@ def _roles(plan: Plan) -> dict[str, str] | None:
     if plan._is_scenario:
         return None
     leader = plan.start["quorum"]["leader"]
-    others = [name for name in plan.start["replicas"] if name != leader]
-    if len(others) != 2 or plan.start["replicas"][leader]["log"]:
+    followers = [name for name in plan.start["replicas"] if name != leader]
+    if len(followers) != 2 or plan.start["replicas"][leader]["log"]:
         return None
-    choices = (dict(zip("abc", (leader, *order), strict=True)) for order in (others, others[::-1]))
+    choices = (dict(zip("abc", (leader, *order), strict=True)) for order in (followers, followers[::-1]))
     steps = [move.text for move in plan.moves]
-    return next((roles for roles in choices if steps == [each.format(**roles) for each in _STEPS]), None)
+    return next((roles for roles in choices if steps == [template.format(**roles) for template in _STEPS]), None)
 
 
 def with_pauses(plan: Plan) -> Plan:
-    """Each move stands for several steps of the trace. Raises `UsageError` for any other trace, and a control run."""
+    """Replace the plan's steps by five phases of signals, each compared with the trace's state after its last step.
+
+    Raise `UsageError` for any other trace, and with --control.
+    """
     roles = _roles(plan)
     if roles is None:
         raise UsageError("--pauses can only force the re-election loss", instead="Run kafka-4.3-NoAcknowledgedLoss")
@@ -66,7 +71,10 @@ def with_pauses(plan: Plan) -> Plan:
         ("SIGCONT {a}", Pauser.resume_a, 10),
         ("SIGKILL {a}; SIGCONT {b}", Pauser.kill_a, 12),
     )
-    moves = (Move("signals", text.format(**roles), (act,), plan.moves[last - 1].state) for text, act, last in phases)
+    moves = (
+        Move("signals", text.format(**roles), (operation,), plan.moves[last_step - 1].state)
+        for text, operation, last_step in phases
+    )
     settings = replace(plan.settings, _has_relay=False)
     return replace(plan, settings=settings, setup=(partial(Pauser.boot, a=a, b=b, c=c),), moves=tuple(moves))
 

@@ -1,4 +1,10 @@
-"""Translates a trace into operations on a cluster, or names the steps that cannot be forced. Starts nothing."""
+"""Translates a model's trace into operations on real brokers, or names the steps that cannot be forced.
+
+For example, `fence(B)` becomes a call of `Driver.fence`, which withholds B's heartbeats. Nothing is started here, so
+`tidegauge lab run` can refuse a trace at once. Controls are the user's --control options, which should prevent the
+violation. In the model's states, `quorum` is the controller's view. A `Position` is a step within its trace, with its
+arguments as `given`.
+"""
 
 from __future__ import annotations
 
@@ -75,7 +81,7 @@ class Plan:
 
 
 def plan_for(stored: StoredTrace, version: str, controls: Mapping[str, str]) -> Plan:
-    """Raises `UsageError` for a trace that cannot be run."""
+    """Adapt the trace to the release, and plan its setup and steps. Raise `UsageError` if it cannot be run."""
     notes = []
     rules = _kraft_source(stored).rules
     if rules.has_eligible_replicas and not release(version).supports_elr:
@@ -83,30 +89,30 @@ def plan_for(stored: StoredTrace, version: str, controls: Mapping[str, str]) -> 
         notes.append("This Kafka has no ELR. The model without it has the same trace, and gives the predictions.")
     trace = stored.trace
     source = _kraft_source(stored)
-    violates = trace.predicate.name if trace.is_counterexample and not trace.is_of_witness else None
-    if violates and source.rules.isr_messages == "separate":
+    violated_property = trace.predicate.name if trace.is_counterexample and not trace.is_of_witness else None
+    if violated_property and source.rules.isr_messages == "separate":
         trace, note = rescheduled(trace)
         if note:
             notes.append(note)
     states: Sequence[ModelState] = [to_json(trace.protocol, state) for state in trace.states]
     steps: Sequence[fitting.Step] = [(step.action, parameters_of(trace.protocol, step)) for step in trace.steps]
-    texts = [f"{action}({', '.join(map(_argument, given.values()))})" for action, given in steps]
+    texts = [f"{action}({', '.join(map(_argument, arguments.values()))})" for action, arguments in steps]
     shrinks = any(action in SHRINKS for action, _ in steps)
     settings = settings_for(source.rules, source.size.min_insync, version, controls, shrinks)
     settings = maintenance.equipped(settings, states, steps)
     _require_effect(controls, steps)
     if not settings._announces_stops:
         notes.append("The brokers have controlled.shutdown.enable=false, because an unfenced one stops unannounced.")
-    early = None
+    early_elections = None
     if elects_in_own_step(source.rules):
-        states, steps, early = fitting.automatic_elections(states, steps, settings.values[UNCLEAN] == "true")
-    if early:
+        states, steps, early_elections = fitting.automatic_elections(states, steps, settings.values[UNCLEAN] == "true")
+    if early_elections:
         notes.append(f"elect_by_hand stands for {UNCLEAN}=true, with which Kafka elects at once. {_SKIPPED_EPOCH}")
     replaced = _replaced(states[0], steps)
     setup = tuple(_setup(states[0], replaced, source.size.min_insync))
     flushes = source.rules.flush == "before-it-counts"
-    moves = _moves(_Trace(states, steps, texts, replaced, early, _retries(states, steps), flushes, settings))
-    return Plan(stored.spec.name, settings, states[0], setup, moves, _violates=violates, _notes=tuple(notes))
+    moves = _moves(_Trace(states, steps, texts, replaced, early_elections, _retries(states, steps), flushes, settings))
+    return Plan(stored.spec.name, settings, states[0], setup, moves, _violates=violated_property, _notes=tuple(notes))
 
 
 def _require_effect(controls: Mapping[str, str], steps: Sequence[fitting.Step]) -> None:
@@ -125,8 +131,12 @@ def _argument(value: object) -> str:
 
 @dataclass(frozen=True, slots=True)
 class _Trace:
-    """`early` is None if an operator forces unclean elections. See `_replaced` and `_retries` for those fields.
-    `flushes`: the trace has flush.messages=1."""
+    """A trace with the facts that planning needs.
+
+    `replaced` is the replica that the first step replaces. `early_elections` has the new leader for each step in which
+    Kafka elects ahead of the model, and is None if an operator forces unclean elections. `retries` has the step at
+    which a record is sent again. `flushes` means flush.messages=1.
+    """
 
     states: Sequence[ModelState]
     steps: Sequence[fitting.Step]
@@ -140,40 +150,40 @@ class _Trace:
 
 def _moves(trace: _Trace) -> tuple[Move, ...]:
     moves = []
-    refused = []
+    refusals = []
     for number, ((action, _), text) in enumerate(zip(trace.steps, trace.texts, strict=True), start=1):
         try:
             moves.append(Move(action, text, tuple(_in_context(trace, number)), trace.states[number]))
         except CannotForce as reason:
-            refused.append(f"Step {number}, {text}: {reason}")
-    if refused:
-        more = f". {len(refused) - _MOST_NAMED} more follow" if len(refused) > _MOST_NAMED else ""
-        raise UsageError("this trace cannot be forced on a cluster", why=". ".join(refused[:_MOST_NAMED]) + more)
+            refusals.append(f"Step {number}, {text}: {reason}")
+    if refusals:
+        more = f". {len(refusals) - _MOST_NAMED} more follow" if len(refusals) > _MOST_NAMED else ""
+        raise UsageError("this trace cannot be forced on a cluster", why=". ".join(refusals[:_MOST_NAMED]) + more)
     return tuple(moves)
 
 
 def _in_context(trace: _Trace, number: int) -> Iterator[Operation]:
     """The operations of a step, with what other steps require of it."""
-    action, given = trace.steps[number - 1]
+    action, arguments = trace.steps[number - 1]
     history = trace.states[:number]
     if trace.flushes and action == "lose_power" and view_of(history[-1]).logs != view_of(trace.states[number]).logs:
         raise CannotForce(f"with {FLUSH}=1, lab cannot stop a broker between an append and its flush")
     if trace.early and number in trace.early and len(fitting.candidates(trace.states[number])) > 1:
         yield partial(Driver.prefer, broker=broker_id(trace.early[number]))
-    at = Position(trace.states, trace.steps, number, trace.settings.controls)
-    yield from messages.preparations(at)
+    position = Position(trace.states, trace.steps, number, trace.settings.controls)
+    yield from messages.preparations(position)
     if trace.replaced and number == 1:
         yield from _complete_replacement(history[0], trace.replaced)
     elif action == "write" and (value := _next_value(history[-1])) in trace.retries:
-        yield partial(Driver._write_idempotently, leader=broker_id(given["leader"]), value=value)
+        yield partial(Driver._write_idempotently, leader=broker_id(arguments["leader"]), value=value)
     elif action != "elect_by_hand" or trace.early is None:
-        yield from _operations(at, trace.settings)
-    yield from messages.consequences(at)
-    if METADATA in at.controls:
+        yield from _operations(position, trace.settings)
+    yield from messages.consequences(position)
+    if METADATA in position.controls:
         yield partial(Driver._deliver_all_metadata)
     for value, step in trace.retries.items():
         if step == number:
-            yield partial(Driver._retry, leader=broker_id(given["leader"]), value=value)
+            yield partial(Driver._retry, leader=broker_id(arguments["leader"]), value=value)
 
 
 def _retries(states: Sequence[ModelState], steps: Sequence[fitting.Step]) -> dict[str, int]:
@@ -181,16 +191,16 @@ def _retries(states: Sequence[ModelState], steps: Sequence[fitting.Step]) -> dic
     request, while it leads. Any other acknowledgement takes a retry: this gives the step for each such record."""
     waiting_at: dict[str, str | None] = {}
     retries = {}
-    for number, (action, given) in enumerate(steps, start=1):
+    for number, (action, arguments) in enumerate(steps, start=1):
         state = states[number]
         if action == "write":
-            waiting_at[_next_value(states[number - 1])] = given["leader"]
+            waiting_at[_next_value(states[number - 1])] = arguments["leader"]
         for value, name in list(waiting_at.items()):
             if name and (state["replicas"][name]["leader"] != name or not state["replicas"][name].get("up", True)):
                 waiting_at[value] = None
             if value in view_of(state).acknowledged:
                 broker = waiting_at.pop(value)
-                if "leader" in given and broker != given["leader"]:
+                if "leader" in arguments and broker != arguments["leader"]:
                     retries[value] = number
     return retries
 
@@ -220,8 +230,12 @@ def _replaced(start: ModelState, steps: Sequence[tuple[str, Mapping[str, Any]]])
     quorum = start["quorum"]
     if len(quorum.get("adding", ())) != 1 or not steps or steps[0][0] != "remove_replica":
         return None
-    old: str = steps[0][1]["replica"]
-    return old if old not in quorum["adding"] and {old, *quorum["adding"]} <= set(quorum["isr"]) else None
+    old_replica: str = steps[0][1]["replica"]
+    return (
+        old_replica
+        if old_replica not in quorum["adding"] and {old_replica, *quorum["adding"]} <= set(quorum["isr"])
+        else None
+    )
 
 
 def _first_leader(start: ModelState, replaced: str | None) -> int:
@@ -239,8 +253,8 @@ def _is_constructible(start: ModelState, replaced: str | None, min_isr: int) -> 
         bool(replaced or not quorum.get("adding"))
         and set(quorum["isr"]) == replicas.keys() - quorum["fenced"]
         and (not quorum["fenced"] or len(quorum["isr"]) >= min_isr)
-        and all(values_in(start, name) == log and not own.get("clean") for name, own in replicas.items())
-        and not any(own.get("log_start") for own in replicas.values())
+        and all(values_in(start, name) == log and not replica.get("clean") for name, replica in replicas.items())
+        and not any(replica.get("log_start") for replica in replicas.values())
         and all(start["acknowledged"][value] is not None for value in log)
     )
 
@@ -256,7 +270,7 @@ def _setup(start: ModelState, replaced: str | None, min_isr: int) -> Iterator[Op
     leader = _first_leader(start, replaced)
     log = values_in(start, quorum["leader"])
     assigned = [broker_id(name) for name in start["replicas"] if name not in quorum.get("adding", ())]
-    followers = [each for each in assigned if each != leader]
+    followers = [broker for broker in assigned if broker != leader]
 
     def catch_up(follower: int) -> list[Operation]:
         return [partial(Driver.fetch, follower=follower, leader=leader)] * (len(log) + 1)
@@ -266,16 +280,16 @@ def _setup(start: ModelState, replaced: str | None, min_isr: int) -> Iterator[Op
     if log:
         for follower in followers:
             yield from catch_up(follower)
-    for name, own in start["replicas"].items():
-        if not own.get("up", True):
+    for name, replica in start["replicas"].items():
+        if not replica.get("up", True):
             yield partial(Driver.crash, broker=broker_id(name))
     yield from (partial(Driver.fence, broker=broker_id(name)) for name in quorum["fenced"])
     if replaced:
-        new = broker_id(quorum["adding"][0])
-        yield partial(Driver.reassign, add=new, remove=broker_id(replaced))
+        new_broker = broker_id(quorum["adding"][0])
+        yield partial(Driver.reassign, add=new_broker, remove=broker_id(replaced))
         yield partial(Driver.prefer, broker=broker_id(quorum["leader"]))
-        yield from (partial(Driver.deliver_metadata, broker=each) for each in (leader, new))
-        yield from catch_up(new)
+        yield from (partial(Driver.deliver_metadata, broker=broker) for broker in (leader, new_broker))
+        yield from catch_up(new_broker)
     if "consumer" in start:
         yield partial(Driver._start_consumer)
 
@@ -290,25 +304,25 @@ def _complete_replacement(start: ModelState, replaced: str) -> list[Operation]:
 
 def _operations(at: Position, settings: Settings) -> list[Operation]:
     action = at.action
-    given = at.given
+    arguments = at.given
     history = at.states[: at.number]
-    if (found := messages.operations(at)) is not None:
-        return found
-    if (found := maintenance.operations(at, settings)) is not None:
-        return found
+    if (operations := messages.operations(at)) is not None:
+        return operations
+    if (operations := maintenance.operations(at, settings)) is not None:
+        return operations
     if action in SHRINKS:
-        others = _keep_in_sync(at.before, given["leader"], leaving(given))
-        proposed = partial(Driver.await_isr_request, leader=at.broker("leader"))
-        return [*others, *_refresh(at.before, given["leader"]), proposed]
+        catch_up_fetches = _keep_in_sync(at.before, arguments["leader"], leaving(arguments))
+        await_proposal = partial(Driver.await_isr_request, leader=at.broker("leader"))
+        return [*catch_up_fetches, *_refresh(at.before, arguments["leader"]), await_proposal]
     if action.startswith("consumer_"):
-        return _of_consumer(action, given)
-    if "follower" in given and "leader" in given:
-        return _between_replicas(action, given, history)
-    if "leader" in given:
-        return _of_leader(action, given, history)
+        return _of_consumer(action, arguments)
+    if "follower" in arguments and "leader" in arguments:
+        return _between_replicas(action, arguments, history)
+    if "leader" in arguments:
+        return _of_leader(action, arguments, history)
     if action in ("remove_replica", "assign_replica", "assign_replica_and_elect", "delete_log"):
         return _of_reassignment(at)
-    if "replica" in given:
+    if "replica" in arguments:
         return _of_broker(at)
     raise CannotForce(_NO_OPERATION)
 
@@ -326,20 +340,20 @@ def _of_consumer(action: str, given: Mapping[str, Any]) -> list[Operation]:
 
 def _of_broker(at: Position) -> list[Operation]:
     action = at.action
-    given = at.given
+    arguments = at.given
     state = at.before
     broker = at.broker("replica")
     match action:
         case "crash" | "lose_power":
-            return [partial(Driver.crash, broker=broker, kept=given.get("kept"))]
+            return [partial(Driver.crash, broker=broker, kept=arguments.get("kept"))]
         case "flush":  # it only limits what a later power loss removes
             return []
         case "fence" | "fence_leader" | "fence_leader_and_elect":
             return [*maintenance.preference(at), partial(Driver.fence, broker=broker)]
         case "delete_records":
-            if state["replicas"][given["replica"]]["leader"] != given["replica"]:
+            if state["replicas"][arguments["replica"]]["leader"] != arguments["replica"]:
                 raise CannotForce("only retention deletes at a follower, and lab sends DeleteRecords to leaders")
-            return [partial(Driver._delete_records, leader=broker, offset=given["offset"])]
+            return [partial(Driver._delete_records, leader=broker, offset=arguments["offset"])]
         case "unfence" | "unfence_and_elect":
             return [partial(Driver.unfence, broker=broker)]
         case "register" | "register_cleanly" | "register_uncleanly" | "register_uncleanly_and_elect":
@@ -356,7 +370,7 @@ def _of_leader(action: str, given: Mapping[str, Any], history: Sequence[ModelSta
             return [partial(Driver.write, leader=leader, value=_next_value(history[-1]))]
         case "advance_high_watermark" | "acknowledge_by_offset":  # Kafka does so as soon as it can
             return []
-        case "leader_reads_min_insync":  # see `messages.consequences`
+        case "leader_reads_min_insync":  # `messages.plan_after_step` delivers the metadata
             return []
         case "become_leader":
             step = metadata.steps_in(given["epoch"], history)[0]
@@ -426,11 +440,11 @@ def _refresh(state: ModelState, leader: str | None) -> list[Operation]:
 
 def _keep_in_sync(state: ModelState, leader: str, removed: Sequence[str]) -> Iterator[Operation]:
     """A leader drops all lagging followers at once, so the others must be seen at its log end."""
-    own = state["replicas"][leader]
-    for name in own["isr"]:
-        other = state["replicas"][name]
-        if name in (leader, *removed) or own["positions"][name] == len(own["log"]):
+    replica = state["replicas"][leader]
+    for name in replica["isr"]:
+        follower = state["replicas"][name]
+        if name in (leader, *removed) or replica["positions"][name] == len(replica["log"]):
             continue
-        if other["log"] != own["log"] or other["leader_epoch"] != own["leader_epoch"]:
+        if follower["log"] != replica["log"] or follower["leader_epoch"] != replica["leader_epoch"]:
             raise CannotForce(f"{name} lags too, and Kafka would remove both followers at once")
         yield partial(Driver.fetch, follower=broker_id(name), leader=broker_id(leader))

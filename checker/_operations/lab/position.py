@@ -1,4 +1,6 @@
-"""A step within its trace, as the parts of the planner see it."""
+"""A step with the trace around it, which `tidegauge lab` needs to translate the step into operations on real
+brokers.
+"""
 
 from __future__ import annotations
 
@@ -14,12 +16,12 @@ Operations: TypeAlias = list[Callable[[Any], None]]
 
 
 class CannotForce(Exception):
-    """The message says why."""
+    """Real brokers cannot be made to take a step of the model. The message says why."""
 
 
 @dataclass(frozen=True, slots=True)
 class Position:
-    """Step `number`, counted from 1. `controls` are those of a control run."""
+    """Step `number` of a trace, counted from 1. `controls` holds the user's --control options, such as acks=all."""
 
     states: Sequence[ModelState]
     steps: Sequence[Step]
@@ -32,6 +34,7 @@ class Position:
 
     @property
     def given(self) -> Mapping[str, Any]:
+        """The step's arguments, by the names of its action's parameters."""
         return self.steps[self.number - 1][1]
 
     @property

@@ -1,4 +1,7 @@
-"""What a state of the model says about a real cluster."""
+"""Derives from a state of the model what a real cluster should show, so that `tidegauge lab` can compare the two.
+
+In a state, `quorum` is the controller's view of the partition. The model's record 0 is the value "m0" in Kafka.
+"""
 
 from __future__ import annotations
 
@@ -29,8 +32,9 @@ class View:
 
 
 def values_in(state: ModelState, replica: str) -> tuple[str, ...]:
-    own = state["replicas"][replica]
-    return tuple(f"m{record['id']}" for record in own["log"][own.get("log_start", 0) :])
+    """Return the values in the replica's log, from its log start offset on."""
+    replica_state = state["replicas"][replica]
+    return tuple(f"m{record['id']}" for record in replica_state["log"][replica_state.get("log_start", 0) :])
 
 
 def deleted_in(state: ModelState) -> tuple[str, ...]:
@@ -40,8 +44,8 @@ def deleted_in(state: ModelState) -> tuple[str, ...]:
 def _consumed_in(state: ModelState) -> tuple[str, ...]:
     if "consumer" not in state:
         return ()
-    read = state["consumer"]["position"]["read"].values()
-    return tuple(f"m{record['id']}" for record in read if record["id"] is not None)
+    read_records = state["consumer"]["position"]["read"].values()
+    return tuple(f"m{record['id']}" for record in read_records if record["id"] is not None)
 
 
 def view_of(state: ModelState) -> View:
@@ -83,20 +87,22 @@ def epoch_answers(state: ModelState) -> Iterator[tuple[str, int, int, EpochAnswe
     have learned of the state's leader."""
     quorum = state["quorum"]
     leader = quorum["leader"]
-    now = quorum["leader_epoch"]
-    own = state["replicas"][leader]
-    end = len(own["log"])
-    model = EpochCaches(epochs=now + 2, log_size=end + 1)
-    cache = [[int(epoch), start] for epoch, start in own["epoch_cache"].items() if start is not None]
-    if own["leader_epoch"] != now:
-        cache = model.answer({"cache": cache, "ask": "assign", "epoch": now, "offset": end})
-    for epoch in range(now + 2):
-        found, offset = model.answer({"cache": cache, "ask": "end_offset_for", "epoch": epoch, "offset": end})
-        yield leader, now, epoch, (found, offset)
+    current_epoch = quorum["leader_epoch"]
+    replica_state = state["replicas"][leader]
+    log_end = len(replica_state["log"])
+    model = EpochCaches(epochs=current_epoch + 2, log_size=log_end + 1)
+    cache = [[int(epoch), start] for epoch, start in replica_state["epoch_cache"].items() if start is not None]
+    if replica_state["leader_epoch"] != current_epoch:
+        cache = model.answer({"cache": cache, "ask": "assign", "epoch": current_epoch, "offset": log_end})
+    for epoch in range(current_epoch + 2):
+        answer_epoch, offset = model.answer(
+            {"cache": cache, "ask": "end_offset_for", "epoch": epoch, "offset": log_end}
+        )
+        yield leader, current_epoch, epoch, (answer_epoch, offset)
     # The model's guards refuse the remaining requests; KIP-320 names the errors.
-    if now:
-        yield leader, now - 1, now - 1, "FENCED_LEADER_EPOCH"
-    yield leader, now + 1, now, "UNKNOWN_LEADER_EPOCH"
+    if current_epoch:
+        yield leader, current_epoch - 1, current_epoch - 1, "FENCED_LEADER_EPOCH"
+    yield leader, current_epoch + 1, current_epoch, "UNKNOWN_LEADER_EPOCH"
     for name in state["replicas"]:
         if name != leader and name not in quorum.get("removed", ()):
-            yield name, now, now, "NOT_LEADER_OR_FOLLOWER"
+            yield name, current_epoch, current_epoch, "NOT_LEADER_OR_FOLLOWER"

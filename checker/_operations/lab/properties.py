@@ -1,4 +1,8 @@
-"""Whether clients saw a property violated, judged by Kafka's responses and never by the model or a broker's disk."""
+"""Decides whether clients saw a property violated on the real cluster, at the end of `tidegauge lab run`.
+
+Only Kafka's responses count, and never the model or a broker's disk. A reproduced violation is therefore one that an
+application could notice.
+"""
 
 from __future__ import annotations
 
@@ -69,39 +73,41 @@ class Violation:
 def judge(name: str, history: History) -> Violation:
     if name not in OBSERVERS:
         return Violation(name, "not-checked", "none of the requests that lab sends as a client can show it")
-    observer, otherwise = OBSERVERS[name]
+    observer, no_evidence_text = OBSERVERS[name]
     evidence = next(observer(history), None)
-    return Violation(name, "observed", evidence) if evidence else Violation(name, "not-observed", otherwise)
+    return Violation(name, "observed", evidence) if evidence else Violation(name, "not-observed", no_evidence_text)
 
 
 def _lost(history: History) -> Iterator[str]:
-    kept = {*history.reads[-1].records.values(), *history.deleted}
-    if lost := [value for value in history.acknowledged if value not in kept]:
+    accounted_for = {*history.reads[-1].records.values(), *history.deleted}
+    if lost := [value for value in history.acknowledged if value not in accounted_for]:
         evidence = f"Kafka acknowledged {listed(lost)}, which a consumer did not find after recovery"
         end = history.deleted_below
-        if below := [f"{value} at offset {at}" for value in lost if (at := history.offsets.get(value, end)) < end]:
+        if lost_in_deleted_range := [
+            f"{value} at offset {offset}" for value in lost if (offset := history.offsets.get(value, end)) < end
+        ]:
             evidence += (
-                f". It acknowledged {listed(below)}, and DeleteRecords was asked to remove everything below offset "
+                f". It acknowledged {listed(lost_in_deleted_range)}, and DeleteRecords was asked to remove everything below offset "
                 f"{end}. But the leader that did so had {listed(history.deleted)} there"
             )
         yield evidence
 
 
 def _replaced(history: History) -> Iterator[str]:
-    first: dict[int, Read] = {}
+    first_read_by_offset: dict[int, Read] = {}
     for read in history.reads:
         for offset, value in read.records.items():
-            earlier = first.setdefault(offset, read)
-            if (old := earlier.records[offset]) != value:
-                yield f"at offset {offset}, consumers read {old} {earlier.place}, and {value} {read.place}"
+            earlier = first_read_by_offset.setdefault(offset, read)
+            if (old_value := earlier.records[offset]) != value:
+                yield f"at offset {offset}, consumers read {old_value} {earlier.place}, and {value} {read.place}"
 
 
 def _rolled_back(history: History) -> Iterator[str]:
     yield from _replaced(history)
-    final = history.reads[-1].records
+    final_records = history.reads[-1].records
     for read in history.reads:
         for offset, value in read.records.items():
-            if offset not in final and value not in history.deleted:
+            if offset not in final_records and value not in history.deleted:
                 yield f"a consumer read {value} {read.place}, and did not find it after recovery"
 
 
@@ -123,13 +129,13 @@ def _latest_went_back(history: History) -> Iterator[str]:
 
 def _missed_truncation(history: History) -> Iterator[str]:
     consumer = history.consumer
-    final = history.reads[-1].records
+    final_log = history.reads[-1].records
     if consumer is None or consumer.error or consumer.resumed_at is None:
         return
     for offset, value in consumer.records.items():
-        if final.get(offset, value) != value:
+        if final_log.get(offset, value) != value:
             yield (
-                f"the Java consumer read {value} at offset {offset}, where the log now has {final[offset]}, and went "
+                f"the Java consumer read {value} at offset {offset}, where the log now has {final_log[offset]}, and went "
                 f"on to read offset {consumer.resumed_at} without an exception or a rewind"
             )
 

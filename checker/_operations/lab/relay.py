@@ -1,8 +1,8 @@
-"""A TCP relay in front of every node, which holds messages until a step of the trace lets them through.
+"""A TCP proxy in front of every Kafka node, with which `tidegauge lab` holds messages until a trace's step needs them.
 
 Signals alone cannot order single fetches, or keep a running broker from reading the metadata log. The relay delays and
 drops messages, shortens metadata responses at a batch boundary and repeats heartbeats. It can close a connection and
-deliver its request later. It invents nothing.
+deliver its request later. It never invents a message.
 """
 
 from __future__ import annotations
@@ -21,6 +21,7 @@ from tidegauge.checker._operations.lab import wire
 from tidegauge.checker._operations.lab.consumer import CLIENT_ID
 from tidegauge.checker._operations.lab.settings import CONTROLLER, HOST
 
+# Kafka's API keys.
 FETCH: Final = 1
 ALTER_PARTITION: Final = 56
 HEARTBEAT: Final = 63
@@ -98,15 +99,22 @@ class Relay:
         self._exchanges: list[Exchange] = []
         self._closed = threading.Event()
         self._listeners = {socket.create_server((HOST, 0)): node for node in targets}
-        self.ports: dict[int, int] = {node: each.getsockname()[1] for each, node in self._listeners.items()}
+        self.ports: dict[int, int] = {node: listener.getsockname()[1] for listener, node in self._listeners.items()}
         self._acceptor = _spawn(self._accept)
         for link in self.links.values():
             _spawn(self._keep_session, link)
 
     def held(self, key: int, sender: int, receiver: int) -> Exchange | None:
         """A request that has not been forwarded, and whose sender is still waiting."""
-        found = (each for each in self._exchanges if (each.key, each.sender, each.receiver) == (key, sender, receiver))
-        return next((each for each in found if not each.forward.is_set() and not _has_hung_up(each.client)), None)
+        matches = (
+            exchange
+            for exchange in self._exchanges
+            if (exchange.key, exchange.sender, exchange.receiver) == (key, sender, receiver)
+        )
+        return next(
+            (exchange for exchange in matches if not exchange.forward.is_set() and not _has_hung_up(exchange.client)),
+            None,
+        )
 
     def open(self) -> None:
         """Let all messages through from now on."""
@@ -142,14 +150,15 @@ class Relay:
 
     def _respond(self, frame: bytes, client: socket.socket, server: socket.socket, receiver: int) -> bytes | None:
         request = Decoder(frame)
+        # the header: API key, version and correlation id
         key, version, _ = map(request.number, "hhi")
         client_id = request.take(max(request.number("h"), 0))
         if client_id == CLIENT_ID.encode() and self.holding:
             if receiver != self._consumer_reaches:
                 raise ConnectionAbortedError
             self._consumer_fetched |= key == FETCH
-        named = _SENDER.fullmatch(client_id)
-        sender = int(named[1]) if named else CONTROLLER
+        sender_match = _SENDER.fullmatch(client_id)
+        sender = int(sender_match[1]) if sender_match else CONTROLLER
         link = self.links.get(sender)
         if link is None:
             return _round_trip(server, frame)
@@ -163,9 +172,9 @@ class Relay:
 
     def _metadata(self, link: Link, frame: bytes, version: int, server: socket.socket) -> bytes:
         # A limit raised during the round trip must not apply: the response may have only some of the batches below it.
-        earlier = link.metadata_limit
+        earlier_limit = link.metadata_limit
         response = _round_trip(server, frame)
-        limit = link.metadata_limit if earlier is None else earlier
+        limit = link.metadata_limit if earlier_limit is None else earlier_limit
         shortened = response if limit is None else wire.shorten_fetch(response, version, limit)
         if shortened != response:
             self._closed.wait(_METADATA_SECONDS)  # the broker asks again at once
@@ -197,6 +206,8 @@ class Relay:
 
 
 def _heartbeat(link: Link, request: Decoder, frame: bytes, server: socket.socket) -> bytes | None:
+    """Remember a heartbeat, and forward it if the link allows. Return None to leave the broker without a response."""
+    # skip the header's tagged fields
     request.tagged()
     _, broker_epoch, offset, wants_fence, wants_shutdown = map(request.number, "iqqbb")
     if broker_epoch <= link.ended_epoch:

@@ -1,4 +1,9 @@
-"""The report of `tidegauge lab run`: predicted beside observed."""
+"""Formats the result of `tidegauge lab run`: what the model's trace predicts, beside what real brokers did.
+
+A scenario is a fixed script with no trace, and so has no predictions. A control run repeats the faults with a
+protective setting, and a patched run with the user's classes. Steps are forced either by a relay (a proxy that holds
+messages) or by signals.
+"""
 
 from __future__ import annotations
 
@@ -48,9 +53,9 @@ def lab_document(result: LabResult) -> dict[str, Any]:
         "follows_trace": result._follows_trace,
         "violation": asdict(result.violation) if result.violation else None,
         "forced_by": "relay" if result.settings._has_relay else "signals",
-        "interventions": [asdict(each) for each in result.interventions],
-        "pauses": [asdict(each) for each in result.pauses],
-        "reads": [asdict(each) for each in result._history.reads],
+        "interventions": [asdict(intervention) for intervention in result.interventions],
+        "pauses": [asdict(pause) for pause in result.pauses],
+        "reads": [asdict(read) for read in result._history.reads],
         "acknowledged_at": dict(result._history.offsets),
         "consumer": asdict(result._history.consumer) if result._history.consumer else None,
         "notes": list(result._notes),
@@ -105,16 +110,21 @@ def _row(label: str, predicted: str, observed: str, differs: bool) -> list[Piece
 
 def _steps(result: LabResult) -> Iterator[Line | list[Piece]]:
     """Under each step, the values that it changed on either side."""
-    shown: dict[str, tuple[str, str]] = {}
+    last_shown: dict[str, tuple[str, str]] = {}
     for number, step in enumerate(result.steps, start=1):
         yield line(f"{number:>3} {step.step}")
-        for (label, fields, ours), (_, _, theirs) in zip(_cells(step.predicted), _cells(step.observed), strict=True):
-            if shown.get(label, ("none", "none")) != (ours, theirs):
-                shown[label] = ours, theirs
-                yield _row(label, ours, theirs, ours != theirs and not fields.isdisjoint(step.differences))
+        for (label, fields, predicted), (_, _, observed) in zip(
+            _cells(step.predicted), _cells(step.observed), strict=True
+        ):
+            if last_shown.get(label, ("none", "none")) != (predicted, observed):
+                last_shown[label] = predicted, observed
+                yield _row(
+                    label, predicted, observed, predicted != observed and not fields.isdisjoint(step.differences)
+                )
 
 
 def _cells(view: View) -> Iterator[tuple[str, set[str], str]]:
+    """Yield each row's label, the fields of the view that it shows, and its text."""
     yield "leader", {"leader", "leader_epoch"}, f"{view.leader or 'none'}, epoch {view.leader_epoch}"
     yield "ISR", {"isr"}, _names(view.isr)
     yield "ELR", {"elr"}, _names(view.elr)
@@ -132,10 +142,10 @@ def _ending(result: LabResult) -> Iterator[Line | list[Piece]]:
     if deletes:
         fields.append("deleted")
     for field in (*fields, "read_back", "lost"):
-        ours = _names(getattr(result.predicted, field)) if result.predicted else "no prediction"
-        theirs = _names(getattr(result.observed, field))
+        predicted = _names(getattr(result.predicted, field)) if result.predicted else "no prediction"
+        observed = _names(getattr(result.observed, field))
         is_compared = result.predicted is not None and field in ("read_back", "lost")
-        yield _row(field.replace("_", " "), ours, theirs, is_compared and ours != theirs)
+        yield _row(field.replace("_", " "), predicted, observed, is_compared and predicted != observed)
     if result._is_scenario:
         return
     if not result.queries:
@@ -149,34 +159,36 @@ def _ending(result: LabResult) -> Iterator[Line | list[Piece]]:
 
 def _tolerances(result: LabResult) -> Iterator[str]:
     """Explains the unequal values that do not count as differences."""
-    agreeing = [step for step in result.steps if not step.differences]
-    if any(step.predicted.acknowledged != step.observed.acknowledged for step in agreeing):
+    agreeing_steps = [step for step in result.steps if not step.differences]
+    if any(step.predicted.acknowledged != step.observed.acknowledged for step in agreeing_steps):
         yield "Kafka acknowledges as soon as it can; the model takes a separate step."
-    if any(step.predicted.consumed != step.observed.consumed for step in agreeing):
+    if any(step.predicted.consumed != step.observed.consumed for step in agreeing_steps):
         yield "The Java consumer reads as soon as it can; the model takes a separate step."
-    if names := sorted({name for step in agreeing for name in set(step.predicted.elr) ^ set(step.observed.elr)}):
+    if names := sorted({name for step in agreeing_steps for name in set(step.predicted.elr) ^ set(step.observed.elr)}):
         yield f"The ELR membership of {listed(names)} is not compared: it results from setting up the initial state."
 
 
 def _means(result: LabResult, width: int) -> Iterator[Line]:
     """What it took to force the run."""
     if result.settings._has_relay:
-        how = (
+        method = (
             "A relay delayed messages, with request timeouts raised to an hour. It repeated or withheld heartbeats, "
             "so that sessions expired only where a step has it."
         )
     else:
-        pauses = listed([f"{each.broker} for {each.seconds} s" for each in result.pauses])
-        how = "No relay, and Kafka's default timeouts." + (pauses and f" Paused: {pauses}.")
+        pauses = listed([f"{pause.broker} for {pause.seconds} s" for pause in result.pauses])
+        method = "No relay, and Kafka's default timeouts." + (pauses and f" Paused: {pauses}.")
     if not result.interventions:
-        yield from wrapped(f"{how} The run needed nothing but delays, pauses and kills.", width)
+        yield from wrapped(f"{method} The run needed nothing but delays, pauses and kills.", width)
         return
-    yield from wrapped(f"{how} Beyond delays, pauses and kills, the run needed:", width)
-    for each in result.interventions:
-        when = f"step {each.step}" if each.step else "setup"
-        first, *rest = wrapped(f"{when}, {each.kind.replace('-', ' ')}: {each.what}", width, margin="    ")
-        yield line(first.text[2:])
-        yield from rest
+    yield from wrapped(f"{method} Beyond delays, pauses and kills, the run needed:", width)
+    for intervention in result.interventions:
+        when = f"step {intervention.step}" if intervention.step else "setup"
+        first_line, *other_lines = wrapped(
+            f"{when}, {intervention.kind.replace('-', ' ')}: {intervention.what}", width, margin="    "
+        )
+        yield line(first_line.text[2:])
+        yield from other_lines
 
 
 def _names(names: Sequence[str]) -> str:
@@ -224,12 +236,12 @@ def _finding(result: LabResult, loss: str) -> str:
         return f"{control or ('As predicted' if result.as_predicted else 'Not as predicted')}: {loss}"
     name = violation.property
     if violation.outcome == "not-checked":
-        start = "Inconclusive" if result._follows_trace else "Not as predicted"
+        label = "Inconclusive" if result._follows_trace else "Not as predicted"
         claim = f"{name} was not checked"
     elif violation.outcome == "not-observed":
-        start = "Not reproduced"
+        label = "Not reproduced"
         claim = f"a violation of {name} was not observed"
     else:
-        start = "Reproduced" if result.as_predicted else "Not as predicted"
+        label = "Reproduced" if result.as_predicted else "Not as predicted"
         claim = f"{name} is violated"
-    return f"{control or start}: {claim}. {violation.evidence[0].upper()}{violation.evidence[1:]}"
+    return f"{control or label}: {claim}. {violation.evidence[0].upper()}{violation.evidence[1:]}"

@@ -1,4 +1,9 @@
-"""Runs a plan on a new cluster, and records what was predicted beside what was observed."""
+"""Runs a plan on a new Kafka cluster for `tidegauge lab run`, and records what was predicted beside what was observed.
+
+A plan has a move for each step of a model's trace: the operations that force the step, and the expected state. A
+scenario is a plan without a trace. After the last move all faults end, and a consumer reads back what has survived. A
+control run adds a protective setting, and a patched run the user's classes, so neither should lose anything.
+"""
 
 from __future__ import annotations
 
@@ -169,14 +174,16 @@ def _drive(plan: Plan, driver: RunningCluster, observer: Observer) -> LabResult:
         on_trace = on_trace and not steps[-1].differences
         observer.done(number, len(plan.moves), "steps")
     observer.phase("recovering")
-    last = plan.moves[-1].state if plan.moves else plan.start
-    surviving = None if plan._is_scenario else surviving_records(last)
-    predicted = None if surviving is None else Records(view_of(last).acknowledged, surviving, deleted_in(last))
+    final_state = plan.moves[-1].state if plan.moves else plan.start
+    surviving = None if plan._is_scenario else surviving_records(final_state)
+    predicted = (
+        None if surviving is None else Records(view_of(final_state).acknowledged, surviving, deleted_in(final_state))
+    )
     with _during("recovery"):
         read_back = driver.recover()
         queries = tuple(
             EpochQuery(name, current, epoch, answer, driver.epoch_end(broker_id(name), current, epoch))
-            for name, current, epoch, answer in (epoch_answers(last) if predicted and on_trace else ())
+            for name, current, epoch, answer in (epoch_answers(final_state) if predicted and on_trace else ())
         )
         history = driver._finish()
         accepts_writes = driver._accepts_writes() if plan.settings._patch else None
@@ -212,19 +219,23 @@ def _take(plan: Plan, move: Move, driver: RunningCluster, on_trace: bool) -> Ste
         operation(driver)
     if predicted and on_trace and plan.settings._has_relay:  # no operation of `Driver` waits for acknowledgements
         driver.poll(lambda: set(predicted.acknowledged) <= set(driver.acknowledged()))
+    # end the step
     driver.mark()
     driver._read_everywhere()
     observed = _observe(plan, driver)
     if predicted is None:
         return StepResult(move.text, observed, observed, ())
-    removed_too = set(predicted.isr) - set(observed.isr)
-    if on_trace and plan.settings.shrinks and move.action == "controller_alters_isr" and removed_too:
+    wrongly_removed = set(predicted.isr) - set(observed.isr)
+    if on_trace and plan.settings.shrinks and move.action == "controller_alters_isr" and wrongly_removed:
         raise LabError("the leader's lag timer expired out of turn, and it requested a different ISR")
     return StepResult(move.text, predicted, observed, differences(predicted, observed, _unknown_elr(plan)))
 
 
 def _unknown_elr(plan: Plan) -> frozenset[str]:
-    """Setting up a replacement leaves the brokers that start fenced in the ELR."""
+    """Return the brokers whose ELR membership is not compared.
+
+    Setting up the replacement of a replica leaves the brokers that start fenced in the ELR.
+    """
     quorum = plan.start["quorum"]
     if quorum.get("adding"):
         return frozenset(quorum["fenced"])

@@ -1,4 +1,9 @@
-"""Losses that are forced by a fixed sequence of operations, in place of a trace. Nothing is predicted for them."""
+"""Two losses of records that `tidegauge lab run` forces on real brokers by a fixed script, with no trace or prediction.
+
+In one, eligible leader replicas (ELR) are switched off while all brokers are down. In the other, a broker restarts
+during a move between its log directories. `Pauser` forces faults by signals, and `Driver` through a relay that holds
+messages.
+"""
 
 from __future__ import annotations
 
@@ -16,7 +21,7 @@ from tidegauge.model.kafka.releases import release
 
 DISABLED_ELR = "disabled-elr"
 ABANDONED_FUTURE_LOG = "abandoned-future-log"
-#: The controls of each scenario.
+#: The values of --control that each scenario accepts. A control repeats the faults with one condition changed.
 SCENARIOS: Final = {DISABLED_ELR: (f"{ELR}=0", f"{ELR}=1"), ABANDONED_FUTURE_LOG: (f"{METADATA}=on-time", f"{ELR}=0")}
 A, B, C = BROKERS = (1, 2, 3)
 
@@ -61,18 +66,22 @@ def _disabled_elr(is_switched: bool) -> Iterator[Move]:
 
 def _abandoned_future_log(is_late: bool) -> Iterator[Move]:
     def stop(broker: int) -> list[Operation]:
-        return [partial(each, broker=broker) for each in (Driver._begin_shutdown, Driver.fence, Driver._stop)]
+        return [partial(operation, broker=broker) for operation in (Driver._begin_shutdown, Driver.fence, Driver._stop)]
 
     def write(*numbers: int) -> list[Operation]:
         return [partial(Driver._replicate, leader=A, follower=B, value=f"m{number}") for number in numbers]
 
-    metadata = partial(Driver._deliver_all_metadata)
-    on_time = [] if is_late else [metadata]
-    yield _step("C stops cleanly", *stop(C), metadata)
+    deliver_metadata = partial(Driver._deliver_all_metadata)
+    timely_metadata = [] if is_late else [deliver_metadata]
+    yield _step("C stops cleanly", *stop(C), deliver_metadata)
     yield _step("m0 is written to A", *write(0))
-    yield _step("B starts a throttled move to its other directory", partial(Driver._begin_move, broker=B), *on_time)
+    yield _step(
+        "B starts a throttled move to its other directory", partial(Driver._begin_move, broker=B), *timely_metadata
+    )
     # The future log copies one record in about 11 seconds, and must still be behind when B stops.
-    yield _step("m1 to m12 are written to A", *write(*range(1, 13)), *on_time)
-    yield _step("A stops cleanly", *stop(A), *on_time)
+    yield _step("m1 to m12 are written to A", *write(*range(1, 13)), *timely_metadata)
+    yield _step("A stops cleanly", *stop(A), *timely_metadata)
     yield _step("B stops cleanly", *stop(B))
-    yield _step("B starts", *(partial(each, broker=B) for each in (Driver.restart, Driver.unfence)), metadata)
+    yield _step(
+        "B starts", *(partial(operation, broker=B) for operation in (Driver.restart, Driver.unfence)), deliver_metadata
+    )

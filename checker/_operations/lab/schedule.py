@@ -1,11 +1,13 @@
-"""Reorders a counterexample so that it postpones nothing that Kafka does at once. The result is replayed in the model.
+"""Reorders a counterexample so that it postpones nothing that Kafka does at once, and `tidegauge lab` can force it.
 
-The rules are those of Partition (4.3.1, read):
+For example, the model may advance the high watermark many steps after a fetch, which no real leader can be made to do.
+A depth-first search looks for an order that obeys Kafka's rules, and the result is replayed in the model. The rules
+were read in Kafka 4.3.1's Partition:
 
-- A leader asks to add a follower while it serves that follower's fetch, unless its metadata has the follower as fenced.
-- It advances the high watermark in the events of `_ADVANCING` and when a fetch offset changes, and at no other time.
-- It then also waits for an unfenced follower outside the ISR that has been caught up within the lag time.
-- It removes all lagging followers in one request.
+    - A leader asks to add a follower while serving its fetch, unless its metadata has the follower as fenced.
+    - It advances the high watermark only in the events of `_ADVANCING`, and when a fetch offset changes.
+    - It then also waits for an unfenced follower outside the ISR that has been caught up within the lag time.
+    - It removes all lagging followers in one request.
 """
 
 from __future__ import annotations
@@ -48,49 +50,53 @@ def leaving(given: Mapping[str, Any]) -> list[str]:
 
 
 def rescheduled(trace: Trace) -> tuple[Trace, str]:
-    """A counterexample to the same property, and a note if it is another one or if none was found."""
+    """Return a counterexample to the same property, with a note if the steps have changed or no order was found."""
     search = _Search(trace)
     original = [step_text(trace.protocol, step) for step in trace.steps]
     if search.accepts(original):
         return trace, ""
-    found = search.first(tuple(_with_detours(search, original)))
-    if found is None:
+    schedule = search.first(tuple(_with_detours(search, original)))
+    if schedule is None:
         return trace, "The trace postpones what Kafka does at once, and lab found no order of its steps without that."
-    for index in reversed(range(len(found))):
-        shorter = [*found[:index], *found[index + 1 :]]
-        if found.count(found[index]) > original.count(found[index]) and search.accepts(shorter):
-            found = shorter
-    again = replay(trace.protocol, trace.predicate, trace.states[0], [search.steps[text] for text in found])
-    changes = {"added": Counter(found) - Counter(original), "left out": Counter(original) - Counter(found)}
-    how = listed(["reordered", *(f"{steps.total()} {word}" for word, steps in changes.items() if steps)])
-    return again, f"To match when Kafka acts, the trace's steps were {how}. The model has the same violation that way."
+    # Drop the added steps that turn out to be unnecessary.
+    for index in reversed(range(len(schedule))):
+        shorter = [*schedule[:index], *schedule[index + 1 :]]
+        if schedule.count(schedule[index]) > original.count(schedule[index]) and search.accepts(shorter):
+            schedule = shorter
+    new_trace = replay(trace.protocol, trace.predicate, trace.states[0], [search.steps[text] for text in schedule])
+    changes = {"added": Counter(schedule) - Counter(original), "left out": Counter(original) - Counter(schedule)}
+    summary = listed(["reordered", *(f"{steps.total()} {word}" for word, steps in changes.items() if steps)])
+    return (
+        new_trace,
+        f"To match when Kafka acts, the trace's steps were {summary}. The model has the same violation that way.",
+    )
 
 
 def _with_detours(search: _Search, texts: Sequence[str]) -> Iterator[str]:
     """The steps, with those that Kafka may need around an ISR change."""
     trace = search.trace
     for text, state in zip(texts, trace.states, strict=False):
-        shown: ModelState = to_json(trace.protocol, state)
-        action, given = search.named(text)
-        around = [text]
+        state_json: ModelState = to_json(trace.protocol, state)
+        action, arguments = search.named(text)
+        nearby_steps = [text]
         if action in SHRINKS:
-            for name in _lagging(shown, given):
+            for name in _lagging(state_json, arguments):
                 fetches = ("fetch_nothing_if_matching", "send_fetch", "receive_nothing")
-                around[-1:-1] = [f"{each}(follower={name}, leader={given['leader']})" for each in fetches]
+                nearby_steps[-1:-1] = [f"{fetch}(follower={name}, leader={arguments['leader']})" for fetch in fetches]
         elif action == "propose_expansion":
-            name = given["follower"]
+            name = arguments["follower"]
             fetches = ("send_fetch", "fetch_nothing_if_matching", "fetch_unanswered")
-            around[:0] = [f"{each}(follower={name}, leader={given['leader']})" for each in fetches]
-            if name in shown["quorum"]["fenced"]:
-                around = [f"unfence(replica={name})", *around, f"fence(replica={name})"]
-        yield from (each for each in around if each in search.steps)
+            nearby_steps[:0] = [f"{fetch}(follower={name}, leader={arguments['leader']})" for fetch in fetches]
+            if name in state_json["quorum"]["fenced"]:
+                nearby_steps = [f"unfence(replica={name})", *nearby_steps, f"fence(replica={name})"]
+        yield from (step for step in nearby_steps if step in search.steps)
 
 
 def _lagging(state: ModelState, shrink: Mapping[str, Any]) -> list[str]:
     """The followers that are to stay, though the leader has not seen them at its log end."""
-    own = state["replicas"][shrink["leader"]]
-    staying = (name for name in own["isr"] if name not in (shrink["leader"], *leaving(shrink)))
-    return [name for name in staying if own["positions"][name] != len(own["log"])]
+    leader_state = state["replicas"][shrink["leader"]]
+    staying = (name for name in leader_state["isr"] if name not in (shrink["leader"], *leaving(shrink)))
+    return [name for name in staying if leader_state["positions"][name] != len(leader_state["log"])]
 
 
 @dataclass(frozen=True, slots=True)
@@ -108,7 +114,7 @@ class _Run:
 
 
 class _Search:
-    """Steps are given by their text."""
+    """Searches the orders that Kafka allows. A step is identified by its text, such as "fence(replica=B)"."""
 
     def __init__(self, trace: Trace) -> None:
         self.trace = trace
@@ -137,76 +143,80 @@ class _Search:
         stack = [(self._start, pool)]
         seen: set[object] = set()
         while stack and len(seen) < _MOST_SCHEDULES:
-            run, left = stack.pop()
+            run, unused_steps = stack.pop()
             if run.is_violated:
                 return list(run.texts)
-            key = run.state, left, run.fenced, run.caught_up, run.advancing, self._expansion(run)
+            key = run.state, unused_steps, run.fenced, run.caught_up, run.advancing, self._expansion(run)
             if key in seen:
                 continue
             seen.add(key)
-            for text in reversed(self._choices(run, left)):
-                index = left.index(text) if text in left else len(left)
-                stack.append((self._after(run, text), left[:index] + left[index + 1 :]))
+            for text in reversed(self._choices(run, unused_steps)):
+                index = unused_steps.index(text) if text in unused_steps else len(unused_steps)
+                stack.append((self._after(run, text), unused_steps[:index] + unused_steps[index + 1 :]))
         return None
 
     def _choices(self, run: _Run, wanted: Sequence[str]) -> list[str]:
+        """Return the steps that may come next. A step that Kafka takes at once goes before the available steps."""
         expansion = self._expansion(run)
-        optional = []
+        optional_steps = []
         if expansion:
-            given = self.named(expansion)[1]
-            if (given["leader"], given["follower"]) not in run.fenced:
+            arguments = self.named(expansion)[1]
+            if (arguments["leader"], arguments["follower"]) not in run.fenced:
                 return [expansion]
             before = run.shown[-2]
-            can_read_metadata = metadata.is_current(before, given["leader"])
-            if can_read_metadata and given["follower"] in fitting.candidates(before) and expansion in wanted:
-                optional = [expansion]
+            can_read_metadata = metadata.is_current(before, arguments["leader"])
+            if can_read_metadata and arguments["follower"] in fitting.candidates(before) and expansion in wanted:
+                optional_steps = [expansion]
         advance = f"advance_high_watermark(leader={run.advancing})"
         if run.advancing and self._is_enabled(run, advance) and not _waits(run, run.advancing):
-            return [*optional, advance]
-        free = (text for text in dict.fromkeys(wanted) if _is_forcible(run.shown[-1], self.named(text)))
-        return [*optional, *(text for text in free if self._is_enabled(run, text))]
+            return [*optional_steps, advance]
+        forcible_steps = (text for text in dict.fromkeys(wanted) if _is_forcible(run.shown[-1], self.named(text)))
+        return [*optional_steps, *(text for text in forcible_steps if self._is_enabled(run, text))]
 
     def _is_enabled(self, run: _Run, text: str) -> bool:
         return text in self.steps and enabled(self.steps[text], run.state)
 
     def _expansion(self, run: _Run) -> str | None:
         """The request that the model allows after the fetch that has just been served."""
-        action, given = self.named(run.texts[-1]) if run.texts else ("", {})
+        action, arguments = self.named(run.texts[-1]) if run.texts else ("", {})
         if action not in SERVED_FETCHES:
             return None
-        text = f"propose_expansion(leader={given['leader']}, follower={given['follower']})"
+        text = f"propose_expansion(leader={arguments['leader']}, follower={arguments['follower']})"
         return text if self._is_enabled(run, text) else None
 
     def _after(self, run: _Run, text: str) -> _Run:
         protocol = self.trace.protocol
-        action, given = self.named(text)
+        action, arguments = self.named(text)
         state = apply(protocol, self.steps[text], run.state)
-        shown = (*run.shown, to_json(protocol, state))
+        json_states = (*run.shown, to_json(protocol, state))
         texts = (*run.texts, text)
-        read = metadata.delivery(shown, [self.named(each) for each in texts])
-        if action == "propose_expansion" and (given["leader"], given["follower"]) in run.fenced:
-            read = given["leader"], len(texts)
+        # This is the leader that reads metadata now, if any, and the step up to which it reads.
+        metadata_read = metadata.delivery(json_states, [self.named(earlier_text) for earlier_text in texts])
+        if action == "propose_expansion" and (arguments["leader"], arguments["follower"]) in run.fenced:
+            metadata_read = arguments["leader"], len(texts)
         fenced = run.fenced
-        if read:
-            fenced = frozenset(pair for pair in fenced if pair[0] != read[0]) | _inactive(shown[read[1]], read[0])
+        if metadata_read:
+            fenced = frozenset(pair for pair in fenced if pair[0] != metadata_read[0]) | _inactive(
+                json_states[metadata_read[1]], metadata_read[0]
+            )
         advancing = run.advancing if action in _WITHIN else None
-        if action in _ADVANCING or (action in SERVED_FETCHES and _moves_offset(shown, given)):
-            advancing = given["leader"]
-        caught_up = self._caught_up(run.caught_up, (action, given), shown[-1])
+        if action in _ADVANCING or (action in SERVED_FETCHES and _moves_offset(json_states, arguments)):
+            advancing = arguments["leader"]
+        caught_up = self._caught_up(run.caught_up, (action, arguments), json_states[-1])
         is_violated = not holds_on_arrival(self.trace.predicate, run.state, state)
-        return _Run(state, shown, texts, fenced, caught_up, advancing, is_violated)
+        return _Run(state, json_states, texts, fenced, caught_up, advancing, is_violated)
 
     def _caught_up(self, pairs: _Pairs, step: fitting.Step, state: ModelState) -> _Pairs:
         """Without the lag timer, having been in the ISR at any time is recent enough."""
-        action, given = step
+        action, arguments = step
         if action in SERVED_FETCHES:
-            own = state["replicas"][given["leader"]]
-            if not self._has_lag_timer or own["positions"][given["follower"]] == len(own["log"]):
-                return pairs | {(given["leader"], given["follower"])}
+            leader_state = state["replicas"][arguments["leader"]]
+            if not self._has_lag_timer or leader_state["positions"][arguments["follower"]] == len(leader_state["log"]):
+                return pairs | {(arguments["leader"], arguments["follower"])}
         if action in SHRINKS:
-            return pairs - {(given["leader"], name) for name in leaving(given)}
+            return pairs - {(arguments["leader"], name) for name in leaving(arguments)}
         if action == "become_leader":
-            return frozenset(pair for pair in pairs if pair[0] != given["leader"])
+            return frozenset(pair for pair in pairs if pair[0] != arguments["leader"])
         return frozenset(pair for pair in pairs if state["replicas"][pair[1]].get("up", True))
 
 
@@ -220,9 +230,9 @@ def _moves_offset(states: Sequence[ModelState], fetch: Mapping[str, Any]) -> boo
 
 
 def _waits(run: _Run, leader: str) -> bool:
-    own = run.shown[-1]["replicas"][leader]
-    awaited = (name for of, name in run.caught_up - run.fenced if of == leader)
-    return any((own["positions"][name] or 0) <= own["high_watermark"] for name in awaited)
+    leader_state = run.shown[-1]["replicas"][leader]
+    awaited = (name for pair_leader, name in run.caught_up - run.fenced if pair_leader == leader)
+    return any((leader_state["positions"][name] or 0) <= leader_state["high_watermark"] for name in awaited)
 
 
 def _is_forcible(state: ModelState, step: fitting.Step) -> bool:

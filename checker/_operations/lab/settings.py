@@ -1,4 +1,9 @@
-"""The configuration of the cluster: what the trace's model implies, and what a control run changes."""
+"""Derives the configuration of the real cluster on which `tidegauge lab` forces a model's trace.
+
+The settings follow the model's rules, except for controls: the user's --control options, such as acks=all, which test
+whether a change prevents the loss. Most runs put the nodes behind a relay, a proxy that holds messages, so their
+timeouts are raised.
+"""
 
 from __future__ import annotations
 
@@ -85,7 +90,7 @@ def name_of(broker: int) -> str:
 def full_version(version: str) -> str:
     """`4.3` stands for the tested patch release. Raises `UsageError` for an unknown release."""
     release(version)
-    return next((each for each in TESTED if each.rpartition(".")[0] == version), version)
+    return next((tested for tested in TESTED if tested.rpartition(".")[0] == version), version)
 
 
 def parse_controls(assignments: Sequence[str]) -> dict[str, str]:
@@ -160,7 +165,10 @@ def node_name(node: int) -> str:
 
 
 def elects_in_own_step(rules: Variant) -> bool:
-    """With ELR, `--set` and `assess` translate unclean.leader.election.enable=true to `election_by_hand`."""
+    """Return whether the model has unclean elections as a separate step.
+
+    With ELR, `--set` and `assess` translate unclean.leader.election.enable=true to that feature, `election_by_hand`.
+    """
     return rules.has_eligible_replicas and rules.election_by_hand == "unclean"
 
 

@@ -1,6 +1,7 @@
-"""Single Kafka requests to one node, encoded by kafka-python.
+"""Sends single Kafka requests to one node for `tidegauge lab`, and inspects fetch responses. kafka-python encodes them.
 
-A full client would find the current leader and retry. A trace addresses one broker, whatever that broker believes.
+A full client would find the current leader and retry, but a step of a trace addresses one broker, whatever that broker
+believes. The lab's topic has only partition 0. In `Request[4]`, the index is the API version.
 """
 
 from __future__ import annotations
@@ -138,8 +139,8 @@ def elect(port: int, *, unclean: bool) -> None:
 def epoch_end(port: int, current_epoch: int, epoch: int) -> tuple[int, int] | str:
     """OffsetsForLeaderEpoch: an epoch and its end offset, or the name of an error."""
     request = consumer.OffsetForLeaderEpochRequest[3](replica_id=-1, topics=[(TOPIC, [(0, current_epoch, epoch)])])
-    found = _call(port, request, consumer.OffsetForLeaderEpochResponse).topics[0].partitions[0]
-    return _error_name(found.error_code) if found.error_code else (found.leader_epoch, found.end_offset)
+    partition = _call(port, request, consumer.OffsetForLeaderEpochResponse).topics[0].partitions[0]
+    return _error_name(partition.error_code) if partition.error_code else (partition.leader_epoch, partition.end_offset)
 
 
 def consume(port: int) -> tuple[str, ...] | None:
@@ -153,19 +154,19 @@ def fetch_as_consumer(port: int, offset: int) -> tuple[dict[int, str], int] | No
     """The values by offset and the high watermark, or None for an error. From version 11 on, followers respond too."""
     topics = [(TOPIC, [(0, -1, offset, -1, _MEGABYTE)])]
     request = consumer.FetchRequest[11](replica_id=-1, max_bytes=_MEGABYTE, topics=topics)
-    found = _call(port, request, consumer.FetchResponse).responses[0].partitions[0]
-    if found.error_code:
+    partition = _call(port, request, consumer.FetchResponse).responses[0].partitions[0]
+    if partition.error_code:
         return None
-    batches = MemoryRecords(bytes(found.records or b""))
-    return {record.offset: record.value.decode() for batch in batches for record in batch}, found.high_watermark
+    batches = MemoryRecords(bytes(partition.records or b""))
+    return {record.offset: record.value.decode() for batch in batches for record in batch}, partition.high_watermark
 
 
 def list_offset(port: int, which: int, current_epoch: int = -1) -> int | str:
     """Any replica's log start offset, the leader's latest offset as a consumer gets it, or the name of an error."""
     replica_id = _ANY_REPLICA if which == EARLIEST else -1
     request = consumer.ListOffsetsRequest[5](replica_id=replica_id, topics=[(TOPIC, [(0, current_epoch, which)])])
-    found = _call(port, request, consumer.ListOffsetsResponse).topics[0].partitions[0]
-    return _error_name(found.error_code) if found.error_code else int(found.offset)
+    partition = _call(port, request, consumer.ListOffsetsResponse).topics[0].partitions[0]
+    return _error_name(partition.error_code) if partition.error_code else int(partition.offset)
 
 
 def delete_records(port: int, offset: int) -> str:
@@ -176,7 +177,7 @@ def delete_records(port: int, offset: int) -> str:
 
 
 def new_producer_id(port: int) -> tuple[int] | None:
-    """None while the broker is waiting for ids from the controller."""
+    """Return the id in a tuple, so that id 0 is true too, or None while the broker awaits ids from the controller."""
     request = producer.InitProducerIdRequest[1](transactional_id=None, transaction_timeout_ms=NEVER)
     response = _call(port, request, producer.InitProducerIdResponse)
     return None if response.error_code else (response.producer_id,)
@@ -186,9 +187,9 @@ class Write:
     """A produce request for one record. It is sent once and may stay unanswered."""
 
     def __init__(self, port: int, value: str, acks: str, *, _producer_id: int = -1, _has_key: bool = False) -> None:
-        first = min(_producer_id, 0)  # an idempotent producer's first epoch and sequence number, or -1 for none
+        initial = min(_producer_id, 0)  # an idempotent producer's first epoch and sequence number, or -1 for none
         batch = MemoryRecordsBuilder(
-            2, 0, _MEGABYTE, producer_id=_producer_id, producer_epoch=first, base_sequence=first
+            2, 0, _MEGABYTE, producer_id=_producer_id, producer_epoch=initial, base_sequence=initial
         )
         batch.append(int(time.time() * 1000), value.encode() if _has_key else None, value.encode())
         batch.close()
@@ -206,9 +207,9 @@ class Write:
         if self._error is None and select.select([self._connection], [], [], 0)[0]:
             try:
                 response = producer.ProduceResponse.decode(receive_frame(self._connection), version=7, header=True)
-                found = response.responses[0].partition_responses[0]
-                self._error = _error_name(found.error_code) if found.error_code else ""
-                self._offset = found.base_offset
+                partition = response.responses[0].partition_responses[0]
+                self._error = _error_name(partition.error_code) if partition.error_code else ""
+                self._offset = partition.base_offset
             except ConnectionError:
                 self._error = "a closed connection"
         return None if self._error is None else not self._error
@@ -246,6 +247,7 @@ def shorten_fetch(frame: bytes, version: int, limit: int) -> bytes:
         for partition in topic.partitions:
             data = bytes(partition.records or b"")
             end = 0
+            # A batch begins with 12 bytes: its base offset, and the length of the rest.
             while end + 12 <= len(data) and partition.high_watermark >= limit:
                 offset, length = struct.unpack_from(">qi", data, end)
                 if offset >= limit:
