@@ -1,5 +1,4 @@
-"""Checks that a spec's model can do whatever Kafka's real classes do, for `conform fuzz --against` and `conform
-replay`.
+"""Checks that a spec's model can do whatever Kafka's real classes do, for `conform fuzz --against`.
 
 A Java harness, which is reached through the function `ask`, takes random walks of events and records Kafka's state
 after each event. `Follower` then searches for steps of the model through the same states. If there are none, the model

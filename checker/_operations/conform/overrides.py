@@ -1,6 +1,4 @@
-"""Validates the path given to `--classes`: compiled classes that Java is to load in place of Kafka's, to test a
-patch.
-"""
+"""Validates the path given to `--classes`: compiled classes that Java is to load in place of Kafka's."""
 
 from __future__ import annotations
 

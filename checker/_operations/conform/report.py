@@ -58,7 +58,8 @@ def conform_lines(
     else:
         yield line(f"Kafka {version} conforms to the model.", Style.GOOD)
     for comparison in comparisons:
-        extent = f"{count_text(comparison.states, comparison.states_name)}, {count_text(comparison.questions, 'comparisons')} ({comparison.bounds})"
+        states = count_text(comparison.states, comparison.states_name)
+        extent = f"{states}, {count_text(comparison.questions, 'comparisons')} ({comparison.bounds})"
         yield from labelled(comparison.name, f"{extent}: {_counted(comparison)}", width)
         yield from labelled("", _beyond_text(comparison), width)
     yield from labelled("time", seconds_text(seconds), width)

@@ -1,5 +1,4 @@
-"""Plans an operator's steps for `tidegauge lab`: clean stops, failed disks, changed settings and cancelled
-reassignments.
+"""Plans an operator's steps for `tidegauge lab`: clean stops, failed disks, settings and cancelled reassignments.
 
 A step of the model's trace becomes a list of `Driver` calls, which are later made on real brokers. `CannotForce` says
 why a step has no such calls. `position` is the step within its trace: `given` has its arguments, `before` the model's

@@ -1,6 +1,4 @@
-"""A step with the trace around it, which `tidegauge lab` needs to translate the step into operations on real
-brokers.
-"""
+"""A step with the trace around it, which `tidegauge lab` needs to force the step on real brokers."""
 
 from __future__ import annotations
 

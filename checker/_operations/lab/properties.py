@@ -83,11 +83,11 @@ def _lost(history: History) -> Iterator[str]:
     if lost := [value for value in history.acknowledged if value not in accounted_for]:
         evidence = f"Kafka acknowledged {listed(lost)}, which a consumer did not find after recovery"
         end = history.deleted_below
-        if lost_in_deleted_range := [
+        if deleted := [
             f"{value} at offset {offset}" for value in lost if (offset := history.offsets.get(value, end)) < end
         ]:
             evidence += (
-                f". It acknowledged {listed(lost_in_deleted_range)}, and DeleteRecords was asked to remove everything below offset "
+                f". It acknowledged {listed(deleted)}, and DeleteRecords was asked to remove everything below offset "
                 f"{end}. But the leader that did so had {listed(history.deleted)} there"
             )
         yield evidence
@@ -129,13 +129,13 @@ def _latest_went_back(history: History) -> Iterator[str]:
 
 def _missed_truncation(history: History) -> Iterator[str]:
     consumer = history.consumer
-    final_log = history.reads[-1].records
+    log = history.reads[-1].records
     if consumer is None or consumer.error or consumer.resumed_at is None:
         return
     for offset, value in consumer.records.items():
-        if final_log.get(offset, value) != value:
+        if log.get(offset, value) != value:
             yield (
-                f"the Java consumer read {value} at offset {offset}, where the log now has {final_log[offset]}, and went "
+                f"the Java consumer read {value} at offset {offset}, where the log now has {log[offset]}, and went "
                 f"on to read offset {consumer.resumed_at} without an exception or a rewind"
             )
 

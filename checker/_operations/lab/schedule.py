@@ -237,9 +237,9 @@ def _waits(run: _Run, leader: str) -> bool:
 
 def _is_forcible(state: ModelState, step: fitting.Step) -> bool:
     """Whether lab can bring it about at a time of its choosing."""
-    action, given = step
+    action, arguments = step
     if action in SHRINKS:
-        return not _lagging(state, given)
+        return not _lagging(state, arguments)
     if action == "leader_reads_min_insync":
-        return metadata.has_read_partition(state, given["leader"])
+        return metadata.has_read_partition(state, arguments["leader"])
     return action not in ("advance_high_watermark", "propose_expansion")
