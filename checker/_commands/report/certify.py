@@ -107,7 +107,9 @@ def _headline(found: Certification) -> str:
 
 
 def _summary(found: Certification, width: int, short: bool) -> Iterator[Line]:
-    spec, search, is_brief = found.spec, found.search, short and found.is_proved
+    spec = found.spec
+    search = found.search
+    is_brief = short and found.is_proved
     yield from labelled("rules", "" if is_brief else spec.title, width)
     yield from labelled("built on" if spec.built_on else "changed", rules_text(spec), width)
     yield from labelled("merges", found._design.text(CaveatKind.MERGES), width)
@@ -117,9 +119,9 @@ def _summary(found: Certification, width: int, short: bool) -> Iterator[Line]:
     yield from labelled("custom code", found._design.intended, width)
     if found.steps and not is_brief:
         proved = sum(each.is_proved for each in found.lemmas)
-        written = (
-            f"{proved} of {len(found.lemmas)} proved" if found.lemmas else "none written" if found._learned else "none"
-        )
+        written = "none written" if found._learned else "none"
+        if found.lemmas:
+            written = f"{proved} of {len(found.lemmas)} proved"
         if found.is_proved and proved < len(found.lemmas):
             written += (
                 "; the others are needed in part or not at all" if found._learned else "; the others are not needed"
@@ -200,11 +202,15 @@ def check_command(found: Certification) -> str:
         spec.name in shipped_specs() and shipped_specs()[spec.name].resolve() == Path(spec.path or "").resolve()
     )
     words = ["tidegauge", "check", spec.name if is_shipped else str(spec.path)]
-    written, is_custom = found.spec.written_source.bounds(), PROTOCOL in spec.model_document()
-    too_large = (*SIZES, *COUNTS) if _is_only_liveness(found) else ()  # liveness needs every state in memory
-    for name, value in spec.used_bounds().items() if found.search or found.searchable else ():
-        if value != written.get(name) and name not in too_large:
-            words += ["--set", f"{name}={value}"] if is_custom else [option_of(name), str(value)]
+    written = found.spec.written_source.bounds()
+    is_custom = PROTOCOL in spec.model_document()
+    too_large: tuple[str, ...] = ()
+    if _is_only_liveness(found):  # liveness needs every state in memory
+        too_large = (*SIZES, *COUNTS)
+    if found.search or found.searchable:
+        for name, value in spec.used_bounds().items():
+            if value != written.get(name) and name not in too_large:
+                words += ["--set", f"{name}={value}"] if is_custom else [option_of(name), str(value)]
     for name, rule in spec.changed_features.items():
         words += ["--set", f"{name}={rule}"]
     for each in refuted or found.unproved:
@@ -216,14 +222,16 @@ def check_command(found: Certification) -> str:
 
 
 def certification_document(found: Certification) -> dict[str, Any]:
-    spec, search = found.spec, found.search
+    spec = found.spec
+    search = found.search
+    assumed = found._design.text(CaveatKind.ASSUMES)
     return {
         "schema": CERTIFICATION,
         "spec": spec.name,
         **spec.model_document(),
         "bounds": spec.all_bounds(),
         **({"all_sizes": list(found.any_size)} if found.any_size else {}),
-        **({"assumes": assumed} if (assumed := found._design.text(CaveatKind.ASSUMES)) else {}),
+        **({"assumes": assumed} if assumed else {}),
         "warnings": found._warnings,
         **found._design.document(),
         "proved": found.is_proved,
