@@ -1,4 +1,9 @@
-"""What `certify` prints, and its JSON document."""
+"""The text report and the JSON document of `tidegauge certify`, which proves invariants by induction.
+
+A `Certification` has a status for each claim (an invariant or a lemma). Its `any_size` names the bounds that the proof
+leaves arbitrary, `_design` has the caveats about the user's code, and `_review` explains a failure. A failed proof is
+not a violation, so the report then gives the command that searches for a real counterexample.
+"""
 
 from __future__ import annotations
 
@@ -53,26 +58,26 @@ def certify_report(
     yield from _summary(found, width, _short)
     yield BLANK
     yield from _table(found.invariants, width)
-    for one in (one for one in found.invariants if one.is_proved):
-        text = found._design.text(CaveatKind.SKIPS, name=one.name)
-        yield from wrapped(text and f"{one.name} {text}.", width, Style.WARNING, "  ")
-    is_refuted = any(each.trace for each in found.invariants)
+    for invariant in (invariant for invariant in found.invariants if invariant.is_proved):
+        text = found._design.text(CaveatKind.SKIPS, name=invariant.name)
+        yield from wrapped(text and f"{invariant.name} {text}.", width, Style.WARNING, "  ")
+    is_refuted = any(invariant.trace for invariant in found.invariants)
     if trace := found._refutation:
         claim = trace.predicate.name if is_refuted else f"The lemma {found.cause}"
         yield from (BLANK, *wrapped(f"{claim} is false after these steps:", width, Style.HEADING))
-        yield from (each for each in tell_briefly(trace, width) if each != BLANK)
+        yield from (trace_line for trace_line in tell_briefly(trace, width) if trace_line != BLANK)
     if found._review and not is_refuted:
         yield from (BLANK, *review_lines(found._review, width))
     elif found.counterexample and not is_refuted:
         yield from induction_lines(found.counterexample, width)
-    unproved = [each for each in found.lemmas if not each.is_proved]
+    unproved = [lemma for lemma in found.lemmas if not lemma.is_proved]
     if found.any_size:  # the others were only given up with these
-        unproved = [each for each in unproved if each.reason or each.status is not Status.UNKNOWN]
+        unproved = [lemma for lemma in unproved if lemma.reason or lemma.status is not Status.UNKNOWN]
     if every_lemma and found.lemmas:
         yield from (BLANK, line("Lemmas", Style.HEADING))
-        for each in found.lemmas:
-            yield from _table([each], width)
-            yield from wrapped(each.summary, width, Style.FAINT, "    ")
+        for lemma in found.lemmas:
+            yield from _table([lemma], width)
+            yield from wrapped(lemma.summary, width, Style.FAINT, "    ")
     elif unproved and not (found.is_proved or is_refuted or found._review):
         yield from (BLANK, line("Lemmas that are not proved", Style.HEADING), *_table(unproved, width))
     if not found.is_proved:
@@ -81,68 +86,72 @@ def certify_report(
         yield from (BLANK, *suggestion_lines(found.suggestion, width))
 
 
-def _expected_violations(found: Certification) -> dict[str, int]:
+def _expected_violations(proof: Certification) -> dict[str, int]:
     """The unproved invariants for which the spec expects a counterexample, with its length."""
-    expected = {each.name: found.spec.expect[each.name] for each in found.unproved if each.name in found.spec.expect}
-    return {name: each.steps for name, each in expected.items() if each.steps is not None}
+    expected = {
+        claim.name: proof.spec.expect[claim.name] for claim in proof.unproved if claim.name in proof.spec.expect
+    }
+    return {name: expectation.steps for name, expectation in expected.items() if expectation.steps is not None}
 
 
-def _headline(found: Certification) -> str:
-    claims = found.unproved or found.invariants
-    names = listed([each.name for each in claims]) if len(claims) <= 2 else count_text(len(claims), "invariants")
-    fixed = [in_words({name: n}) for name, n in found.spec.stated_bounds().items() if name not in found.any_size]
-    sizes = f" for all sizes with {listed(fixed)}" if found.any_size else ""
-    if found.is_proved:
+def _headline(proof: Certification) -> str:
+    claims = proof.unproved or proof.invariants
+    names = listed([claim.name for claim in claims]) if len(claims) <= 2 else count_text(len(claims), "invariants")
+    fixed = [
+        in_words({name: value}) for name, value in proof.spec.stated_bounds().items() if name not in proof.any_size
+    ]
+    sizes = f" for all sizes with {listed(fixed)}" if proof.any_size else ""
+    if proof.is_proved:
         hold = agreeing(len(claims), "hold")
-        proved = f"PROVED: {found.spec.name}. {names} {hold}{sizes or ' in every reachable state at these bounds'}."
-        caveats = learned_text(found._learned, found.spec), *objections(idle_caveats(found._idle, found._unseen))
-        untested = f"Whether every action can run is not known: {found.stopped.text}." if found.stopped else ""
-        return " ".join(filter(None, (proved, found._design.caveat, *caveats, untested)))
-    for each in (each for each in found.invariants if each.trace):
-        where = bounds_text(found.search.spec if found.search and not found._is_deep else found.spec)
-        return f"NOT PROVED: {found.spec.name}. {each.name} is false{f' with {where}' if where else ''}."
-    what = f"of {names}" if found.unproved else "that every value stays in its domain"
-    stopped = f": {found.stopped.text}" if found.stopped else ""
-    return f"NOT PROVED: {found.spec.name}. No inductive proof {what} was found{sizes}{stopped}."
+        proved = f"PROVED: {proof.spec.name}. {names} {hold}{sizes or ' in every reachable state at these bounds'}."
+        caveats = learned_text(proof._learned, proof.spec), *objections(idle_caveats(proof._idle, proof._unseen))
+        untested = f"Whether every action can run is not known: {proof.stopped.text}." if proof.stopped else ""
+        return " ".join(filter(None, (proved, proof._design.caveat, *caveats, untested)))
+    for claim in (claim for claim in proof.invariants if claim.trace):
+        where = bounds_text(proof.search.spec if proof.search and not proof._is_deep else proof.spec)
+        return f"NOT PROVED: {proof.spec.name}. {claim.name} is false{f' with {where}' if where else ''}."
+    what = f"of {names}" if proof.unproved else "that every value stays in its domain"
+    stopped = f": {proof.stopped.text}" if proof.stopped else ""
+    return f"NOT PROVED: {proof.spec.name}. No inductive proof {what} was found{sizes}{stopped}."
 
 
-def _summary(found: Certification, width: int, short: bool) -> Iterator[Line]:
-    spec = found.spec
-    search = found.search
-    is_brief = short and found.is_proved
+def _summary(proof: Certification, width: int, short: bool) -> Iterator[Line]:
+    spec = proof.spec
+    search = proof.search
+    is_brief = short and proof.is_proved
     yield from labelled("rules", "" if is_brief else spec.title, width)
     yield from labelled("built on" if spec.built_on else "changed", rules_text(spec), width)
-    yield from labelled("merges", found._design.text(CaveatKind.MERGES), width)
-    yield from labelled("assumes", "" if found.is_proved else found._design.text(CaveatKind.ASSUMES), width)
-    yield from labelled("bounds", sizes_text(spec, found.any_size), width)
-    yield from labelled("warning", " ".join(found._warnings), width, Style.WARNING)
-    yield from labelled("custom code", found._design.intended, width)
-    if found.steps and not is_brief:
-        proved = sum(each.is_proved for each in found.lemmas)
-        written = "none written" if found._learned else "none"
-        if found.lemmas:
-            written = f"{proved} of {len(found.lemmas)} proved"
-        if found.is_proved and proved < len(found.lemmas):
-            written += (
-                "; the others are needed in part or not at all" if found._learned else "; the others are not needed"
+    yield from labelled("merges", proof._design.text(CaveatKind.MERGES), width)
+    yield from labelled("assumes", "" if proof.is_proved else proof._design.text(CaveatKind.ASSUMES), width)
+    yield from labelled("bounds", sizes_text(spec, proof.any_size), width)
+    yield from labelled("warning", " ".join(proof._warnings), width, Style.WARNING)
+    yield from labelled("custom code", proof._design.intended, width)
+    if proof.steps and not is_brief:
+        proved = sum(lemma.is_proved for lemma in proof.lemmas)
+        lemma_text = "none written" if proof._learned else "none"
+        if proof.lemmas:
+            lemma_text = f"{proved} of {len(proof.lemmas)} proved"
+        if proof.is_proved and proved < len(proof.lemmas):
+            lemma_text += (
+                "; the others are needed in part or not at all" if proof._learned else "; the others are not needed"
             )
-        yield from labelled("lemmas", written, width)
-        group = "" if found.any_size else f", {found.group}"
-        rest = f"; the others follow by symmetry{group}" if found.steps_checked < found.steps else ""
-        yield from labelled("steps", f"{found.steps_checked:,} of {found.steps:,} checked{rest}", width)
-        yield from labelled("domains", "no value leaves its domain" if found.in_domains else "not proved", width)
-    elif found.obstacle:
-        yield from labelled("domains", found.obstacle, width)
+        yield from labelled("lemmas", lemma_text, width)
+        group = "" if proof.any_size else f", {proof.group}"
+        rest = f"; the others follow by symmetry{group}" if proof.steps_checked < proof.steps else ""
+        yield from labelled("steps", f"{proof.steps_checked:,} of {proof.steps:,} checked{rest}", width)
+        yield from labelled("domains", "no value leaves its domain" if proof.in_domains else "not proved", width)
+    elif proof.obstacle:
+        yield from labelled("domains", proof.obstacle, width)
     if search:
         extent = f"{count_text(search.states, 'states')}, {'complete' if search.complete else 'not complete'}"
         result = f"model error: {search.fault}" if search.fault else extent
         yield from labelled("searched", "; ".join(filter(None, (bounds_text(search.spec), result))), width)
-    phases = ", ".join(f"{name} {seconds_text(spent)}" for name, spent in found.phases.items())
-    yield from labelled("time", "" if short else f"{seconds_text(sum(found.phases.values()))} ({phases})", width)
+    phases = ", ".join(f"{name} {seconds_text(spent)}" for name, spent in proof.phases.items())
+    yield from labelled("time", "" if short else f"{seconds_text(sum(proof.phases.values()))} ({phases})", width)
 
 
 def _table(claims: Sequence[Claim], width: int) -> Iterator[Line]:
-    rows = [[plain(each.name), (_status(each), Style.GOOD if each.is_proved else Style.WARNING)] for each in claims]
+    rows = [[plain(claim.name), (_status(claim), Style.GOOD if claim.is_proved else Style.WARNING)] for claim in claims]
     yield from fitted(rows, width, "  ")
 
 
@@ -164,29 +173,29 @@ def _status(claim: Claim) -> str:
             return "liveness, which needs `tidegauge check`"
 
 
-def _is_only_liveness(found: Certification) -> bool:
-    is_untried = found.any_size and not (found.counterexample or found.obstacle or found.stopped)  # it had no goal
-    return bool(found.in_domains or is_untried) and {each.status for each in found.unproved} == {Status.LIVENESS}
+def _is_only_liveness(proof: Certification) -> bool:
+    is_untried = proof.any_size and not (proof.counterexample or proof.obstacle or proof.stopped)  # it had no goal
+    return bool(proof.in_domains or is_untried) and {claim.status for claim in proof.unproved} == {Status.LIVENESS}
 
 
-def _advice(found: Certification, width: int) -> Iterator[Line]:
+def _advice(proof: Certification, width: int) -> Iterator[Line]:
     yield BLANK
-    if any(each.status is Status.FALSE for each in found.invariants):
+    if any(claim.status is Status.FALSE for claim in proof.invariants):
         advice = "There is a real counterexample. To see it in full:"
-    elif _expected_violations(found):
+    elif _expected_violations(proof):
         advice = "To see the counterexample that the spec expects:"
-    elif _is_only_liveness(found):
+    elif _is_only_liveness(proof):
         advice = "Only liveness is open. To check it within bounds:"
     else:
         advice = "A failed proof is not a violation. To search for a real counterexample:"
-        if found.any_size and not found.counterexample and not found.stopped:
+        if proof.any_size and not proof.counterexample and not proof.stopped:
             hint = "A fault may begin only at a large epoch, offset or count, or the solver may need another lemma."
             yield from wrapped(hint, width)
-        if found.counterexample and not (found._refutation or found._review):
+        if proof.counterexample and not (proof._refutation or proof._review):
             yield from wrapped("If the first state is unreachable, add a lemma that excludes it.", width)
-            if found.any_size and found.spec.code:
+            if proof.any_size and proof.spec.code:
                 yield from wrapped("Without --all-sizes, certify may learn one for you to generalise.", width)
-    if command := check_command(found):
+    if command := check_command(proof):
         yield from (*wrapped(advice, width), line(command, margin="  "))
 
 
@@ -195,29 +204,29 @@ def check_command(found: Certification) -> str:
     Empty if everything is proved, or if the protocol has no spec file."""
     if found.is_proved or found.spec.written_source is None:
         return ""
-    refuted = [each for each in found.invariants if each.trace]
+    refuted = [claim for claim in found.invariants if claim.trace]
     spec = found.search.spec if found.search and (refuted or not found.searchable) else found.spec
     spec = found.spec if found._is_deep and found.searchable else spec
     is_shipped = (
         spec.name in shipped_specs() and shipped_specs()[spec.name].resolve() == Path(spec.path or "").resolve()
     )
     words = ["tidegauge", "check", spec.name if is_shipped else str(spec.path)]
-    written = found.spec.written_source.bounds()
+    file_bounds = found.spec.written_source.bounds()
     is_custom = PROTOCOL in spec.model_document()
     too_large: tuple[str, ...] = ()
     if _is_only_liveness(found):  # liveness needs every state in memory
         too_large = (*SIZES, *COUNTS)
     if found.search or found.searchable:
         for name, value in spec.used_bounds().items():
-            if value != written.get(name) and name not in too_large:
+            if value != file_bounds.get(name) and name not in too_large:
                 words += ["--set", f"{name}={value}"] if is_custom else [option_of(name), str(value)]
     for name, rule in spec.changed_features.items():
         words += ["--set", f"{name}={rule}"]
-    for each in refuted or found.unproved:
-        words += ["--invariant", each.name]
+    for claim in refuted or found.unproved:
+        words += ["--invariant", claim.name]
     if found._is_deep:
         return shlex.join([*words, "--method", "quick"])
-    is_live = any(each.status is Status.LIVENESS for each in found.invariants)
+    is_live = any(claim.status is Status.LIVENESS for claim in found.invariants)
     return shlex.join(words if is_live else [*words, "--fail-fast"])
 
 
@@ -236,8 +245,8 @@ def certification_document(found: Certification) -> dict[str, Any]:
         **found._design.document(),
         "proved": found.is_proved,
         "in_domains": found.in_domains,
-        "invariants": [_claim_document(each) for each in found.invariants],
-        "lemmas": [_claim_document(each) for each in found.lemmas],
+        "invariants": [_claim_document(claim) for claim in found.invariants],
+        "lemmas": [_claim_document(claim) for claim in found.lemmas],
         "steps": {"total": found.steps, "checked": found.steps_checked, "group": found.group},
         "counterexample_to_induction": induction_document(found.counterexample) if found.counterexample else None,
         "search": None
