@@ -23,9 +23,11 @@ _REPLICAS = " The number of replicas is fixed here: for another number, export a
 
 def exported(spec: Spec) -> tuple[Files, list[str]]:
     """The files, and what they leave out. Raises `UsageError` or `ModelError` if the spec has no symbolic form."""
-    protocol, bounds = spec.protocol(), spec.all_bounds()
+    protocol = spec.protocol()
+    bounds = spec.all_bounds()
     module = _module(spec)
-    is_fixed, included = _depends_on_replicas(spec, module), {each.name for each in module.invariants}
+    is_fixed = _depends_on_replicas(spec, module)
+    included = {each.name for each in module.invariants}
     omitted = {
         "fairness and liveness": [each.name for each in protocol.progress],
         "other properties": [each.name for each in protocol.invariants if each.name not in included],
@@ -65,7 +67,8 @@ def _audited(spec: Spec, module: Module) -> bool:
 
     try:
         small = spec._resized({name: min(spec.all_bounds()[name], 4) for name in SIZES})
-        protocol, system = small.protocol(), System(module.form)
+        protocol = small.protocol()
+        system = System(module.form)
         claims = {each.name: system.holds(each) for each in module.invariants if each.name not in module.of_steps}
     except ModelError:
         return False

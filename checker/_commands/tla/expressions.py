@@ -72,13 +72,15 @@ class Scope:
     named: Mapping[Term, str] = field(default_factory=dict)
 
     def binding(self, wishes: Mapping[Term, str]) -> Scope:
-        taken, variables = set(self.taken), {each for each in wishes if each.op is Op.VARIABLE}
+        taken = set(self.taken)
+        variables = {each for each in wishes if each.op is Op.VARIABLE}
         kept = {term: name for term, name in self.named.items() if not term.free & variables}
         return replace(self, taken=taken, named=kept | {term: claim(wish, taken) for term, wish in wishes.items()})
 
     def let(self, roots: Sequence[Term], body: Callable[[Scope], Box]) -> Box:
         """The body, after a definition of each term that is worth one and has no variable that is not bound yet."""
-        uses, order = Counter[Term](), []
+        uses = Counter[Term]()
+        order = []
 
         def visit(term: Term, hidden: frozenset[Term]) -> None:
             is_here = term.free <= self.named.keys() and not term.free & hidden
@@ -140,7 +142,8 @@ class Scope:
         return Box(self.named[term]) if term in self.named else self._spelled(term)
 
     def _spelled(self, term: Term) -> Box:
-        op, module = term.op, self.module
+        op = term.op
+        module = self.module
         if op in BINDERS:
             return self._binder(term)
         if op in (Op.NOT, Op.RANGE, Op.ELEMENT, Op.IF) or not term.args:
@@ -153,7 +156,8 @@ class Scope:
                 return hanging(
                     row(args[0].at(s.NEGATION), " =>"), args[1].at(s.ATOM if term.args[1].op is op else s.OPEN)
                 )
-            case Op.ADD if (offset := t.split(term)[1]) < 0:
+            case Op.ADD if t.split(term)[1] < 0:
+                _, offset = t.split(term)
                 return infix(args[0], "-", Box(str(-offset)), s.SUM)
             case Op.LESS | Op.AT_MOST if term.args[0].op in (Op.CONSTANT, Op.BOUND):
                 return infix(args[1], ">" if op is Op.LESS else ">=", args[0], s.RELATION)
@@ -177,7 +181,8 @@ class Scope:
 
     def _special(self, term: Term) -> Box:
         """Leaves, and operations that do not print all of their arguments as they are."""
-        module, args = self.module, term.args
+        module = self.module
+        args = term.args
         match term.op:
             case Op.CONSTANT:
                 return self._constant(term.value, term.domain)
@@ -237,7 +242,8 @@ class Scope:
         return Box(self.module.use(self.module.names["member", domain.sort, code]))
 
     def _except(self, term: Term, args: list[Box]) -> Box:
-        rest, changes = iter(args[1:]), []
+        rest = iter(args[1:])
+        changes = []
         for path in term.value:
             steps = [row("[", next(rest), "]") if name is None else f".{self.module.field(name)}" for name in path]
             value = next(rest)
@@ -246,7 +252,8 @@ class Scope:
 
     def _quantifier(self, term: Term) -> Box:
         """Nested ones of a kind are joined."""
-        sets, op = {term.value: term.args[0]}, term.op
+        sets = {term.value: term.args[0]}
+        op = term.op
         while (term := term.args[1]).op is op and term not in self.named:
             if term.value in sets or term.args[0].free & sets.keys():
                 break
@@ -258,10 +265,13 @@ class Scope:
     def _binder(self, term: Term) -> Box:
         if term.op in (Op.ALL, Op.ANY):
             return self._quantifier(term)
-        op, variable, over = term.op, term.value, self.box(term.args[0])
+        op = term.op
+        variable = term.value
+        over = self.box(term.args[0])
         so_far = [each for each in walk(term.args[1:2]) if each.op is Op.SO_FAR and each.args[0] is variable]
         inner = self.binding({variable: variable.value.text} | dict.fromkeys(so_far, "so_far"))
-        head, body = row(f"{inner.named[variable]} \\in ", over.at(s.SETS)), inner.whole(term.args[1])
+        head = row(f"{inner.named[variable]} \\in ", over.at(s.SETS))
+        body = inner.whole(term.args[1])
         match op:
             case Op.FILTER:
                 return row("{", hanging(row(head, " :"), body), "}")

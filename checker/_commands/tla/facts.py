@@ -18,7 +18,9 @@ def negated(term: Term) -> Term:
 
 
 def conjuncts(term: Term) -> tuple[Term, ...]:
-    return term.args if term.op is Op.AND else () if term is t.TRUE else (term,)
+    if term.op is Op.AND:
+        return term.args
+    return () if term is t.TRUE else (term,)
 
 
 def within(domain: Scalar, item: Term) -> Term:
@@ -43,9 +45,13 @@ class Facts:
     """`lasting` leaves out the conditions of branches. `depth` is the number of binders around."""
 
     def __init__(self, variables: Mapping[str, Domain], true: frozenset[Term] = frozenset(), depth: int = 0) -> None:
-        self.variables, self.true, self.depth, self.lasting = variables, true, depth, self
+        self.variables = variables
+        self.true = true
+        self.depth = depth
+        self.lasting = self
         self._orders = [each for each in true if each.op in (Op.LESS, Op.AT_MOST)]
-        self.given, self._at_most = cache(self._given), cache(self._is_at_most)
+        self.given = cache(self._given)
+        self._at_most = cache(self._is_at_most)
 
     def _given(self, condition: Term, lasts: bool = False, binders: int = 0) -> Facts:
         facts = Facts(self.variables, self.true.union(self._consequences(condition)), self.depth + binders)
@@ -57,7 +63,8 @@ class Facts:
 
     def _consequences(self, term: Term) -> Iterator[Term]:
         yield term
-        more, inner = list(term.args if term.op is Op.AND else ()), term.args[0] if term.op is Op.NOT else term
+        more = list(term.args if term.op is Op.AND else ())
+        inner = term.args[0] if term.op is Op.NOT else term
         if term.op is CALL:
             values = dict(zip(term.value.parameters, term.args, strict=True))
             more = [replaced(each, values) for each in conjuncts(term.value.body) if not each.level]
@@ -97,7 +104,8 @@ class Facts:
 
     def holds(self, condition: Term) -> bool:
         """False if it is not known."""
-        op, args = condition.op, condition.args
+        op = condition.op
+        args = condition.args
         if condition is t.TRUE or condition in self.true:
             return True
         if op in (Op.LESS, Op.AT_MOST):
@@ -118,7 +126,8 @@ class Facts:
 
     def _is_at_most(self, left: Term, right: Term, slack: int, steps: int) -> bool:
         """Whether `left <= right + slack` follows by a short chain of inequalities."""
-        (a, i), (b, j) = t.split(left), t.split(right)
+        a, i = t.split(left)
+        b, j = t.split(right)
         slack += j - i
         if a is b or not steps:
             return a is b and slack >= 0

@@ -181,7 +181,8 @@ class Helpers:
 
 def _among(junction: Term, helper: Helper) -> Term:
     """Staging flattens conjunctions and disjunctions, so a helper's may be any run of the parts."""
-    parts, size = list(junction.args), len(helper.body.args)
+    parts = list(junction.args)
+    size = len(helper.body.args)
     for at in range(len(parts)):
         if call := helper.call(remade(junction, *parts[at : at + size])):
             parts[at : at + size] = [call]

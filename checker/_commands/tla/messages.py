@@ -52,7 +52,8 @@ def operators(variables: Mapping[str, Domain]) -> list[Helper]:
 
 def _operators(kinds: Iterable[Kind]) -> Iterator[Helper]:
     for kind in kinds:
-        (table,), keys = _variables({f"{kind.name}s": kind.table}), _variables(kind.keys)
+        (table,) = _variables({f"{kind.name}s": kind.table})
+        keys = _variables(kind.keys)
         payload = _variables({name: kind.slot.fields[name] for name in kind.payload})
         changes = _on_pairs if kind.per_pair else _on_slots
         has = "has", "A message has this key.", keys, term_of(is_held(kind, wrap(_slot(table, keys))))

@@ -63,15 +63,18 @@ class Module:
     """`least` has the least value of each unknown bound. Raises `ModelError` for code without a symbolic form."""
 
     def __init__(self, form: Form, least: Mapping[str, int], invariants: Sequence[PredicateFunction]) -> None:
-        self.form, self.least = form, least
+        self.form = form
+        self.least = least
         self.of_steps = [each.name for each in invariants if compares_states(each.function)]
         self.helpers = Helpers(skipped={each.function.__name__ for each in form.functions})
         with self.helpers.watching():
-            self.start, self.actions = form.initial(), form.actions()
+            self.start = form.initial()
+            self.actions = form.actions()
             self.invariants = [_staged(form, each) for each in invariants]
         self.checks = send_checks(self.actions, {each.name for each in self.invariants})
         self.helpers.ranked[:0] = operators(form.variables)
-        self.rewriter, self.facts = Rewriter(self.helpers), Facts(form.variables)
+        self.rewriter = Rewriter(self.helpers)
+        self.facts = Facts(form.variables)
         self.globals = Globals({*_LIBRARY, *_STANDARD.split(), *_OURS.split()}, self.helpers.labels)
         self.scope = Scope(self.globals, self.globals.taken)
         self.sorts = self._sorts()
@@ -124,7 +127,8 @@ class Module:
 
     def files(self, name: str, introduction: Sequence[str], bounds: Mapping[str, int], lists_replicas: bool) -> Files:
         self.globals.used |= {self._members("Replica")[0]} if lists_replicas else set()
-        sets, constants = self.sets(), self._constants(bounds)
+        sets = self.sets()
+        constants = self._constants(bounds)
         sections = ([f"{'-' * s.WIDTH}\n\\* {title}", *parts] for title, parts in self.sections.items() if parts)
         name = s.claim(f"{camel(name)[:60]}Spec", set(self.globals.taken))
         blocks = [
@@ -150,9 +154,12 @@ class Module:
         return self.rewriter.lowered(simple, facts)
 
     def _case(self, action: Action, case: Case) -> _Step:
-        facts, rewriter, guard = self.facts, self.rewriter, []
+        facts = self.facts
+        rewriter = self.rewriter
+        guard = []
         for parameter, argument in zip(action.parameters, case.arguments, strict=True):
-            variable, domain = remade(variable_of(parameter)), parameter.domain
+            variable = remade(variable_of(parameter))
+            domain = parameter.domain
             if argument.op is not Op.VARIABLE:
                 guard.append(t.equal(variable, argument))
             elif not isinstance(domain, Subsets):
@@ -171,7 +178,8 @@ class Module:
 
     def _helpers(self, roots: list[Term]) -> dict[Helper, Term]:
         """In the order of first use, each after those that it calls."""
-        bodies, assumed = {}, self.rewriter.assumed
+        bodies = {}
+        assumed = self.rewriter.assumed
         for each in self.helpers.ranked:  # callers first, so that what they guarantee is known
             if each in assumed:
                 bodies[each] = self._rewritten(each.body, self.facts.given(t.both(*assumed[each]), True), each)
@@ -228,7 +236,9 @@ class Module:
                         Box(f"{names[each]}{prime} ="), inner.box(value).at(s.SETS if value.op is not Op.IF else s.OPEN)
                     )
                 )
-            return bullets("/\\", [*parts, *([row("UNCHANGED ", _tuple(kept))] if kept else [])], is_tall=True)
+            if kept:
+                parts.append(row("UNCHANGED ", _tuple(kept)))
+            return bullets("/\\", parts, is_tall=True)
 
         return scope.let([*guard, *updates.values()], body)
 
@@ -272,7 +282,8 @@ class Module:
         return self.scope.box(replaced(every(domain), {}))
 
     def _type_ok(self) -> str:
-        names, variables = self.globals.names, self.form.variables
+        names = self.globals.names
+        variables = self.form.variables
         parts = [hanging(Box(f"{names['variable', each]} \\in"), self._type(variables[each])) for each in variables]
         return _defined(Box("TypeOK"), bullets("/\\", parts, is_tall=True))
 
@@ -286,7 +297,8 @@ class Module:
         return isinstance(self.sorts[sort], d.Enum) or not self.globals.used.isdisjoint(self._members(sort))
 
     def sets(self) -> list[str]:
-        names, lines = self.globals.names, []
+        names = self.globals.names
+        lines = []
         for sort, domain in self.sorts.items():
             if self.is_listed(sort):
                 members = [self.scope.box(t.constant(code, domain)) for code in domain.codes()]
@@ -294,11 +306,14 @@ class Module:
         for limits, name in self.globals.ranges.items():
             if name in self.globals.used:
                 lines.append(_defined(Box(name), self.scope.interval(*limits)))
-        return ["\n".join(lines)] if lines else []
+        if not lines:
+            return []
+        return ["\n".join(lines)]
 
     def _constants(self, bounds: Mapping[str, int]) -> dict[str, str]:
         """Each with its value. One that is its own value is a model value."""
-        names, constants = self.globals.names, dict[str, str]()
+        names = self.globals.names
+        constants: dict[str, str] = {}
         for sort in (sort for sort, domain in self.sorts.items() if isinstance(domain, d.Scalarset)):
             members = self._members(sort)
             whole = {names["domain", sort]: "{" + ", ".join(members) + "}"}
@@ -311,8 +326,9 @@ class Module:
         yield row("CONSTANTS ", _filled(list(constants))).text()
         limits = [(names["bound", each], least) for each, least in self.least.items()]
         facts = [f"{name} \\in Nat" + (" \\ {0}" if least else "") for name, least in limits if name in constants]
-        for sort in self.sorts if "None" in constants else ():
-            facts += [f"None \\notin {name}" for name in [names["domain", sort]] if name in constants]
+        if "None" in constants:
+            set_names = [names["domain", sort] for sort in self.sorts]
+            facts += [f"None \\notin {name}" for name in set_names if name in constants]
         yield row("ASSUME ", bullets("/\\", list(map(Box, facts)))).text()
 
     def _variables(self) -> Iterator[str]:

@@ -65,8 +65,10 @@ class Rewriter:
         for at, arg in enumerate(term.args):
             if at and term.op in (Op.AND, Op.IMPLIES):
                 facts = facts.given(tested[at - 1])
-            is_branch = at and term.op is Op.IF
-            made.append(visit(arg, facts.given(tested[0] if at == 1 else negated(tested[0])) if is_branch else facts))
+            arg_facts = facts
+            if at and term.op is Op.IF:
+                arg_facts = facts.given(tested[0] if at == 1 else negated(tested[0]))
+            made.append(visit(arg, arg_facts))
         return made
 
     def _opened(self, binder: Term, over: Term, facts: Facts) -> tuple[Term, list[Term], Facts]:
@@ -84,10 +86,13 @@ class Rewriter:
             made = self._folded(remade(term, *self._arguments(term, facts, self.simple)), facts)
         if made.domain != t.BOOLEAN if isinstance(made.domain, Scalar) else True:
             return made
-        return t.TRUE if facts.holds(made) else t.FALSE if facts.holds(negated(made)) else made
+        if facts.holds(made):
+            return t.TRUE
+        return t.FALSE if facts.holds(negated(made)) else made
 
     def _folded(self, term: Term, facts: Facts) -> Term:
-        op, (a, b, c, *_) = term.op, (*term.args, term, term, term)
+        op = term.op
+        a, b, c, *_ = (*term.args, term, term, term)  # the operands, padded to three
         match op:
             case Op.LOWEST:
                 return lowest(term.domain)
@@ -117,8 +122,10 @@ class Rewriter:
                 return _extreme(term, facts)
             case Op.ADD | Op.SUBTRACT | Op.MULTIPLY:
                 return t.arithmetic(op, a, b)
-            case Op.FIELD if (part := t.field(a, term.value)).op is not Op.FIELD or part.args[0] is not a:
-                return self.simple(part, facts)
+            case Op.FIELD:
+                part = t.field(a, term.value)
+                if part.op is not Op.FIELD or part.args[0] is not a:
+                    return self.simple(part, facts)
             case Op.ENTRY if a.op is Op.PUT:
                 return self.simple(t.choose(t.equal(b, a.args[1]), a.args[2], remade(term, a.args[0], b)), facts)
             case Op.ENTRY if a.op is Op.MAPPED and not b.level and all(map(facts.holds, needs(term))):
@@ -140,9 +147,11 @@ class Rewriter:
         return term
 
     def _simple_binder(self, term: Term, facts: Facts) -> Term:
-        op, over = term.op, self.simple(term.args[0], facts)
+        op = term.op
+        over = self.simple(term.args[0], facts)
         variable, args, inner = self._opened(term, over, facts)
-        body, rest = self.simple(args[1], inner), [self.simple(each, facts) for each in args[2 + (op is Op.FIRST) :]]
+        body = self.simple(args[1], inner)
+        rest = [self.simple(each, facts) for each in args[2 + (op is Op.FIRST) :]]
         if op is Op.FIRST and body.op is Op.EQUAL and body.args[0] is variable and variable not in body.args[1].free:
             value = t.substitute(args[2], {variable: body.args[1]})
             return self.simple(t.choose(t.has(over, body.args[1]), value, rest[0]), facts)
@@ -183,7 +192,8 @@ class Rewriter:
 
     def _lowered_binder(self, term: Term, facts: Facts) -> Term:
         variable, args, inner = self._opened(term, term.args[0], facts)
-        over, body = self.lowered(args[0], facts), self.lowered(args[1], inner)
+        over = self.lowered(args[0], facts)
+        body = self.lowered(args[1], inner)
         if term.op is not Op.FIRST:
             return _closed(term, variable, over, body, *(self.lowered(each, facts) for each in args[2:]))
         text = term.value.value.text
@@ -204,7 +214,8 @@ class Rewriter:
         def holds(condition: Term) -> bool:
             if condition.op is not TYPED:
                 return facts.holds(replaced(condition, values))
-            domain, declared = condition.args[0].domain, facts.declared(values[condition.args[0]])
+            domain = condition.args[0].domain
+            declared = facts.declared(values[condition.args[0]])
             is_plain = isinstance(declared, Set) and domain.element is not t.INTEGER
             return declared is domain or (is_plain and declared == domain)
 
@@ -213,9 +224,11 @@ class Rewriter:
     def _excepted(self, term: Term, facts: Facts) -> Term:
         """One EXCEPT for a chain of updates."""
         base = _base(term)
-        args, paths = [self.lowered(base, facts)], []
+        args = [self.lowered(base, facts)]
+        paths = []
         for path, new, old in self._changes(term, base, (), facts):
-            value, before = self.lowered(new, facts), self.lowered(old, facts)
+            value = self.lowered(new, facts)
+            before = self.lowered(old, facts)
             if value.op not in (*BINDERS, EXCEPT) and before.op in (Op.FIELD, Op.ENTRY):
                 value = remade(value, *(t.node(OLD, old.domain) if each is before else each for each in value.args))
             args += [*(self.lowered(each, facts) for each in path if isinstance(each, Term)), value]
@@ -259,7 +272,8 @@ def _chosen(test: Term, then: Term, otherwise: Term) -> Term:
 def _extreme(term: Term, facts: Facts) -> Term:
     for low, high in (term.args, term.args[::-1]):
         if term.op is Op.MAXIMUM and high.op is Op.LARGEST and not low.level:
-            (over, body), variable = high.args, high.value
+            over, body = high.args
+            variable = high.value
             if body.op is Op.IF and body.args[1:] == (variable, low):  # the largest that qualifies, or a default
                 found = t.node(Op.FILTER, over.domain, over, body.args[0], value=variable)
                 return remade(high, t.combine(Op.UNION, found, t.node(Op.SET, over.domain, low)), variable)

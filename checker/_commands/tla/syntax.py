@@ -32,7 +32,8 @@ def claim(text: str, taken: set[str]) -> str:
     """An identifier like the text that is not yet taken, and then is."""
     stem = re.sub(r"\W", "_", _ascii(text), flags=re.ASCII).strip("_")[:80]
     stem = stem if re.match(r"(?![WS]F_)[A-Za-z]", stem) else f"x{stem}"
-    name, number = stem, 1
+    name = stem
+    number = 1
     while name in taken or name in KEYWORDS:
         number += 1
         name = f"{stem}_{number}" if stem[-1].isdigit() else f"{stem}{number}"
@@ -135,7 +136,9 @@ def quantified(sign: str, sets: Mapping[str, Box], body: Box) -> Box:
 
 
 def bullets(sign: str, parts: Sequence[Box], is_tall: bool = False) -> Box:
-    if len(parts) < 2:
-        return parts[0] if parts else Box("TRUE" if sign == "/\\" else "FALSE")
+    if not parts:
+        return Box("TRUE" if sign == "/\\" else "FALSE")
+    if len(parts) == 1:
+        return parts[0]
     flat = "" if is_tall else _flat((each.at(NEGATION) for each in parts), f" {sign} ")
     return Box(flat, [[f"{sign} ", each] for each in parts], JUNCTION)

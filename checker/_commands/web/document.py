@@ -32,25 +32,31 @@ def view_document(explorer: Explorer, walk: Walk) -> dict[str, Any]:
     view = explorer.view(walk)
     timeline = timeline_of(explorer.trace_to_save(walk), shown_name(explorer.spec))  # which knows what is violated
     diagram = timeline._space_time
-    last, cause = timeline.frames[-1], view._cause
+    last = timeline.frames[-1]
+    cause = view._cause
     timeline = replace(timeline, cause=cause, turning_step=cause.step if cause else None)
+    in_flight = diagram.in_flight(last.number) if diagram else []
+    other_starts = [] if walk.steps else _beginnings(view.trace.protocol, walk)
+    cause_fields: list[object] = []
+    if cause:
+        cause_fields = [cause.step, cause.heading, cause.texts]
     document = {
         "width": timeline.width,
         "arrows": timeline.most_arrows,
         "diagram": diagram_document(timeline),
-        "in_flight": diagram.in_flight(last.number) if diagram else [],
+        "in_flight": in_flight,
         "frame": frame_document(last),
         "values": last.values,
         "legend": [[label, name] for label, name in timeline.marks if label != name],
         "signs": timeline.signs,
         "steps": [[frame.step, frame.sentence] for frame in timeline.frames[1:]],
-        "beginnings": _beginnings(view.trace.protocol, walk) if not walk.steps else [],
+        "beginnings": other_starts,
         "actions": [_action(each) for each in view.actions],
         "invariants": [_standing(each) for each in view.invariants],
         "witnesses": [_standing(each) for each in view.witnesses],
         "progress": [_standing(each) for each in view.progress],
         "seen": "" if view.seen_at is None or view.endless else as_before(view.seen_at),
-        "cause": [cause.step, cause.heading, cause.texts] if cause else [],
+        "cause": cause_fields,
         "broken": [
             *(
                 _broken(reason, invariants)

@@ -46,7 +46,8 @@ class Explorer:
     def trace_of(self, walk: Walk) -> Trace:
         """The walk, taken by the evaluator. Raises `UsageError` for numbers that mean nothing here, `TraceError` for a
         step that is not enabled, `ModelFault` for one that cannot be taken."""
-        initial, steps = self.protocol.initial, self.protocol.steps
+        initial = self.protocol.initial
+        steps = self.protocol.steps
         if not 0 <= walk.start < len(initial) or not all(0 <= step < len(steps) for step in walk.steps):
             raise UsageError("the trace has a step that this model lacks", instead="It may belong to another spec")
         taken = replay(self.protocol, WALK, initial[walk.start], [steps[number] for number in walk.steps])

@@ -49,7 +49,8 @@ class Site(ThreadingHTTPServer):
     daemon_threads = True
 
     def __init__(self, explorer: Explorer, begin: Walk, port: int = 0) -> None:
-        self.explorer, self.begin = explorer, begin
+        self.explorer = explorer
+        self.begin = begin
         self.token = secrets.token_urlsafe(24)
         self.once = secrets.token_urlsafe(24)
         self.working = threading.Lock()  # one response at a time: browsers send several requests at once
@@ -134,10 +135,12 @@ class _Request(BaseHTTPRequestHandler):
             with self.server.working:
                 text = answer()
         except TidegaugeError as error:
-            status, text = HTTPStatus.UNPROCESSABLE_ENTITY, json.dumps({"error": error.message})
+            status = HTTPStatus.UNPROCESSABLE_ENTITY
+            text = json.dumps({"error": error.message})
         except Exception as error:  # noqa: BLE001  # the page reports any error, and the server keeps running
             what = f"This is a bug in tidegauge, please report it: {type(error).__name__}: {error}"
-            status, text = HTTPStatus.INTERNAL_SERVER_ERROR, json.dumps({"error": what})
+            status = HTTPStatus.INTERNAL_SERVER_ERROR
+            text = json.dumps({"error": what})
         self._answer(status, {"Content-Type": kind}, text)
 
     def _refuse(self) -> None:
@@ -167,7 +170,8 @@ def walk_of(text: bytes) -> Walk:
     try:
         start, *steps = json.loads(text)
     except (ValueError, TypeError, RecursionError):
-        start, steps = None, []
+        start = None
+        steps = []
     if not all(type(number) is int for number in (start, *steps)):
         raise UsageError("invalid trace")
     return Walk(start, tuple(steps))
@@ -185,7 +189,8 @@ def _page(explorer: Explorer, begin: Walk) -> str:
 
 
 def _trace_file(explorer: Explorer, walk: Walk) -> dict[str, str]:
-    spec, name = explorer.spec, file_name(explorer.spec, "walk")
+    spec = explorer.spec
+    name = file_name(spec, "walk")
     then = f"Saved. Print it with {explaining(spec, Path(name))}"
     return {"name": name, "text": render(explorer.trace_to_save(walk), spec), "then": then}
 

@@ -89,7 +89,9 @@ class Terminal:
     # Going somewhere
 
     def _take(self, step: Step) -> Iterable[Line]:
-        undone = self.undone[1:] if self.undone[:1] == (step.number,) else ()
+        undone: tuple[int, ...] = ()
+        if self.undone[:1] == (step.number,):  # the same as a redo
+            undone = self.undone[1:]
         return self._go(replace(self.walk, steps=(*self.walk.steps, step.number)), undone)
 
     def _undo(self, argument: str) -> Iterable[Line]:
@@ -120,7 +122,8 @@ class Terminal:
         if old.steps and (old.start, old.steps) != (new.start, new.steps[: len(old.steps)]):
             self.left.append(old)
         self.left = [each for each in self.left if each != new]
-        self.walk, self.undone = walk, undone
+        self.walk = walk
+        self.undone = undone
         return self._here()
 
     # Output
@@ -215,7 +218,8 @@ class Terminal:
     def _save(self, argument: str) -> Iterable[Line]:
         if not argument:
             raise UsageError("save needs a name", instead="save walk.json")
-        path, spec = Path(argument), self.explorer.spec
+        path = Path(argument)
+        spec = self.explorer.spec
         write_text(path, render(self.explorer.trace_to_save(self.walk), spec))
         return wrapped(f"Saved. Print it with `{explaining(spec, path)}`.", self.width, Style.GOOD)
 

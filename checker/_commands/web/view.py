@@ -125,7 +125,8 @@ def as_before(number: int) -> str:
 
 def view_of(trace: Trace) -> View:
     """The view of a walk's last state."""
-    protocol, memos = trace.protocol, [Memo() for _ in trace.states]
+    protocol = trace.protocol
+    memos = [Memo() for _ in trace.states]
     invariants = tuple(_standing(trace, each, memos, wanted=False) for each in protocol.invariants)
     witnesses = tuple(_standing(trace, each, memos, wanted=True) for each in protocol.witnesses)
     kept = [each.predicate for each in invariants if each.is_true or isinstance(each.predicate, StepInvariant)]
@@ -139,11 +140,17 @@ def lassos(trace: Trace) -> Iterator[Trace]:
     """A trace for each liveness property that is not met in the last state of a walk, and is violated if the walk
     forever repeats its steps since an earlier visit to that state, if it stops there, or because nothing can change any
     more. A stuck state violates `Recoverability`."""
-    protocol, steps, states = trace.protocol, trace.steps, trace.states
+    protocol = trace.protocol
+    steps = trace.steps
+    states = trace.states
     loops = [number for number, state in enumerate(states) if state == states[-1]]
     for liveness in (each for each in protocol.progress if not isinstance(each, Recovery)):
         unmet = [each for each in liveness.conjuncts if not evaluate(each.expr, states[-1])]
-        ways = loops if liveness.wants_fairness else [None] if _is_over(protocol, states[-1]) else []
+        ways: Sequence[int | None] = []
+        if liveness.wants_fairness:
+            ways = loops
+        elif _is_over(protocol, states[-1]):
+            ways = [None]
         for loop in [way for way in ways if any(refutes(protocol, each, steps, states, way) for each in unmet)][:1]:
             yield replay(protocol, liveness, states[0], steps, loop)
     for stuck in (replace(trace, predicate=each) for each in protocol.progress if isinstance(each, Recovery)):
