@@ -1,4 +1,9 @@
-"""What the export of a spec contains, and what it leaves out."""
+"""The entry point of the TLA+ export: builds the module for a spec, and lists what the module leaves out.
+
+The module is printed from the spec's symbolic form, a translation of the model's Python in which the bounds are
+unknowns. A search uses a second translation, at fixed bounds. For users' code the two are compared first, so that TLC
+checks the same protocol as tidegauge.
+"""
 
 from __future__ import annotations
 
@@ -26,73 +31,78 @@ def exported(spec: Spec) -> tuple[Files, list[str]]:
     protocol = spec.protocol()
     bounds = spec.all_bounds()
     module = _module(spec)
-    is_fixed = _depends_on_replicas(spec, module)
-    included = {each.name for each in module.invariants}
+    has_fixed_replicas = _depends_on_replicas(spec, module)
+    included = {prop.name for prop in module.invariants}
     omitted = {
-        "fairness and liveness": [each.name for each in protocol.progress],
-        "other properties": [each.name for each in protocol.invariants if each.name not in included],
-        "witnesses": [each.name for each in protocol.witnesses],
+        "fairness and liveness": [prop.name for prop in protocol.progress],
+        "other properties": [prop.name for prop in protocol.invariants if prop.name not in included],
+        "witnesses": [witness.name for witness in protocol.witnesses],
         "steps that change nothing, in step invariants": module.of_steps,
     }
-    left_out = [f"{what} ({', '.join(names)})" for what, names in omitted.items() if names]
+    left_out = [f"{category} ({', '.join(names)})" for category, names in omitted.items() if names]
     if not protocol.progress:
         left_out.insert(0, "fairness and liveness")
-    checked = " and ".join(["TypeOK", *(each.name for each in module.checks)])
+    checked = " and ".join(["TypeOK", *(check.name for check in module.checks)])
     left_out += ["symmetry and reductions", f"checks for model errors other than {checked}"]
     if spec.code and not _audited(spec, module):
         left_out += ["the check that custom code means the same here as in a search"]
     if weakened_text(spec):
         left_out += [
-            f"separate steps for {each}, which can hide a loss"
-            for each in traits_of(spec.protocol_source).merged_steps()
+            f"separate steps for {merged_step}, which can hide a loss"
+            for merged_step in traits_of(spec.protocol_source).merged_steps()
         ]
     features = listed([f"{name}={rule}" for name, rule in spec.changed_features.items()])
     origin = f"Exported by tidegauge from the spec {spec.name}{f' with {features}' if features else ''}."
-    introduction = [spec.title, f"{origin} {_READING}{_REPLICAS if is_fixed else ''}", assuming(spec)]
+    introduction = [spec.title, f"{origin} {_READING}{_REPLICAS if has_fixed_replicas else ''}", assuming(spec)]
     introduction += [f"Left out: {'; '.join(left_out)}."]
-    return module.files(spec.name, list(filter(None, introduction)), bounds, is_fixed), left_out
+    return module.files(spec.name, list(filter(None, introduction)), bounds, has_fixed_replicas), left_out
 
 
 def _module(spec: Spec) -> Module:
-    form, least = symbolic_form(spec)
-    marked = {each.name: each for each in form.functions if each.role is Role.INVARIANT}
-    return Module(form, least, [marked[name] for name in spec.invariants if name in marked])
+    form, minimum_bounds = symbolic_form(spec)
+    invariants = {function.name: function for function in form.functions if function.role is Role.INVARIANT}
+    return Module(form, minimum_bounds, [invariants[name] for name in spec.invariants if name in invariants])
 
 
 def _audited(spec: Spec, module: Module) -> bool:
-    """Raises `ModelError` if the two stagings differ. False if they cannot be compared in full."""
+    """Compare the two translations at small bounds, and then at bounds above the constants in the code.
+
+    Raise `ModelError` if they differ, and return False if they cannot be compared in full.
+    """
     from tidegauge.checker._core.prove.all_sizes.audit import LARGEST_CONSTANT, Audit
     from tidegauge.checker._core.prove.all_sizes.finite import Finite
     from tidegauge.checker._core.prove.all_sizes.system import System
 
     try:
-        small = spec._resized({name: min(spec.all_bounds()[name], 4) for name in SIZES})
-        protocol = small.protocol()
+        small_spec = spec._resized({name: min(spec.all_bounds()[name], 4) for name in SIZES})
+        protocol = small_spec.protocol()
         system = System(module.form)
-        claims = {each.name: system.holds(each) for each in module.invariants if each.name not in module.of_steps}
+        claims = {part.name: system.holds(part) for part in module.invariants if part.name not in module.of_steps}
     except ModelError:
         return False
-    finite = Finite(system, protocol, small.all_bounds())
+    finite = Finite(system, protocol, small_spec.all_bounds())
     finite.audit()
-    for each in (each for each in protocol.invariants if each.name in claims):
-        finite.audit_claim(each.name, each.place, claims[each.name], each.expr)
-    lifted = lifted_bounds(small, ())
+    for part in (part for part in protocol.invariants if part.name in claims):
+        finite.audit_claim(part.name, part.place, claims[part.name], part.expr)
+    symbolic_bounds = lifted_bounds(small_spec, ())
     functions: list[Action | Predicate] = [*system.actions, *module.invariants]
-    skipped = {each.name for each in functions if each.largest[0] > LARGEST_CONSTANT}
-    above = Audit(system, partial(staged_at, small), {name: finite.sizes[name] for name in lifted})
-    above.steps(without=skipped)
-    for predicate in (each for each in module.invariants if each.name in claims.keys() - skipped):
-        above.claim(predicate)
+    skipped = {part.name for part in functions if part.largest[0] > LARGEST_CONSTANT}
+    larger_audit = Audit(system, partial(staged_at, small_spec), {name: finite.sizes[name] for name in symbolic_bounds})
+    larger_audit.steps(without=skipped)
+    for predicate in (part for part in module.invariants if part.name in claims.keys() - skipped):
+        larger_audit.claim(predicate)
     return not skipped
 
 
 def _depends_on_replicas(spec: Spec, module: Module) -> bool:
-    """Python code sees that number, unlike the other bounds. Trying a second one is enough only for our own code."""
+    """Whether the module is valid only for this number of replicas, which Python code can see, unlike the other
+    bounds. For shipped code, comparing with the module for one other number is enough.
+    """
     if spec.code or module.is_listed("Replica"):
         return True
     source = spec.protocol_source.with_bounds({"replicas": 2 if spec.bounds.replicas > 2 else 3}, spec.name)
     try:
-        other = _module(replace(spec, protocol_source=source))
+        other_module = _module(replace(spec, protocol_source=source))
     except TidegaugeError:
         return True
-    return (other.sections, other.sets()) != (module.sections, module.sets())
+    return (other_module.sections, other_module.sets()) != (module.sections, module.sets())

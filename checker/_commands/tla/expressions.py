@@ -1,4 +1,9 @@
-"""Lowered terms as TLA+ expressions, with a LET for each that is repeated."""
+"""Prints terms (the model's expression trees) as TLA+, for `module.py`, with a LET for large or repeated subterms.
+
+`rewriting.py` has already lowered the terms to operations that TLA+ has. The result is a `Box`, a piece of text that
+breaks into lines if it does not fit. A binder is a term that binds a variable, such as a quantifier: its `value` is the
+variable, and its first two arguments are the set and the body.
+"""
 
 from __future__ import annotations
 
@@ -39,7 +44,7 @@ _APPLIED: Final = {
 
 @dataclass
 class Globals:
-    """The names of the module. `used` has those that have been printed."""
+    """The module's top-level names. `labels` has the Python names of terms, and `used` the names printed so far."""
 
     taken: set[str]
     labels: dict[Term, str]
@@ -48,9 +53,9 @@ class Globals:
     ranges: dict[tuple[Term, ...], str] = field(default_factory=dict)
     _fields: dict[str, str] = field(default_factory=dict)
 
-    def name(self, key: object, wish: str) -> str:
+    def name(self, key: object, preferred_name: str) -> str:
         if key not in self.names:
-            self.names[key] = claim(wish, self.taken)
+            self.names[key] = claim(preferred_name, self.taken)
         return self.names[key]
 
     def use(self, name: str) -> str:
@@ -65,57 +70,68 @@ class Globals:
 
 @dataclass(frozen=True)
 class Scope:
-    """TLA+ lets no name hide another, so `taken` has all that are visible. `named` has variables and LETs."""
+    """The names at one point. TLA+ forbids shadowing, so `taken` has all visible names. `named` has variables and
+    LETs.
+    """
 
     module: Globals
     taken: set[str]
     named: Mapping[Term, str] = field(default_factory=dict)
 
-    def binding(self, wishes: Mapping[Term, str]) -> Scope:
+    def binding(self, preferred_names: Mapping[Term, str]) -> Scope:
         taken = set(self.taken)
-        variables = {each for each in wishes if each.op is Op.VARIABLE}
-        kept = {term: name for term, name in self.named.items() if not term.free & variables}
-        return replace(self, taken=taken, named=kept | {term: claim(wish, taken) for term, wish in wishes.items()})
+        variables = {term for term in preferred_names if term.op is Op.VARIABLE}
+        outer_names = {term: name for term, name in self.named.items() if not term.free & variables}
+        return replace(
+            self,
+            taken=taken,
+            named=outer_names
+            | {term: claim(preferred_name, taken) for term, preferred_name in preferred_names.items()},
+        )
 
     def let(self, roots: Sequence[Term], body: Callable[[Scope], Box]) -> Box:
-        """The body, after a definition of each term that is worth one and has no variable that is not bound yet."""
+        """Print the body below a LET for the subterms of `roots` that deserve a name and whose variables are in
+        scope.
+        """
         uses = Counter[Term]()
-        order = []
+        post_order = []
 
-        def visit(term: Term, hidden: frozenset[Term]) -> None:
-            is_here = term.free <= self.named.keys() and not term.free & hidden
-            uses[term] += is_here
-            if (term, is_here) not in seen and not (is_here and term in self.named):
-                seen.add((term, is_here))
+        def visit(term: Term, rebound: frozenset[Term]) -> None:
+            is_in_scope = term.free <= self.named.keys() and not term.free & rebound
+            uses[term] += is_in_scope
+            if (term, is_in_scope) not in seen and not (is_in_scope and term in self.named):
+                seen.add((term, is_in_scope))
                 for arg in term.args:
-                    visit(arg, hidden | {term.value} if term.op in BINDERS else hidden)
-                if is_here:
-                    order.append(term)
+                    visit(arg, rebound | {term.value} if term.op in BINDERS else rebound)
+                if is_in_scope:
+                    post_order.append(term)
 
         seen: set[tuple[Term, bool]] = set()
         for root in roots:
             visit(root, frozenset())
-        chosen: list[Term] = []
+        let_terms: list[Term] = []
 
         @cache
         def size(term: Term) -> int:
-            if term in self.named or term in chosen or not term.args:
+            if term in self.named or term in let_terms or not term.args:
                 return 0
             return (term.op not in (*t.READS, Op.NOT)) + sum(map(size, term.args))
 
-        for each in order:
-            if (uses[each] > 1 or each not in roots) and self._is_worth_a_name(each, uses[each], size(each)):
-                chosen.append(each)
+        for subterm in post_order:
+            if (uses[subterm] > 1 or subterm not in roots) and self._is_worth_a_name(
+                subterm, uses[subterm], size(subterm)
+            ):
+                let_terms.append(subterm)
                 size.cache_clear()
-        inner = self.binding({each: self._label(each) for each in chosen})
-        definitions = [hanging(Box(f"{inner.named[each]} =="), inner._spelled(each)) for each in chosen]
-        if not chosen:
+        inner = self.binding({term: self._label(term) for term in let_terms})
+        definitions = [hanging(Box(f"{inner.named[term]} =="), inner._spelled(term)) for term in let_terms]
+        if not let_terms:
             return body(inner)
-        return Box("", [["LET ", Box("", [[each] for each in definitions])], ["IN  ", body(inner)]], s.OPEN)
+        return Box("", [["LET ", Box("", [[definition] for definition in definitions])], ["IN  ", body(inner)]], s.OPEN)
 
     def _is_worth_a_name(self, term: Term, uses: int, size: int) -> bool:
         """`size` is the number of operations that would be printed, other than reads."""
-        if term.op in (Op.NOT, Op.RANGE) or any(each.op is OLD for each in term.args):
+        if term.op in (Op.NOT, Op.RANGE) or any(arg.op is OLD for arg in term.args):
             return False
         has_name = term in self.module.labels or (term.op is CALL and uses > 1)
         if uses == 1:
@@ -148,7 +164,7 @@ class Scope:
             return self._binder(term)
         if op in (Op.NOT, Op.RANGE, Op.ELEMENT, Op.IF) or not term.args:
             return self._special(term)
-        args = [self.box(each) for each in term.args]
+        args = [self.box(arg) for arg in term.args]
         match op:
             case Op.AND | Op.OR:
                 return s.bullets("/\\" if op is Op.AND else "\\/", args)
@@ -171,8 +187,8 @@ class Scope:
                 names = (Box(f"{module.field(name)} |->") for name in term.domain.fields)
                 return enclosed("[", list(map(hanging, names, args)), "]")
             case Op.SET | Op.SEQUENCE:
-                left, right = ("{", "}") if op is Op.SET else ("<<", ">>")
-                return enclosed(left, [each.at(s.SETS) for each in args], right)
+                opening, closing = ("{", "}") if op is Op.SET else ("<<", ">>")
+                return enclosed(opening, [arg.at(s.SETS) for arg in args], closing)
         if op is EXCEPT:
             return self._except(term, args)
         if op in _INFIX:
@@ -196,13 +212,14 @@ class Scope:
             case Op.SET | Op.SEQUENCE | Op.RECORD:
                 return Box("{}" if term.op is Op.SET else "<<>>")
             case Op.NOT if args[0].op in (Op.EQUAL, Op.HAS) and args[0] not in self.named:
-                left, right = map(self.box, args[0].args)
-                sides = (left, "#", right) if args[0].op is Op.EQUAL else (right, "\\notin", left)
+                lhs, rhs = map(self.box, args[0].args)
+                sides = (lhs, "#", rhs) if args[0].op is Op.EQUAL else (rhs, "\\notin", lhs)
                 return infix(*sides, s.RELATION)
             case Op.NOT:
                 return row("~", self.box(args[0]).at(s.ATOM), level=s.NEGATION)
             case Op.RANGE:
                 return Box(module.use(module.ranges[args])) if args in module.ranges else self.interval(*args)
+            # TLA+ counts from 1
             case Op.ELEMENT:
                 return row(self.box(args[0]).at(s.ATOM), "[", self._plus(args[1], 1), "]")
             case Op.IF:
@@ -226,8 +243,8 @@ class Scope:
 
     def interval(self, low: Term, end: Term) -> Box:
         if low is t.constant(-1) and (t.ZERO, end) in self.module.ranges:
-            some = Box(self.module.use(self.module.ranges[t.ZERO, end]))
-            return infix(some, "\\cup", enclosed("{", [self.box(low)], "}"), s.SETS)
+            named_range = Box(self.module.use(self.module.ranges[t.ZERO, end]))
+            return infix(named_range, "\\cup", enclosed("{", [self.box(low)], "}"), s.SETS)
         return row(self.box(low).at(s.ATOM), "..", self._plus(end, -1).at(s.ATOM), level=s.RANGE)
 
     def _constant(self, code: int, domain: Scalar) -> Box:
@@ -242,24 +259,24 @@ class Scope:
         return Box(self.module.use(self.module.names["member", domain.sort, code]))
 
     def _except(self, term: Term, args: list[Box]) -> Box:
-        rest = iter(args[1:])
+        operands = iter(args[1:])
         changes = []
         for path in term.value:
-            steps = [row("[", next(rest), "]") if name is None else f".{self.module.field(name)}" for name in path]
-            value = next(rest)
+            steps = [row("[", next(operands), "]") if name is None else f".{self.module.field(name)}" for name in path]
+            value = next(operands)
             changes.append(hanging(row("!", *steps, " ="), value if value.level == s.OPEN else value.at(s.SETS)))
         return row("[", hanging(row(args[0].at(s.ATOM), " EXCEPT"), s.commas(changes)), "]")
 
     def _quantifier(self, term: Term) -> Box:
-        """Nested ones of a kind are joined."""
+        """Join nested quantifiers of one kind, unless an inner set depends on an outer variable."""
         sets = {term.value: term.args[0]}
         op = term.op
         while (term := term.args[1]).op is op and term not in self.named:
             if term.value in sets or term.args[0].free & sets.keys():
                 break
             sets[term.value] = term.args[0]
-        inner = self.binding({each: each.value.text for each in sets})
-        ranges = {inner.named[each]: self.box(over) for each, over in sets.items()}
+        inner = self.binding({variable: variable.value.text for variable in sets})
+        ranges = {inner.named[variable]: self.box(members) for variable, members in sets.items()}
         return s.quantified("\\A" if op is Op.ALL else "\\E", ranges, inner.whole(term))
 
     def _binder(self, term: Term) -> Box:
@@ -267,10 +284,10 @@ class Scope:
             return self._quantifier(term)
         op = term.op
         variable = term.value
-        over = self.box(term.args[0])
-        so_far = [each for each in walk(term.args[1:2]) if each.op is Op.SO_FAR and each.args[0] is variable]
-        inner = self.binding({variable: variable.value.text} | dict.fromkeys(so_far, "so_far"))
-        head = row(f"{inner.named[variable]} \\in ", over.at(s.SETS))
+        members = self.box(term.args[0])
+        accumulators = [node for node in walk(term.args[1:2]) if node.op is Op.SO_FAR and node.args[0] is variable]
+        inner = self.binding({variable: variable.value.text} | dict.fromkeys(accumulators, "so_far"))
+        head = row(f"{inner.named[variable]} \\in ", members.at(s.SETS))
         body = inner.whole(term.args[1])
         match op:
             case Op.FILTER:
@@ -278,9 +295,9 @@ class Scope:
             case Op.MAPPED:
                 return row("[", hanging(row(head, " |->"), body), "]")
             case Op.FOLD:
-                result = inner.named[so_far[0]] if so_far else claim("so_far", set(inner.taken))
+                result = inner.named[accumulators[0]] if accumulators else claim("so_far", set(inner.taken))
                 step = hanging(Box(f"LAMBDA {result}, {inner.named[variable]} :"), body)
                 name = self.module.use("FoldUp" if variable.domain is t.INTEGER else "FoldSet")
-                return applied(name, step, self.box(term.args[2]), over)
-        values = over if term.args[1] is variable else row("{", hanging(row(body.at(s.SETS), " :"), head), "}")
+                return applied(name, step, self.box(term.args[2]), members)
+        values = members if term.args[1] is variable else row("{", hanging(row(body.at(s.SETS), " :"), head), "}")
         return applied(self.module.use("SetMax" if op is Op.LARGEST else "SetMin"), values)

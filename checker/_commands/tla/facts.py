@@ -1,4 +1,9 @@
-"""What is known at one place in a formula: the conditions that lead there, and the domains of the variables."""
+"""A small, incomplete prover for what is true at one place in a formula, which `rewriting.py` uses to simplify it.
+
+It knows the conditions that lead to that place, and the variables' domains. For example, after the guard `0 <= i and i
+< len(log)`, the read `log[i]` needs no range test in the exported TLA+. Failing to prove a fact only makes the export
+longer. A term's `level` is 0 if it contains no binder, such as a quantifier.
+"""
 
 from __future__ import annotations
 
@@ -42,20 +47,22 @@ def needs(read: Term) -> tuple[Term, ...]:
 
 
 class Facts:
-    """`lasting` leaves out the conditions of branches. `depth` is the number of binders around."""
+    """The conditions known to be `true`, inside `depth` binders. `unconditional` has the same facts without the
+    conditions of branches, for a term that several branches share.
+    """
 
     def __init__(self, variables: Mapping[str, Domain], true: frozenset[Term] = frozenset(), depth: int = 0) -> None:
         self.variables = variables
         self.true = true
         self.depth = depth
         self.lasting = self
-        self._orders = [each for each in true if each.op in (Op.LESS, Op.AT_MOST)]
+        self._orders = [fact for fact in true if fact.op in (Op.LESS, Op.AT_MOST)]
         self.given = cache(self._given)
         self._at_most = cache(self._is_at_most)
 
-    def _given(self, condition: Term, lasts: bool = False, binders: int = 0) -> Facts:
+    def _given(self, condition: Term, is_unconditional: bool = False, binders: int = 0) -> Facts:
         facts = Facts(self.variables, self.true.union(self._consequences(condition)), self.depth + binders)
-        if not lasts:
+        if not is_unconditional:
             facts.lasting = self.lasting
         elif self.lasting is not self:
             facts.lasting = self.lasting.given(condition, True, binders)
@@ -63,29 +70,29 @@ class Facts:
 
     def _consequences(self, term: Term) -> Iterator[Term]:
         yield term
-        more = list(term.args if term.op is Op.AND else ())
+        implied = list(term.args if term.op is Op.AND else ())
         inner = term.args[0] if term.op is Op.NOT else term
         if term.op is CALL:
             values = dict(zip(term.value.parameters, term.args, strict=True))
-            more = [replaced(each, values) for each in conjuncts(term.value.body) if not each.level]
+            implied = [replaced(part, values) for part in conjuncts(term.value.body) if not part.level]
         elif term.op is Op.HAS:
             members, item = term.args
             while members.op in (Op.FILTER, Op.MINUS, Op.INTERSECTION):
                 members = members.args[0]
             domain = self.declared(members)
             if members.op is Op.RANGE or isinstance(domain, Set):
-                more = [within(domain.element, item) if isinstance(domain, Set) else t.has(members, item)]
+                implied = [within(domain.element, item) if isinstance(domain, Set) else t.has(members, item)]
         elif inner.op is Op.EQUAL:
             pairs = [inner.args, inner.args[::-1]]
             flipped = t.equal(*pairs[1])
             yield flipped if inner is term else t.negate(flipped)
             order = Op.AT_MOST if inner is term else Op.LESS
             if inner.args[0].domain is t.INTEGER:
-                more = [t.compare(order, *each) for each in pairs if inner is term or self.at_most(each[0], each[1])]
+                implied = [t.compare(order, *pair) for pair in pairs if inner is term or self.at_most(pair[0], pair[1])]
         elif term.op is Op.NOT and inner.op in (Op.OR, Op.LESS, Op.AT_MOST):
-            more = [negated(each) for each in (inner.args if inner.op is Op.OR else [inner])]
-        for each in more:
-            yield from self._consequences(each)
+            implied = [negated(part) for part in (inner.args if inner.op is Op.OR else [inner])]
+        for fact in implied:
+            yield from self._consequences(fact)
 
     def declared(self, term: Term) -> Domain | None:
         """A domain that the value is in whenever TypeOK holds."""
@@ -93,17 +100,17 @@ class Facts:
             return self.variables[term.value]
         if term.op is Op.EVERY or t.node(TYPED, t.BOOLEAN, term) in self.true:
             return term.domain  # type: ignore[no-any-return]  # a domain
-        if term.op in (*t.READS, Op.FILTER, Op.MINUS, Op.TAKE, Op.DROP) and (whole := self.declared(term.args[0])):
-            return t.part_domain(term, whole) if term.op in t.READS else whole
+        if term.op in (*t.READS, Op.FILTER, Op.MINUS, Op.TAKE, Op.DROP) and (outer := self.declared(term.args[0])):
+            return t.part_domain(term, outer) if term.op in t.READS else outer
         if term.op is CALL and not term.value.body.level:
             return self.declared(replaced(term.value.body, dict(zip(term.value.parameters, term.args, strict=True))))
         if term.op is Op.UNION and term.domain.element.sort != INT:
-            one, other = map(self.declared, term.args)
-            return one if one == other else None
+            first_domain, second_domain = map(self.declared, term.args)
+            return first_domain if first_domain == second_domain else None
         return None
 
     def holds(self, condition: Term) -> bool:
-        """False if it is not known."""
+        """Whether the condition provably holds. False means only that no proof was found."""
         op = condition.op
         args = condition.args
         if condition is t.TRUE or condition in self.true:
@@ -111,11 +118,11 @@ class Facts:
         if op in (Op.LESS, Op.AT_MOST):
             return self.at_most(args[0], args[1], slack=-(op is Op.LESS))
         if op is Op.NOT and args[0].op is Op.EQUAL:
-            one, other = args[0].args
-            if one.domain is t.INTEGER:
-                return self.at_most(one, other, slack=-1) or self.at_most(other, one, slack=-1)
-            is_none = other.op is Op.CONSTANT and other.value < 0
-            return one is not other and is_none and (one.op is Op.CONSTANT or self._is_some(one))
+            lhs, rhs = args[0].args
+            if lhs.domain is t.INTEGER:
+                return self.at_most(lhs, rhs, slack=-1) or self.at_most(rhs, lhs, slack=-1)
+            is_none = rhs.op is Op.CONSTANT and rhs.value < 0
+            return lhs is not rhs and is_none and (lhs.op is Op.CONSTANT or self._is_some(lhs))
         return op is Op.EQUAL and args[0] is args[1]
 
     def _is_some(self, member: Term) -> bool:
@@ -125,29 +132,30 @@ class Facts:
         return self._at_most(left, right, slack, 4)
 
     def _is_at_most(self, left: Term, right: Term, slack: int, steps: int) -> bool:
-        """Whether `left <= right + slack` follows by a short chain of inequalities."""
-        a, i = t.split(left)
-        b, j = t.split(right)
-        slack += j - i
-        if a is b or not steps:
-            return a is b and slack >= 0
-        for side, weaker, stronger in ((a, Op.MINIMUM, Op.MAXIMUM), (b, Op.MAXIMUM, Op.MINIMUM)):
+        """Whether `lhs <= rhs + slack` follows by a chain of at most `steps` inequalities."""
+        lhs_base, lhs_offset = t.split(left)
+        rhs_base, rhs_offset = t.split(right)
+        slack += rhs_offset - lhs_offset
+        if lhs_base is rhs_base or not steps:
+            return lhs_base is rhs_base and slack >= 0
+        # min(x, y) <= z needs only one of x and y to be at most z, whereas max and IF need both.
+        for side, weaker, stronger in ((lhs_base, Op.MINIMUM, Op.MAXIMUM), (rhs_base, Op.MAXIMUM, Op.MINIMUM)):
             if side.op in (weaker, stronger, Op.IF):
-                pairs = [(each, b) if side is a else (a, each) for each in side.args[-2:]]
-                if (any if side.op is weaker else all)(self._at_most(*each, slack, steps - 1) for each in pairs):
+                pairs = [(arg, rhs_base) if side is lhs_base else (lhs_base, arg) for arg in side.args[-2:]]
+                if (any if side.op is weaker else all)(self._at_most(*pair, slack, steps - 1) for pair in pairs):
                     return True
-        return any(self._at_most(high, b, slack + gap, steps - 1) for high, gap in self._limits(a, 1)) or any(
-            self._at_most(a, low, slack + gap, steps - 1) for low, gap in self._limits(b, 0)
-        )
+        return any(
+            self._at_most(high, rhs_base, slack + gap, steps - 1) for high, gap in self._limits(lhs_base, 1)
+        ) or any(self._at_most(lhs_base, low, slack + gap, steps - 1) for low, gap in self._limits(rhs_base, 0))
 
     def _limits(self, term: Term, side: int) -> Iterator[tuple[Term, int]]:
         """Lower (0) or upper (1) limits of a number, each with its least distance from it."""
         if term is t.ZERO:
             return
-        for each in self._orders:
-            own, offset = t.split(each.args[1 - side])
-            if own is term:
-                yield each.args[side], (each.op is Op.LESS) + (offset if side else -offset)
+        for inequality in self._orders:
+            base, offset = t.split(inequality.args[1 - side])
+            if base is term:
+                yield inequality.args[side], (inequality.op is Op.LESS) + (offset if side else -offset)
         if isinstance(domain := self.declared(term), Scalar):
             yield term_of(domain.high if side else domain.low), 0
         elif not side and term.op in (Op.BOUND, Op.LENGTH, Op.SIZE):

@@ -1,7 +1,9 @@
-"""Recovers the model's helper functions, which staging has inlined.
+"""Recovers the model's Python helper functions as TLA+ operators, so that the export is readable.
 
-A call that is seen during staging gives a pattern: its result, with parameters in place of its arguments. A term is
-replaced by a call only if it is an instance of the pattern, so a bad pattern can cost readability but not meaning.
+Staging runs the model's Python on symbolic values to get terms (expression trees), and so inlines every call. `Helpers`
+watches those calls. Each gives a pattern: the result, with parameters in place of the arguments. `module.py` then has
+terms replaced by calls. That happens only to an instance of the pattern, so a bad pattern can cost readability but
+cannot change the meaning.
 """
 
 from __future__ import annotations
@@ -23,8 +25,9 @@ from tidegauge.model.language._symbolic import terms as t
 from tidegauge.model.language._symbolic.scalars import Value
 from tidegauge.model.language.domains import INT, Scalar, Set
 
-#: Operations that only the export has. CALL: the arguments; a `Helper`. EXCEPT: a container, then the keys and the
-#: value of each change; their paths, with None for a key. OLD is `@`. TYPED: a container that is in its domain.
+#: Operations that only the export has. CALL applies the `Helper` in its value. EXCEPT has a container, then the keys
+#: and new value of each change; its value has their paths, with None for a key. OLD is `@`. TYPED says that a container
+#: is in its domain.
 _ADDED: Final = cast("Iterable[Any]", enum.Enum("Added", "CALL EXCEPT OLD TYPED"))
 CALL, EXCEPT, OLD, TYPED = _ADDED
 NUMBERS: Final = Set(t.INTEGER)
@@ -33,10 +36,10 @@ LEAST_OPERATIONS: Final = 4  # a smaller function is clearer inline
 _Scope = tuple[tuple[Term, Term], ...]  # the variables of the binders around a pattern and a term, innermost first
 
 
-def remade(like: Term, *args: Term) -> Term:
+def remade(model_term: Term, *args: Term) -> Term:
     """The same operation on other arguments. Sets of numbers get one domain, so that equal ones are one term."""
-    domain = NUMBERS if _kind(like) == (INT,) else like.domain
-    return t.node(like.op, domain, *args, value=like.value)
+    domain = NUMBERS if _kind(model_term) == (INT,) else model_term.domain
+    return t.node(model_term.op, domain, *args, value=model_term.value)
 
 
 def replaced(root: Term, values: Mapping[Term, Term]) -> Term:
@@ -54,8 +57,8 @@ def is_in_scope(binder: Term, position: int) -> bool:
 def operations(term: Term) -> int:
     """A number other than -1, 0 and 1 counts as one, since it too needs explaining."""
     return sum(
-        bool(each.args) or (each.op is Op.CONSTANT and each.domain is t.INTEGER and abs(each.value) > 1)
-        for each in walk([term])
+        bool(node.args) or (node.op is Op.CONSTANT and node.domain is t.INTEGER and abs(node.value) > 1)
+        for node in walk([term])
     )
 
 
@@ -83,31 +86,33 @@ class Helper:
         """The call that equals a term, if there is one."""
         if term.op is not self.body.op or len(term.args) != len(self.body.args):
             return None
-        given: dict[Term, Term] = {}
+        bindings: dict[Term, Term] = {}
 
         @cache
-        def fits(pattern: Term, term: Term, scope: _Scope) -> bool:
+        def matches(pattern: Term, term: Term, scope: _Scope) -> bool:
             if _kind(pattern) != _kind(term):
                 return False
             if pattern in self.parameters:
-                return given.setdefault(pattern, term) is term and not any(own in term.free for _, own in scope)
+                return bindings.setdefault(pattern, term) is term and not any(
+                    variable in term.free for _, variable in scope
+                )
             if pattern.op is Op.VARIABLE:
-                return next((each for each in scope if pattern is each[0] or term is each[1]), None) == (pattern, term)
+                return next((pair for pair in scope if pattern is pair[0] or term is pair[1]), None) == (pattern, term)
             if (pattern.op, len(pattern.args)) != (term.op, len(term.args)):
                 return False
             inner = ((pattern.value, term.value), *scope)
             return (pattern.op in BINDERS or pattern.value == term.value) and all(
-                fits(part, term.args[at], inner if is_in_scope(term, at) else scope)
-                for at, part in enumerate(pattern.args)
+                matches(part, term.args[index], inner if is_in_scope(term, index) else scope)
+                for index, part in enumerate(pattern.args)
             )
 
-        if not fits(self.body, term, ()):
+        if not matches(self.body, term, ()):
             return None
-        return t.node(CALL, term.domain, *(given[each] for each in self.parameters), value=self)
+        return t.node(CALL, term.domain, *(bindings[parameter] for parameter in self.parameters), value=self)
 
 
 class Helpers:
-    """`ranked` has the largest first. `labels` has the names that the source gives to some terms."""
+    """The helpers seen so far, the largest first in `ranked`. `labels` has the Python names of some terms."""
 
     def __init__(self, skipped: Collection[str]) -> None:
         self.ranked: list[Helper] = []
@@ -120,9 +125,11 @@ class Helpers:
     def watching(self) -> Iterator[None]:
         with watched_by(self._event):
             yield
-        for each in sorted(self._named.values(), key=lambda each: (each.size, -len(each.parameters), not each.summary)):
-            if not any(each.adds_nothing_to(other) for other in self.ranked):
-                self.ranked.insert(0, each)
+        for helper in sorted(
+            self._named.values(), key=lambda helper: (helper.size, -len(helper.parameters), not helper.summary)
+        ):
+            if not any(helper.adds_nothing_to(other) for other in self.ranked):
+                self.ranked.insert(0, helper)
 
     def _event(self, frame: FrameType, event: str, result: object) -> None:
         code = frame.f_code
@@ -130,11 +137,11 @@ class Helpers:
             return
         if frame.f_globals.get("__name__") in sys.stdlib_module_names:  # their names would vary with Python's version
             return
-        named = [each for name, value in frame.f_locals.items() for each in _terms(name.strip("_"), value)]
+        local_terms = [pair for name, value in frame.f_locals.items() for pair in _terms(name.strip("_"), value)]
         if event == "call":
-            self._arguments[frame] = named
+            self._arguments[frame] = local_terms
             return
-        self.labels |= {term: name for name, term in named}
+        self.labels |= {term: name for name, term in local_terms}
         arguments = self._arguments.pop(frame, [])
         # Updates of an argument would become part of the pattern, which the function's name would then misdescribe.
         if code.co_name not in self._skipped and not any(term.op in (Op.WITH, Op.PUT) for _, term in arguments):
@@ -152,10 +159,14 @@ class Helpers:
         body = replaced(result, parameters)
         is_closed = not replaced(result, dict.fromkeys(parameters, t.ZERO)).free
         if is_closed and _varies(body) and operations(body) >= LEAST_OPERATIONS:
-            used = tuple(dict.fromkeys(parameters[each] for _, each in arguments if parameters.get(each) in body.free))
+            used_parameters = tuple(
+                dict.fromkeys(parameters[arg] for _, arg in arguments if parameters.get(arg) in body.free)
+            )
             text = FunctionType(code, {}, closure=tuple(CellType() for _ in code.co_freevars)).__doc__ or ""
-            helper = Helper(name, inspect.cleandoc(text).split("\n\n")[0], used, body, operations(body))
-            self._named[name] = max(self._named.get(name, helper), helper, key=lambda x: (len(x.parameters), x.size))
+            helper = Helper(name, inspect.cleandoc(text).split("\n\n")[0], used_parameters, body, operations(body))
+            self._named[name] = max(
+                self._named.get(name, helper), helper, key=lambda pattern: (len(pattern.parameters), pattern.size)
+            )
 
     def called(self, root: Term, within: Helper | None = None) -> Term:
         """With calls in place of the terms that they equal. A helper calls only those ranked after it."""
@@ -163,19 +174,19 @@ class Helpers:
 
         @cache
         def visit(term: Term) -> Term:
-            found = term
-            for helper in (each for each in usable if each.body.op is term.op):
-                if term.op in (Op.AND, Op.OR) and found.op is term.op:
-                    found = _among(found, helper)
-                elif found is term:
-                    found = helper.call(term) or term
-            return self.labelled(remade(found, *map(visit, found.args)), term)
+            rewritten = term
+            for helper in (candidate for candidate in usable if candidate.body.op is term.op):
+                if term.op in (Op.AND, Op.OR) and rewritten.op is term.op:
+                    rewritten = _among(rewritten, helper)
+                elif rewritten is term:
+                    rewritten = helper.call(term) or term
+            return self.labelled(remade(rewritten, *map(visit, rewritten.args)), term)
 
         return visit(root)
 
-    def labelled(self, term: Term, like: Term) -> Term:
-        if like in self.labels:
-            self.labels.setdefault(term, self.labels[like])
+    def labelled(self, term: Term, model_term: Term) -> Term:
+        if model_term in self.labels:
+            self.labels.setdefault(term, self.labels[model_term])
         return term
 
 
@@ -183,14 +194,14 @@ def _among(junction: Term, helper: Helper) -> Term:
     """Staging flattens conjunctions and disjunctions, so a helper's may be any run of the parts."""
     parts = list(junction.args)
     size = len(helper.body.args)
-    for at in range(len(parts)):
-        if call := helper.call(remade(junction, *parts[at : at + size])):
-            parts[at : at + size] = [call]
+    for index in range(len(parts)):
+        if call := helper.call(remade(junction, *parts[index : index + size])):
+            parts[index : index + size] = [call]
     return t.junction(junction.op, parts)
 
 
 def _varies(term: Term) -> bool:
-    return bool(term.free) or any(each.op in (Op.STATE, Op.NEXT) for each in walk([term]))
+    return bool(term.free) or any(node.op in (Op.STATE, Op.NEXT) for node in walk([term]))
 
 
 def _terms(name: str, value: Any) -> Iterator[tuple[str, Term]]:

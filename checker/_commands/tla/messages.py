@@ -1,4 +1,9 @@
-"""Messages in the export: named operators on their tables, and an invariant for the errors of sending."""
+"""The parts of the TLA+ export that deal with messages, for `module.py`: named operators, and checks on sending.
+
+Each kind of message is stored in a table, with a slot for each key (such as sender and receiver) that holds the
+payload. A `per_pair` kind has a bounded queue for each pair. The operators send, discard and has give the updates and
+tests of these tables readable names. A `Helper` is such an operator, whose body is a term (an expression tree).
+"""
 
 from __future__ import annotations
 
@@ -44,7 +49,8 @@ def any_message(variables: Mapping[str, Domain], variable: str, kind: Kind) -> t
 
 
 def operators(variables: Mapping[str, Domain]) -> list[Helper]:
-    """A kind without a key is one record, which is clear as it is."""
+    """Return the operators of each kind with keys. A kind without a key is one record, which is clear as it is."""
+    # a dummy state, since terms are built within a step
     draft: Any = Draft(t.lowest(Record(**variables)), {}, ())
     with being_staged(draft):
         return list(_operators(kind for _, kind in kinds_of(variables) if kind.keys))
@@ -55,9 +61,9 @@ def _operators(kinds: Iterable[Kind]) -> Iterator[Helper]:
         (table,) = _variables({f"{kind.name}s": kind.table})
         keys = _variables(kind.keys)
         payload = _variables({name: kind.slot.fields[name] for name in kind.payload})
-        changes = _on_pairs if kind.per_pair else _on_slots
-        has = "has", "A message has this key.", keys, term_of(is_held(kind, wrap(_slot(table, keys))))
-        for verb, summary, parameters, body in (*changes(kind, table, keys, payload), has):
+        build_updates = _on_pairs if kind.per_pair else _on_slots
+        has_operator = "has", "A message has this key.", keys, term_of(is_held(kind, wrap(_slot(table, keys))))
+        for verb, summary, parameters, body in (*build_updates(kind, table, keys, payload), has_operator):
             yield Helper(f"{verb}_{kind.name}", summary, (table, *parameters), replaced(body, {}), operations(body))
 
 
@@ -67,26 +73,29 @@ def _on_slots(kind: Kind, table: Term, keys: list[Term], payload: list[Term]) ->
 
 
 def _on_pairs(kind: Kind, table: Term, keys: list[Term], payload: list[Term]) -> Iterator[_Operator]:
-    *pair, older = keys
+    *pair, older_count = keys
     summary = "With this message added after the others of its pair. A full pair loses its oldest."
     yield "send", summary, [*pair, *payload], appended(kind, table, pair, payload)
-    is_chosen = [t.equal(older, t.constant(at)) for at in range(kind.per_pair)]
+    is_chosen = [t.equal(older_count, t.constant(position)) for position in range(kind.per_pair)]
     yield "discard", "Without the message that has so many older ones.", keys, dropped(kind, table, pair, is_chosen)
 
 
-def send_checks(actions: Sequence[Action], taken: set[str]) -> list[Predicate]:
-    """The invariant that no step fails to send, if one might. Without it TLC would overwrite a message silently.
-    Likewise the invariant that the module is faithful, if that was audited at small sizes only."""
+def send_checks(actions: Sequence[Action], taken_names: set[str]) -> list[Predicate]:
+    """Return up to two invariants, where they could fail. Without `SendsFit`, TLC would overwrite a message
+    silently. `Faithful` states an assumption of the translation that was checked only at small sizes.
+    """
     sends = "No step sends a second payload under an occupied key, none for an individual, or a copy too many."
     presumed = "Where this fails, a step commits several offsets, and this module commits only the first."
-    return _checks(actions, Misuse, "SendsFit", sends, taken) + _checks(actions, Presumed, "Faithful", presumed, taken)
+    return _checks(actions, Misuse, "SendsFit", sends, taken_names) + _checks(
+        actions, Presumed, "Faithful", presumed, taken_names
+    )
 
 
-def _checks(actions: Sequence[Action], kind: type, name: str, summary: str, taken: set[str]) -> list[Predicate]:
+def _checks(actions: Sequence[Action], kind: type, name: str, summary: str, taken_names: set[str]) -> list[Predicate]:
     parts = []
     for action in actions:
         for case in action.cases:
-            holds = t.both(*(each.holds for each in case.checks if isinstance(each.what, kind)))
+            holds = t.both(*(check.holds for check in case.checks if isinstance(check.what, kind)))
             for parameter, argument in reversed(list(zip(action.parameters, case.arguments, strict=True))):
                 if argument in holds.free:
                     holds = _for_all(parameter.domain, argument, holds)
@@ -94,7 +103,7 @@ def _checks(actions: Sequence[Action], kind: type, name: str, summary: str, take
     term = t.both(*parts)
     if term is t.TRUE:
         return []
-    return [Predicate(claim(name, taken), summary, None, term, t.TRUE, (0, None))]
+    return [Predicate(claim(name, taken_names), summary, None, term, t.TRUE, (0, None))]
 
 
 def _for_all(domain: Scalar, variable: Term, holds: Term) -> Term:

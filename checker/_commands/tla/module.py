@@ -1,4 +1,9 @@
-"""The module and its configuration, section by section."""
+"""Assembles the TLA+ module and the TLC configuration of a spec, section by section, for `export.py`.
+
+The input is a `Form`: the protocol as terms (expression trees) with unknown bounds, in which each action has cases with
+a guard and updates. Each term gets its helper calls back, is simplified and lowered to what TLA+ can say, and is
+printed as a `Box` of text. The declarations are written last, since they leave out names that nothing uses.
+"""
 
 from __future__ import annotations
 
@@ -65,13 +70,13 @@ class Module:
     def __init__(self, form: Form, least: Mapping[str, int], invariants: Sequence[PredicateFunction]) -> None:
         self.form = form
         self.least = least
-        self.of_steps = [each.name for each in invariants if compares_states(each.function)]
-        self.helpers = Helpers(skipped={each.function.__name__ for each in form.functions})
+        self.of_steps = [prop.name for prop in invariants if compares_states(prop.function)]
+        self.helpers = Helpers(skipped={part.function.__name__ for part in form.functions})
         with self.helpers.watching():
             self.start = form.initial()
             self.actions = form.actions()
-            self.invariants = [_staged(form, each) for each in invariants]
-        self.checks = send_checks(self.actions, {each.name for each in self.invariants})
+            self.invariants = [_staged(form, prop) for prop in invariants]
+        self.checks = send_checks(self.actions, {prop.name for prop in self.invariants})
         self.helpers.ranked[:0] = operators(form.variables)
         self.rewriter = Rewriter(self.helpers)
         self.facts = Facts(form.variables)
@@ -82,46 +87,48 @@ class Module:
         start, actions, terms, helpers = self.rewritten = self._rewrite()
         self.sections = {
             "Types": [self._type_ok()],
-            "Messages": [self._messages(*each) for each in kinds_of(form.variables)],
-            "Helpers": [self._helper(*each) for each in helpers.items()],
+            "Messages": [self._messages(*message_kind) for message_kind in kinds_of(form.variables)],
+            "Helpers": [self._helper(*definition) for definition in helpers.items()],
             "Actions": [self._init(start), *map(self._action, self.actions, actions), *self._next()],
             "Invariants": list(map(self._invariant, [*self.invariants, *self.checks], terms)),
         }
 
     def _sorts(self) -> dict[str, d.Scalar]:
-        """The enumerations and scalarsets."""
+        """Return the enumerations and scalarsets (sets of interchangeable names, such as the replicas), by name."""
         actions = [self.start, *self.actions]
-        roots = [term for each in actions for case in each.cases for term in (*case.guard, *case.updates.values())]
-        found = [term.domain for term in walk([*roots, *(each.term for each in self.invariants)])]
-        found += [variable_of(parameter).domain for each in actions for parameter in each.parameters]
+        roots = [term for action in actions for case in action.cases for term in (*case.guard, *case.updates.values())]
+        domains = [term.domain for term in walk([*roots, *(prop.term for prop in self.invariants)])]
+        domains += [variable_of(parameter).domain for action in actions for parameter in action.parameters]
         scalars = (
-            each.without_none for domain in (*self.form.variables.values(), *found) for each in scalars_of(domain)
+            scalar.without_none for domain in (*self.form.variables.values(), *domains) for scalar in scalars_of(domain)
         )
-        return {each.sort: each for each in scalars if isinstance(each, d.Enum | d.Scalarset)}
+        return {scalar.sort: scalar for scalar in scalars if isinstance(scalar, d.Enum | d.Scalarset)}
 
     def _name_globals(self) -> None:
-        name = self.globals.name
+        declare = self.globals.name
         for invariant in (*self.invariants, *self.checks):
-            name(("invariant", invariant.name), invariant.name)
-        for each in self.form.variables:
-            name(("variable", each), each)
-        for each in self.least:
-            name(("bound", each), camel(f"max_{each}" if each in _COUNTS else each))
+            declare(("invariant", invariant.name), invariant.name)
+        for source_name in self.form.variables:
+            declare(("variable", source_name), source_name)
+        for source_name in self.least:
+            declare(("bound", source_name), camel(f"max_{source_name}" if source_name in _COUNTS else source_name))
         for sort, domain in self.sorts.items():
-            name(("domain", sort), camel(sort))
+            declare(("domain", sort), camel(sort))
             for code in domain.codes() if isinstance(domain, d.Scalarset) else ():
-                name(("member", sort, code), domain.show(code))
-        for each, domain in self.form.domains.items():
+                declare(("member", sort, code), domain.show(code))
+        for source_name, domain in self.form.domains.items():
             if isinstance(domain, d.Range) and term_of(domain.low) is not t.constant(-1):
-                self.globals.ranges.setdefault(every(domain).args, name(("range", each), camel(each)))
+                self.globals.ranges.setdefault(every(domain).args, declare(("range", source_name), camel(source_name)))
         for action in self.actions:
-            name(("action", action.name), camel(action.name))
+            declare(("action", action.name), camel(action.name))
 
     def _rewrite(self) -> tuple[list[_Step], list[list[_Step]], list[Term], dict[Helper, Term]]:
         """The cases of Init and of each action, the invariants, and the bodies of the helpers that these call."""
-        start, *actions = ([self._case(each, case) for case in each.cases] for each in (self.start, *self.actions))
-        invariants = [self._rewritten(each.term, self.facts) for each in (*self.invariants, *self.checks)]
-        cases = (case for each in (start, *actions) for case in each)
+        start, *actions = (
+            [self._case(action, case) for case in action.cases] for action in (self.start, *self.actions)
+        )
+        invariants = [self._rewritten(prop.term, self.facts) for prop in (*self.invariants, *self.checks)]
+        cases = (case for action in (start, *actions) for case in action)
         helpers = self._helpers([*(term for guard, new in cases for term in (*guard, *new.values())), *invariants])
         return start, actions, invariants, helpers
 
@@ -134,26 +141,29 @@ class Module:
         blocks = [
             "\n".join([f" MODULE {name} ".center(s.WIDTH, "-"), *comment("\n\n".join(introduction))]),
             "EXTENDS FiniteSets, Integers, Sequences",
-            *(text for each, text in _LIBRARY.items() if each in self.globals.used),
+            *(text for operator, text in _LIBRARY.items() if operator in self.globals.used),
             *self._declarations(constants),
             *sets,
             *self._variables(),
-            *(each for section in sections for each in section),
+            *(block for section in sections for block in section),
             "=" * s.WIDTH,
         ]
-        properties = {each.name: self.globals.names["invariant", each.name] for each in self.invariants}
+        properties = {prop.name: self.globals.names["invariant", prop.name] for prop in self.invariants}
         return Files(name, "\n\n".join(blocks) + "\n", self._configuration(constants, properties), properties)
 
     # Terms
 
     def _rewritten(self, term: Term, facts: Facts, within: Helper | None = None) -> Term:
-        called = self.helpers.called(term, within)
-        self.rewriter.begin([called])
-        simple = self.rewriter.simple(called, self.facts if within else facts)
-        self.rewriter.begin([simple])
-        return self.rewriter.lowered(simple, facts)
+        with_calls = self.helpers.called(term, within)
+        self.rewriter.begin([with_calls])
+        simplified = self.rewriter.simple(with_calls, self.facts if within else facts)
+        self.rewriter.begin([simplified])
+        return self.rewriter.lowered(simplified, facts)
 
     def _case(self, action: Action, case: Case) -> _Step:
+        """Rewrite a guard and its updates. Each conjunct may assume the earlier ones, and the updates the whole
+        guard.
+        """
         facts = self.facts
         rewriter = self.rewriter
         guard = []
@@ -168,25 +178,25 @@ class Module:
         values = {name: self.helpers.called(value) for name, value in case.updates.items()}
         rewriter.begin([*conditions, *values.values()])
         for condition in conditions:
-            for each in conjuncts(rewriter.simple(condition, facts)):
-                guard.append(rewriter.lowered(each, facts))
-                facts = facts.given(each, True)
+            for conjunct in conjuncts(rewriter.simple(condition, facts)):
+                guard.append(rewriter.lowered(conjunct, facts))
+                facts = facts.given(conjunct, True)
         values = {name: rewriter.simple(value, facts) for name, value in values.items()}
         rewriter.begin(values.values())
         values = {name: rewriter.lowered(value, facts) for name, value in values.items()}
         return guard, {name: new for name, new in values.items() if (new.op, new.value) != (Op.STATE, name)}
 
     def _helpers(self, roots: list[Term]) -> dict[Helper, Term]:
-        """In the order of first use, each after those that it calls."""
+        """Return the bodies of the helpers in the order of first use, each after those that it calls."""
         bodies = {}
         assumed = self.rewriter.assumed
-        for each in self.helpers.ranked:  # callers first, so that what they guarantee is known
-            if each in assumed:
-                bodies[each] = self._rewritten(each.body, self.facts.given(t.both(*assumed[each]), True), each)
+        for helper in self.helpers.ranked:  # callers first, so that what they guarantee is known
+            if helper in assumed:
+                bodies[helper] = self._rewritten(helper.body, self.facts.given(t.both(*assumed[helper]), True), helper)
         ordered: dict[Helper, Term] = {}
 
         def visit(terms: list[Term]) -> None:
-            for helper in (each.value for each in walk(terms) if each.op is CALL and each.value not in ordered):
+            for helper in (node.value for node in walk(terms) if node.op is CALL and node.value not in ordered):
                 visit([bodies[helper]])
                 function, dot, part = helper.name.partition(".")
                 self.globals.name(helper, camel(function) + dot + part)
@@ -198,58 +208,60 @@ class Module:
     # Definitions
 
     def _helper(self, helper: Helper, body: Term) -> str:
-        scope = self.scope.binding({each: each.value.text for each in helper.parameters})
+        scope = self.scope.binding({parameter: parameter.value.text for parameter in helper.parameters})
         return _defined(
             applied(self.globals.names[helper], *map(scope.box, helper.parameters)), scope.whole(body), helper.summary
         )
 
     def _messages(self, variable: str, kind: Kind) -> str:
         keys, slot, message = any_message(self.form.variables, variable, kind)
-        scope = self.scope.binding({each: each.value.text for each in keys})
-        one = s.stack(
+        scope = self.scope.binding({key: key.value.text for key in keys})
+        slot_contents = s.stack(
             row("IF ", scope.box(t.field(slot, COPIES)), " > 0"),
             row("THEN {", scope.box(message) if kind.record.fields else Box(s.string(kind.name)), "}"),
             Box("ELSE {}"),
         )
         ranges = [
-            row(scope.box(key), " \\in ", self._type(each)) for key, each in zip(keys, kind.keys.values(), strict=True)
+            row(scope.box(key), " \\in ", self._type(domain))
+            for key, domain in zip(keys, kind.keys.values(), strict=True)
         ]
-        body = row("UNION {", s.stack(row(one, " :"), s.commas(ranges)), "}") if keys else one
+        body = row("UNION {", s.stack(row(slot_contents, " :"), s.commas(ranges)), "}") if keys else slot_contents
         name = self.globals.name(("messages", variable, kind.name), camel(f"{kind.name}_messages"))
         return _defined(Box(name), body, f"{variable}.{kind.name} has a slot for each key. These are its messages.")
 
     def _parameters(self, action: Action) -> tuple[Scope, dict[str, Box]]:
         """The scope in an action, and the set that each parameter ranges over."""
-        variables = {remade(variable_of(each)): each for each in action.parameters}
-        scope = self.scope.binding({term: each.name for term, each in variables.items()})
-        return scope, {scope.named[term]: self._type(each.domain) for term, each in variables.items()}
+        variables = {remade(variable_of(parameter)): parameter for parameter in action.parameters}
+        scope = self.scope.binding({term: parameter.name for term, parameter in variables.items()})
+        return scope, {scope.named[term]: self._type(parameter.domain) for term, parameter in variables.items()}
 
     def _step(self, scope: Scope, guard: list[Term], updates: dict[str, Term], prime: str = "'") -> Box:
-        names = {each: self.globals.names["variable", each] for each in self.form.variables}
-        kept = [name for each, name in names.items() if each not in updates]
+        names = {variable: self.globals.names["variable", variable] for variable in self.form.variables}
+        unchanged = [name for variable, name in names.items() if variable not in updates]
 
         def body(inner: Scope) -> Box:
-            parts = [inner.box(each) for each in guard]
-            for each, value in updates.items():
+            parts = [inner.box(condition) for condition in guard]
+            for variable, value in updates.items():
                 parts.append(
                     hanging(
-                        Box(f"{names[each]}{prime} ="), inner.box(value).at(s.SETS if value.op is not Op.IF else s.OPEN)
+                        Box(f"{names[variable]}{prime} ="),
+                        inner.box(value).at(s.SETS if value.op is not Op.IF else s.OPEN),
                     )
                 )
-            if kept:
-                parts.append(row("UNCHANGED ", _tuple(kept)))
+            if unchanged:
+                parts.append(row("UNCHANGED ", _tuple(unchanged)))
             return bullets("/\\", parts, is_tall=True)
 
         return scope.let([*guard, *updates.values()], body)
 
     def _init(self, cases: list[_Step]) -> str:
         scope, ranges = self._parameters(self.start)
-        body = bullets("\\/", [self._step(scope, *each, prime="") for each in cases], is_tall=True)
+        body = bullets("\\/", [self._step(scope, *case, prime="") for case in cases], is_tall=True)
         return _defined(Box("Init"), s.quantified("\\E", ranges, body), self.start.summary)
 
     def _action(self, action: Action, cases: list[_Step]) -> str:
         scope, names = self._parameters(action)
-        body = bullets("\\/", [self._step(scope, *each) for each in cases], is_tall=True)
+        body = bullets("\\/", [self._step(scope, *case) for case in cases], is_tall=True)
         return _defined(applied(self.globals.names["action", action.name], *map(Box, names)), body, _described(action))
 
     def _next(self) -> Iterator[str]:
@@ -284,7 +296,7 @@ class Module:
     def _type_ok(self) -> str:
         names = self.globals.names
         variables = self.form.variables
-        parts = [hanging(Box(f"{names['variable', each]} \\in"), self._type(variables[each])) for each in variables]
+        parts = [hanging(Box(f"{names['variable', name]} \\in"), self._type(variables[name])) for name in variables]
         return _defined(Box("TypeOK"), bullets("/\\", parts, is_tall=True))
 
     # Declarations
@@ -311,20 +323,22 @@ class Module:
         return ["\n".join(lines)]
 
     def _constants(self, bounds: Mapping[str, int]) -> dict[str, str]:
-        """Each with its value. One that is its own value is a model value."""
+        """Return each constant's value in the configuration. A constant that equals its own name is a TLC model
+        value.
+        """
         names = self.globals.names
         constants: dict[str, str] = {}
         for sort in (sort for sort, domain in self.sorts.items() if isinstance(domain, d.Scalarset)):
             members = self._members(sort)
-            whole = {names["domain", sort]: "{" + ", ".join(members) + "}"}
-            constants |= {each: each for each in members} if self.is_listed(sort) else whole
-        numbers = {"None": "None"} | {names["bound", each]: str(bounds[each]) for each in self.least}
+            set_constant = {names["domain", sort]: "{" + ", ".join(members) + "}"}
+            constants |= {member: member for member in members} if self.is_listed(sort) else set_constant
+        numbers = {"None": "None"} | {names["bound", bound]: str(bounds[bound]) for bound in self.least}
         return constants | {name: value for name, value in numbers.items() if name in self.globals.used}
 
     def _declarations(self, constants: Mapping[str, str]) -> Iterator[str]:
         names = self.globals.names
         yield row("CONSTANTS ", _filled(list(constants))).text()
-        limits = [(names["bound", each], least) for each, least in self.least.items()]
+        limits = [(names["bound", bound], least) for bound, least in self.least.items()]
         facts = [f"{name} \\in Nat" + (" \\ {0}" if least else "") for name, least in limits if name in constants]
         if "None" in constants:
             set_names = [names["domain", sort] for sort in self.sorts]
@@ -332,24 +346,24 @@ class Module:
         yield row("ASSUME ", bullets("/\\", list(map(Box, facts)))).text()
 
     def _variables(self) -> Iterator[str]:
-        names = [self.globals.names["variable", each] for each in self.form.variables]
+        names = [self.globals.names["variable", variable] for variable in self.form.variables]
         lines = ["VARIABLES"]
-        for each, name in zip(self.form.variables, names, strict=True):
+        for variable, name in zip(self.form.variables, names, strict=True):
             for path, meaning in self.form.meanings.items():
-                if meaning and path.partition(".")[0] == each:
-                    text = meaning if path == each else f"{path[len(each) :]}: {meaning}"
-                    lines += comment(" ".join(text.split()), "  ", "" if path == each else "  ")
+                if meaning and path.partition(".")[0] == variable:
+                    text = meaning if path == variable else f"{path[len(variable) :]}: {meaning}"
+                    lines += comment(" ".join(text.split()), "  ", "" if path == variable else "  ")
             lines.append(f"  {name}" if name == names[-1] else f"  {name},")
         yield "\n".join(lines)
         yield row("vars == ", _tuple(names)).text()
 
     def _configuration(self, constants: Mapping[str, str], properties: Mapping[str, str]) -> str:
-        of_steps = [properties[each] for each in self.of_steps]
-        checks = [self.globals.names["invariant", each.name] for each in self.checks]
+        step_properties = [properties[name] for name in self.of_steps]
+        checks = [self.globals.names["invariant", check.name] for check in self.checks]
         sections = {
             "CONSTANTS": [f"{name} = {value}" for name, value in constants.items()],
-            "INVARIANTS": ["TypeOK", *checks, *(each for each in properties.values() if each not in of_steps)],
-            "PROPERTIES": of_steps,
+            "INVARIANTS": ["TypeOK", *checks, *(name for name in properties.values() if name not in step_properties)],
+            "PROPERTIES": step_properties,
         }
         blocks = ["\n  ".join([title, *lines]) for title, lines in sections.items() if lines]
         return "\n\n".join([f"{_DEADLOCK}\nSPECIFICATION Spec", *blocks]) + "\n"
@@ -374,7 +388,7 @@ def _defined(head: Box, body: Box, summary: str = "") -> str:
 
 def _filled(names: list[str]) -> Box:
     text = ", ".join(names)
-    return Box(text, [[each] for each in textwrap.wrap(text, 56, break_long_words=False)])
+    return Box(text, [[line] for line in textwrap.wrap(text, 56, break_long_words=False)])
 
 
 def _tuple(names: list[str]) -> Box:

@@ -1,6 +1,11 @@
-"""Two passes over a term: `simple` removes what is known, and `lowered` leaves only what TLA+ can say directly.
+"""Rewrites the model's terms (expression trees) in two passes, before `module.py` prints them as TLA+.
 
-Both replace the variable of a binder by a fresh one while they are inside it, so substitution captures nothing.
+`simplify` removes what follows from the `Facts`, the conditions known at that place. `lower` leaves only what TLA+ can
+say directly. For example, a read past the end of a log gives the domain's lowest value in the model, but is an error in
+TLC, so it gets an IF unless the facts rule that out. Updates of records (WITH) and maps (PUT) become EXCEPT.
+
+A binder, such as a quantifier, has its variable as `value`, and a set and a body as arguments. Both passes replace that
+variable by a fresh one while they are inside, so substitution captures nothing.
 """
 
 from __future__ import annotations
@@ -39,7 +44,9 @@ def lowest(domain: Domain) -> Term:
 
 
 class Rewriter:
-    """`assumed` has, for each helper that is called, what its reads need and all calls so far guarantee."""
+    """The two passes. `assumed` has, for each helper operator, the conditions that its reads need and that all
+    calls so far guarantee. The helper's body need not test those.
+    """
 
     def __init__(self, helpers: Helpers) -> None:
         self.helpers = helpers
@@ -49,7 +56,7 @@ class Rewriter:
 
     def begin(self, roots: Iterable[Term]) -> None:
         """A large term with several uses is rewritten once for all branches, so that it stays one term."""
-        uses = Counter(arg for each in walk(roots) for arg in each.args)
+        uses = Counter(arg for node in walk(roots) for arg in node.args)
         self._shared |= {term for term, count in uses.items() if count > 1 and operations(term) > 8}
 
     def simple(self, term: Term, facts: Facts) -> Term:
@@ -59,36 +66,38 @@ class Rewriter:
         return self._run(self._lowered, term, facts.lasting if term in self._shared else facts)
 
     def _arguments(self, term: Term, facts: Facts, visit: Callable[[Term, Facts], Term]) -> list[Term]:
-        """Each under the conditions that TLC has tested before it. In an action it tries every disjunct."""
-        made: list[Term] = []
-        tested = made if visit == self.simple else term.args
-        for at, arg in enumerate(term.args):
-            if at and term.op in (Op.AND, Op.IMPLIES):
-                facts = facts.given(tested[at - 1])
+        """Rewrite each argument under the conditions that TLC has tested before it. Earlier disjuncts do not count,
+        since TLC tries every disjunct of an action.
+        """
+        new_args: list[Term] = []
+        tested = new_args if visit == self.simple else term.args
+        for index, arg in enumerate(term.args):
+            if index and term.op in (Op.AND, Op.IMPLIES):
+                facts = facts.given(tested[index - 1])
             arg_facts = facts
-            if at and term.op is Op.IF:
-                arg_facts = facts.given(tested[0] if at == 1 else negated(tested[0]))
-            made.append(visit(arg, arg_facts))
-        return made
+            if index and term.op is Op.IF:
+                arg_facts = facts.given(tested[0] if index == 1 else negated(tested[0]))
+            new_args.append(visit(arg, arg_facts))
+        return new_args
 
-    def _opened(self, binder: Term, over: Term, facts: Facts) -> tuple[Term, list[Term], Facts]:
+    def _opened(self, binder: Term, members: Term, facts: Facts) -> tuple[Term, list[Term], Facts]:
         variable = t.node(Op.VARIABLE, binder.value.domain, value=t.Name("", -1 - facts.depth))
-        args = [t.substitute(each, {binder.value: variable}) for each in binder.args]
+        args = [t.substitute(arg, {binder.value: variable}) for arg in binder.args]
         self.begin(args)
-        return variable, args, facts.given(t.node(Op.HAS, t.BOOLEAN, over, variable), True, 1)
+        return variable, args, facts.given(t.node(Op.HAS, t.BOOLEAN, members, variable), True, 1)
 
     # Simplification
 
     def _simple(self, term: Term, facts: Facts) -> Term:
         if term.op in BINDERS:
-            made = self._simple_binder(term, facts)
+            simplified = self._simple_binder(term, facts)
         else:
-            made = self._folded(remade(term, *self._arguments(term, facts, self.simple)), facts)
-        if made.domain != t.BOOLEAN if isinstance(made.domain, Scalar) else True:
-            return made
-        if facts.holds(made):
+            simplified = self._folded(remade(term, *self._arguments(term, facts, self.simple)), facts)
+        if simplified.domain != t.BOOLEAN if isinstance(simplified.domain, Scalar) else True:
+            return simplified
+        if facts.holds(simplified):
             return t.TRUE
-        return t.FALSE if facts.holds(negated(made)) else made
+        return t.FALSE if facts.holds(negated(simplified)) else simplified
 
     def _folded(self, term: Term, facts: Facts) -> Term:
         op = term.op
@@ -131,9 +140,13 @@ class Rewriter:
             case Op.ENTRY if a.op is Op.MAPPED and not b.level and all(map(facts.holds, needs(term))):
                 return self.simple(t.substitute(a.args[1], {a.value: b}), facts)
             case Op.HAS if a.op in (Op.UNION, Op.MINUS):
-                left, right = (self.simple(remade(term, each, b), facts) for each in a.args)
-                if Op.CONSTANT in (left.op, right.op):
-                    return t.junction(Op.OR, (left, right)) if a.op is Op.UNION else t.both(left, negated(right))
+                in_first, in_second = (self.simple(remade(term, operand, b), facts) for operand in a.args)
+                if Op.CONSTANT in (in_first.op, in_second.op):
+                    return (
+                        t.junction(Op.OR, (in_first, in_second))
+                        if a.op is Op.UNION
+                        else t.both(in_first, negated(in_second))
+                    )
             case Op.HAS if a.op is Op.SET and len(a.args) < 2:
                 return t.has(a, b)
             case Op.MINUS if a is b:
@@ -147,33 +160,34 @@ class Rewriter:
         return term
 
     def _simple_binder(self, term: Term, facts: Facts) -> Term:
+        """Simplify a binder. FIRST has two more arguments: the value for the least matching member, and a default."""
         op = term.op
-        over = self.simple(term.args[0], facts)
-        variable, args, inner = self._opened(term, over, facts)
-        body = self.simple(args[1], inner)
-        rest = [self.simple(each, facts) for each in args[2 + (op is Op.FIRST) :]]
+        members = self.simple(term.args[0], facts)
+        variable, args, inner_facts = self._opened(term, members, facts)
+        body = self.simple(args[1], inner_facts)
+        rest = [self.simple(arg, facts) for arg in args[2 + (op is Op.FIRST) :]]
         if op is Op.FIRST and body.op is Op.EQUAL and body.args[0] is variable and variable not in body.args[1].free:
             value = t.substitute(args[2], {variable: body.args[1]})
-            return self.simple(t.choose(t.has(over, body.args[1]), value, rest[0]), facts)
+            return self.simple(t.choose(t.has(members, body.args[1]), value, rest[0]), facts)
         if op is Op.FIRST:
-            rest.insert(0, self.simple(args[2], inner.given(body)))
+            rest.insert(0, self.simple(args[2], inner_facts.given(body)))
         if op is Op.ANY:
-            over, body = _narrowed(over, variable, body, facts)
+            members, body = _narrowed(members, variable, body, facts)
         if op is Op.ALL and body.op is Op.IMPLIES:
-            over, premise = _narrowed(over, variable, body.args[0], facts)
+            members, premise = _narrowed(members, variable, body.args[0], facts)
             body = t.implies(premise, body.args[1])
         if (op, body) in ((Op.ALL, t.TRUE), (Op.ANY, t.FALSE)) or (op is Op.LARGEST and body.op is Op.CONSTANT):
             return body
         if op is Op.ALL and body.op is Op.NOT and body.args[0].op in (Op.AND, Op.OR):
-            return t.negate(t.bind(Op.ANY, t.BOOLEAN, variable, term.value.value.text, over, body.args[0]))
-        return _closed(term, variable, over, body, *rest)
+            return t.negate(t.bind(Op.ANY, t.BOOLEAN, variable, term.value.value.text, members, body.args[0]))
+        return _closed(term, variable, members, body, *rest)
 
     # Lowering
 
     def _lowered(self, term: Term, facts: Facts) -> Term:
         if term.op in t.READS:
-            read, missing = self._read(term, facts)
-            return t.choose(t.both(*missing), read, lowest(t.part_domain(term))) if missing else read
+            read, range_tests = self._read(term, facts)
+            return t.choose(t.both(*range_tests), read, lowest(t.part_domain(term))) if range_tests else read
         if term.op in (Op.WITH, Op.PUT):
             return self._excepted(term, facts)
         if term.op in BINDERS:
@@ -186,30 +200,32 @@ class Rewriter:
         """A chain of reads, and what must be tested before it."""
         if term.op not in t.READS:
             return self.lowered(term, facts), []
-        whole, missing = self._read(term.args[0], facts)
-        missing += [self.lowered(each, facts) for each in needs(term) if not facts.holds(each)]
-        return remade(term, whole, *(self.lowered(key, facts) for key in term.args[1:])), missing
+        container, range_tests = self._read(term.args[0], facts)
+        range_tests += [self.lowered(test, facts) for test in needs(term) if not facts.holds(test)]
+        return remade(term, container, *(self.lowered(key, facts) for key in term.args[1:])), range_tests
 
     def _lowered_binder(self, term: Term, facts: Facts) -> Term:
-        variable, args, inner = self._opened(term, term.args[0], facts)
-        over = self.lowered(args[0], facts)
-        body = self.lowered(args[1], inner)
+        variable, args, inner_facts = self._opened(term, term.args[0], facts)
+        members = self.lowered(args[0], facts)
+        body = self.lowered(args[1], inner_facts)
         if term.op is not Op.FIRST:
-            return _closed(term, variable, over, body, *(self.lowered(each, facts) for each in args[2:]))
+            return _closed(term, variable, members, body, *(self.lowered(arg, facts) for arg in args[2:]))
         text = term.value.value.text
-        found = t.bind(Op.FILTER, over.domain, variable, text, over, body)
-        least = t.bind(Op.SMALLEST, t.INTEGER, variable, text, found, variable)
-        self.helpers.labels |= {found: "candidates", least: "first"}
-        value = t.substitute(self.lowered(args[2], inner.given(args[1])), {variable: least})
-        return t.node(Op.IF, term.domain, t.equal(found, lowest(over.domain)), self.lowered(args[3], facts), value)
+        matches = t.bind(Op.FILTER, members.domain, variable, text, members, body)
+        least = t.bind(Op.SMALLEST, t.INTEGER, variable, text, matches, variable)
+        self.helpers.labels |= {matches: "candidates", least: "first"}
+        value = t.substitute(self.lowered(args[2], inner_facts.given(args[1])), {variable: least})
+        return t.node(Op.IF, term.domain, t.equal(matches, lowest(members.domain)), self.lowered(args[3], facts), value)
 
     def _note(self, call: Term, facts: Facts) -> None:
         helper: Helper = call.value
         values = dict(zip(helper.parameters, call.args, strict=True))
         if helper not in self.assumed:
-            wanted = [each for read in walk([helper.body]) for each in needs(read) if not each.level]
-            typed = [t.node(TYPED, t.BOOLEAN, each) for each in values if not isinstance(each.domain, Scalar)]
-            self.assumed[helper] = [each for each in (*wanted, *typed) if each.free <= values.keys()]
+            range_tests = [test for read in walk([helper.body]) for test in needs(read) if not test.level]
+            type_tests = [
+                t.node(TYPED, t.BOOLEAN, parameter) for parameter in values if not isinstance(parameter.domain, Scalar)
+            ]
+            self.assumed[helper] = [test for test in (*range_tests, *type_tests) if test.free <= values.keys()]
 
         def holds(condition: Term) -> bool:
             if condition.op is not TYPED:
@@ -230,9 +246,9 @@ class Rewriter:
             value = self.lowered(new, facts)
             before = self.lowered(old, facts)
             if value.op not in (*BINDERS, EXCEPT) and before.op in (Op.FIELD, Op.ENTRY):
-                value = remade(value, *(t.node(OLD, old.domain) if each is before else each for each in value.args))
-            args += [*(self.lowered(each, facts) for each in path if isinstance(each, Term)), value]
-            paths.append(tuple(each if isinstance(each, str) else None for each in path))
+                value = remade(value, *(t.node(OLD, old.domain) if arg is before else arg for arg in value.args))
+            args += [*(self.lowered(key, facts) for key in path if isinstance(key, Term)), value]
+            paths.append(tuple(key if isinstance(key, str) else None for key in path))
         return t.node(EXCEPT, term.domain, *args, value=tuple(paths)) if paths else args[0]
 
     def _changes(self, new: Term, old: Term, path: _Path, facts: Facts) -> Iterator[_Change]:
@@ -240,7 +256,7 @@ class Rewriter:
             return
         if isinstance(new.domain, Record) and _base(new) is _base(old):
             for name in new.domain.fields:
-                parts = [self.simple(t.field(each, name), facts) for each in (new, old)]
+                parts = [self.simple(t.field(record, name), facts) for record in (new, old)]
                 yield from self._changes(parts[0], parts[1], (*path, name), facts)
         elif new.op is Op.PUT and _base(new) is old:
             table, key, value = new.args
@@ -259,8 +275,8 @@ def _base(term: Term) -> Term:
     return _base(term.args[0]) if term.op in (Op.WITH, Op.PUT) else term
 
 
-def _closed(like: Term, variable: Term, *args: Term) -> Term:
-    return t.bind(like.op, remade(like).domain, variable, like.value.value.text, *args)
+def _closed(binder: Term, variable: Term, *args: Term) -> Term:
+    return t.bind(binder.op, remade(binder).domain, variable, binder.value.value.text, *args)
 
 
 def _chosen(test: Term, then: Term, otherwise: Term) -> Term:
@@ -272,27 +288,27 @@ def _chosen(test: Term, then: Term, otherwise: Term) -> Term:
 def _extreme(term: Term, facts: Facts) -> Term:
     for low, high in (term.args, term.args[::-1]):
         if term.op is Op.MAXIMUM and high.op is Op.LARGEST and not low.level:
-            over, body = high.args
+            members, body = high.args
             variable = high.value
             if body.op is Op.IF and body.args[1:] == (variable, low):  # the largest that qualifies, or a default
-                found = t.node(Op.FILTER, over.domain, over, body.args[0], value=variable)
-                return remade(high, t.combine(Op.UNION, found, t.node(Op.SET, over.domain, low)), variable)
+                matches = t.node(Op.FILTER, members.domain, members, body.args[0], value=variable)
+                return remade(high, t.combine(Op.UNION, matches, t.node(Op.SET, members.domain, low)), variable)
         if facts.at_most(low, high):
             return low if term.op is Op.MINIMUM else high
     return term
 
 
-def _narrowed(over: Term, variable: Term, condition: Term, facts: Facts) -> tuple[Term, Term]:
+def _narrowed(members: Term, variable: Term, condition: Term, facts: Facts) -> tuple[Term, Term]:
     """A smaller set for a quantifier, and what is left of the condition on its members."""
     rest = []
-    for each in conjuncts(condition):
-        other = each.args[each.op is Op.LESS] if each.op in (Op.LESS, Op.HAS) else variable
-        if variable in other.free or variable not in each.args:
-            rest.append(each)
-        elif each.op is Op.LESS and over.op is Op.RANGE and facts.at_most(other, over.args[1]):
-            over = remade(over, over.args[0], other)
-        elif each.op is Op.HAS and over.op is Op.EVERY and facts.declared(other) == over.domain:
-            over = other
+    for conjunct in conjuncts(condition):
+        limit = conjunct.args[conjunct.op is Op.LESS] if conjunct.op in (Op.LESS, Op.HAS) else variable
+        if variable in limit.free or variable not in conjunct.args:
+            rest.append(conjunct)
+        elif conjunct.op is Op.LESS and members.op is Op.RANGE and facts.at_most(limit, members.args[1]):
+            members = remade(members, members.args[0], limit)
+        elif conjunct.op is Op.HAS and members.op is Op.EVERY and facts.declared(limit) == members.domain:
+            members = limit
         else:
-            rest.append(each)
-    return over, t.both(*rest)
+            rest.append(conjunct)
+    return members, t.both(*rest)

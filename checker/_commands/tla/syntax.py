@@ -1,4 +1,8 @@
-"""TLA+ as text: identifiers, strings and comments that no input can break, and lines that fit."""
+"""TLA+ as text, for the export: identifiers, strings and comments that no input can break, and a small pretty-printer.
+
+Expressions are built from `Box`es, each with a one-line form and a form of several rows. Layout matters in TLA+, since
+the column of a bullet decides which conjunction or disjunction a line belongs to.
+"""
 
 from __future__ import annotations
 
@@ -29,8 +33,9 @@ OPEN, JUNCTION, NEGATION, RELATION, SETS, RANGE, SUM, PRODUCT, ATOM = range(9)
 
 
 def claim(text: str, taken: set[str]) -> str:
-    """An identifier like the text that is not yet taken, and then is."""
+    """Return an unused identifier that resembles the text, and add it to `taken`."""
     stem = re.sub(r"\W", "_", _ascii(text), flags=re.ASCII).strip("_")[:80]
+    # WF_ and SF_ mean fairness
     stem = stem if re.match(r"(?![WS]F_)[A-Za-z]", stem) else f"x{stem}"
     name = stem
     number = 1
@@ -48,22 +53,23 @@ def camel(text: str) -> str:
 
 
 def string(text: str) -> str:
-    """Different texts give different strings."""
+    """Return a string literal. Percent-encoding keeps different texts different."""
     return '"' + quote(text, safe=" !#$&'()+,/:;<>?@[]^{|}", errors="surrogatepass") + '"'
 
 
 def comment(text: str, indent: str = "", hang: str = "") -> list[str]:
+    """Wrap text as comment lines, with a space in each sequence that the TLA+ parser would act on, such as `(*`."""
     lines = []
     for paragraph in re.split(r"\n\s*\n", text.strip()):
         plain = re.sub(r"\((?=\*)|\*(?=\))|\\(?=u)|---(?=-)|===(?==)", r"\g<0> ", _ascii(" ".join(paragraph.split())))
         width = WIDTH - len(indent) - 3
         lines += ["", *textwrap.wrap(plain, width, subsequent_indent=hang, break_on_hyphens=False)]
-    return [f"{indent}\\* {each}".rstrip() for each in lines[1:]]
+    return [f"{indent}\\* {line}".rstrip() for line in lines[1:]]
 
 
 def _ascii(text: str) -> str:
-    letters = (each for each in unicodedata.normalize("NFKD", text) if not unicodedata.combining(each))
-    return "".join(each if " " <= each <= "~" else f"U+{ord(each):04X}" for each in letters)
+    letters = (char for char in unicodedata.normalize("NFKD", text) if not unicodedata.combining(char))
+    return "".join(char if " " <= char <= "~" else f"U+{ord(char):04X}" for char in letters)
 
 
 class Box(NamedTuple):
@@ -79,22 +85,23 @@ class Box(NamedTuple):
         return self if self.level >= level else row("(", self, ")")
 
     def text(self, column: int = 0, after: int = 0) -> str:
+        """Render the box from `column` on, leaving room for `after` more characters on its last line."""
         if not self.rows or (self.flat and column + len(self.flat) + after <= WIDTH):
             return self.flat
         lines = []
         for parts in self.rows:
             line = " " * column
-            for at, part in enumerate(parts):
-                rest = sum(len(each) for each in parts[at + 1 :] if isinstance(each, str))
+            for index, part in enumerate(parts):
+                trailing_width = sum(len(piece) for piece in parts[index + 1 :] if isinstance(piece, str))
                 if parts is self.rows[-1]:
-                    rest += after
-                line += part if isinstance(part, str) else part.text(len(line) - line.rfind("\n") - 1, rest)
+                    trailing_width += after
+                line += part if isinstance(part, str) else part.text(len(line) - line.rfind("\n") - 1, trailing_width)
             lines.append(line)
         return "\n".join(lines)[column:]
 
 
 def _flat(parts: Iterable[Box | str], separator: str = "") -> str:
-    texts = [each if isinstance(each, str) else each.flat for each in parts]
+    texts = [part if isinstance(part, str) else part.flat for part in parts]
     return separator.join(texts) if all(texts) else ""
 
 
@@ -103,7 +110,7 @@ def row(*parts: Box | str, level: int = ATOM) -> Box:
 
 
 def stack(*parts: Box, level: int = ATOM) -> Box:
-    return Box(_flat(parts, " "), [[each] for each in parts], level)
+    return Box(_flat(parts, " "), [[part] for part in parts], level)
 
 
 def hanging(head: Box, body: Box, level: int = OPEN) -> Box:
@@ -111,7 +118,7 @@ def hanging(head: Box, body: Box, level: int = OPEN) -> Box:
 
 
 def commas(parts: Sequence[Box]) -> Box:
-    return stack(*(row(each, ",") for each in parts[:-1]), *parts[-1:])
+    return stack(*(row(part, ",") for part in parts[:-1]), *parts[-1:])
 
 
 def enclosed(left: str, parts: Sequence[Box], right: str) -> Box:
@@ -129,8 +136,8 @@ def infix(left: Box, sign: str, right: Box, level: int) -> Box:
 def quantified(sign: str, sets: Mapping[str, Box], body: Box) -> Box:
     following = [*sets.values(), None][1:]
     ranges = [
-        Box(name) if over == after else row(f"{name} \\in ", over.at(SETS))
-        for (name, over), after in zip(sets.items(), following, strict=True)
+        Box(name) if members == next_members else row(f"{name} \\in ", members.at(SETS))
+        for (name, members), next_members in zip(sets.items(), following, strict=True)
     ]
     return hanging(row(f"{sign} ", commas(ranges), " :"), body) if ranges else body
 
@@ -140,5 +147,5 @@ def bullets(sign: str, parts: Sequence[Box], is_tall: bool = False) -> Box:
         return Box("TRUE" if sign == "/\\" else "FALSE")
     if len(parts) == 1:
         return parts[0]
-    flat = "" if is_tall else _flat((each.at(NEGATION) for each in parts), f" {sign} ")
-    return Box(flat, [[f"{sign} ", each] for each in parts], JUNCTION)
+    flat = "" if is_tall else _flat((part.at(NEGATION) for part in parts), f" {sign} ")
+    return Box(flat, [[f"{sign} ", part] for part in parts], JUNCTION)

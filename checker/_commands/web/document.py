@@ -1,4 +1,9 @@
-"""What the page draws, as plain data: all of it is text and numbers, none of it markup."""
+"""The JSON that `server.py` sends to the explorer's page. All of it is text and numbers, and none of it markup.
+
+A walk is the initial state and the steps that the user has chosen. The page shows its last state, the enabled steps
+(`choices`), why others are disabled (`obstacles`), and the status (`Standing`) of each invariant, witness (a condition
+to reach) and liveness property (`progress`). `endless` has the lassos that violate liveness.
+"""
 
 from __future__ import annotations
 
@@ -18,13 +23,19 @@ from tidegauge.checker.spec._internal.meaning import shown_name
 from tidegauge.model.language.protocol import Predicate, Protocol
 from tidegauge.model.language.show import differences
 
+# other initial states to offer
 MOST_BEGINNINGS = 24
 
 
 def model_document(explorer: Explorer, begin: Walk) -> dict[str, Any]:
     """What stays the same wherever the walk goes; `begin` is where it starts if no link says otherwise."""
-    ways = {name: [walk.start, *walk.steps] for name, walk in explorer.ways().items()}
-    return {"model": explorer.model, "begin": [begin.start, *begin.steps], "ways": ways, "featured": explorer.featured}
+    stored_walks = {name: [walk.start, *walk.steps] for name, walk in explorer.ways().items()}
+    return {
+        "model": explorer.model,
+        "begin": [begin.start, *begin.steps],
+        "ways": stored_walks,
+        "featured": explorer.featured,
+    }
 
 
 def view_document(explorer: Explorer, walk: Walk) -> dict[str, Any]:
@@ -32,10 +43,10 @@ def view_document(explorer: Explorer, walk: Walk) -> dict[str, Any]:
     view = explorer.view(walk)
     timeline = timeline_of(explorer.trace_to_save(walk), shown_name(explorer.spec))  # which knows what is violated
     diagram = timeline._space_time
-    last = timeline.frames[-1]
+    last_frame = timeline.frames[-1]
     cause = view._cause
     timeline = replace(timeline, cause=cause, turning_step=cause.step if cause else None)
-    in_flight = diagram.in_flight(last.number) if diagram else []
+    in_flight = diagram.in_flight(last_frame.number) if diagram else []
     other_starts = [] if walk.steps else _beginnings(view.trace.protocol, walk)
     cause_fields: list[object] = []
     if cause:
@@ -45,23 +56,23 @@ def view_document(explorer: Explorer, walk: Walk) -> dict[str, Any]:
         "arrows": timeline.most_arrows,
         "diagram": diagram_document(timeline),
         "in_flight": in_flight,
-        "frame": frame_document(last),
-        "values": last.values,
+        "frame": frame_document(last_frame),
+        "values": last_frame.values,
         "legend": [[label, name] for label, name in timeline.marks if label != name],
         "signs": timeline.signs,
         "steps": [[frame.step, frame.sentence] for frame in timeline.frames[1:]],
         "beginnings": other_starts,
-        "actions": [_action(each) for each in view.actions],
-        "invariants": [_standing(each) for each in view.invariants],
-        "witnesses": [_standing(each) for each in view.witnesses],
-        "progress": [_standing(each) for each in view.progress],
+        "actions": [_action(action) for action in view.actions],
+        "invariants": [_standing(status) for status in view.invariants],
+        "witnesses": [_standing(status) for status in view.witnesses],
+        "progress": [_standing(status) for status in view.progress],
         "seen": "" if view.seen_at is None or view.endless else as_before(view.seen_at),
         "cause": cause_fields,
         "broken": [
             *(
                 _broken(reason, invariants)
                 for reason, invariants in view.broken.items()
-                if not explorer.featured or any(each.name in explorer.featured for each in invariants)
+                if not explorer.featured or any(invariant.name in explorer.featured for invariant in invariants)
             ),
             *(_endless(lasso, shown_name(explorer.spec)) for lasso in view.endless),
         ],
@@ -70,22 +81,22 @@ def view_document(explorer: Explorer, walk: Walk) -> dict[str, Any]:
 
 
 def _beginnings(protocol: Protocol, walk: Walk) -> list[list[Any]]:
-    """Other initial states, by what differs in them; of very many the first."""
-    here = protocol.initial[walk.start]
+    """Describe the other initial states by how they differ from the walk's."""
+    current_start = protocol.initial[walk.start]
     others = [number for number in range(len(protocol.initial)) if number != walk.start][:MOST_BEGINNINGS]
-    differing = ((number, differences(protocol, here, protocol.initial[number])) for number in others)
+    differing = ((number, differences(protocol, current_start, protocol.initial[number])) for number in others)
     return [
         [number, ", ".join(f"{change.path} = {change.after}" for change in changes)] for number, changes in differing
     ]
 
 
-def _action(here: ActionHere) -> dict[str, Any]:
+def _action(action_view: ActionHere) -> dict[str, Any]:
     return {
-        "name": here.action.name,
-        "summary": here.action.summary,
-        "choices": [_choice(each) for each in here.choices],
-        "impossible": here.impossible,
-        "obstacles": [[each.text, _reason(each.reason)] for each in here.obstacles],
+        "name": action_view.action.name,
+        "summary": action_view.action.summary,
+        "choices": [_choice(choice) for choice in action_view.choices],
+        "impossible": action_view.impossible,
+        "obstacles": [[obstacle.text, _reason(obstacle.reason)] for obstacle in action_view.obstacles],
     }
 
 
@@ -110,7 +121,7 @@ def _standing(standing: Standing) -> dict[str, Any]:
 
 
 def _broken(reason: Reason, invariants: list[Predicate]) -> list[Any]:
-    return [broken_here(invariants), [each.summary for each in invariants], _reason(reason), ""]
+    return [broken_here(invariants), [invariant.summary for invariant in invariants], _reason(reason), ""]
 
 
 def _endless(lasso: Trace, about: str) -> list[Any]:

@@ -1,6 +1,7 @@
-"""A spec to explore. The evaluator computes every response from the walk alone.
+"""The back end of `tidegauge explore`, in which a user steps through a spec by hand, in a browser or the terminal.
 
-A walk is an initial state and steps, all as numbers. The client keeps it, so the explorer stores no position.
+The client keeps the walk: an initial state and steps, all as numbers. The explorer stores no position, and replays the
+walk for every response.
 """
 
 from __future__ import annotations
@@ -30,8 +31,9 @@ class Walk:
 
 @dataclass(frozen=True)
 class Explorer:
-    """`protocol` is that of the spec, with the invariants and witnesses to look at. In `folders` there may be traces to
-    them. `featured` names the properties to show first; empty means all."""
+    """A spec with its protocol. `folders` may hold stored traces to violations and to witnesses (conditions to
+    reach). `featured` names the properties to show first; empty means all.
+    """
 
     spec: Spec
     protocol: Protocol
@@ -50,8 +52,8 @@ class Explorer:
         steps = self.protocol.steps
         if not 0 <= walk.start < len(initial) or not all(0 <= step < len(steps) for step in walk.steps):
             raise UsageError("the trace has a step that this model lacks", instead="It may belong to another spec")
-        taken = replay(self.protocol, WALK, initial[walk.start], [steps[number] for number in walk.steps])
-        return replace(taken, _spec=self.spec)
+        replayed_trace = replay(self.protocol, WALK, initial[walk.start], [steps[number] for number in walk.steps])
+        return replace(replayed_trace, _spec=self.spec)
 
     def walk_of(self, trace: Trace) -> Walk:
         """The walk that a trace of this protocol is."""
@@ -60,7 +62,7 @@ class Explorer:
     def view(self, walk: Walk) -> View:
         """The view of the walk's last state."""
         view = view_of(self.trace_of(walk))
-        return replace(view, invariants=tuple(sorted(view.invariants, key=lambda each: self._rank(each.predicate))))
+        return replace(view, invariants=tuple(sorted(view.invariants, key=lambda status: self._rank(status.predicate))))
 
     def _rank(self, predicate: Predicate) -> int:
         return (*self.featured, predicate.name).index(predicate.name)
@@ -71,31 +73,35 @@ class Explorer:
 
     def _ways(self) -> Iterator[tuple[str, Walk]]:
         protocol = self.protocol
-        for name in (each.name for each in (*protocol.invariants, *protocol.progress, *protocol.witnesses)):
+        for name in (predicate.name for predicate in (*protocol.invariants, *protocol.progress, *protocol.witnesses)):
             paths = [folder / file_name(self.spec, name) for folder in self.folders]
             for path in filter(Path.is_file, paths):
-                with suppress(TraceError):  # one of other bounds or rules leads nowhere here
+                with suppress(TraceError):  # a trace for other bounds or rules may not replay
                     yield name, self.walk_of(load_within(path, self.spec, self.protocol).trace)
                     break
 
     def value(self, walk: Walk, text: str) -> str:
         """Write the value of an expression at the end of the walk. Raises `UsageError` for an error in it."""
         state = self.trace_of(walk).states[-1]
-        shown = []
+        value_texts = []
 
-        def note(value: object) -> bool:  # what is staged must be a condition
-            shown.append(shown_in(state, value))
+        def record_value(value: object) -> bool:  # `formula_in` expects a condition
+            value_texts.append(shown_in(state, value))
             return True
 
-        formula_in(state, self.spec, text, "eval", note)
-        return shown[-1]
+        formula_in(state, self.spec, text, "eval", record_value)
+        return value_texts[-1]
 
     def trace_to_save(self, walk: Walk) -> Trace:
         """The walk as a trace to share. If a property is violated at its end, the trace is about that property, so that
         it explains the violation."""
-        taken = self.trace_of(walk)
-        broken = (each for each in self.protocol.invariants if replace(taken, predicate=each).is_counterexample)
-        about = min(broken, key=self._rank, default=None)
-        if about is None and (lasso := next(lassos(taken), None)):
+        replayed_trace = self.trace_of(walk)
+        violated = (
+            invariant
+            for invariant in self.protocol.invariants
+            if replace(replayed_trace, predicate=invariant).is_counterexample
+        )
+        predicate = min(violated, key=self._rank, default=None)
+        if predicate is None and (lasso := next(lassos(replayed_trace), None)):
             return lasso
-        return replay(self.protocol, about or WALK, taken.states[0], taken.steps)
+        return replay(self.protocol, predicate or WALK, replayed_trace.states[0], replayed_trace.steps)

@@ -1,7 +1,8 @@
-"""Serves the page on this machine, only to clients that have its token.
+"""The HTTP server of `tidegauge explore`. It serves the page on this computer, only to clients that have its token.
 
-All others get an empty refusal: other users of the machine, other pages in the same browser, and host names that an
-attacker points here (DNS rebinding), which is why the Host header is checked.
+The page posts a walk (the steps that the user has chosen), and gets JSON back. All other clients get an empty refusal:
+other users, other pages in the same browser, and host names that an attacker points here (DNS rebinding), which is why
+the Host header is checked.
 """
 
 from __future__ import annotations
@@ -52,6 +53,7 @@ class Site(ThreadingHTTPServer):
         self.explorer = explorer
         self.begin = begin
         self.token = secrets.token_urlsafe(24)
+        # a single-use token, for `open_browser`
         self.once = secrets.token_urlsafe(24)
         self.working = threading.Lock()  # one response at a time: browsers send several requests at once
         try:
@@ -94,11 +96,11 @@ def has_screen() -> bool:
 @contextmanager
 def _room_for_depth() -> Iterator[None]:
     """Threads that are started inside can evaluate conditions as deep as the main thread can."""
-    before = threading.stack_size(STACK_BYTES)
+    old_size = threading.stack_size(STACK_BYTES)
     try:
         yield
     finally:
-        threading.stack_size(before)
+        threading.stack_size(old_size)
 
 
 class _Request(BaseHTTPRequestHandler):
@@ -115,18 +117,18 @@ class _Request(BaseHTTPRequestHandler):
             self._refuse()
 
     def do_POST(self) -> None:
-        answer = next((each for name, each in ANSWERS.items() if self._is_for(name, self.server.token)), None)
+        answer = next((handler for name, handler in ANSWERS.items() if self._is_for(name, self.server.token)), None)
         if answer is None:
             self._refuse()
             return
         length = self.headers.get("Content-Length", "")
-        asked = self.rfile.read(int(length)) if length.isdecimal() and int(length) <= LONGEST_QUESTION else b""
-        self._work(lambda: json.dumps(answer(self.server.explorer, walk_of(asked))), "application/json")
+        request_body = self.rfile.read(int(length)) if length.isdecimal() and int(length) <= LONGEST_QUESTION else b""
+        self._work(lambda: json.dumps(answer(self.server.explorer, walk_of(request_body))), "application/json")
 
     def _is_for(self, name: str, token: str) -> bool:
-        is_meant = self.headers.get_all("Host") in [[host] for host in self.server.hosts]
-        is_known = secrets.compare_digest(self.path.encode(errors="replace"), f"/{token}/{name}".encode())
-        return is_meant and is_known
+        has_valid_host = self.headers.get_all("Host") in [[host] for host in self.server.hosts]
+        has_valid_token = secrets.compare_digest(self.path.encode(errors="replace"), f"/{token}/{name}".encode())
+        return has_valid_host and has_valid_token
 
     def _work(self, answer: Callable[[], str], kind: str) -> None:
         """Send the response, or a one-sentence error."""
@@ -191,8 +193,8 @@ def _page(explorer: Explorer, begin: Walk) -> str:
 def _trace_file(explorer: Explorer, walk: Walk) -> dict[str, str]:
     spec = explorer.spec
     name = file_name(spec, "walk")
-    then = f"Saved. Print it with {explaining(spec, Path(name))}"
-    return {"name": name, "text": render(explorer.trace_to_save(walk), spec), "then": then}
+    confirmation = f"Saved. Print it with {explaining(spec, Path(name))}"
+    return {"name": name, "text": render(explorer.trace_to_save(walk), spec), "then": confirmation}
 
 
 def _story(explorer: Explorer, walk: Walk) -> dict[str, str]:

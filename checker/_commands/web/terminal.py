@@ -1,4 +1,8 @@
-"""The explorer in the terminal: commands, one per line, and their output. A script can supply the commands too."""
+"""`tidegauge explore` in the terminal: the user, or a script, steps through a spec with one command on each line.
+
+A walk is the initial state and the steps chosen so far. Its `View` has the enabled steps (`choices`), why others are
+disabled (`obstacles`), and the status (`Standing`) of each property. A lane is the drawing of one participant's state.
+"""
 
 from __future__ import annotations
 
@@ -43,7 +47,7 @@ DEEPER: Final = "        "
 
 @dataclass
 class Terminal:
-    """One walk and its history. `undone` are steps that could be taken again, `left` are whole walks that were left."""
+    """The current walk and its history. `undone` has the steps that `redo` repeats, and `left` the abandoned walks."""
 
     explorer: Explorer
     walk: Walk
@@ -78,12 +82,12 @@ class Terminal:
         if "(" in word:
             return self._take(step_named(self.explorer.protocol, typed.strip()))
         word = "properties" if "promises".startswith(word) else word  # the released name
-        meant = [word] if word in COMMANDS else [name for name in COMMANDS if name.startswith(word)]
-        if len(meant) != 1:
+        matches = [word] if word in COMMANDS else [name for name in COMMANDS if name.startswith(word)]
+        if len(matches) != 1:
             raise UsageError(f"unknown command {word!r}", instead="Type the number or name of a step, or help")
-        command = COMMANDS[meant[0]]
+        command = COMMANDS[matches[0]]
         if argument and not command.argument:
-            raise UsageError(f"{meant[0]} takes no argument")
+            raise UsageError(f"{matches[0]} takes no argument")
         return command.answer(self, argument)
 
     # Going somewhere
@@ -95,21 +99,21 @@ class Terminal:
         return self._go(replace(self.walk, steps=(*self.walk.steps, step.number)), undone)
 
     def _undo(self, argument: str) -> Iterable[Line]:
-        kept = len(self.walk.steps) - _number(argument or "1", len(self.walk.steps), "step to undo")
-        undone = (*self.walk.steps[kept:], *self.undone)
-        return self._go(replace(self.walk, steps=self.walk.steps[:kept]), undone)
+        new_length = len(self.walk.steps) - _number(argument or "1", len(self.walk.steps), "step to undo")
+        undone = (*self.walk.steps[new_length:], *self.undone)
+        return self._go(replace(self.walk, steps=self.walk.steps[:new_length]), undone)
 
     def _redo(self, argument: str) -> Iterable[Line]:
         count = _number(argument or "1", len(self.undone), "step to redo")
         return self._go(replace(self.walk, steps=(*self.walk.steps, *self.undone[:count])), self.undone[count:])
 
     def _jump(self, argument: str) -> Iterable[Line]:
-        ways = self.explorer.ways()
-        if argument not in ways:
+        stored_walks = self.explorer.ways()
+        if argument not in stored_walks:
             check = f"`{checking(self.explorer.spec)}` stores what it finds"
             what = f"no trace to {argument or 'that'} is stored"
-            raise UsageError(what, instead=nearest(argument, ways) if ways else check)
-        return self._go(ways[argument])
+            raise UsageError(what, instead=nearest(argument, stored_walks) if stored_walks else check)
+        return self._go(stored_walks[argument])
 
     def _begin(self, argument: str) -> Iterable[Line]:
         return self._go(Walk(_number(argument, len(self.explorer.protocol.initial), "initial state") - 1))
@@ -121,7 +125,7 @@ class Terminal:
         new = replace(walk, steps=(*walk.steps, *undone))
         if old.steps and (old.start, old.steps) != (new.start, new.steps[: len(old.steps)]):
             self.left.append(old)
-        self.left = [each for each in self.left if each != new]
+        self.left = [abandoned_walk for abandoned_walk in self.left if abandoned_walk != new]
         self.walk = walk
         self.undone = undone
         return self._here()
@@ -134,20 +138,22 @@ class Terminal:
 
     def _here(self) -> Iterator[Line]:
         timeline = self._timeline
-        last = timeline.frames[-1]
-        yield from _numbered(last.number, last.sentence, self.width, Style.FAINT)
-        for drawn in last.lanes:
+        last_frame = timeline.frames[-1]
+        yield from _numbered(last_frame.number, last_frame.sentence, self.width, Style.FAINT)
+        for drawn in last_frame.lanes:
             if drawn.lane.cells is None and (drawn.lane.badges or drawn.lane.facts):
                 yield from wrapped(_facts_text(drawn), self.width, margin=MARGIN)
-        yield from Lanes(timeline, self.width, full=True).rows(last.number, MARGIN)
-        yield from grid([[faint(c.path), plain(f"{c.before} -> {c.after}")] for c in last.changes], MARGIN)
+        yield from Lanes(timeline, self.width, full=True).rows(last_frame.number, MARGIN)
+        yield from grid(
+            [[faint(change.path), plain(f"{change.before} -> {change.after}")] for change in last_frame.changes], MARGIN
+        )
         yield from self._broken()
         yield BLANK
         yield from self._choices()
 
     def _broken(self) -> Iterator[Line]:
-        for reason, broken in self._view.broken.items():
-            yield from wrapped(f"{broken_here(broken)}:", self.width, Style.BAD, MARGIN)
+        for reason, invariants in self._view.broken.items():
+            yield from wrapped(f"{broken_here(invariants)}:", self.width, Style.BAD, MARGIN)
             yield from _why(reason, self.width)
         if self._view.seen_at is not None and not self._view.endless:
             yield from wrapped(as_before(self._view.seen_at), self.width, Style.FAINT, MARGIN)
@@ -156,7 +162,9 @@ class Terminal:
             yield from wrapped(lasso.ending, self.width, Style.FAINT, DEEPER)
         if cause := self._view._cause:
             yield from wrapped(cause.heading, self.width, Style.WARNING, MARGIN)
-            yield from (each for text in cause.texts for each in wrapped(text, self.width, Style.FAINT, DEEPER))
+            yield from (
+                text_line for text in cause.texts for text_line in wrapped(text, self.width, Style.FAINT, DEEPER)
+            )
 
     def _choices(self) -> Iterator[Line]:
         for number, choice in enumerate(self._view.choices, start=1):
@@ -172,26 +180,26 @@ class Terminal:
 
     def _obstacles(self, argument: str) -> Iterator[Line]:
         """For each action, the step that is nearest to being enabled; for a named action, all steps."""
-        actions = {each.action.name: each.obstacles for each in self._view.actions}
+        actions = {action_view.action.name: action_view.obstacles for action_view in self._view.actions}
         if argument and argument not in actions:
             raise UsageError(f"there is no action {argument!r}", instead=nearest(argument, actions))
         for name, obstacles in actions.items():
             if obstacles and not argument:
                 yield from _entry(name, _values(self._reason(obstacles[0].text)), self.width)
-        for each in actions.get(argument, ()):
-            yield from wrapped(each.text, self.width)
-            yield from _why(self._reason(each.text), self.width)
+        for obstacle in actions.get(argument, ()):
+            yield from wrapped(obstacle.text, self.width)
+            yield from _why(self._reason(obstacle.text), self.width)
 
     def _reason(self, step: str) -> Reason:
         protocol = self.explorer.protocol
         return obstacle_as_written(protocol, step_named(protocol, step), self._view.trace.states[-1])
 
     def _properties(self, _argument: str) -> Iterable[Line]:
-        rows = [(_invariant(each), each.predicate.name, "broken") for each in self._view.invariants]
-        rows += [(_progress(each), each.predicate.name, "broken") for each in self._view.progress]
-        rows += [(_witness(each), each.predicate.name, "reached") for each in self._view.witnesses]
-        ways = {name: steps_text(len(walk.steps)) for name, walk in self.explorer.ways().items()}
-        jumps = {name: f"jump {name}: {goal} after {ways[name]}" for _, name, goal in rows if name in ways}
+        rows = [(_invariant(status), status.predicate.name, "broken") for status in self._view.invariants]
+        rows += [(_progress(status), status.predicate.name, "broken") for status in self._view.progress]
+        rows += [(_witness(status), status.predicate.name, "reached") for status in self._view.witnesses]
+        lengths = {name: steps_text(len(walk.steps)) for name, walk in self.explorer.ways().items()}
+        jumps = {name: f"jump {name}: {goal} after {lengths[name]}" for _, name, goal in rows if name in lengths}
         return grid([[state, plain(name), faint(jumps.get(name, ""))] for state, name, _ in rows], "")
 
     def _steps(self, _argument: str) -> Iterator[Line]:
@@ -234,7 +242,7 @@ class Terminal:
     def _scenario(self, argument: str) -> Iterable[Line]:
         if not re.fullmatch(r"[\w-]*", argument, re.ASCII):
             raise UsageError(f"{argument!r} cannot name a scenario", instead="Use only letters, digits, _ and -")
-        steps = (f'  "{step_text(self.explorer.protocol, each)}",' for each in self._view.trace.steps)
+        steps = (f'  "{step_text(self.explorer.protocol, step)}",' for step in self._view.trace.steps)
         return map(line, (f"[scenarios.{argument or 'mine'}]", "steps = [", *steps, "]"))
 
     def _help(self, _argument: str) -> Iterator[Line]:
@@ -254,7 +262,7 @@ class Terminal:
 
 @dataclass(frozen=True, slots=True)
 class Command:
-    """`argument` is what may stand behind it, if anything may."""
+    """A command, with the placeholder of its `argument` (empty if it takes none), its help text and its handler."""
 
     argument: str
     what: str
@@ -300,11 +308,11 @@ def converse(terminal: Terminal, typed: Iterable[str], show: Callable[[Iterable[
 # Parts of the output
 
 
-def _number(text: str, most: int, what: str) -> int:
-    """A number from 1 to `most`. Raises `UsageError` for anything else."""
+def _number(text: str, most: int, noun: str) -> int:
+    """Parse a number from 1 to `maximum`. Raise `UsageError` for anything else."""
     if text.isdecimal() and 1 <= int(text) <= most:
         return int(text)
-    raise UsageError(f"{text!r} is not a valid {what}", instead=f"Choose from 1 to {most}" if most else "")
+    raise UsageError(f"{text!r} is not a valid {noun}", instead=f"Choose from 1 to {most}" if most else "")
 
 
 def _numbered(number: int, text: str, width: int, style: Style) -> Iterator[Line]:
@@ -317,7 +325,7 @@ def _entry(name: str, text: str, width: int) -> Iterator[Line]:
     """`write: …`, with further lines behind a margin."""
     head, *rest = wrap(f"{name}: {text}", width - len(MARGIN))
     yield Line(((name, Style.HEADING), plain(head.removeprefix(name))))
-    yield from (line(each, margin=MARGIN) for each in rest)
+    yield from (line(continuation, margin=MARGIN) for continuation in rest)
 
 
 def _facts_text(drawn: DrawnLane) -> str:
@@ -330,8 +338,8 @@ def _facts_text(drawn: DrawnLane) -> str:
 
 def _choice(choice: Choice) -> str:
     verbs = (("violates", choice.breaks), ("reaches", choice.reaches))
-    news = ", ".join(f"{verb} {listed(names)}" for verb, names in verbs if names)
-    return f"{choice.sentence} ({news})" if news else choice.sentence
+    effects = ", ".join(f"{verb} {listed(names)}" for verb, names in verbs if names)
+    return f"{choice.sentence} ({effects})" if effects else choice.sentence
 
 
 def _invariant(standing: Standing) -> Piece:
@@ -348,7 +356,7 @@ def _witness(standing: Standing) -> Piece:
 
 def _values(reason: Reason) -> str:
     """The obstacle: the comparison that is false, or else the values that the condition reads."""
-    return reason.comparison or ", ".join(f"{each.path} = {each.value}" for each in reason.readings)
+    return reason.comparison or ", ".join(f"{reading.path} = {reading.value}" for reading in reason.readings)
 
 
 def _why(reason: Reason, width: int) -> Iterator[Line]:

@@ -1,4 +1,8 @@
-"""The view of a walk's last state: which steps are enabled, why others are not, and the status of each property."""
+"""What the interactive explorer shows at the end of a walk (the steps that the user has chosen so far).
+
+A `View` says which steps are enabled, why others are not, and the status of each invariant, witness (a condition to
+reach) and liveness property (`progress`). The browser and the terminal display the same view.
+"""
 
 from __future__ import annotations
 
@@ -90,32 +94,32 @@ class View:
     @property
     def choices(self) -> tuple[Choice, ...]:
         """Every step that can be taken, in the order of the actions."""
-        return tuple(choice for each in self.actions for choice in each.choices if not choice.fault)
+        return tuple(choice for action in self.actions for choice in action.choices if not choice.fault)
 
     @property
     def faults(self) -> tuple[Choice, ...]:
         """Steps that are enabled and cannot be taken."""
-        return tuple(choice for each in self.actions for choice in each.choices if choice.fault)
+        return tuple(choice for action in self.actions for choice in action.choices if choice.fault)
 
     @property
     def _cause(self) -> Cause | None:
-        """Of the first invariant that is violated here and has one, or else of a stall."""
-        violated = (replace(self.trace, predicate=each.predicate) for each in self.invariants if not each.is_true)
+        """The cause of the first violation here that has one, with invariants before liveness properties."""
+        violated = (replace(self.trace, predicate=status.predicate) for status in self.invariants if not status.is_true)
         return next(filter(None, map(cause_of, (*violated, *self.endless))), None)
 
     @property
     def broken(self) -> dict[Reason, list[Predicate]]:
         """The invariants that are false here, by the reason why."""
-        found: dict[Reason, list[Predicate]] = {}
+        by_reason: dict[Reason, list[Predicate]] = {}
         for standing in self.invariants:
             if standing.reason is not None:
-                found.setdefault(standing.reason, []).append(standing.predicate)
-        return found
+                by_reason.setdefault(standing.reason, []).append(standing.predicate)
+        return by_reason
 
 
 def broken_here(invariants: Sequence[Predicate]) -> str:
     """`WeakIsr and StrongIsr are violated here`."""
-    return f"{listed([each.name for each in invariants])} {agreeing(len(invariants), 'are')} violated here"
+    return f"{listed([invariant.name for invariant in invariants])} {agreeing(len(invariants), 'are')} violated here"
 
 
 def as_before(number: int) -> str:
@@ -127,13 +131,15 @@ def view_of(trace: Trace) -> View:
     """The view of a walk's last state."""
     protocol = trace.protocol
     memos = [Memo() for _ in trace.states]
-    invariants = tuple(_standing(trace, each, memos, wanted=False) for each in protocol.invariants)
-    witnesses = tuple(_standing(trace, each, memos, wanted=True) for each in protocol.witnesses)
-    kept = [each.predicate for each in invariants if each.is_true or isinstance(each.predicate, StepInvariant)]
-    missing = [each.predicate for each in witnesses if each.since is None]
-    here = _Here(protocol, trace.states[-1], memos[-1], kept, missing)
+    invariants = tuple(_standing(trace, invariant, memos, wanted=False) for invariant in protocol.invariants)
+    witnesses = tuple(_standing(trace, witness, memos, wanted=True) for witness in protocol.witnesses)
+    holding = [
+        status.predicate for status in invariants if status.is_true or isinstance(status.predicate, StepInvariant)
+    ]
+    unreached = [status.predicate for status in witnesses if status.since is None]
+    inspector = _Here(protocol, trace.states[-1], memos[-1], holding, unreached)
     progress = tuple(_awaited(trace, liveness) for liveness in protocol.progress)
-    return View(trace, tuple(here.actions()), invariants, witnesses, progress, tuple(lassos(trace)))
+    return View(trace, tuple(inspector.actions()), invariants, witnesses, progress, tuple(lassos(trace)))
 
 
 def lassos(trace: Trace) -> Iterator[Trace]:
@@ -144,16 +150,20 @@ def lassos(trace: Trace) -> Iterator[Trace]:
     steps = trace.steps
     states = trace.states
     loops = [number for number, state in enumerate(states) if state == states[-1]]
-    for liveness in (each for each in protocol.progress if not isinstance(each, Recovery)):
-        unmet = [each for each in liveness.conjuncts if not evaluate(each.expr, states[-1])]
-        ways: Sequence[int | None] = []
+    for liveness in (prop for prop in protocol.progress if not isinstance(prop, Recovery)):
+        unmet = [conjunct for conjunct in liveness.conjuncts if not evaluate(conjunct.expr, states[-1])]
+        loop_starts: Sequence[int | None] = []
         if liveness.wants_fairness:
-            ways = loops
+            loop_starts = loops
         elif _is_over(protocol, states[-1]):
-            ways = [None]
-        for loop in [way for way in ways if any(refutes(protocol, each, steps, states, way) for each in unmet)][:1]:
+            loop_starts = [None]
+        for loop in [
+            start
+            for start in loop_starts
+            if any(refutes(protocol, conjunct, steps, states, start) for conjunct in unmet)
+        ][:1]:
             yield replay(protocol, liveness, states[0], steps, loop)
-    for stuck in (replace(trace, predicate=each) for each in protocol.progress if isinstance(each, Recovery)):
+    for stuck in (replace(trace, predicate=prop) for prop in protocol.progress if isinstance(prop, Recovery)):
         with suppress(UndecidedTraceError, ModelFault):  # the property then shows as pending
             if stuck._stall:
                 yield stuck
@@ -165,9 +175,9 @@ def _is_over(protocol: Protocol, state: State) -> bool:
 
 def _awaited(trace: Trace, liveness: LivenessProperty) -> Standing:
     if liveness.further:
-        waits = [_awaited(trace, each).since for each in liveness.conjuncts]
-        longest = min((since for since in waits if since is not None), default=None)
-        return Standing(liveness, longest is None, longest)
+        waits = [_awaited(trace, conjunct).since for conjunct in liveness.conjuncts]
+        earliest = min((since for since in waits if since is not None), default=None)
+        return Standing(liveness, earliest is None, earliest)
     since = None
     for number, state in enumerate(trace.states):
         if evaluate(liveness.expr, state):
@@ -178,11 +188,12 @@ def _awaited(trace: Trace, liveness: LivenessProperty) -> Standing:
 
 
 def _standing(trace: Trace, predicate: Predicate, memos: list[Memo], wanted: bool) -> Standing:
-    before = (None, *trace.states[:-1])
-    truths = [holds_on_arrival(predicate, *each) for each in zip(before, trace.states, memos, strict=True)]
+    """Find where a predicate first has the value `wanted`, which is False for an invariant and True for a witness."""
+    predecessors = (None, *trace.states[:-1])
+    truths = [holds_on_arrival(predicate, *arrival) for arrival in zip(predecessors, trace.states, memos, strict=True)]
     since = truths.index(wanted) if wanted in truths else None
     is_broken = not wanted and not truths[-1]
-    reason = reason_for(trace.protocol, predicate, trace.states[-1], before[-1]) if is_broken else None
+    reason = reason_for(trace.protocol, predicate, trace.states[-1], predecessors[-1]) if is_broken else None
     return Standing(predicate, truths[-1], since, reason)
 
 
@@ -197,17 +208,19 @@ class _Here:
     missing: list[Predicate]
 
     def actions(self) -> Iterator[ActionHere]:
-        possible: dict[str, list[Choice]] = {action.name: [] for action in self.protocol.actions}
-        impossible: dict[str, list[Step]] = {action.name: [] for action in self.protocol.actions}
+        enabled_choices: dict[str, list[Choice]] = {action.name: [] for action in self.protocol.actions}
+        disabled_steps: dict[str, list[Step]] = {action.name: [] for action in self.protocol.actions}
         for step in self.protocol.steps:
             if enabled(step, self.state, self.memo):
-                possible[step.action].append(self._choice(step))
+                enabled_choices[step.action].append(self._choice(step))
             else:
-                impossible[step.action].append(step)
+                disabled_steps[step.action].append(step)
         for action in self.protocol.actions:
-            blocked = impossible[action.name]
+            blocked = disabled_steps[action.name]
             nearest = sorted(blocked, key=self._met, reverse=True)[:MOST_OBSTACLES]
-            yield ActionHere(action, tuple(possible[action.name]), len(blocked), tuple(map(self._obstacle, nearest)))
+            yield ActionHere(
+                action, tuple(enabled_choices[action.name]), len(blocked), tuple(map(self._obstacle, nearest))
+            )
 
     def _choice(self, step: Step) -> Choice:
         text = step_text(self.protocol, step)
@@ -220,8 +233,10 @@ class _Here:
             step,
             text,
             sentence(self.protocol, step, self.state, after),
-            breaks=tuple(each.name for each in self.kept if not holds_on_arrival(each, self.state, after, memo)),
-            reaches=tuple(each.name for each in self.missing if evaluate(each.expr, after, memo)),
+            breaks=tuple(
+                predicate.name for predicate in self.kept if not holds_on_arrival(predicate, self.state, after, memo)
+            ),
+            reaches=tuple(predicate.name for predicate in self.missing if evaluate(predicate.expr, after, memo)),
         )
 
     def _met(self, step: Step) -> int:
