@@ -35,7 +35,8 @@ def _lines(gate: Gate, repository: Repository, with_traces: bool) -> Iterator[st
     if spec_entries:
         yield from ("| | spec | result | time |", "|---|---|---|---|")
     for entry in spec_entries:
-        yield f"| {_MARKS[entry.status]} {entry.status} | {code(entry.name)} | {escaped(entry.sentence)} | {entry.time} |"
+        mark = _MARKS[entry.status]
+        yield f"| {mark} {entry.status} | {code(entry.name)} | {escaped(entry.sentence)} | {entry.time} |"
     yield ""
     for entry in (entry for entry in spec_entries if entry.items):
         yield from _details(entry, with_traces)

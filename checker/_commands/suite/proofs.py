@@ -69,8 +69,8 @@ def _judged(spec: Spec, options: Options, all_sizes: bool) -> tuple[Finding, Exi
         if certification.stopped is Stopped.INTERRUPTED:
             raise KeyboardInterrupt
         if not certification.is_proved:
-            unproved_names = listed([claim.name for claim in certification.unproved] or ["the range of every value"])
-            why = f"run `tidegauge certify{' --all-sizes' if all_sizes else ''}` to see why {unproved_names} could not be proved"
+            names = listed([claim.name for claim in certification.unproved] or ["the range of every value"])
+            why = f"run `tidegauge certify{' --all-sizes' if all_sizes else ''}` to see why {names} could not be proved"
             return unproved(
                 spec,
                 certification.stopped.text if certification.stopped else why,
