@@ -1,7 +1,8 @@
-"""Serves the page on this machine, only to clients that have its token.
+"""The HTTP server of `tidegauge explore`. It serves the page on this computer, only to clients that have its token.
 
-All others get an empty refusal: other users of the machine, other pages in the same browser, and host names that an
-attacker points here (DNS rebinding), which is why the Host header is checked.
+The page posts a walk (the steps that the user has chosen), and gets JSON back. All other clients get an empty refusal:
+other users, other pages in the same browser, and host names that an attacker points here (DNS rebinding), which is why
+the Host header is checked.
 """
 
 from __future__ import annotations
@@ -49,8 +50,10 @@ class Site(ThreadingHTTPServer):
     daemon_threads = True
 
     def __init__(self, explorer: Explorer, begin: Walk, port: int = 0) -> None:
-        self.explorer, self.begin = explorer, begin
+        self.explorer = explorer
+        self.begin = begin
         self.token = secrets.token_urlsafe(24)
+        # a single-use token, for `open_browser`
         self.once = secrets.token_urlsafe(24)
         self.working = threading.Lock()  # one response at a time: browsers send several requests at once
         try:
@@ -93,11 +96,11 @@ def has_screen() -> bool:
 @contextmanager
 def _room_for_depth() -> Iterator[None]:
     """Threads that are started inside can evaluate conditions as deep as the main thread can."""
-    before = threading.stack_size(STACK_BYTES)
+    old_size = threading.stack_size(STACK_BYTES)
     try:
         yield
     finally:
-        threading.stack_size(before)
+        threading.stack_size(old_size)
 
 
 class _Request(BaseHTTPRequestHandler):
@@ -114,18 +117,18 @@ class _Request(BaseHTTPRequestHandler):
             self._refuse()
 
     def do_POST(self) -> None:
-        answer = next((each for name, each in ANSWERS.items() if self._is_for(name, self.server.token)), None)
+        answer = next((handler for name, handler in ANSWERS.items() if self._is_for(name, self.server.token)), None)
         if answer is None:
             self._refuse()
             return
         length = self.headers.get("Content-Length", "")
-        asked = self.rfile.read(int(length)) if length.isdecimal() and int(length) <= LONGEST_QUESTION else b""
-        self._work(lambda: json.dumps(answer(self.server.explorer, walk_of(asked))), "application/json")
+        request_body = self.rfile.read(int(length)) if length.isdecimal() and int(length) <= LONGEST_QUESTION else b""
+        self._work(lambda: json.dumps(answer(self.server.explorer, walk_of(request_body))), "application/json")
 
     def _is_for(self, name: str, token: str) -> bool:
-        is_meant = self.headers.get_all("Host") in [[host] for host in self.server.hosts]
-        is_known = secrets.compare_digest(self.path.encode(errors="replace"), f"/{token}/{name}".encode())
-        return is_meant and is_known
+        has_valid_host = self.headers.get_all("Host") in [[host] for host in self.server.hosts]
+        has_valid_token = secrets.compare_digest(self.path.encode(errors="replace"), f"/{token}/{name}".encode())
+        return has_valid_host and has_valid_token
 
     def _work(self, answer: Callable[[], str], kind: str) -> None:
         """Send the response, or a one-sentence error."""
@@ -134,10 +137,12 @@ class _Request(BaseHTTPRequestHandler):
             with self.server.working:
                 text = answer()
         except TidegaugeError as error:
-            status, text = HTTPStatus.UNPROCESSABLE_ENTITY, json.dumps({"error": error.message})
+            status = HTTPStatus.UNPROCESSABLE_ENTITY
+            text = json.dumps({"error": error.message})
         except Exception as error:  # noqa: BLE001  # the page reports any error, and the server keeps running
             what = f"This is a bug in tidegauge, please report it: {type(error).__name__}: {error}"
-            status, text = HTTPStatus.INTERNAL_SERVER_ERROR, json.dumps({"error": what})
+            status = HTTPStatus.INTERNAL_SERVER_ERROR
+            text = json.dumps({"error": what})
         self._answer(status, {"Content-Type": kind}, text)
 
     def _refuse(self) -> None:
@@ -167,7 +172,8 @@ def walk_of(text: bytes) -> Walk:
     try:
         start, *steps = json.loads(text)
     except (ValueError, TypeError, RecursionError):
-        start, steps = None, []
+        start = None
+        steps = []
     if not all(type(number) is int for number in (start, *steps)):
         raise UsageError("invalid trace")
     return Walk(start, tuple(steps))
@@ -185,9 +191,10 @@ def _page(explorer: Explorer, begin: Walk) -> str:
 
 
 def _trace_file(explorer: Explorer, walk: Walk) -> dict[str, str]:
-    spec, name = explorer.spec, file_name(explorer.spec, "walk")
-    then = f"Saved. Print it with {explaining(spec, Path(name))}"
-    return {"name": name, "text": render(explorer.trace_to_save(walk), spec), "then": then}
+    spec = explorer.spec
+    name = file_name(spec, "walk")
+    confirmation = f"Saved. Print it with {explaining(spec, Path(name))}"
+    return {"name": name, "text": render(explorer.trace_to_save(walk), spec), "then": confirmation}
 
 
 def _story(explorer: Explorer, walk: Walk) -> dict[str, str]:

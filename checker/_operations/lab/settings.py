@@ -1,4 +1,9 @@
-"""The configuration of the cluster: what the trace's model implies, and what a control run changes."""
+"""Derives the configuration of the real cluster on which `tidegauge lab` forces a model's trace.
+
+The settings follow the model's rules, except for controls: the user's --control options, such as acks=all, which test
+whether a change prevents the loss. Most runs put the nodes behind a relay, a proxy that holds messages, so their
+timeouts are raised.
+"""
 
 from __future__ import annotations
 
@@ -26,7 +31,9 @@ ELR: Final = "eligible.leader.replicas.version"
 CLEANUP: Final = "cleanup.policy"
 RESET: Final = "auto.offset.reset"
 #: These controls change how the trace is forced, and are no settings of Kafka.
-METADATA, LATE_REQUESTS, FAILED_DIRECTORY = "metadata", "late-requests", "failed-directory"
+METADATA = "metadata"
+LATE_REQUESTS = "late-requests"
+FAILED_DIRECTORY = "failed-directory"
 _OF_SCHEDULE: Final = {METADATA: ("on-time",), LATE_REQUESTS: ("dropped",), FAILED_DIRECTORY: ("replaced",)}
 CONTROLS: Final = {
     ACKS: ("all", "1"),
@@ -83,7 +90,7 @@ def name_of(broker: int) -> str:
 def full_version(version: str) -> str:
     """`4.3` stands for the tested patch release. Raises `UsageError` for an unknown release."""
     release(version)
-    return next((each for each in TESTED if each.rpartition(".")[0] == version), version)
+    return next((tested for tested in TESTED if tested.rpartition(".")[0] == version), version)
 
 
 def parse_controls(assignments: Sequence[str]) -> dict[str, str]:
@@ -124,7 +131,9 @@ class Settings:
     @property
     def format_arguments(self) -> list[str]:
         """Further arguments of `kafka-storage format`."""
-        return ["--feature", f"{ELR}={self.values[ELR]}"] if ELR in self.values else []
+        if ELR not in self.values:
+            return []
+        return ["--feature", f"{ELR}={self.values[ELR]}"]
 
     def properties(self, node: int, port: int, advertised: Mapping[int, int], *, _disks: Sequence[str] = ()) -> str:
         """The `server.properties` of a node that listens on `port`; nodes reach each other at the advertised ports."""
@@ -156,7 +165,10 @@ def node_name(node: int) -> str:
 
 
 def elects_in_own_step(rules: Variant) -> bool:
-    """With ELR, `--set` and `assess` translate unclean.leader.election.enable=true to `election_by_hand`."""
+    """Return whether the model has unclean elections as a separate step.
+
+    With ELR, `--set` and `assess` translate unclean.leader.election.enable=true to that feature, `election_by_hand`.
+    """
     return rules.has_eligible_replicas and rules.election_by_hand == "unclean"
 
 
