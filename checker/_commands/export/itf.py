@@ -23,7 +23,7 @@ from __future__ import annotations
 
 import json
 from collections.abc import Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any, Final
 
 from tidegauge.checker._core.trace import Trace
@@ -42,6 +42,26 @@ NONE: Final = {"tag": "None", "value": {"#tup": []}}
 def itf(trace: Trace, about: str, description: str, mbt: bool = False) -> str:
     """The trace. `about` names what it is a trace of, `description` says what happens in it."""
     return json.dumps(_Writer(trace, mbt).document(about, description), indent=1, ensure_ascii=False) + "\n"
+
+
+def format_test_run(trace: Trace, about: str, description: str, is_refused: list[bool]) -> str:
+    """Return a run of `tidegauge testgen` on one line. `is_refused` has an entry for each step.
+
+    It has the `mbt::` fields, but plain values in place of `Some` and `None`, and only the picks of the step's action.
+    Both Quint Connect and `itf-py` read that form.
+    """
+    writer = _Writer(replace(trace, steps=(), states=trace.states[:1]), mbt=False)
+    document = writer.document(about, description)
+    document["vars"] += [TAKEN, PICKS]
+    document["states"][0] |= {TAKEN: START, PICKS: {}}
+    values = {state: writer._values(state) for state in set(trace.states[1:])}
+    for index, step in enumerate(trace.steps, start=1):
+        meta = {"index": index, "action": step.action}
+        if is_refused[index - 1]:
+            meta["refused"] = "true"
+        choice = {TAKEN: step.action, PICKS: writer._arguments(step)}
+        document["states"].append({"#meta": meta, **choice, **values[trace.states[index]]})
+    return json.dumps(document, separators=(",", ":")) + "\n"
 
 
 @dataclass(frozen=True, slots=True)
@@ -85,6 +105,8 @@ class _Writer:
             yield {"#meta": meta, **self._values(state), **(self._choice(step) if self.mbt else {})}
 
     def _step_meta(self, step: Step, sentence: str) -> dict[str, Any]:
+        if self.mbt:  # Quint Connect takes only strings here, and the parameters are in the picks
+            return {"action": step.action, "sentence": sentence}
         return {"action": step.action, "parameters": self._arguments(step), "sentence": sentence}
 
     def _arguments(self, step: Step) -> dict[str, Any]:

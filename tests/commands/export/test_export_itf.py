@@ -151,3 +151,9 @@ def test_actions_without_parameters_pick_nothing() -> None:
     read = itf_py.trace_from_json(document(falling(2), mbt=True))
     assert [state.values[TAKEN] for state in read.states] == ["init", "count", "count"]
     assert [state.values[PICKS] for state in read.states] == [()] * 3
+
+
+@each_trace
+def test_with_mbt_the_metadata_has_only_strings_as_quint_connect_demands(trace: Trace) -> None:
+    for state in document(trace, mbt=True)["states"]:
+        assert [key for key, entry in state["#meta"].items() if not isinstance(entry, str)] == ["index"]
