@@ -129,6 +129,7 @@ bench: $(INSTALLED) ## search rates and time to verdict, beside a peer and, with
 	$(BIN)/python benchmarks/rate.py $(if $(BESIDE),--beside "$(BESIDE)")
 	$(BIN)/python benchmarks/reductions.py
 	$(BIN)/python benchmarks/assess.py
+	$(BIN)/python benchmarks/testgen.py
 	$(BIN)/python benchmarks/beside_tlc.py
 	$(BIN)/python benchmarks/run.py $(ARGS)
 

@@ -52,6 +52,7 @@ GROUPS = {
         "gate": "Check specs against their expectations, for CI.",
         "diff": "Find a trace that only one of two specs allows.",
         "mutate": "Mutate the model and report which specs catch it.",
+        "testgen": "Write traces that test an implementation of a design.",
     },
     "Work with real Kafka": {
         "assess": "Find out from a cluster's settings whether it can lose data.",

@@ -20,6 +20,7 @@ from tidegauge.checker.spec._internal.keys import (
     RESTRICTS,
     SCENARIOS,
     START,
+    TESTGEN,
     VARIANT,
 )
 from tidegauge.checker.spec._internal.traits import OLDER_RULES
@@ -69,6 +70,7 @@ KEYS: Final = (
     DURABLE,
     RELIABLE,
     SCENARIOS,
+    TESTGEN,
 )
 
 

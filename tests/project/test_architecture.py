@@ -50,7 +50,7 @@ checker/_decide
 checker/_decide/proofs/certify  checker/run
 checker/_explain
 checker/_commands/export  checker/_commands/suite
-checker/_commands/analysis  checker/pytest_plugin
+checker/_commands/analysis  checker/pytest_plugin  checker/_commands/testgen
 checker/_commands/report  checker/_commands/web
 checker/cli  checker/_commands/library
 checker/_kafka
@@ -75,6 +75,7 @@ DOORS: dict[str, tuple[str, ...]] = {
     "numba": ("checker._core.explore.core.numba_frontend",),  # no dependency: one released function takes its types
     "numpy": (
         "compat._beam",
+        "checker._commands.testgen.*",
         "checker._heuristics.width.*",
         "checker._core.compile.*",
         "checker._core.explore.*",

@@ -39,6 +39,7 @@ def _elsewhere(tmp_path: Path, tmp_path_factory: pytest.TempPathFactory, monkeyp
     monkeypatch.setenv("COLUMNS", str(WIDTH))
     Path("counterexamples").symlink_to(counterexamples_folder())  # pages are read in the repository's own folder
     Path("tests").symlink_to(ROOT / "tests")
+    shutil.copytree(ROOT / "docs/testgen", "docs/testgen", ignore=shutil.ignore_patterns("traces", "target"))
 
 
 FIRST: Final = (ROOT / "README.md", ROOT / "docs/getting-started.md")

@@ -16,7 +16,7 @@ from tidegauge.checker._decide.command import GATE
 from tidegauge.checker._decide.store import recall, remember
 from tidegauge.checker.options import QUICK, SEARCH, Options
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec._internal.keys import RESTRICTS, SCENARIOS
+from tidegauge.checker.spec._internal.keys import RESTRICTS, SCENARIOS, TESTGEN
 from tidegauge.checker.spec.toml_file import EXPECT
 from tidegauge.model._internal.seen import READ
 from tidegauge.model._sources import source_text
@@ -59,6 +59,7 @@ def _key(spec: Spec, options: Options, is_general: bool) -> str | None:
     """Leave out scenarios, what `restricts` lists and, from a general key, the expectations that list no run."""
     document, ignored = spec.document, (RESTRICTS, SCENARIOS, EXPECT) if is_general else (RESTRICTS, SCENARIOS)
     said = {key: (value, document._is_shipped(key)) for key, value in document.data.items() if key not in ignored}
+    said.pop(TESTGEN, None)  # no check reads it
     bases = [*map(source_text, document.files[1:])]  # custom code is compared with the rules that it overrides
     more = said, RESTRICTS in document.data, bases, spec.queries, spec._is_unsized, spec.code, spec.code and Path.cwd()
     if spec.code and spec.path:  # `check mine/machine.py` and `gate mine` give one spec two names

@@ -16,3 +16,4 @@ MERGED_REQUEST: Final = "merged-request"  # under `restricts`, after an action; 
 DURABLE: Final = "durable"
 RELIABLE: Final = "reliable"
 SCENARIOS: Final = "scenarios"
+TESTGEN: Final = "testgen"

@@ -1,0 +1,119 @@
+"""Relates the atoms of a staged step to the source, and to the atoms of the action's other steps.
+
+An atom is a comparison, or a Boolean cell. Staging unrolls loops and parameters, so one condition of the source becomes
+many atoms. A suite need not test a condition once for each replica, and a report should name it only once.
+"""
+
+from __future__ import annotations
+
+from collections import Counter, defaultdict
+from collections.abc import Hashable, Iterator
+from functools import lru_cache
+from typing import NamedTuple
+
+from tidegauge.checker._core.results.mutants import numbered_parts
+from tidegauge.model.errors import SourceLocation
+from tidegauge.model.language import expr as ex
+from tidegauge.model.language.domains import BOOL, INT, Key, Slot
+from tidegauge.model.language.expr import Expr, Op
+from tidegauge.model.language.protocol import Protocol, Step
+
+
+class SourceCondition(NamedTuple):
+    """A condition as the user wrote it. `position` tells it from the others on its line."""
+
+    place: SourceLocation
+    position: Hashable
+
+
+def is_atom(node: Expr) -> bool:
+    return node.sort == BOOL and node.op in (Op.READ, Op.EQUAL, Op.LESS)
+
+
+def is_in_design(protocol: Protocol, step: Step, place: SourceLocation) -> bool:
+    """Whether a line is the design's, and not in one of tidegauge's helpers that a user's action calls."""
+    action_place = protocol.action_named[step.action].place
+    return not place.is_ours or (action_place is not None and action_place.is_ours)
+
+
+def locate_atoms(protocol: Protocol, step: Step) -> dict[Expr, list[SourceCondition]]:
+    """Return the atoms that stand for conditions of the design. Other atoms do such things as indexing a list."""
+    conditions: list[tuple[Expr, SourceLocation | None, Hashable]] = []
+    for _, parts in numbered_parts(step):
+        conditions += parts
+    conditions += [(choice.expr, choice.place, choice.site) for choice in step.choices]
+    # Staging keeps no line for the comparison in `flag = a < b` or `x = min(a, b)`, so it gets that of the assignment.
+    visited_nodes = dict.fromkeys(ex.walk(condition for condition, _, _ in conditions))
+    for update in step.updates:
+        for node in ex.walk([update.value], _known=visited_nodes):
+            is_index = node.op is Op.EQUAL and node.args[1].is_constant and update.value.sort != BOOL
+            if node.op in (Op.EQUAL, Op.LESS) and not is_index:
+                conditions.append((node, update.place, None))
+
+    sources = defaultdict(list)
+    for condition, place, position in conditions:
+        if place is None or not is_in_design(protocol, step, place):
+            continue
+        occurrences: Counter[Op] = Counter()
+        for atom in _list_outer_atoms(condition):
+            occurrences[atom.op] += 1
+            sources[atom].append(SourceCondition(place, (position, atom.op, occurrences[atom.op])))
+    return dict(sources)
+
+
+@lru_cache(maxsize=4096)
+def _list_outer_atoms(condition: Expr) -> tuple[Expr, ...]:
+    """Return the atoms that a condition combines, without those inside the operands of a comparison."""
+    if is_atom(condition):
+        return (condition,)
+    return tuple(dict.fromkeys(atom for operand in condition.args for atom in _list_outer_atoms(operand)))
+
+
+class Signatures:
+    """Numbers the expressions of a step so that symmetric steps get the same numbers.
+
+    A replica is described by the parameter that names it. So `replicas[A].up` in `write(leader=A)` has the signature of
+    `replicas[B].up` in `write(leader=B)`. Without `keeps_numbers`, all offsets, epochs and other integers are alike
+    too. `table` holds the signatures so far, and is shared by all steps.
+    """
+
+    def __init__(self, protocol: Protocol, step: Step, table: dict[Hashable, int], keeps_numbers: bool) -> None:
+        self._cells = protocol.cells
+        self._symmetric_sorts = {scalarset.name for scalarset in protocol.scalarsets}
+        self._roles = find_roles(protocol, step)
+        self._table = table
+        self._keeps_numbers = keeps_numbers
+        self._signatures: dict[Expr, int] = {}
+
+    def __getitem__(self, expression: Expr) -> int:
+        for node in ex.walk([expression], _known=self._signatures):
+            collect = frozenset if node.op in (Op.AND, Op.OR) else tuple
+            description = node.op, collect(self._describe_node(node))
+            self._signatures[node] = self._table.setdefault(description, len(self._table))
+        return self._signatures[expression]
+
+    def _describe_node(self, node: Expr) -> Iterator[Hashable]:
+        yield from (self._signatures[operand] for operand in node.args)
+        if node.is_constant:
+            yield self._describe_value(node.sort, node.value)
+        elif node.op is Op.READ:
+            for part in self._cells[node.value].path.parts:
+                if isinstance(part, Key):
+                    yield self._describe_value(part.domain.sort, part.code)
+                elif self._keeps_numbers or not isinstance(part, Slot):
+                    yield part
+
+    def _describe_value(self, sort: str, code: int) -> Hashable:
+        if sort in self._symmetric_sorts and code >= 0:
+            return self._roles.get((sort, code))
+        return code if self._keeps_numbers or sort != INT else None
+
+
+def find_roles(protocol: Protocol, step: Step) -> dict[tuple[str, int], str]:
+    """Return the parameter that names each individual in a step's arguments, by the individual's sort and code."""
+    parameters = protocol.action_named[step.action].parameters
+    return {
+        (parameter.domain.sort, code): parameter.name
+        for parameter, code in zip(parameters, step.arguments, strict=True)
+        if parameter.domain.without_none in protocol.scalarsets
+    }

@@ -1,0 +1,165 @@
+"""A protocol as its implementation sees it: which steps the code takes by itself, and which it must refuse.
+
+A refusal is a call of a step whose guard has exactly one false condition. It must leave the state as it is. That can
+be demanded only if the code checks the condition too. Code knows nothing of the model's bounds or history variables,
+for example, and a test cannot deliver a message that nobody sent.
+"""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Collection
+from dataclasses import replace
+from itertools import chain
+
+import numpy as np
+
+from tidegauge.checker._commands.testgen.vectors import Array, are_all_true, evaluate_nodes
+from tidegauge.checker._core.results.mutants import numbered_parts
+from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec._internal.choice import traits_of
+from tidegauge.checker.spec._internal.keys import TESTGEN
+from tidegauge.checker.spec.table import Table
+from tidegauge.model.errors import SourceLocation
+from tidegauge.model.language import expr as ex
+from tidegauge.model.language._internal.messages import networks
+from tidegauge.model.language.domains import INT
+from tidegauge.model.language.evaluate import Memo, apply, enabled, evaluate, step_text
+from tidegauge.model.language.protocol import Condition, State, Step
+
+
+class Design:
+    """A spec's protocol with the declarations of its table `[testgen]`. Raises `SpecError` if they are wrong."""
+
+    def __init__(self, spec: Spec) -> None:
+        self._edits = traits_of(spec.protocol_source).edits()
+        self.protocol = self._edits.as_written() if self._edits else spec.protocol()
+        actions = self.protocol.action_named
+        steps = self.protocol.steps
+
+        spec_table = Table(spec.document, (), {TESTGEN: {}, **spec.document.data})
+        table = spec_table.table(TESTGEN)
+        assert table is not None
+        table.want_only(("eager", "same_call", "never_refused"))
+        self._table = table
+        eager_actions = table.names("eager", actions, "action", [])
+        self._never_refused = set(table.names("never_refused", actions, "action", []))
+        self._never_refused.update(name for name, action in actions.items() if action._is_fault)
+        call_groups = _read_same_call(table, actions)
+
+        self.implemented_cells = self._find_implemented_cells()
+        self.eager_steps = [self._require_change(step) for step in steps if step.action in eager_actions]
+        # These have an entry for each step.
+        self.is_eager = np.array([step.action in eager_actions for step in steps], bool)
+        self.action_numbers = np.array([[*actions].index(step.action) for step in steps], int)
+        self.conjuncts = [self._split_guard(step) for step in steps]
+        self.call_steps = self._group_calls(call_groups)
+
+    def is_edited(self, place: SourceLocation) -> bool:
+        return self._edits is not None and self._edits.is_edited(place)
+
+    def _find_implemented_cells(self) -> set[int]:
+        """Return the cells that code has too. In a machine, they are those of the actors and their messages."""
+        actors = [action._by for action in self.protocol.actions if action._by is not None]
+        if not self._edits or not actors:
+            return set(range(len(self.protocol.cells)))
+        variables = set(networks(self.protocol.variables))
+        for name, domain in self.protocol.variables.items():
+            if getattr(domain, "value", domain) in actors:  # the brokers are the values of a map
+                variables.add(name)
+        return {cell.number for cell in self.protocol.cells if cell.path.names[0] in variables}
+
+    def _require_change(self, step: Step) -> Step:
+        """Disable an eager step where it would change nothing, since it would be repeated forever."""
+        unchanged = [ex.equal(update.value, self.protocol.cells[update.cell].read()) for update in step.updates]
+        return replace(step, guard=(*step.guard, Condition(ex.negate(ex.conjunction(unchanged)), None)))
+
+    def _split_guard(self, step: Step) -> dict[ex.Expr, bool]:
+        """Return the conditions of a guard, each with whether an implementation checks it."""
+        conjuncts = {}
+        for _, parts in numbered_parts(step):
+            for conjunct, _, _ in parts:
+                conjuncts[conjunct] = self._is_checked_by_code(conjunct, step)
+        # A condition without a line was added by the language, to say that the step's message exists.
+        return conjuncts | {condition.expr: False for condition in step.guard if condition.place is None}
+
+    def _is_checked_by_code(self, conjunct: ex.Expr, step: Step) -> bool:
+        cells = [self.protocol.cells[number] for number in ex.cells_read(conjunct)]
+        for cell in cells:
+            names = cell.path.names
+            counts_messages = names[-1] == "copies" and names[0] in networks(self.protocol.variables)
+            if counts_messages or cell.number not in self.implemented_cells:
+                return False
+        if len(cells) != 1 or cells[0].domain.sort != INT:
+            return True
+        # A bound, such as `not log.is_full`, is false only at the top of the range of a number that the step raises.
+        counter = cells[0].read()
+        false_codes = [code for code in cells[0].domain.codes() if not evaluate(conjunct, (), {counter: code})]
+        return false_codes != [counter.high] or ex.add(counter, ex.constant(1)) not in ex.walk(step.expressions())
+
+    def _group_calls(self, call_groups: dict[str, list[str]]) -> list[list[int]]:
+        """Return for each step the steps that are the same call of the code, itself included.
+
+        The arguments of a call are the parameters that all actions of its group have. So `fence(replica=A)` is the same
+        call as `fence_leader_and_elect(replica=A, successor=B)`.
+        """
+        parameters = {}
+        for action in self.protocol.actions:
+            parameters[action.name] = [parameter.name for parameter in action.parameters]
+        steps_by_call: dict[object, list[int]] = defaultdict(list)
+        call_steps = []
+        for step in self.protocol.steps:
+            group = call_groups.get(step.action, [step.action])
+            arguments = dict(zip(parameters[step.action], step.arguments, strict=True))
+            shared_names = set(arguments).intersection(*(parameters[action] for action in group))
+            call = group[0], frozenset((name, arguments[name]) for name in shared_names)
+            steps_by_call[call].append(step.number)
+            call_steps.append(steps_by_call[call])
+        return call_steps
+
+    def find_refusals(self, states: Array) -> Array:
+        """Return a mask with a row for each step, which says in which of the states the code must refuse that step."""
+        eager_guards = ex.disjunction(step.enabled for step in self.eager_steps)
+        conditions = [conjunct for conjuncts in self.conjuncts for conjunct in conjuncts]
+        values = evaluate_nodes(ex.walk([eager_guards, *conditions]), states)
+        refusals = np.zeros((len(self.conjuncts), states.shape[1]), bool)
+        code_accepts = np.zeros_like(refusals)
+        for step, conjuncts in zip(self.protocol.steps, self.conjuncts, strict=True):
+            code_accepts[step.number] = are_all_true(filter(conjuncts.get, conjuncts), values)
+            if step.action not in self._never_refused:
+                false_count = sum((values[conjunct] ^ 1 for conjunct in conjuncts), np.int16(0))
+                refusals[step.number] = false_count == 1
+        for number, call_steps in enumerate(self.call_steps):
+            refusals[number] &= ~code_accepts[call_steps].any(axis=0)
+        return refusals & (values[eager_guards] == 0)
+
+    def is_refusal(self, step: Step, state: State) -> bool:
+        """Confirm with the evaluator that one condition is false, and that no step of the same call is enabled."""
+        memo: Memo = {}
+        if any(enabled(self.protocol.steps[number], state, memo) for number in self.call_steps[step.number]):
+            return False
+        return sum(not evaluate(conjunct, state, memo) for conjunct in self.conjuncts[step.number]) == 1
+
+    def take_eager_steps(self, state: State) -> tuple[State, dict[State, Step]]:
+        """Take the first enabled eager step until none is left. Return the last state, and the steps on the way."""
+        path: dict[State, Step] = {}
+        while step := next((step for step in self.eager_steps if enabled(step, state)), None):
+            if state in path:
+                problem = f"the eager step {step_text(self.protocol, step)} can repeat forever"
+                raise self._table.error(problem, "eager", instead=f"Remove {step.action} from eager")
+            path[state] = step
+            state = apply(self.protocol, step, state)
+        return state, path
+
+
+def _read_same_call(table: Table, actions: Collection[str]) -> dict[str, list[str]]:
+    """Return the group of each action that `same_call` names."""
+    groups = table.values.get("same_call", [])
+    if not isinstance(groups, list) or not all(isinstance(group, list) for group in groups):
+        raise table.error("same_call is not a list of lists", "same_call", instead='Write [["…", "…"], ["…", "…"]]')
+    # The names are checked as one list, which also finds an action in two groups. An error gets the line of the key.
+    names = list(chain.from_iterable(groups))
+    lines = {path: place for path, place in table.document.lines.items() if len(path) <= 2}
+    flat_table = Table(replace(table.document, lines=lines), table.path, {"same_call": names})
+    flat_table.names("same_call", actions, "action", [])
+    return {name: group for group in groups for name in group}

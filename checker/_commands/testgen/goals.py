@@ -1,0 +1,210 @@
+"""Defines the goals that a suite should cover, and finds the steps of walks that meet them.
+
+Each goal stands for a way in which code could get a step wrong. There are three kinds:
+
+- A condition is decisive, as in MC/DC testing: the step would end in another state if that condition alone had the
+  opposite result. This counts once for each result, and again at the boundary of a comparison.
+- An assignment changes its cell. This counts again if the value falls, or moves by more than 1.
+- A condition is decisive in a certain context. Code has state that the design lacks, such as a session, and may test
+  a field that usually agrees with the right one, such as the leader's name in place of its epoch. So a context says
+  that the same call was made before, that it comes late (it was enabled before, but not made), that a fault has
+  occurred, or whom a variable names.
+
+Goals that differ only in numbers, such as the offset, form a family and share its weight.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Hashable, Iterator
+from itertools import product
+from typing import Final, NamedTuple
+
+import numpy as np
+
+from tidegauge.checker._commands.testgen.conditions import Signatures, find_roles, is_atom, locate_atoms
+from tidegauge.checker._commands.testgen.design import Design
+from tidegauge.checker._commands.testgen.vectors import Array, Values, are_all_true, evaluate_nodes
+from tidegauge.checker._commands.testgen.walks import Walks
+from tidegauge.model.language import expr as ex
+from tidegauge.model.language.domains import INT, Field, Key
+from tidegauge.model.language.expr import Expr, Op
+from tidegauge.model.language.protocol import Step
+
+CASES: Final = 4  # the goals of one atom or assignment
+SOURCE_WEIGHT: Final = 3.0  # of a condition that the design spells out; any other atom or assignment has 1
+EDITED_WEIGHT: Final = 9.0  # of a condition on an edited line
+TRIGGER_WEIGHT: Final = 9.0  # of an eager step after a certain action
+CONTEXT_SHARE: Final = 0.2  # of a condition's weight, for each context
+MOST_VALUES: Final = 2**26  # that are computed at once, which limits memory
+
+
+class StepGoals:
+    """The goals of one step, either where it is taken or where it is refused."""
+
+    def __init__(self, design: Design, step: Step, is_taken: bool) -> None:
+        self.step = step
+        self.is_taken = is_taken
+        self.updates = [update for update in step.updates if update.cell in design.implemented_cells]
+        self.targets = [design.protocol.cells[update.cell].read() for update in self.updates]
+        self.sources = locate_atoms(design.protocol, step)
+        self.name_tests = list(_list_name_tests(design, step))
+        self._guard = design.conjuncts[step.number]
+        guard_nodes = dict.fromkeys(ex.walk(self._guard))
+        step_nodes = list(ex.walk([*self._guard, *(update.value for update in self.updates)]))
+        self._mutated_nodes = step_nodes if is_taken else list(guard_nodes)
+        self.atoms = list(filter(is_atom, self._mutated_nodes))
+        self.nodes = list(ex.walk([*step_nodes, *self.targets, *self.name_tests]))
+        self.cells = [node.value for node in self.nodes if node.op is Op.READ]
+        # A guard decides whenever its step is taken, so its contexts count only in refusals.
+        self.context_rows = [
+            row for row, atom in enumerate(self.atoms) if atom in self.sources and (atom in guard_nodes) != is_taken
+        ]
+
+    def evaluate(self, states: Array, columns: Array) -> tuple[Array, Array, Values]:
+        """Return the goals that are met in these columns of `states`, and the value of each node there.
+
+        The first mask is indexed by atom, case and column, and the second by assignment, case and column. Cases 0 and 1
+        of an atom say that it is decisive while false and true. Case 0 of an assignment says that it changes its cell.
+        """
+        cells = {cell: states[cell].take(columns) for cell in self.cells}
+        values = evaluate_nodes(self.nodes, cells)
+        mutant_values = evaluate_nodes(self._mutated_nodes, cells, self.atoms)
+
+        assignments = np.zeros((len(self.updates), CASES, len(columns)), bool)
+        has_other_effect = np.zeros((len(self.atoms), len(columns)), bool)
+        for cases, update, target in zip(assignments, self.updates, self.targets, strict=True):
+            old = values[target]
+            new = values[update.value]
+            cases[0] = new != old
+            if self.is_taken:
+                has_other_effect |= mutant_values[update.value] != new
+                if target.sort == INT:
+                    cases[1:] = new < old, new + 1 < old, new > old + 1
+        has_effect = assignments[:, 0].any(axis=0)
+        if self.is_taken:
+            mutant_is_enabled = are_all_true(self._guard, mutant_values)
+            is_decisive = (mutant_is_enabled & has_other_effect) | (~mutant_is_enabled & has_effect)
+        else:
+            # Only the false condition is mutated, since another one may share the atom and become false in its place.
+            relaxed_values = {conjunct: values[conjunct] | mutant_values[conjunct] for conjunct in self._guard}
+            is_decisive = np.atleast_2d(are_all_true(self._guard, relaxed_values) & has_effect)
+
+        decisions = np.zeros((len(self.atoms), CASES, len(columns)), bool)
+        for cases, atom in zip(decisions, self.atoms, strict=True):
+            cases[:2] = values[atom] == 0, values[atom] == 1
+            if atom.op is Op.LESS:
+                left, right = (values[operand] for operand in atom.args)
+                cases[2:] = left == right, left + 1 == right
+            elif atom in self.sources and atom.args and atom.args[0].sort == INT:
+                left, right = (values[operand] for operand in atom.args)
+                cases[2:] = left < right, left > right
+        return decisions & is_decisive[:, None], assignments if self.is_taken else assignments[:0], values
+
+    def split_columns(self, columns: Array) -> Iterator[Array]:
+        """Yield the columns in pieces that are small enough for `evaluate`."""
+        size = 1 + MOST_VALUES // (1 + len(self._mutated_nodes) * len(self.atoms))
+        for start in range(0, len(columns), size):
+            yield columns[start : start + size]
+
+
+def _list_name_tests(design: Design, step: Step) -> Iterator[Expr]:
+    """Yield conditions such as `replicas[follower].leader == leader`, which relate the individuals of a step."""
+    roles = find_roles(design.protocol, step)
+    for cell, (sort, code) in product(design.protocol.cells, roles):
+        if cell.domain.sort == sort and cell.number in design.implemented_cells:
+            indexes = [part for part in cell.path.parts if not isinstance(part, Field)]
+            if all(isinstance(index, Key) and (index.domain.sort, index.code) in roles for index in indexes):
+                yield ex.equal(cell.read(), ex.constant(code, sort))
+
+
+class Hits(NamedTuple):
+    """`mask[i, j]` says that the step meets goal `goals[i]` in the state `columns[j]`. The columns ascend."""
+
+    step: int
+    is_taken: bool
+    goals: Array
+    columns: Array
+    mask: Array
+
+
+class Goals:
+    """All goals of a design, numbered from 0. `families` and `weights` have an entry for each goal."""
+
+    def __init__(self, design: Design) -> None:
+        self.design = design
+        self.by_step: dict[StepGoals, Array] = {}
+        self.families: list[int] = []
+        self.weights: list[float] = []
+        signature_table: dict[Hashable, int] = {}
+        family_numbers: dict[Hashable, int] = {}
+        goal_numbers: dict[Hashable, int] = {}
+        for step in design.protocol.steps:
+            coarse = Signatures(design.protocol, step, signature_table, keeps_numbers=False)
+            exact = Signatures(design.protocol, step, signature_table, keeps_numbers=True)
+            for is_taken in (True, False):
+                step_goals = StepGoals(design, step, is_taken)
+                numbers = []
+                for key, member, weight in self._describe_goals(step_goals, coarse, exact):
+                    family = family_numbers.setdefault((step.action, is_taken, key), len(family_numbers))
+                    if (family, member) not in goal_numbers:
+                        goal_numbers[family, member] = len(goal_numbers)
+                        self.families.append(family)
+                        self.weights.append(weight)
+                    numbers.append(goal_numbers[family, member])
+                self.by_step[step_goals] = np.array(numbers, int)
+
+    def _describe_goals(
+        self, goals: StepGoals, coarse: Signatures, exact: Signatures
+    ) -> Iterator[tuple[Hashable, int, float]]:
+        """Yield the family, the member and the weight of each row of the mask that `find_hits` builds."""
+        weights = dict.fromkeys(goals.atoms, 1.0)
+        for atom, sources in goals.sources.items():
+            is_edited = any(self.design.is_edited(source.place) for source in sources)
+            weights[atom] = EDITED_WEIGHT if is_edited else SOURCE_WEIGHT
+        for atom, case in product(goals.atoms, range(CASES)):
+            yield ("decides", coarse[atom], case), exact[atom], weights[atom]
+        if goals.is_taken:
+            for target, case in product(goals.targets, range(CASES)):
+                yield ("changes", coarse[target], case), exact[target], 1.0
+        contexts = ["repeated", "late", "after a fault", *(coarse[test] for test in goals.name_tests)]
+        for row, result, context in product(goals.context_rows, (False, True), contexts):
+            atom = goals.atoms[row]
+            yield (coarse[atom], result, context), 0, CONTEXT_SHARE * weights[atom]
+        if goals.is_taken and self.design.is_eager[goals.step.number]:
+            # Code must remember to take an eager step after every action that can enable it.
+            for action in self.design.protocol.actions:
+                yield ("follows", action.name), 0, TRIGGER_WEIGHT
+
+    def find_hits(self, walks: Walks) -> Iterator[Hits]:
+        """Yield the goals that the walks meet, and those that a refusal in any of their states would meet."""
+        design = self.design
+        steps = walks.steps.ravel()
+        refusals = design.find_refusals(walks.states)
+        is_fault = np.array([action._is_fault for action in design.protocol.actions])[design.action_numbers]
+        first_fault = walks.first_taken[is_fault].min(axis=0, initial=len(walks.steps))
+        has_changed = walks.states[:, walks.count :] != walks.states[:, : -walks.count]
+
+        for goals, numbers in self.by_step.items():
+            step = goals.step.number
+            if goals.is_taken:
+                is_candidate = steps == step
+            else:
+                # To save time, a refusal is tried again in a walk only once a cell that the step uses has changed.
+                is_candidate = refusals[step]
+                is_candidate[walks.count :] &= has_changed[goals.cells].any(axis=0) | ~is_candidate[: -walks.count]
+            first_call = walks.first_taken[design.call_steps[step]].min(axis=0)
+            for columns in goals.split_columns(np.flatnonzero(is_candidate)):
+                decisions, assignments, values = goals.evaluate(walks.states, columns)
+                level, walk = np.divmod(columns, walks.count)
+                is_repeated = first_call[walk] < level
+                is_late = (walks.first_enabled[step, walk] < level) & ~is_repeated
+                contexts = [is_repeated, is_late, first_fault[walk] < level]
+                contexts += [values[test] == 1 for test in goals.name_tests]
+                in_context = decisions[goals.context_rows, :2, None] & np.array(np.broadcast_arrays(*contexts))
+                masks = [decisions, assignments, in_context]
+                if goals.is_taken and design.is_eager[step]:
+                    previous_actions = design.action_numbers[steps[columns - walks.count]]
+                    masks.append(previous_actions == np.arange(len(design.protocol.actions))[:, None])
+                mask = np.concatenate([part.reshape(-1, len(columns)) for part in masks])
+                is_met = mask.any(axis=1)
+                yield Hits(step, goals.is_taken, numbers[is_met], columns, mask[is_met])

@@ -1,0 +1,132 @@
+"""Generates a suite, confirms each of its steps with the evaluator, and writes it to a folder."""
+
+from __future__ import annotations
+
+import tempfile
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
+from dataclasses import dataclass, field
+from itertools import chain, repeat
+from pathlib import Path
+from typing import Final
+
+from tidegauge.checker._base.files import require_folder
+from tidegauge.checker._base.observer import Observer
+from tidegauge.checker._commands.export.itf import format_test_run
+from tidegauge.checker._commands.testgen.coverage import Coverage, Gap
+from tidegauge.checker._commands.testgen.design import Design
+from tidegauge.checker._commands.testgen.goals import Goals
+from tidegauge.checker._commands.testgen.search import search_scripts
+from tidegauge.checker._commands.testgen.selection import Call, draw_walks, select_runs
+from tidegauge.checker._commands.testgen.walks import Walker
+from tidegauge.checker._core.trace import WALK, Trace
+from tidegauge.checker.options import Options
+from tidegauge.checker.spec import Spec
+from tidegauge.model.errors import InternalError, OutputError, UsageError
+from tidegauge.model.language.evaluate import apply, enabled, step_text
+from tidegauge.model.language.protocol import State
+
+#: Begins the description of every file, so that a later run knows which files it may delete.
+SIGNATURE: Final = "Written by tidegauge testgen"
+SUFFIX: Final = ".itf.json"
+SEARCHED: Final = "searched run"
+WALKED: Final = "walk"
+
+
+@dataclass
+class Summary:
+    """What was written. `lengths` has the number of steps in each run, by the kind of run."""
+
+    initial_states: int
+    lengths: dict[str, list[int]] = field(default_factory=lambda: {SEARCHED: [], WALKED: []})
+    steps: int = 0
+    refusals: int = 0
+    gaps: list[Gap] = field(default_factory=list)
+
+
+def write_suite(spec: Spec, folder: Path, steps: int, seed: int, options: Options, observer: Observer) -> Summary:
+    """Write runs with exactly this many steps in all, in place of any earlier suite in the folder."""
+    clock = options.clock(observer)
+    with clock.phase("staging"):
+        design = Design(spec)
+        start, _ = design.take_eager_steps(design.protocol.initial[0])
+        if not any(enabled(step, start) for step in design.protocol.steps if not design.is_eager[step.number]):
+            problem = "a driver has no step to call in the initial state"
+            raise UsageError(problem, instead="Raise the bounds, or list fewer actions under eager")
+    summary = Summary(len(design.protocol.initial))
+    with _replace_suite(folder) as new_folder:
+        walker = Walker(design, seed, options, observer)
+        with clock.phase("searching for runs"):
+            goals = Goals(design)
+            scripts = sorted(set(search_scripts(walker, goals, observer).values()))
+        with clock.phase("writing runs"):
+            coverage = Coverage(goals)
+            searched_runs = zip(repeat(SEARCHED), filter(None, select_runs(walker, goals, scripts)))
+            walks = zip(repeat(WALKED), draw_walks(walker, scripts))
+            for number, (kind, run) in enumerate(chain(searched_runs, walks)):
+                run = run[: steps - summary.steps]
+                is_refused = [not call.is_taken for call in run]
+                trace = confirm_run(design, run, coverage)
+                text = format_test_run(trace, design.protocol.name, f"{SIGNATURE}: a {kind}", is_refused)
+                (new_folder / f"{number:05}{SUFFIX}").write_text(text, encoding="utf-8")
+                summary.lengths[kind].append(len(run))
+                summary.refusals += sum(is_refused)
+                summary.steps += len(run)
+                observer.done(summary.steps, steps, "steps")
+                if summary.steps == steps:
+                    break
+            summary.gaps = coverage.find_gaps()
+    return summary
+
+
+def confirm_run(design: Design, run: Sequence[Call], coverage: Coverage) -> Trace:
+    """Compute the state after each call with the evaluator, eager steps included, and record what the run covers."""
+    protocol = design.protocol
+    states = []
+
+    def finish_call(state: State) -> None:
+        state, eager_path = design.take_eager_steps(state)
+        states.append(state)
+        for earlier_state, eager_step in eager_path.items():
+            coverage.states_by_call[Call(eager_step.number, is_taken=True)].add(earlier_state)
+
+    finish_call(protocol.initial[0])
+    for call in run:
+        step = protocol.steps[call.step]
+        state = states[-1]
+        coverage.states_by_call[call].add(state)
+        if call.is_taken and enabled(step, state):
+            finish_call(apply(protocol, step, state))
+        elif not call.is_taken and design.is_refusal(step, state):
+            states.append(state)
+        else:
+            raise InternalError(f"the evaluator does not confirm {step_text(protocol, step)} in a generated run")
+    coverage.compared_states.update(states)
+    return Trace(protocol, WALK, tuple(protocol.steps[call.step] for call in run), tuple(states))
+
+
+@contextmanager
+def _replace_suite(folder: Path) -> Iterator[Path]:
+    """Yield a temporary folder, whose files replace the earlier suite only if the block succeeds."""
+    require_folder(folder)
+    try:
+        _list_earlier_suite(folder)  # refuses a wrong folder before the work is done
+        folder.mkdir(parents=True, exist_ok=True)
+        with tempfile.TemporaryDirectory(prefix=".", dir=folder) as new_folder:
+            yield Path(new_folder)
+            for path in _list_earlier_suite(folder):
+                path.unlink()
+            for path in sorted(Path(new_folder).iterdir()):
+                path.replace(folder / path.name)
+    except OSError as error:
+        raise OutputError(f"{folder} cannot be written: {error.strerror or error}") from error
+
+
+def _list_earlier_suite(folder: Path) -> list[Path]:
+    """Return the traces in a folder. Raises `OutputError` for one that a user has added or renamed."""
+    paths = sorted(folder.glob(f"*{SUFFIX}"))
+    for path in paths:
+        is_numbered = path.name.removesuffix(SUFFIX).isdigit()
+        if not (is_numbered and path.is_file() and SIGNATURE.encode() in path.read_bytes()):
+            raise OutputError(f"{path} is not part of a generated suite", instead="Move it, or name another folder")
+    return paths

@@ -1,0 +1,145 @@
+"""Takes many walks side by side, with the protocol's compiled `expand`.
+
+A walk first follows a script, which is a list of step numbers, and then goes on at random. The search varies scripts
+that were useful before, and so reaches states that a purely random walk rarely does.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+from typing import Final, TypeAlias
+
+import numpy as np
+
+from tidegauge.checker._base.observer import Observer
+from tidegauge.checker._commands.testgen.design import Design
+from tidegauge.checker._commands.testgen.vectors import Array, choose_cell_type
+from tidegauge.checker._core.compile.python_calls import EXPAND
+from tidegauge.checker._core.search import prepare
+from tidegauge.checker.options import Options
+from tidegauge.model.errors import InternalError
+from tidegauge.model.language.evaluate import apply
+from tidegauge.model.language.protocol import STEP_LIMIT
+
+Script: TypeAlias = tuple[int, ...]
+
+#: In a script, this asks for a random step. In a finished walk, it says that no step was enabled.
+NO_STEP: Final = -1
+
+
+@dataclass(frozen=True)
+class Walks:
+    """`steps[level, walk]` is a step's number. The state before it is column `level * count + walk` of `states`.
+
+    `first_enabled[step, walk]` and `first_taken[step, walk]` are levels, or the walk's depth if that never happens.
+    """
+
+    steps: Array
+    states: Array
+    first_enabled: Array
+    first_taken: Array
+
+    @property
+    def count(self) -> int:
+        return int(self.steps.shape[1])
+
+
+class Walker:
+    """Walks from the first initial state of a design. All random choices of a suite come from its `random`."""
+
+    def __init__(self, design: Design, seed: int, options: Options, observer: Observer) -> None:
+        self.design = design
+        self.random = np.random.default_rng(seed)
+        steps = list(design.protocol.steps)
+        for step in design.eager_steps:
+            steps[step.number] = step
+        protocol = replace(design.protocol, steps=tuple(steps), invariants=(), witnesses=(), progress=())
+        self._compiled = prepare(protocol, replace(options, symmetry="off"), observer)
+        self._start, _ = design.take_eager_steps(protocol.initial[0])
+        #: How many walks to take at once. Tiny protocols need few, and memory limits those with very many steps.
+        self.batch_size = min(1024, 8 * len(steps), 2**20 // len(steps))
+
+    def is_call(self, steps: Array) -> Array:
+        """Return a mask of the steps that a driver has to call. The code takes eager steps by itself."""
+        return (steps != NO_STEP) & ~self.design.is_eager[steps]
+
+    def walk(self, scripts: Sequence[Script], depth: int) -> Walks:
+        """Take a walk for each script. Eager steps go first, and a scripted step that is disabled is skipped."""
+        walks = np.arange(len(scripts))
+        script_table = np.full((len(scripts), depth + 1), NO_STEP)
+        for row, script in zip(script_table, scripts, strict=True):
+            row[: min(depth, len(script))] = script[:depth]
+        cursors = np.zeros_like(walks)
+        # Each walk favours other actions. Otherwise, most would use up the same bound first.
+        action_weights = (self.random.random((len(scripts), len(self.design.protocol.actions))) + 0.1) ** 3
+
+        states = np.tile(np.array(self._compiled.packing.pack(self._start), np.uint64), (len(scripts), 1))
+        successors = np.zeros((len(scripts), len(self.design.is_eager), states.shape[1]), np.uint64)
+        state_levels = []
+        step_levels = []
+        offer_levels = []
+        for _ in range(depth):
+            offers = self._expand(states, successors)
+            is_offered = offers != NO_STEP
+            is_eager = is_offered & self.design.is_eager[offers]
+            follows_script = ~is_eager.any(axis=1)
+            while True:
+                wanted_steps = script_table[walks, cursors]
+                is_wanted = offers == wanted_steps[:, None]
+                must_skip = follows_script & (wanted_steps != NO_STEP) & ~is_wanted.any(axis=1)
+                if not must_skip.any():
+                    break
+                cursors += must_skip
+            cursors = np.minimum(cursors + follows_script, depth)
+
+            # The lowest rank wins: the first eager step, else the scripted step, else a weighted random one.
+            weights = action_weights[walks[:, None], self.design.action_numbers[offers]]
+            ranks = self.random.exponential(size=offers.shape) / weights
+            ranks[is_wanted] = -1
+            ranks[is_eager] = offers[is_eager] - STEP_LIMIT - 1
+            ranks[~is_offered] = np.inf
+            choices = ranks.argmin(axis=1)
+            state_levels.append(states)
+            offer_levels.append(offers.T)
+            step_levels.append(offers[walks, choices])
+            states = np.where(is_offered[:, :1], successors[walks, choices], states)
+        return Walks(
+            steps=np.array(step_levels),
+            states=self._unpack(np.concatenate(state_levels)),
+            first_enabled=self._find_first_levels(offer_levels, walks),
+            first_taken=self._find_first_levels(step_levels, walks),
+        )
+
+    def _find_first_levels(self, steps_by_level: list[Array], walks: Array) -> Array:
+        depth = len(steps_by_level)
+        levels = np.full((len(self.design.is_eager) + 1, len(walks)), depth)  # `NO_STEP` indexes the spare last row
+        for level in reversed(range(depth)):
+            levels[steps_by_level[level], walks] = level
+        return levels[:-1]
+
+    def _expand(self, states: Array, successors: Array) -> Array:
+        """Fill in each packed state's successors, and return their steps, padded with `NO_STEP`."""
+        steps = np.zeros(successors.shape[:2], np.uint16)
+        addresses = map(_list_row_addresses, (states, successors, steps))
+        counts = np.array(list(map(EXPAND(self._compiled.native.expand), *addresses)))
+        if counts.min() < 0:  # a step has a model error, which the evaluator raises with its line
+            protocol = self.design.protocol
+            state = self._compiled.packing.unpack(states[counts.argmin()].tolist())
+            apply(protocol, protocol.steps[-counts.min() - 1], state)
+            raise InternalError("the evaluator does not confirm a model error in a walk")
+        width = max(1, counts.max())
+        return np.where(np.arange(width) < counts[:, None], steps[:, :width].astype(int), NO_STEP)
+
+    def _unpack(self, packed_states: Array) -> Array:
+        protocol = self.design.protocol
+        words = packed_states.T.copy()
+        states = np.empty((len(protocol.cells), len(packed_states)), choose_cell_type(protocol))
+        for cell, position in zip(protocol.cells, self._compiled.packing.positions, strict=True):
+            states[cell.number] = (words[position.word] & position.mask) >> position.shift
+            states[cell.number] += cell.domain.low
+        return states
+
+
+def _list_row_addresses(array: Array) -> range:
+    return range(array.ctypes.data, array.ctypes.data + array.nbytes, array.nbytes // len(array))

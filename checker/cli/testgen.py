@@ -1,0 +1,68 @@
+"""`tidegauge testgen`."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import click
+
+from tidegauge.checker._commands.report.console import Console, live_progress
+from tidegauge.checker.cli import completion
+from tidegauge.checker.cli.options import PATH, ModelChoice, model_options, search_options
+from tidegauge.checker.cli.specs import spec_of_one_size
+from tidegauge.checker.options import Options
+from tidegauge.checker.spec.search import find_specs
+from tidegauge.checker.spec.toml_file import load_document
+from tidegauge.model.errors import ExitCode, ModelFault, UsageError
+
+
+@click.command()
+@click.argument("project", shell_complete=completion.specs)
+@click.option("-o", "--output", type=PATH, required=True, metavar="DIR", help="Directory for the traces.")
+@click.option(
+    "--steps", type=click.IntRange(1, 100_000), default=10_000, show_default=True, metavar="N", help="Steps in all."
+)
+@click.option("--seed", type=click.IntRange(min=0), default=1, show_default=True, metavar="N", help="Random seed.")
+@model_options
+@search_options("time_limit", "memory_limit", "cache")
+@click.option("--quiet", is_flag=True, help="Print no report and no progress.")
+def command(
+    project: str, output: Path, steps: int, seed: int, model: ModelChoice, options: Options, quiet: bool
+) -> ExitCode:
+    """Write traces that test an implementation of PROJECT, which is a folder, a spec or a Python file.
+
+    The traces are numbered ITF files, the most useful first, and replace any earlier suite in DIR. They include steps
+    that the code must refuse. The spec's table [testgen] says how the code differs from the model.
+    """
+    from tidegauge.checker._commands.testgen.report import report_suite
+    from tidegauge.checker._commands.testgen.suite import write_suite
+
+    if model.invariants:
+        raise UsageError("testgen checks no property", instead="Leave out --invariant")
+    spec = spec_of_one_size(_find_spec(project), model, options)
+    try:
+        with live_progress(quiet) as observer:
+            summary = write_suite(spec, output, steps, seed, options, observer)
+    except ModelFault as error:
+        raise spec.rephrase(error) from None
+    console = Console(quiet)
+    console.show(list(report_suite(summary, output, console.width)))
+    return ExitCode.PASSED
+
+
+def _find_spec(project: str) -> str:
+    """Return the only spec in a folder, or the spec beside a Python file that names it. A machine needs no spec."""
+    path = Path(project)
+    specs = []
+    if project and path.is_dir():
+        specs = [Path(candidate.path) for candidate in find_specs([project]).specs]
+    elif path.suffix == ".py":
+        for neighbour in sorted(path.parent.glob("*.toml")):
+            protocol_file, _, _ = str(load_document(neighbour).data.get("protocol")).partition(":")
+            if Path(protocol_file) == Path(path.name):
+                specs.append(neighbour)
+        if path.with_suffix(".toml") in specs:
+            specs = [path.with_suffix(".toml")]
+    if len(specs) > 1:
+        raise UsageError(f"{project} has several specs", instead=f"Name one, such as {specs[0]}")
+    return str(specs[0]) if specs else project

@@ -1,0 +1,56 @@
+"""The manual's implementations pass their suite through itf-py and Quint Connect, and a planted bug does not."""
+
+import os
+import shutil
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+from command_line import tidegauge
+from source_tree import ROOT
+
+pytestmark = pytest.mark.usefixtures("elsewhere")
+
+
+def generate_example() -> None:
+    shutil.copytree(ROOT / "docs/testgen", "example", ignore=shutil.ignore_patterns("traces", "target"))
+    result = tidegauge("testgen", "example", "-o", "example/traces", "--steps", "200")
+    assert result.code == 0, result.err
+
+
+def test_the_python_driver_passes_and_catches_the_planted_bug():
+    generate_example()
+    command = [sys.executable, "-B", "-m", "pytest", "-xq", "--disable-plugin-autoload", "example"]
+    correct = subprocess.run(command, capture_output=True, text=True, timeout=120)
+    assert correct.returncode == 0, correct.stdout
+
+    code = Path("example/journal.py")
+    code.write_text(code.read_text().replace("if epoch != self", "if epoch > self"))
+    faulty = subprocess.run(command, capture_output=True, text=True, timeout=120)
+    assert faulty.returncode == 1
+    message = next(line for line in faulty.stdout.splitlines() if "AssertionError: step" in line)
+    assert message.removeprefix("E").strip() in (ROOT / "docs/testgen.md").read_text(encoding="utf-8")
+
+
+@pytest.mark.slow
+@pytest.mark.thorough
+@pytest.mark.skipif(not shutil.which("cargo"), reason="needs cargo")
+def test_quint_connect_passes_a_suite_and_an_export_and_rejects_a_wrong_state():
+    generate_example()
+    assert tidegauge("check", "example/design.toml", "--reach", "state.log_end[A] == 2", "--workers", "1").code == 0
+    (trace,) = Path("tidegauge-out").glob("*.json")
+    exported = Path("example/traces/exported.itf.json")
+    assert tidegauge("export", str(trace), "--spec", "example/design.toml", "--mbt", "-o", str(exported)).code == 0
+    crate = Path("example/rust").resolve()
+    environment = {**os.environ, "PATH": f"{crate / 'bin'}{os.pathsep}{os.environ['PATH']}"}
+
+    def run_driver():
+        command = ["cargo", "test", "--lib"]
+        return subprocess.run(command, cwd=crate, env=environment, capture_output=True, text=True, timeout=900)
+
+    correct = run_driver()
+    assert "1 passed" in correct.stdout, correct.stdout + correct.stderr
+    # A changed trace needs no second build.
+    exported.write_text(exported.read_text().replace('"#bigint": "2"', '"#bigint": "3"'))
+    assert "State invariant failed" in run_driver().stdout
