@@ -90,7 +90,7 @@ def _build_candidates(walker: Walker, goals: Goals, scripts: Sequence[Script]) -
     first_events = np.full((walks.count, len(goals.weights)), never, np.int32)
     for hits in goals.find_hits(walks):
         levels, walk_numbers = np.divmod(hits.columns, walks.count)
-        codes = np.ravel_multi_index((levels, hits.is_taken, hits.step), shape).astype(np.int32)
+        codes: Array = np.ravel_multi_index((levels, hits.is_taken, hits.step), shape).astype(np.int32)
         rows, columns = hits.mask.nonzero()
         np.minimum.at(first_events, (walk_numbers[columns], hits.goals[rows]), codes[columns])
 
