@@ -102,6 +102,9 @@ def _loaded(spec: str | Path, is_trusted: bool) -> Spec:
         vocabulary = _named_by(top) if is_trusted else blank.vocabulary()
     vocabulary = vocabulary._offered
     _want_in_place(top, vocabulary)
+    if testgen := top.table(TESTGEN):
+        # A key such as `deadlock` lands in this table if it is added at the end of the file, and would go unchecked.
+        testgen.want_only(("eager", "same_call", "never_refused"))
     if RESTRICTS in top.values and not is_trusted:
         _want_restrictable(top, source, vocabulary)
     if not is_trusted:

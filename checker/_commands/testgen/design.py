@@ -37,10 +37,7 @@ class Design:
         actions = self.protocol.action_named
         steps = self.protocol.steps
 
-        spec_table = Table(spec.document, (), {TESTGEN: {}, **spec.document.data})
-        table = spec_table.table(TESTGEN)
-        assert table is not None
-        table.want_only(("eager", "same_call", "never_refused"))
+        table = Table(spec.document, (TESTGEN,), spec.document.data.get(TESTGEN, {}))
         self._table = table
         eager_actions = table.names("eager", actions, "action", [])
         self._never_refused = set(table.names("never_refused", actions, "action", []))

@@ -214,6 +214,14 @@ def test_a_check_ignores_the_table():
     assert tidegauge("check", "spec.toml", "--workers", "1").code == 0
 
 
+@pytest.mark.parametrize("command", ["check", "gate"])
+def test_the_table_cannot_hide_a_property_that_is_written_below_it(command):
+    write_project(TABLE + 'deadlock = true\n[expect]\nCounted = "holds"')
+    result = tidegauge(command, "spec.toml", "--workers", "1")
+    assert result.code == 2
+    assert "spec.toml:7" in result.out + result.err
+
+
 def test_batches_agree_with_the_evaluator_beyond_the_range_of_a_byte():
     left, right = (ex.read(cell, "int", -120, 120) for cell in range(2))
     is_less = ex.less(ex.subtract(left, right), ex.add(right, ex.constant(100)))
