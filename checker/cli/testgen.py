@@ -12,7 +12,6 @@ from tidegauge.checker.cli.options import PATH, ModelChoice, model_options, sear
 from tidegauge.checker.cli.specs import spec_of_one_size
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec.search import find_specs
-from tidegauge.checker.spec.toml_file import load_document
 from tidegauge.model.errors import ExitCode, ModelFault, UsageError
 
 
@@ -29,7 +28,7 @@ from tidegauge.model.errors import ExitCode, ModelFault, UsageError
 def command(
     project: str, output: Path, steps: int, seed: int, model: ModelChoice, options: Options, quiet: bool
 ) -> ExitCode:
-    """Write traces that test an implementation of PROJECT, which is a folder, a spec or a Python file.
+    """Write traces that test an implementation of PROJECT, which is a folder, a spec or a machine's file.
 
     The traces are numbered ITF files, the most useful first, and replace any earlier suite in DIR. They include steps
     that the code must refuse. The spec's table [testgen] says how the code differs from the model.
@@ -51,18 +50,10 @@ def command(
 
 
 def _find_spec(project: str) -> str:
-    """Return the only spec in a folder, or the spec beside a Python file that names it. A machine needs no spec."""
-    path = Path(project)
-    specs = []
-    if project and path.is_dir():
-        specs = [Path(candidate.path) for candidate in find_specs([project]).specs]
-    elif path.suffix == ".py":
-        for neighbour in sorted(path.parent.glob("*.toml")):
-            protocol_file, _, _ = str(load_document(neighbour).data.get("protocol")).partition(":")
-            if Path(protocol_file) == Path(path.name):
-                specs.append(neighbour)
-        if path.with_suffix(".toml") in specs:
-            specs = [path.with_suffix(".toml")]
-    if len(specs) > 1:
-        raise UsageError(f"{project} has several specs", instead=f"Name one, such as {specs[0]}")
-    return str(specs[0]) if specs else project
+    """Return the only spec in a folder. Any other name means what it does to `check`."""
+    if not Path(project).is_dir():
+        return project
+    specs = find_specs([project]).specs
+    if len(specs) != 1:
+        raise UsageError(f"{project} has {len(specs)} specs", instead="Name the spec or the machine to use")
+    return str(specs[0].path)

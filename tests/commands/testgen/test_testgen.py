@@ -134,11 +134,17 @@ def test_the_files_depend_on_the_seed_and_not_on_how_the_project_is_named():
     write_project()
     generate()
     files = read_files()
-    for project in (".", "lock.py"):
-        generate(project=project)
-        assert read_files() == files
+    generate(project=".")
+    assert read_files() == files
     generate("--seed", "2")
     assert read_files() != files
+
+
+def test_a_project_must_name_one_spec():
+    write_project()
+    assert "not a spec" in generate(project="lock.py", code=2).err
+    shutil.copy("spec.toml", "other.toml")
+    assert "2 specs" in generate(project=".", code=2).err
 
 
 def test_a_suite_replaces_an_earlier_one_and_nothing_else():
