@@ -30,12 +30,6 @@ def is_atom(node: Expr) -> bool:
     return node.sort == BOOL and node.op in (Op.READ, Op.EQUAL, Op.LESS)
 
 
-def is_in_design(protocol: Protocol, step: Step, place: SourceLocation) -> bool:
-    """Whether a line is the design's, and not in one of tidegauge's helpers that a user's action calls."""
-    action_place = protocol.action_named[step.action].place
-    return not place.is_ours or (action_place is not None and action_place.is_ours)
-
-
 def locate_atoms(protocol: Protocol, step: Step) -> dict[Expr, list[SourceCondition]]:
     """Return the atoms that stand for conditions of the design. Other atoms do such things as indexing a list."""
     conditions: list[tuple[Expr, SourceLocation | None, Hashable]] = []
@@ -50,9 +44,12 @@ def locate_atoms(protocol: Protocol, step: Step) -> dict[Expr, list[SourceCondit
             if node.op in (Op.EQUAL, Op.LESS) and not is_index:
                 conditions.append((node, update.place, None))
 
+    # The lines of tidegauge's helpers are not part of a user's design.
+    action_place = protocol.action_named[step.action].place
+    is_shipped_action = action_place and action_place.is_ours
     sources = defaultdict(list)
     for condition, place, position in conditions:
-        if place is None or not is_in_design(protocol, step, place):
+        if place is None or (place.is_ours and not is_shipped_action):
             continue
         occurrences: Counter[Op] = Counter()
         for atom in _list_outer_atoms(condition):

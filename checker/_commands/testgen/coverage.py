@@ -1,5 +1,6 @@
-"""Finds the conditions and assignments of the source that a suite leaves untested.
+"""Finds the conditions of the source that a suite leaves untested.
 
+A condition is tested if it decides a step both ways: while true and while false, its opposite would change the outcome.
 This is measured on the runs as they were confirmed and written, so it also holds for a suite that `--steps` cut short.
 """
 
@@ -11,10 +12,10 @@ from typing import Final, NamedTuple
 
 import numpy as np
 
-from tidegauge.checker._commands.testgen.conditions import SourceCondition, is_in_design
+from tidegauge.checker._commands.testgen.conditions import SourceCondition
 from tidegauge.checker._commands.testgen.goals import Goals, StepGoals
 from tidegauge.checker._commands.testgen.selection import Call
-from tidegauge.checker._commands.testgen.vectors import Array, choose_cell_type
+from tidegauge.checker._commands.testgen.vectors import Array
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language.expr import Expr
 from tidegauge.model.language.protocol import State
@@ -25,7 +26,7 @@ _REMARKS: Final = {(False, False): "never decides", (False, True): "only when tr
 
 
 class Gap(NamedTuple):
-    """A line of the source that is not fully tested. Each remark has the conditions that it is about."""
+    """A line of the source that is not fully tested, with the text of its conditions under each remark."""
 
     place: SourceLocation
     is_edited: bool
@@ -43,33 +44,25 @@ class Coverage:
     def find_gaps(self) -> list[Gap]:
         """Return the lines that are not fully tested, the edited ones first."""
         design = self._goals.design
-        results: dict[SourceCondition, Array] = defaultdict(lambda: np.zeros(2, bool))
+        results: dict[SourceCondition, Array] = defaultdict(bool)
         examples: dict[SourceCondition, Expr] = {}
-        has_effect: dict[SourceLocation, bool] = defaultdict(bool)
-        for goals, is_decisive, changes_cell in self._measure_steps():
-            for atom, atom_results in zip(goals.atoms, is_decisive, strict=True):
+        for goals, atom_results in self._measure_steps():
+            for atom, is_decisive in zip(goals.atoms, atom_results, strict=True):
                 for source in goals.sources.get(atom, ()):
                     examples.setdefault(source, atom)
-                    results[source] |= atom_results
-            for update, is_change in zip(goals.updates, changes_cell, strict=True):
-                if update.place and is_in_design(design.protocol, goals.step, update.place):
-                    has_effect[update.place] |= is_change
+                    results[source] |= is_decisive
 
         remarks: dict[SourceLocation, dict[str, list[str]]] = defaultdict(dict)
-        for source, (while_false, while_true) in results.items():
-            if remark := _REMARKS.get((while_false, while_true)):
+        for source, is_decisive in results.items():
+            if remark := _REMARKS.get(tuple(is_decisive)):
                 remarks[source.place].setdefault(remark, []).append(show_expr(design.protocol, examples[source]))
-        for place, is_change in has_effect.items():
-            if not is_change:
-                remarks[place]["never changes a value"] = []
         gaps = [Gap(place, design.is_edited(place), remarks[place]) for place in remarks]
         return sorted(gaps, key=lambda gap: (not gap.is_edited, gap.place.file, gap.place.line))
 
-    def _measure_steps(self) -> Iterator[tuple[StepGoals, Array, Array]]:
-        """Yield for each step which atoms were decisive with which result, and which assignments changed a cell."""
+    def _measure_steps(self) -> Iterator[tuple[StepGoals, Array]]:
+        """Yield for each step whether each of its atoms (comparisons and flags) decided while false, and while true."""
         design = self._goals.design
-        cell_type = choose_cell_type(design.protocol)
-        compared_states = np.array(list(self.compared_states), cell_type).T.copy()
+        compared_states = np.array(list(self.compared_states), design.cell_type).T.copy()
         refusals = design.find_refusals(compared_states)
         for goals in self._goals.by_step:
             step = goals.step.number
@@ -77,12 +70,9 @@ class Coverage:
                 # Every comparison of states tests that the code has not taken a disabled eager step.
                 states = compared_states[:, refusals[step]]
             else:
-                states = np.array(list(self.states_by_call[Call(step, goals.is_taken)]), cell_type).T
+                states = np.array(list(self.states_by_call[Call(step, goals.is_taken)]), design.cell_type).T
             is_decisive = np.zeros((len(goals.atoms), 2), bool)
-            changes_cell = np.zeros(len(goals.updates), bool)
             for columns in goals.split_columns(np.arange(states.shape[-1])):
-                decisions, assignments, _ = goals.evaluate(states, columns)
+                decisions, _, _ = goals.evaluate(states, columns)
                 is_decisive |= decisions[:, :2].any(axis=2)
-                if goals.is_taken:
-                    changes_cell |= assignments[:, 0].any(axis=1)
-            yield goals, is_decisive, changes_cell
+            yield goals, is_decisive

@@ -14,7 +14,7 @@ from itertools import chain
 
 import numpy as np
 
-from tidegauge.checker._commands.testgen.vectors import Array, are_all_true, evaluate_nodes
+from tidegauge.checker._commands.testgen.vectors import Array, are_all_true, choose_integer_type, evaluate_nodes
 from tidegauge.checker._core.results.mutants import numbered_parts
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.choice import traits_of
@@ -44,6 +44,8 @@ class Design:
         self._never_refused.update(name for name, action in actions.items() if action._is_fault)
         call_groups = _read_same_call(table, actions)
 
+        cell_types = {choose_integer_type(cell.domain.low, cell.domain.high) for cell in self.protocol.cells}
+        self.cell_type = np.result_type(np.int8, *cell_types)  # of a matrix of states
         self.implemented_cells = self._find_implemented_cells()
         self.eager_steps = [self._require_change(step) for step in steps if step.action in eager_actions]
         # These have an entry for each step.

@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 import tempfile
+from collections import Counter
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 from itertools import chain, repeat
 from pathlib import Path
 from typing import Final
@@ -35,13 +36,11 @@ WALKED: Final = "walk"
 
 @dataclass
 class Summary:
-    """What was written. `lengths` has the number of steps in each run, by the kind of run."""
+    """What was written. `steps` counts the steps by the kind of run, and `gaps` has the lines left untested."""
 
     initial_states: int
-    lengths: dict[str, list[int]] = field(default_factory=lambda: {SEARCHED: [], WALKED: []})
-    steps: int = 0
-    refusals: int = 0
-    gaps: list[Gap] = field(default_factory=list)
+    steps: Counter[str]
+    gaps: list[Gap]
 
 
 def write_suite(spec: Spec, folder: Path, steps: int, seed: int, options: Options, observer: Observer) -> Summary:
@@ -53,7 +52,7 @@ def write_suite(spec: Spec, folder: Path, steps: int, seed: int, options: Option
         if not any(enabled(step, start) for step in design.protocol.steps if not design.is_eager[step.number]):
             problem = "a driver has no step to call in the initial state"
             raise UsageError(problem, instead="Raise the bounds, or list fewer actions under eager")
-    summary = Summary(len(design.protocol.initial))
+    written_steps: Counter[str] = Counter()
     with _replace_suite(folder) as new_folder:
         walker = Walker(design, seed, options, observer)
         with clock.phase("searching for runs"):
@@ -64,19 +63,16 @@ def write_suite(spec: Spec, folder: Path, steps: int, seed: int, options: Option
             searched_runs = zip(repeat(SEARCHED), filter(None, select_runs(walker, goals, scripts)))
             walks = zip(repeat(WALKED), draw_walks(walker, scripts))
             for number, (kind, run) in enumerate(chain(searched_runs, walks)):
-                run = run[: steps - summary.steps]
+                run = run[: steps - written_steps.total()]
                 is_refused = [not call.is_taken for call in run]
                 trace = confirm_run(design, run, coverage)
                 text = format_test_run(trace, design.protocol.name, f"{SIGNATURE}: a {kind}", is_refused)
                 (new_folder / f"{number:05}{SUFFIX}").write_text(text, encoding="utf-8")
-                summary.lengths[kind].append(len(run))
-                summary.refusals += sum(is_refused)
-                summary.steps += len(run)
-                observer.done(summary.steps, steps, "steps")
-                if summary.steps == steps:
+                written_steps[kind] += len(run)
+                observer.done(written_steps.total(), steps, "steps")
+                if written_steps.total() == steps:
                     break
-            summary.gaps = coverage.find_gaps()
-    return summary
+            return Summary(len(design.protocol.initial), written_steps, coverage.find_gaps())
 
 
 def confirm_run(design: Design, run: Sequence[Call], coverage: Coverage) -> Trace:

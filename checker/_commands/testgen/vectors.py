@@ -13,7 +13,6 @@ from typing import Any, TypeAlias, assert_never
 import numpy as np
 
 from tidegauge.model.language.expr import Expr, Op
-from tidegauge.model.language.protocol import Protocol
 
 Array: TypeAlias = Any  # a numpy array, whose element type depends on the protocol's ranges
 Values: TypeAlias = dict[Expr, Array]
@@ -23,11 +22,6 @@ Values: TypeAlias = dict[Expr, Array]
 def choose_integer_type(low: int, high: int) -> np.dtype[Any]:
     """Return the narrowest signed type that holds this range, with room to add 1."""
     return np.min_scalar_type(min(low, -abs(high)) - 2)
-
-
-def choose_cell_type(protocol: Protocol) -> np.dtype[Any]:
-    """Return the element type for a batch of this protocol's states."""
-    return np.result_type(np.int8, *{choose_integer_type(cell.domain.low, cell.domain.high) for cell in protocol.cells})
 
 
 def evaluate_nodes(nodes: Iterable[Expr], states: Array, flipped_atoms: Sequence[Expr] = ()) -> Values:

@@ -14,7 +14,7 @@ import numpy as np
 
 from tidegauge.checker._base.observer import Observer
 from tidegauge.checker._commands.testgen.design import Design
-from tidegauge.checker._commands.testgen.vectors import Array, choose_cell_type
+from tidegauge.checker._commands.testgen.vectors import Array
 from tidegauge.checker._core.compile.python_calls import EXPAND
 from tidegauge.checker._core.search import prepare
 from tidegauge.checker.options import Options
@@ -132,10 +132,10 @@ class Walker:
         return np.where(np.arange(width) < counts[:, None], steps[:, :width].astype(int), NO_STEP)
 
     def _unpack(self, packed_states: Array) -> Array:
-        protocol = self.design.protocol
+        cells = self.design.protocol.cells
         words = packed_states.T.copy()
-        states = np.empty((len(protocol.cells), len(packed_states)), choose_cell_type(protocol))
-        for cell, position in zip(protocol.cells, self._compiled.packing.positions, strict=True):
+        states = np.empty((len(cells), len(packed_states)), self.design.cell_type)
+        for cell, position in zip(cells, self._compiled.packing.positions, strict=True):
             states[cell.number] = (words[position.word] & position.mask) >> position.shift
             states[cell.number] += cell.domain.low
         return states

@@ -125,7 +125,6 @@ def test_the_report_lists_what_the_written_steps_leave_untested():
     write_project()
     report = generate().out
     assert "if state.token == 0" in report
-    assert "state.token = 2" in report
     assert "state.holder == client" not in report
     assert "state.holder == client" in generate("--steps", "1").out
 
