@@ -54,7 +54,7 @@ def format_test_run(trace: Trace, about: str, description: str, is_refused: list
     document = writer.document(about, description)
     document["vars"] += [TAKEN, PICKS]
     document["states"][0] |= {TAKEN: START, PICKS: {}}
-    values = {state: writer._values(state) for state in set(trace.states[1:])}
+    values = {state: writer._values(state) for state in set(trace.states)}
     for index, step in enumerate(trace.steps, start=1):
         meta = {"index": index, "action": step.action}
         if is_refused[index - 1]:

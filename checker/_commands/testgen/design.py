@@ -24,7 +24,7 @@ from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language._internal.messages import networks
 from tidegauge.model.language.domains import INT
-from tidegauge.model.language.evaluate import Memo, apply, enabled, evaluate, step_text
+from tidegauge.model.language.evaluate import apply, enabled, evaluate, step_text
 from tidegauge.model.language.protocol import Condition, State, Step
 
 
@@ -40,9 +40,7 @@ class Design:
         table = Table(spec.document, (TESTGEN,), spec.document.data.get(TESTGEN, {}))
         self._table = table
         eager_actions = table.names("eager", actions, "action", [])
-        self._never_refused = set(table.names("never_refused", actions, "action", []))
-        self._never_refused.update(name for name, action in actions.items() if action._is_fault)
-        call_groups = _read_same_call(table, actions)
+        self._never_refused = table.names("never_refused", actions, "action", [])
 
         cell_types = {choose_integer_type(cell.domain.low, cell.domain.high) for cell in self.protocol.cells}
         self.cell_type = np.result_type(np.int8, *cell_types)  # of a matrix of states
@@ -50,9 +48,11 @@ class Design:
         self.eager_steps = [self._require_change(step) for step in steps if step.action in eager_actions]
         # These have an entry for each step.
         self.is_eager = np.array([step.action in eager_actions for step in steps], bool)
+        self.is_fault = np.array([actions[step.action]._is_fault for step in steps], bool)
         self.action_numbers = np.array([[*actions].index(step.action) for step in steps], int)
         self.conjuncts = [self._split_guard(step) for step in steps]
-        self.call_steps = self._group_calls(call_groups)
+        self.call_steps = self._group_calls(_read_same_call(table, actions))
+        self.start, _ = self.take_eager_steps(self.protocol.initial[0])
 
     def is_edited(self, place: SourceLocation) -> bool:
         return self._edits is not None and self._edits.is_edited(place)
@@ -125,7 +125,7 @@ class Design:
         code_accepts = np.zeros_like(refusals)
         for step, conjuncts in zip(self.protocol.steps, self.conjuncts, strict=True):
             code_accepts[step.number] = are_all_true(filter(conjuncts.get, conjuncts), values)
-            if step.action not in self._never_refused:
+            if step.action not in self._never_refused and not self.is_fault[step.number]:
                 false_count = sum((values[conjunct] ^ 1 for conjunct in conjuncts), np.int16(0))
                 refusals[step.number] = false_count == 1
         for number, call_steps in enumerate(self.call_steps):
@@ -134,10 +134,9 @@ class Design:
 
     def is_refusal(self, step: Step, state: State) -> bool:
         """Confirm with the evaluator that one condition is false, and that no step of the same call is enabled."""
-        memo: Memo = {}
-        if any(enabled(self.protocol.steps[number], state, memo) for number in self.call_steps[step.number]):
+        if any(enabled(self.protocol.steps[number], state) for number in self.call_steps[step.number]):
             return False
-        return sum(not evaluate(conjunct, state, memo) for conjunct in self.conjuncts[step.number]) == 1
+        return sum(not evaluate(conjunct, state) for conjunct in self.conjuncts[step.number]) == 1
 
     def take_eager_steps(self, state: State) -> tuple[State, dict[State, Step]]:
         """Take the first enabled eager step until none is left. Return the last state, and the steps on the way."""
@@ -157,8 +156,6 @@ def _read_same_call(table: Table, actions: Collection[str]) -> dict[str, list[st
     if not isinstance(groups, list) or not all(isinstance(group, list) for group in groups):
         raise table.error("same_call is not a list of lists", "same_call", instead='Write [["…", "…"], ["…", "…"]]')
     # The names are checked as one list, which also finds an action in two groups. An error gets the line of the key.
-    names = list(chain.from_iterable(groups))
-    lines = {path: place for path, place in table.document.lines.items() if len(path) <= 2}
-    flat_table = Table(replace(table.document, lines=lines), table.path, {"same_call": names})
+    flat_table = Table(table.document, (TESTGEN, "same_call"), {"same_call": list(chain(*groups))})
     flat_table.names("same_call", actions, "action", [])
     return {name: group for group in groups for name in group}

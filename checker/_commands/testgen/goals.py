@@ -11,6 +11,9 @@ Each goal stands for a way in which code could get a step wrong. There are three
   occurred, or whom a variable names.
 
 Goals that differ only in numbers, such as the offset, form a family and share its weight.
+
+An atom is one comparison or Boolean cell of a step, and a mutant is the step with one atom's result flipped. States
+come as a matrix with a row for each cell and a column for each state. A level is the position of a step in its walk.
 """
 
 from __future__ import annotations
@@ -30,12 +33,14 @@ from tidegauge.model.language.domains import INT, Field, Key
 from tidegauge.model.language.expr import Expr, Op
 from tidegauge.model.language.protocol import Step
 
-CASES: Final = 4  # the goals of one atom or assignment
+CASES: Final = 4  # how many goals one atom or assignment has
+# Runs that meet heavier goals come earlier in a suite. These are the weights:
 SOURCE_WEIGHT: Final = 3.0  # of a condition that the design spells out; any other atom or assignment has 1
 EDITED_WEIGHT: Final = 9.0  # of a condition on an edited line
 TRIGGER_WEIGHT: Final = 9.0  # of an eager step after a certain action
 CONTEXT_SHARE: Final = 0.2  # of a condition's weight, for each context
-MOST_VALUES: Final = 2**26  # that are computed at once, which limits memory
+
+MOST_VALUES: Final = 2**26  # how many values are computed at once, which limits memory
 
 
 class StepGoals:
@@ -92,12 +97,11 @@ class StepGoals:
         decisions = np.zeros((len(self.atoms), CASES, len(columns)), bool)
         for cases, atom in zip(decisions, self.atoms, strict=True):
             cases[:2] = values[atom] == 0, values[atom] == 1
-            if atom.op is Op.LESS:
-                left, right = (values[operand] for operand in atom.args)
-                cases[2:] = left == right, left + 1 == right
-            elif atom in self.sources and atom.args and atom.args[0].sort == INT:
-                left, right = (values[operand] for operand in atom.args)
-                cases[2:] = left < right, left > right
+            match [values[operand] for operand in atom.args]:
+                case [left, right] if atom.op is Op.LESS:
+                    cases[2:] = left == right, left + 1 == right
+                case [left, right] if atom in self.sources and atom.args[0].sort == INT:
+                    cases[2:] = left < right, left > right
         return decisions & is_decisive[:, None], assignments if self.is_taken else assignments[:0], values
 
     def split_columns(self, columns: Array) -> Iterator[Array]:
@@ -180,8 +184,7 @@ class Goals:
         design = self.design
         steps = walks.steps.ravel()
         refusals = design.find_refusals(walks.states)
-        is_fault = np.array([action._is_fault for action in design.protocol.actions])[design.action_numbers]
-        first_fault = walks.first_taken[is_fault].min(axis=0, initial=len(walks.steps))
+        first_fault = walks.first_taken[design.is_fault].min(axis=0, initial=len(walks.steps))
         has_changed = walks.states[:, walks.count :] != walks.states[:, : -walks.count]
 
         for goals, numbers in self.by_step.items():

@@ -1,5 +1,6 @@
 """Searches for a short run to each goal, as a coverage-guided fuzzer does.
 
+A goal is something to test, such as a comparison that decides a step. A script is a list of steps for a walk to follow.
 Each round mutates the shortest known scripts, above all those of goals that were rarely met. The number of rounds is
 fixed, so the result depends only on the seed. A goal that the search misses may still be reachable.
 """

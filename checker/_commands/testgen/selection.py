@@ -1,7 +1,8 @@
 """Chooses the runs of a suite: first those that cover the goals, and then long walks.
 
 The first part is a greedy set cover. It always takes the run that gains the most weight of uncovered goals per step, so
-a suite that is cut short keeps its most useful runs.
+a suite that is cut short keeps its most useful runs. A goal is something to test, such as a comparison that decides a
+step. A script is a list of steps with which a walk begins, and a refusal is a call that must change nothing.
 """
 
 from __future__ import annotations
@@ -106,6 +107,7 @@ def _build_candidates(walker: Walker, goals: Goals, scripts: Sequence[Script]) -
 def draw_walks(walker: Walker, scripts: Sequence[Script]) -> Iterator[list[Call]]:
     """Yield long walks forever, with a refusal before each step. Half of them begin with one of the scripts."""
     random = walker.random
+    action_numbers = walker.design.action_numbers
     while True:
         beginnings: list[Script] = [()] * WALKS_AT_ONCE
         if scripts:
@@ -117,8 +119,8 @@ def draw_walks(walker: Walker, scripts: Sequence[Script]) -> Iterator[list[Call]
             for step, is_refused in zip(walks.steps[:, walk].tolist(), refusals[walk :: walks.count], strict=True):
                 if is_refused.any():
                     # The action is drawn first, so that actions with many parameters do not crowd out the others.
-                    action = random.choice(np.unique(walker.design.action_numbers[is_refused]))
-                    refused_steps = np.flatnonzero(is_refused & (walker.design.action_numbers == action))
+                    action = random.choice(np.unique(action_numbers[is_refused]))
+                    refused_steps = np.flatnonzero(is_refused & (action_numbers == action))
                     run.append(Call(random.choice(refused_steps), is_taken=False))
                 if step == NO_STEP:
                     break

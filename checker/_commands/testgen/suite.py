@@ -48,8 +48,7 @@ def write_suite(spec: Spec, folder: Path, steps: int, seed: int, options: Option
     clock = options.clock(observer)
     with clock.phase("staging"):
         design = Design(spec)
-        start, _ = design.take_eager_steps(design.protocol.initial[0])
-        if not any(enabled(step, start) for step in design.protocol.steps if not design.is_eager[step.number]):
+        if not any(enabled(step, design.start) for step in design.protocol.steps if not design.is_eager[step.number]):
             problem = "a driver has no step to call in the initial state"
             raise UsageError(problem, instead="Raise the bounds, or list fewer actions under eager")
     written_steps: Counter[str] = Counter()

@@ -51,12 +51,12 @@ def _compute_node(node: Expr, operands: list[Array], states: Array) -> Array:
         case Op.OR:
             return reduce(np.bitwise_or, operands)
         case Op.EQUAL:
-            return (operands[0] == operands[1]).view(np.int8)
+            return np.equal(*operands).view(np.int8)
         case Op.LESS:
-            return (operands[0] < operands[1]).view(np.int8)
+            return np.less(*operands).view(np.int8)
         case Op.ADD | Op.SUBTRACT | Op.MULTIPLY:
             operation = {Op.ADD: np.add, Op.SUBTRACT: np.subtract, Op.MULTIPLY: np.multiply}[node.op]
-            return operation(operands[0], operands[1], dtype=choose_integer_type(node.low, node.high))
+            return operation(*operands, dtype=choose_integer_type(node.low, node.high))
         case Op.IF:
             condition, then, otherwise = operands
             # `-condition` has all bits set or none. Unlike `np.where`, a mask needs no branch for each element.

@@ -1,7 +1,8 @@
 """Takes many walks side by side, with the protocol's compiled `expand`.
 
 A walk first follows a script, which is a list of step numbers, and then goes on at random. The search varies scripts
-that were useful before, and so reaches states that a purely random walk rarely does.
+that were useful before, and so reaches states that a purely random walk rarely does. A level is the position of a step
+in its walk. An eager step is one that the implementation takes by itself, as soon as it is enabled.
 """
 
 from __future__ import annotations
@@ -56,7 +57,6 @@ class Walker:
             steps[step.number] = step
         protocol = replace(design.protocol, steps=tuple(steps), invariants=(), witnesses=(), progress=())
         self._compiled = prepare(protocol, replace(options, symmetry="off"), observer)
-        self._start, _ = design.take_eager_steps(protocol.initial[0])
         #: How many walks to take at once. Tiny protocols need few, and memory limits those with very many steps.
         self.batch_size = min(1024, 8 * len(steps), 2**20 // len(steps))
 
@@ -74,19 +74,20 @@ class Walker:
         # Each walk favours other actions. Otherwise, most would use up the same bound first.
         action_weights = (self.random.random((len(scripts), len(self.design.protocol.actions))) + 0.1) ** 3
 
-        states = np.tile(np.array(self._compiled.packing.pack(self._start), np.uint64), (len(scripts), 1))
+        states = np.tile(np.array(self._compiled.packing.pack(self.design.start), np.uint64), (len(scripts), 1))
         successors = np.zeros((len(scripts), len(self.design.is_eager), states.shape[1]), np.uint64)
         state_levels = []
         step_levels = []
-        offer_levels = []
-        for _ in range(depth):
-            offers = self._expand(states, successors)
-            is_offered = offers != NO_STEP
-            is_eager = is_offered & self.design.is_eager[offers]
+        first_enabled = np.full((len(self.design.is_eager) + 1, len(walks)), depth)  # `NO_STEP` indexes the spare row
+        first_taken = first_enabled.copy()
+        for level in range(depth):
+            enabled_steps = self._expand(states, successors)
+            is_enabled = enabled_steps != NO_STEP
+            is_eager = is_enabled & self.design.is_eager[enabled_steps]
             follows_script = ~is_eager.any(axis=1)
             while True:
                 wanted_steps = script_table[walks, cursors]
-                is_wanted = offers == wanted_steps[:, None]
+                is_wanted = enabled_steps == wanted_steps[:, None]
                 must_skip = follows_script & (wanted_steps != NO_STEP) & ~is_wanted.any(axis=1)
                 if not must_skip.any():
                     break
@@ -94,29 +95,18 @@ class Walker:
             cursors = np.minimum(cursors + follows_script, depth)
 
             # The lowest rank wins: the first eager step, else the scripted step, else a weighted random one.
-            weights = action_weights[walks[:, None], self.design.action_numbers[offers]]
-            ranks = self.random.exponential(size=offers.shape) / weights
+            weights = action_weights[walks[:, None], self.design.action_numbers[enabled_steps]]
+            ranks = self.random.exponential(size=enabled_steps.shape) / weights
             ranks[is_wanted] = -1
-            ranks[is_eager] = offers[is_eager] - STEP_LIMIT - 1
-            ranks[~is_offered] = np.inf
+            ranks[is_eager] = enabled_steps[is_eager] - STEP_LIMIT - 1
+            ranks[~is_enabled] = np.inf
             choices = ranks.argmin(axis=1)
             state_levels.append(states)
-            offer_levels.append(offers.T)
-            step_levels.append(offers[walks, choices])
-            states = np.where(is_offered[:, :1], successors[walks, choices], states)
-        return Walks(
-            steps=np.array(step_levels),
-            states=self._unpack(np.concatenate(state_levels)),
-            first_enabled=self._find_first_levels(offer_levels, walks),
-            first_taken=self._find_first_levels(step_levels, walks),
-        )
-
-    def _find_first_levels(self, steps_by_level: list[Array], walks: Array) -> Array:
-        depth = len(steps_by_level)
-        levels = np.full((len(self.design.is_eager) + 1, len(walks)), depth)  # `NO_STEP` indexes the spare last row
-        for level in reversed(range(depth)):
-            levels[steps_by_level[level], walks] = level
-        return levels[:-1]
+            np.minimum.at(first_enabled, (enabled_steps.T, walks), level)
+            np.minimum.at(first_taken, (enabled_steps[walks, choices], walks), level)
+            step_levels.append(enabled_steps[walks, choices])
+            states = np.where(is_enabled[:, :1], successors[walks, choices], states)
+        return Walks(np.array(step_levels), self._unpack(np.concatenate(state_levels)), first_enabled, first_taken[:-1])
 
     def _expand(self, states: Array, successors: Array) -> Array:
         """Fill in each packed state's successors, and return their steps, padded with `NO_STEP`."""
@@ -132,6 +122,7 @@ class Walker:
         return np.where(np.arange(width) < counts[:, None], steps[:, :width].astype(int), NO_STEP)
 
     def _unpack(self, packed_states: Array) -> Array:
+        """Return a matrix with a row for each cell and a column for each state."""
         cells = self.design.protocol.cells
         words = packed_states.T.copy()
         states = np.empty((len(cells), len(packed_states)), self.design.cell_type)
