@@ -9,7 +9,6 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Collection
-from dataclasses import replace
 from itertools import chain
 
 import numpy as np
@@ -25,7 +24,7 @@ from tidegauge.model.language import expr as ex
 from tidegauge.model.language._internal.messages import networks
 from tidegauge.model.language.domains import INT
 from tidegauge.model.language.evaluate import apply, enabled, evaluate, step_text
-from tidegauge.model.language.protocol import Condition, State, Step
+from tidegauge.model.language.protocol import State, Step
 
 
 class Design:
@@ -45,7 +44,7 @@ class Design:
         cell_types = {choose_integer_type(cell.domain.low, cell.domain.high) for cell in self.protocol.cells}
         self.cell_type = np.result_type(np.int8, *cell_types)  # of a matrix of states
         self.implemented_cells = self._find_implemented_cells()
-        self.eager_steps = [self._require_change(step) for step in steps if step.action in eager_actions]
+        self.eager_steps = [step for step in steps if step.action in eager_actions]
         # These have an entry for each step.
         self.is_eager = np.array([step.action in eager_actions for step in steps], bool)
         self.is_fault = np.array([actions[step.action]._is_fault for step in steps], bool)
@@ -67,11 +66,6 @@ class Design:
             if getattr(domain, "value", domain) in actors:  # the brokers are the values of a map
                 variables.add(name)
         return {cell.number for cell in self.protocol.cells if cell.path.names[0] in variables}
-
-    def _require_change(self, step: Step) -> Step:
-        """Disable an eager step where it would change nothing, since it would be repeated forever."""
-        unchanged = [ex.equal(update.value, self.protocol.cells[update.cell].read()) for update in step.updates]
-        return replace(step, guard=(*step.guard, Condition(ex.negate(ex.conjunction(unchanged)), None)))
 
     def _split_guard(self, step: Step) -> dict[ex.Expr, bool]:
         """Return the conditions of a guard, each with whether an implementation checks it."""
@@ -144,7 +138,8 @@ class Design:
         while step := next((step for step in self.eager_steps if enabled(step, state)), None):
             if state in path:
                 problem = f"the eager step {step_text(self.protocol, step)} can repeat forever"
-                raise self._table.error(problem, "eager", instead=f"Remove {step.action} from eager")
+                advice = "Add a require that is false once its work is done, or remove it from eager"
+                raise self._table.error(problem, "eager", instead=advice)
             path[state] = step
             state = apply(self.protocol, step, state)
         return state, path

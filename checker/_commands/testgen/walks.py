@@ -52,13 +52,10 @@ class Walker:
     def __init__(self, design: Design, seed: int, options: Options, observer: Observer) -> None:
         self.design = design
         self.random = np.random.default_rng(seed)
-        steps = list(design.protocol.steps)
-        for step in design.eager_steps:
-            steps[step.number] = step
-        protocol = replace(design.protocol, steps=tuple(steps), invariants=(), witnesses=(), progress=())
+        protocol = replace(design.protocol, invariants=(), witnesses=(), progress=())
         self._compiled = prepare(protocol, replace(options, symmetry="off"), observer)
         #: How many walks to take at once. Tiny protocols need few, and memory limits those with very many steps.
-        self.batch_size = min(1024, 8 * len(steps), 2**20 // len(steps))
+        self.batch_size = min(1024, 8 * len(protocol.steps), 2**20 // len(protocol.steps))
 
     def is_call(self, steps: Array) -> Array:
         """Return a mask of the steps that a driver has to call. The code takes eager steps by itself."""

@@ -48,7 +48,7 @@ def lock(grants=3):
 
     @action
     def wake(state):
-        require(state.holder is None)
+        require(state.holder is None, len(state.waiting) > 0)
         state.waiting = set()
 
     @invariant
@@ -202,6 +202,11 @@ def test_eager_steps_must_end_and_leave_something_to_call():
     assert "no step" in generate(code=2).err
     write_project('eager = ["acquire", "release"]', LOCK.replace("token += 1", "token = 1"))
     assert "forever" in generate(code=2).err
+
+
+def test_an_eager_step_that_stays_enabled_is_refused_with_advice():
+    write_project(code=LOCK.replace(", len(state.waiting) > 0", ""))
+    assert "Add a require" in generate(code=2).err
 
 
 def test_a_model_error_is_reported_with_its_line():
