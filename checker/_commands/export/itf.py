@@ -44,23 +44,22 @@ def itf(trace: Trace, about: str, description: str, mbt: bool = False) -> str:
     return json.dumps(_Writer(trace, mbt).document(about, description), indent=1, ensure_ascii=False) + "\n"
 
 
-def format_test_run(trace: Trace, about: str, description: str, is_refused: list[bool]) -> str:
+def format_test_run(trace: Trace, description: str, is_refused: list[bool]) -> str:
     """Return a run of `tidegauge testgen` on one line. `is_refused` has an entry for each step.
 
     It has the `mbt::` fields, but plain values in place of `Some` and `None`, and only the picks of the step's action.
     Both Quint Connect and `itf-py` read that form.
     """
     writer = _Writer(replace(trace, steps=(), states=trace.states[:1]), mbt=False)
-    document = writer.document(about, description)
+    document = writer.document(trace.protocol.name, description)
     document["vars"] += [TAKEN, PICKS]
     document["states"][0] |= {TAKEN: START, PICKS: {}}
-    values = {state: writer._values(state) for state in set(trace.states)}
     for index, step in enumerate(trace.steps, start=1):
         meta = {"index": index, "action": step.action}
         if is_refused[index - 1]:
             meta["refused"] = "true"
-        choice = {TAKEN: step.action, PICKS: writer._arguments(step)}
-        document["states"].append({"#meta": meta, **choice, **values[trace.states[index]]})
+        header = {"#meta": meta, TAKEN: step.action, PICKS: writer._arguments(step)}
+        document["states"].append(header | writer._values(trace.states[index]))
     return json.dumps(document, separators=(",", ":")) + "\n"
 
 

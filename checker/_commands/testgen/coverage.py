@@ -7,7 +7,6 @@ This is measured on the runs as they were confirmed and written, so it also hold
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterator
 from typing import Final, NamedTuple
 
 import numpy as np
@@ -46,8 +45,8 @@ class Coverage:
         design = self._goals.design
         results: dict[SourceCondition, Array] = defaultdict(bool)
         examples: dict[SourceCondition, Expr] = {}
-        for goals, atom_results in self._measure_steps():
-            for atom, is_decisive in zip(goals.atoms, atom_results, strict=True):
+        for goals in self._goals.by_step:
+            for atom, is_decisive in zip(goals.atoms, self._measure_step(goals), strict=True):
                 for source in goals.sources.get(atom, ()):
                     examples.setdefault(source, atom)
                     results[source] |= is_decisive
@@ -59,20 +58,15 @@ class Coverage:
         gaps = [Gap(place, design.is_edited(place), remarks[place]) for place in remarks]
         return sorted(gaps, key=lambda gap: (not gap.is_edited, gap.place.file, gap.place.line))
 
-    def _measure_steps(self) -> Iterator[tuple[StepGoals, Array]]:
-        """Yield for each step whether each of its atoms (comparisons and flags) decided while false, and while true."""
-        design = self._goals.design
-        compared_states = np.array(list(self.compared_states), design.cell_type).T.copy()
-        refusals = design.find_refusals(compared_states)
-        for goals in self._goals.by_step:
-            step = goals.step.number
-            if design.is_eager[step] and not goals.is_taken:
-                # Every comparison of states tests that the code has not taken a disabled eager step.
-                states = compared_states[:, refusals[step]]
-            else:
-                states = np.array(list(self.states_by_call[Call(step, goals.is_taken)]), design.cell_type).T
-            is_decisive = np.zeros((len(goals.atoms), 2), bool)
-            for columns in goals.split_columns(np.arange(states.shape[-1])):
-                decisions, _, _ = goals.evaluate(states, columns)
-                is_decisive |= decisions[:, :2].any(axis=2)
-            yield goals, is_decisive
+    def _measure_step(self, goals: StepGoals) -> Array:
+        """Return for each atom (a comparison or flag) of a step whether it decided while false, and while true."""
+        states = self.states_by_call[Call(goals.step.number, goals.is_taken)]
+        if goals.is_eager and not goals.is_taken:
+            # Every comparison of states tests that the code has not taken a disabled eager step.
+            states = self.compared_states
+        matrix = np.array(list(states), self._goals.design.cell_type).T
+        is_decisive = np.zeros((len(goals.atoms), 2), bool)
+        for columns in goals.split_columns(np.arange(len(states))):
+            decisions, _, _ = goals.evaluate(matrix, columns)
+            is_decisive |= decisions[:, :2].any(axis=2)
+        return is_decisive

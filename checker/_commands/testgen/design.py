@@ -36,21 +36,20 @@ class Design:
         actions = self.protocol.action_named
         steps = self.protocol.steps
 
-        table = Table(spec.document, (TESTGEN,), spec.document.data.get(TESTGEN, {}))
-        self._table = table
-        eager_actions = table.names("eager", actions, "action", [])
-        self._never_refused = table.names("never_refused", actions, "action", [])
+        self._table = Table(spec.document, (TESTGEN,), spec.document.data.get(TESTGEN, {}))
+        eager_actions = self._table.names("eager", actions, "action", [])
+        self._never_refused = self._table.names("never_refused", actions, "action", [])
 
         cell_types = {choose_integer_type(cell.domain.low, cell.domain.high) for cell in self.protocol.cells}
         self.cell_type = np.result_type(np.int8, *cell_types)  # of a matrix of states
         self.implemented_cells = self._find_implemented_cells()
         self.eager_steps = [step for step in steps if step.action in eager_actions]
         # These have an entry for each step.
-        self.is_eager = np.array([step.action in eager_actions for step in steps], bool)
-        self.is_fault = np.array([actions[step.action]._is_fault for step in steps], bool)
-        self.action_numbers = np.array([[*actions].index(step.action) for step in steps], int)
+        self.is_eager = np.array([step.action in eager_actions for step in steps])
+        self.is_fault = np.array([actions[step.action]._is_fault for step in steps])
+        self.action_numbers = np.array([[*actions].index(step.action) for step in steps])
         self.conjuncts = [self._split_guard(step) for step in steps]
-        self.call_steps = self._group_calls(_read_same_call(table, actions))
+        self.call_steps = self._group_calls(_read_same_call(self._table, actions))
         self.start, _ = self.take_eager_steps(self.protocol.initial[0])
 
     def is_edited(self, place: SourceLocation) -> bool:
@@ -113,8 +112,7 @@ class Design:
     def find_refusals(self, states: Array) -> Array:
         """Return a mask with a row for each step, which says in which of the states the code must refuse that step."""
         eager_guards = ex.disjunction(step.enabled for step in self.eager_steps)
-        conditions = [conjunct for conjuncts in self.conjuncts for conjunct in conjuncts]
-        values = evaluate_nodes(ex.walk([eager_guards, *conditions]), states)
+        values = evaluate_nodes(ex.walk(chain([eager_guards], *self.conjuncts)), states)
         refusals = np.zeros((len(self.conjuncts), states.shape[1]), bool)
         code_accepts = np.zeros_like(refusals)
         for step, conjuncts in zip(self.protocol.steps, self.conjuncts, strict=True):

@@ -49,6 +49,7 @@ class StepGoals:
     def __init__(self, design: Design, step: Step, is_taken: bool) -> None:
         self.step = step
         self.is_taken = is_taken
+        self.is_eager = design.is_eager[step.number]
         self.updates = [update for update in step.updates if update.cell in design.implemented_cells]
         self.targets = [design.protocol.cells[update.cell].read() for update in self.updates]
         self.sources = locate_atoms(design.protocol, step)
@@ -56,7 +57,7 @@ class StepGoals:
         self._guard = design.conjuncts[step.number]
         guard_nodes = dict.fromkeys(ex.walk(self._guard))
         step_nodes = list(ex.walk([*self._guard, *(update.value for update in self.updates)]))
-        self._mutated_nodes = step_nodes if is_taken else list(guard_nodes)
+        self._mutated_nodes = step_nodes if is_taken else guard_nodes
         self.atoms = list(filter(is_atom, self._mutated_nodes))
         self.nodes = list(ex.walk([*step_nodes, *self.targets, *self.name_tests]))
         self.cells = [node.value for node in self.nodes if node.op is Op.READ]
@@ -122,12 +123,13 @@ def _list_name_tests(design: Design, step: Step) -> Iterator[Expr]:
 
 
 class Hits(NamedTuple):
-    """`mask[i, j]` says that the step meets goal `goals[i]` in the state `columns[j]`. The columns ascend."""
+    """`mask[i, j]` says that the step meets goal `goals[i]` at `levels[j]` of walk `walks[j]`. The levels ascend."""
 
     step: int
     is_taken: bool
     goals: Array
-    columns: Array
+    levels: Array
+    walks: Array
     mask: Array
 
 
@@ -174,7 +176,7 @@ class Goals:
         for row, result, context in product(goals.context_rows, (False, True), contexts):
             atom = goals.atoms[row]
             yield (coarse[atom], result, context), 0, CONTEXT_SHARE * weights[atom]
-        if goals.is_taken and self.design.is_eager[goals.step.number]:
+        if goals.is_taken and goals.is_eager:
             # Code must remember to take an eager step after every action that can enable it.
             for action in self.design.protocol.actions:
                 yield ("follows", action.name), 0, TRIGGER_WEIGHT
@@ -203,11 +205,11 @@ class Goals:
                 is_late = (walks.first_enabled[step, walk] < level) & ~is_repeated
                 contexts = [is_repeated, is_late, first_fault[walk] < level]
                 contexts += [values[test] == 1 for test in goals.name_tests]
-                in_context = decisions[goals.context_rows, :2, None] & np.array(np.broadcast_arrays(*contexts))
+                in_context = decisions[goals.context_rows, :2, None] & np.broadcast_arrays(*contexts)
                 masks = [decisions, assignments, in_context]
-                if goals.is_taken and design.is_eager[step]:
+                if goals.is_taken and goals.is_eager:
                     previous_actions = design.action_numbers[steps[columns - walks.count]]
                     masks.append(previous_actions == np.arange(len(design.protocol.actions))[:, None])
                 mask = np.concatenate([part.reshape(-1, len(columns)) for part in masks])
                 is_met = mask.any(axis=1)
-                yield Hits(step, goals.is_taken, numbers[is_met], columns, mask[is_met])
+                yield Hits(step, goals.is_taken, numbers[is_met], level, walk, mask[is_met])

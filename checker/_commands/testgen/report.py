@@ -13,18 +13,16 @@ LONGEST_CONDITION = 60  # staging unrolls loops and helpers, so a condition can 
 
 def report_suite(summary: Summary, folder: Path, width: int) -> Iterator[Line]:
     """Yield the counts, and then each line of the source that is not fully tested."""
-    yield from wrapped(f"Wrote {steps_text(summary.steps.total())} to {folder}.", width)
+    yield from wrapped(f"Wrote {steps_text(summary.steps.total())} to {folder}, from the first initial state.", width)
     for kind, steps in summary.steps.items():
         yield line(f"  {steps_text(steps)} in {kind}s")
     if not summary.steps[WALKED]:
         yield from wrapped("The searched runs took all the steps. Raise --steps to cover more.", width)
-    if summary.initial_states > 1:
-        yield from wrapped(f"Every run starts in the first of {summary.initial_states:,} initial states.", width)
     yield BLANK
     yield from wrapped(f"Lines with a condition that does not decide both ways: {len(summary.gaps)}", width)
     for gap in summary.gaps:
         label = f"{gap.place.portable} (edited)" if gap.is_edited else gap.place.portable
-        yield line(cut(f"  {label}  {gap.place.source()}", width), Style.WARNING if gap.is_edited else Style.PLAIN)
+        yield line(cut(f"  {label}  {gap.place.source()}", width))
         for remark, conditions in gap.remarks.items():
             texts = dict.fromkeys(cut(condition, LONGEST_CONDITION) for condition in conditions)
             yield from wrapped(f"{remark}: {', '.join(texts)}", width, Style.FAINT, "      ")

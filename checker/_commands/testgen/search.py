@@ -30,10 +30,11 @@ def search_scripts(walker: Walker, goals: Goals, observer: Observer) -> dict[int
         walks = walker.walk(scripts, DEPTH)
         for hits in goals.find_hits(walks):
             hit_counts[hits.goals] += np.bitwise_count(np.packbits(hits.mask, axis=1)).sum(axis=1)
-            levels, walk_numbers = np.divmod(hits.columns[hits.mask.argmax(axis=1)], walks.count)
+            first_hits = hits.mask.argmax(axis=1)
+            levels = hits.levels[first_hits]
             for row in np.flatnonzero(levels < best_levels[hits.goals]):
                 goal = hits.goals[row]
-                steps = walks.steps[: levels[row] + hits.is_taken, walk_numbers[row]]
+                steps = walks.steps[: levels[row] + hits.is_taken, hits.walks[first_hits[row]]]
                 best_levels[goal] = levels[row]
                 best_scripts[goal] = tuple(steps[walker.is_call(steps)].tolist())
         if best_scripts:

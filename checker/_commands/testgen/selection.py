@@ -78,7 +78,7 @@ def select_runs(walker: Walker, goals: Goals, scripts: Sequence[Script]) -> Iter
         if not queue or rate >= -queue[0][0]:
             weights[candidate.goals[is_chosen[candidate.goal_events]]] = 0
             is_chosen &= candidate.is_call
-            yield list(map(Call, candidate.steps[is_chosen].tolist(), candidate.is_taken[is_chosen].tolist()))
+            yield list(map(Call, candidate.steps[is_chosen], candidate.is_taken[is_chosen]))
         heapq.heappush(queue, (-rate, index))
 
 
@@ -90,10 +90,9 @@ def _build_candidates(walker: Walker, goals: Goals, scripts: Sequence[Script]) -
     never = np.prod(shape)
     first_events = np.full((walks.count, len(goals.weights)), never, np.int32)
     for hits in goals.find_hits(walks):
-        levels, walk_numbers = np.divmod(hits.columns, walks.count)
-        codes: Array = np.ravel_multi_index((levels, hits.is_taken, hits.step), shape).astype(np.int32)
+        codes: Array = np.ravel_multi_index((hits.levels, hits.is_taken, hits.step), shape).astype(np.int32)
         rows, columns = hits.mask.nonzero()
-        np.minimum.at(first_events, (walk_numbers[columns], hits.goals[rows]), codes[columns])
+        np.minimum.at(first_events, (hits.walks[columns], hits.goals[rows]), codes[columns])
 
     for walk_steps, goal_codes in zip(walks.steps.T, first_events, strict=True):
         met_goals = np.flatnonzero(goal_codes != never)
@@ -116,7 +115,7 @@ def draw_walks(walker: Walker, scripts: Sequence[Script]) -> Iterator[list[Call]
         refusals = walker.design.find_refusals(walks.states).T & ~walker.design.is_eager
         for walk in range(walks.count):
             run = []
-            for step, is_refused in zip(walks.steps[:, walk].tolist(), refusals[walk :: walks.count], strict=True):
+            for step, is_refused in zip(walks.steps[:, walk], refusals[walk :: walks.count], strict=True):
                 if is_refused.any():
                     # The action is drawn first, so that actions with many parameters do not crowd out the others.
                     action = random.choice(np.unique(action_numbers[is_refused]))

@@ -30,7 +30,6 @@ from tidegauge.model.language.protocol import State
 #: Begins the description of every file, so that a later run knows which files it may delete.
 SIGNATURE: Final = "Written by tidegauge testgen"
 SUFFIX: Final = ".itf.json"
-SEARCHED: Final = "searched run"
 WALKED: Final = "walk"
 
 
@@ -38,7 +37,6 @@ WALKED: Final = "walk"
 class Summary:
     """What was written. `steps` counts the steps by the kind of run, and `gaps` has the lines left untested."""
 
-    initial_states: int
     steps: Counter[str]
     gaps: list[Gap]
 
@@ -59,19 +57,19 @@ def write_suite(spec: Spec, folder: Path, steps: int, seed: int, options: Option
             scripts = sorted(set(search_scripts(walker, goals, observer).values()))
         with clock.phase("writing runs"):
             coverage = Coverage(goals)
-            searched_runs = zip(repeat(SEARCHED), filter(None, select_runs(walker, goals, scripts)))
+            searched_runs = zip(repeat("searched run"), filter(None, select_runs(walker, goals, scripts)))
             walks = zip(repeat(WALKED), draw_walks(walker, scripts))
             for number, (kind, run) in enumerate(chain(searched_runs, walks)):
                 run = run[: steps - written_steps.total()]
                 is_refused = [not call.is_taken for call in run]
                 trace = confirm_run(design, run, coverage)
-                text = format_test_run(trace, design.protocol.name, f"{SIGNATURE}: a {kind}", is_refused)
+                text = format_test_run(trace, f"{SIGNATURE}: a {kind}", is_refused)
                 (new_folder / f"{number:05}{SUFFIX}").write_text(text, encoding="utf-8")
                 written_steps[kind] += len(run)
                 observer.done(written_steps.total(), steps, "steps")
                 if written_steps.total() == steps:
                     break
-            return Summary(len(design.protocol.initial), written_steps, coverage.find_gaps())
+            return Summary(written_steps, coverage.find_gaps())
 
 
 def confirm_run(design: Design, run: Sequence[Call], coverage: Coverage) -> Trace:

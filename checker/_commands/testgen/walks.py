@@ -20,7 +20,7 @@ from tidegauge.checker._core.compile.python_calls import EXPAND
 from tidegauge.checker._core.search import prepare
 from tidegauge.checker.options import Options
 from tidegauge.model.errors import InternalError
-from tidegauge.model.language.evaluate import apply
+from tidegauge.model.language.evaluate import successors
 from tidegauge.model.language.protocol import STEP_LIMIT
 
 Script: TypeAlias = tuple[int, ...]
@@ -40,10 +40,7 @@ class Walks:
     states: Array
     first_enabled: Array
     first_taken: Array
-
-    @property
-    def count(self) -> int:
-        return int(self.steps.shape[1])
+    count: int
 
 
 class Walker:
@@ -63,22 +60,23 @@ class Walker:
 
     def walk(self, scripts: Sequence[Script], depth: int) -> Walks:
         """Take a walk for each script. Eager steps go first, and a scripted step that is disabled is skipped."""
-        walks = np.arange(len(scripts))
-        script_table = np.full((len(scripts), depth + 1), NO_STEP)
+        count = len(scripts)
+        walks = np.arange(count)
+        script_table = np.full((count, depth + 1), NO_STEP)
         for row, script in zip(script_table, scripts, strict=True):
             row[: min(depth, len(script))] = script[:depth]
         cursors = np.zeros_like(walks)
         # Each walk favours other actions. Otherwise, most would use up the same bound first.
-        action_weights = (self.random.random((len(scripts), len(self.design.protocol.actions))) + 0.1) ** 3
+        action_weights = (self.random.random((count, len(self.design.protocol.actions))) + 0.1) ** 3
 
-        states = np.tile(np.array(self._compiled.packing.pack(self.design.start), np.uint64), (len(scripts), 1))
-        successors = np.zeros((len(scripts), len(self.design.is_eager), states.shape[1]), np.uint64)
+        states = np.tile(np.array(self._compiled.packing.pack(self.design.start), np.uint64), (count, 1))
+        next_states = np.zeros((count, len(self.design.is_eager), states.shape[1]), np.uint64)
         state_levels = []
         step_levels = []
-        first_enabled = np.full((len(self.design.is_eager) + 1, len(walks)), depth)  # `NO_STEP` indexes the spare row
+        first_enabled = np.full((len(self.design.is_eager) + 1, count), depth)  # `NO_STEP` indexes the spare row
         first_taken = first_enabled.copy()
         for level in range(depth):
-            enabled_steps = self._expand(states, successors)
+            enabled_steps = self._expand(states, next_states)
             is_enabled = enabled_steps != NO_STEP
             is_eager = is_enabled & self.design.is_eager[enabled_steps]
             follows_script = ~is_eager.any(axis=1)
@@ -102,18 +100,19 @@ class Walker:
             np.minimum.at(first_enabled, (enabled_steps.T, walks), level)
             np.minimum.at(first_taken, (enabled_steps[walks, choices], walks), level)
             step_levels.append(enabled_steps[walks, choices])
-            states = np.where(is_enabled[:, :1], successors[walks, choices], states)
-        return Walks(np.array(step_levels), self._unpack(np.concatenate(state_levels)), first_enabled, first_taken[:-1])
+            states = np.where(is_enabled[:, :1], next_states[walks, choices], states)
+        return Walks(
+            np.array(step_levels), self._unpack(np.concatenate(state_levels)), first_enabled, first_taken[:-1], count
+        )
 
-    def _expand(self, states: Array, successors: Array) -> Array:
+    def _expand(self, states: Array, next_states: Array) -> Array:
         """Fill in each packed state's successors, and return their steps, padded with `NO_STEP`."""
-        steps = np.zeros(successors.shape[:2], np.uint16)
-        addresses = map(_list_row_addresses, (states, successors, steps))
+        steps = np.zeros(next_states.shape[:2], np.uint16)
+        addresses = map(_list_row_addresses, (states, next_states, steps))
         counts = np.array(list(map(EXPAND(self._compiled.native.expand), *addresses)))
         if counts.min() < 0:  # a step has a model error, which the evaluator raises with its line
-            protocol = self.design.protocol
             state = self._compiled.packing.unpack(states[counts.argmin()].tolist())
-            apply(protocol, protocol.steps[-counts.min() - 1], state)
+            list(successors(self.design.protocol, state))
             raise InternalError("the evaluator does not confirm a model error in a walk")
         width = max(1, counts.max())
         return np.where(np.arange(width) < counts[:, None], steps[:, :width].astype(int), NO_STEP)
