@@ -25,11 +25,11 @@ _REMARKS: Final = {(False, False): "never decides", (False, True): "only when tr
 
 
 class Gap(NamedTuple):
-    """A line of the source that is not fully tested, with the text of its conditions under each remark."""
+    """A line of the source that is not fully tested, with a remark on each condition that is not."""
 
     place: SourceLocation
     is_edited: bool
-    remarks: dict[str, list[str]]
+    remarks: set[str]
 
 
 class Coverage:
@@ -51,10 +51,10 @@ class Coverage:
                     examples.setdefault(source, atom)
                     results[source] |= is_decisive
 
-        remarks: dict[SourceLocation, dict[str, list[str]]] = defaultdict(dict)
+        remarks: dict[SourceLocation, set[str]] = defaultdict(set)
         for source, is_decisive in results.items():
             if remark := _REMARKS.get(tuple(is_decisive)):
-                remarks[source.place].setdefault(remark, []).append(show_expr(design.protocol, examples[source]))
+                remarks[source.place].add(f"{remark}: {show_expr(design.protocol, examples[source])}")
         gaps = [Gap(place, design.is_edited(place), remarks[place]) for place in remarks]
         return sorted(gaps, key=lambda gap: (not gap.is_edited, gap.place.file, gap.place.line))
 

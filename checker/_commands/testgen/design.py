@@ -95,15 +95,14 @@ class Design:
         The arguments of a call are the parameters that all actions of its group have. So `fence(replica=A)` is the same
         call as `fence_leader_and_elect(replica=A, successor=B)`.
         """
-        parameters = {}
-        for action in self.protocol.actions:
-            parameters[action.name] = [parameter.name for parameter in action.parameters]
         steps_by_call: dict[object, list[int]] = defaultdict(list)
         call_steps = []
         for step in self.protocol.steps:
             group = call_groups.get(step.action, [step.action])
-            arguments = dict(zip(parameters[step.action], step.arguments, strict=True))
-            shared_names = set(arguments).intersection(*(parameters[action] for action in group))
+            arguments = self.protocol.arguments(step)
+            shared_names = set(arguments)
+            for action in group:
+                shared_names &= {parameter.name for parameter in self.protocol.action_named[action].parameters}
             call = group[0], frozenset((name, arguments[name]) for name in shared_names)
             steps_by_call[call].append(step.number)
             call_steps.append(steps_by_call[call])

@@ -89,7 +89,7 @@ class StepGoals:
         has_effect = assignments[:, 0].any(axis=0)
         if self.is_taken:
             mutant_is_enabled = are_all_true(self._guard, mutant_values)
-            is_decisive = (mutant_is_enabled & has_other_effect) | (~mutant_is_enabled & has_effect)
+            is_decisive = np.where(mutant_is_enabled, has_other_effect, has_effect)
         else:
             # Only the false condition is mutated, since another one may share the atom and become false in its place.
             relaxed_values = {conjunct: values[conjunct] | mutant_values[conjunct] for conjunct in self._guard}

@@ -30,7 +30,6 @@ from tidegauge.model.language.protocol import State
 #: Begins the description of every file, so that a later run knows which files it may delete.
 SIGNATURE: Final = "Written by tidegauge testgen"
 SUFFIX: Final = ".itf.json"
-WALKED: Final = "walk"
 
 
 @dataclass
@@ -58,7 +57,7 @@ def write_suite(spec: Spec, folder: Path, steps: int, seed: int, options: Option
         with clock.phase("writing runs"):
             coverage = Coverage(goals)
             searched_runs = zip(repeat("searched run"), filter(None, select_runs(walker, goals, scripts)))
-            walks = zip(repeat(WALKED), draw_walks(walker, scripts))
+            walks = zip(repeat("walk"), draw_walks(walker, scripts))
             for number, (kind, run) in enumerate(chain(searched_runs, walks)):
                 run = run[: steps - written_steps.total()]
                 is_refused = [not call.is_taken for call in run]
@@ -102,17 +101,14 @@ def confirm_run(design: Design, run: Sequence[Call], coverage: Coverage) -> Trac
 def _replace_suite(folder: Path) -> Iterator[Path]:
     """Yield a temporary folder, whose files replace the earlier suite only if the block succeeds."""
     require_folder(folder)
-    try:
-        _list_earlier_suite(folder)  # refuses a wrong folder before the work is done
-        folder.mkdir(parents=True, exist_ok=True)
-        with tempfile.TemporaryDirectory(prefix=".", dir=folder) as new_folder:
-            yield Path(new_folder)
-            for path in _list_earlier_suite(folder):
-                path.unlink()
-            for path in sorted(Path(new_folder).iterdir()):
-                path.replace(folder / path.name)
-    except OSError as error:
-        raise OutputError(f"{folder} cannot be written: {error.strerror or error}") from error
+    _list_earlier_suite(folder)  # refuses a wrong folder before the work is done
+    folder.mkdir(parents=True, exist_ok=True)
+    with tempfile.TemporaryDirectory(prefix=".", dir=folder) as new_folder:
+        yield Path(new_folder)
+        for path in _list_earlier_suite(folder):
+            path.unlink()
+        for path in sorted(Path(new_folder).iterdir()):
+            path.replace(folder / path.name)
 
 
 def _list_earlier_suite(folder: Path) -> list[Path]:
