@@ -1,11 +1,13 @@
 """The manual's implementations pass their suite through itf-py and Quint Connect, and a planted bug does not."""
 
+import json
 import os
 import shutil
 import subprocess
 import sys
 from pathlib import Path
 
+import itf_py
 import pytest
 from command_line import tidegauge
 from source_tree import ROOT
@@ -31,6 +33,16 @@ def test_the_python_driver_passes_and_catches_the_planted_bug():
     assert faulty.returncode == 1
     message = next(line for line in faulty.stdout.splitlines() if "AssertionError: step" in line)
     assert message.removeprefix("E").strip() in (ROOT / "docs/testgen.md").read_text(encoding="utf-8")
+
+
+def test_itf_py_reads_an_export_with_options_as_the_manual_shows():
+    assert tidegauge("export", "strong-policy-kip-101-Durability", "--mbt", "-o", "trace.itf.json").code == 0
+    manual = (ROOT / "docs/testgen.md").read_text(encoding="utf-8")
+    names = {"json": json, "itf_py": itf_py, "text": Path("trace.itf.json").read_text(encoding="utf-8")}
+    exec(manual.split("```python")[1].split("```")[0], names)
+    picks = [set(state.values["mbt::nondetPicks"]) for state in names["trace"].states]
+    assert picks[0] == {None}
+    assert picks[1] & {"A", "B", "C"}
 
 
 @pytest.mark.slow
