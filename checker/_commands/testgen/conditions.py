@@ -55,7 +55,7 @@ def locate_atoms(protocol: Protocol, step: Step) -> dict[Expr, list[SourceCondit
         for atom in _list_outer_atoms(condition):
             occurrences[atom.op] += 1
             sources[atom].append(SourceCondition(place, (position, atom.op, occurrences[atom.op])))
-    return dict(sources)
+    return sources
 
 
 @lru_cache(maxsize=4096)

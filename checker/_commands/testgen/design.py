@@ -55,11 +55,11 @@ class Design:
     def is_edited(self, place: SourceLocation) -> bool:
         return self._edits is not None and self._edits.is_edited(place)
 
-    def _find_implemented_cells(self) -> set[int]:
+    def _find_implemented_cells(self) -> Collection[int]:
         """Return the cells that code has too. In a machine, they are those of the actors and their messages."""
         actors = [action._by for action in self.protocol.actions if action._by is not None]
         if not self._edits or not actors:
-            return set(range(len(self.protocol.cells)))
+            return range(len(self.protocol.cells))
         variables = set(networks(self.protocol.variables))
         for name, domain in self.protocol.variables.items():
             if getattr(domain, "value", domain) in actors:  # the brokers are the values of a map

@@ -45,7 +45,7 @@ def write_suite(spec: Spec, folder: Path, steps: int, seed: int, options: Option
     clock = options.clock(observer)
     with clock.phase("staging"):
         design = Design(spec)
-        if not any(enabled(step, design.start) for step in design.protocol.steps if not design.is_eager[step.number]):
+        if not any(enabled(step, design.start) for step in design.protocol.steps):
             problem = "a driver has no step to call in the initial state"
             raise UsageError(problem, instead="Raise the bounds, or list fewer actions under eager")
     written_steps: Counter[str] = Counter()
@@ -116,6 +116,6 @@ def _list_earlier_suite(folder: Path) -> list[Path]:
     paths = sorted(folder.glob(f"*{SUFFIX}"))
     for path in paths:
         is_numbered = path.name.removesuffix(SUFFIX).isdigit()
-        if not (is_numbered and path.is_file() and SIGNATURE.encode() in path.read_bytes()):
+        if not (is_numbered and SIGNATURE.encode() in path.read_bytes()):
             raise OutputError(f"{path} is not part of a generated suite", instead="Move it, or name another folder")
     return paths

@@ -129,4 +129,4 @@ class Walker:
 
 
 def _list_row_addresses(array: Array) -> range:
-    return range(array.ctypes.data, array.ctypes.data + array.nbytes, array.nbytes // len(array))
+    return range(array.ctypes.data, array.ctypes.data + array.nbytes, array[0].nbytes)
