@@ -30,6 +30,7 @@ from tidegauge.checker.spec._internal.keys import (
     SCENARIOS,
     START,
     STRICTNESS,
+    TESTGEN,
     VARIANT,
 )
 from tidegauge.checker.spec._internal.traits import OLDER_RULES
@@ -80,6 +81,7 @@ KEYS: Final = (
     RELIABLE,
     SCENARIOS,
     STRICTNESS,
+    TESTGEN,
 )
 
 
@@ -112,6 +114,9 @@ def _loaded(spec: str | Path, is_trusted: bool) -> Spec:
         vocabulary = _named_by(root_table) if is_trusted else bare_spec.vocabulary()
     vocabulary = vocabulary._offered
     _want_in_place(root_table, vocabulary)
+    if testgen := root_table.table(TESTGEN):
+        # A key such as `deadlock` lands in this table if it is added at the end of the file, and would go unchecked.
+        testgen.want_only(("eager", "same_call", "never_refused"))
     if RESTRICTS in root_table.values and not is_trusted:
         _want_restrictable(root_table, source, vocabulary)
     if not is_trusted:

@@ -21,3 +21,4 @@ DURABLE: Final = "durable"  # the user's new variables that are assumed to survi
 RELIABLE: Final = "reliable"  # the kinds of message that are assumed never to be lost
 SCENARIOS: Final = "scenarios"  # runs that the user has written out as tests
 STRICTNESS: Final = "strictness"  # 1 unless stated. `new` writes 2, with which `gate --strict` fails on more
+TESTGEN: Final = "testgen"  # how an implementation differs from the model
