@@ -83,7 +83,7 @@ def noticed(ask: Ask, model: against_model.Model, seed: int, patched: list[int])
         walk, topics = ask([careful(seed, number), {"do": "topic-walk", "seed": seed, "number": number}])
         why = topics["violation"]
         if not why and hash(str(walk)) != same:
-            why = fault(model.compare(run_files.replay_of(walk), against_model.STATES_FOR_A_WALK, 16), "fixed")
+            why = fault(model.compare(run_files.parse_replay(walk), against_model.STATES_FOR_A_WALK, 16), "fixed")
         if why:
             return f"{number + 1} walks, {why}"
     return f"not noticed in {len(patched)} walks"
@@ -106,7 +106,7 @@ def leave_out(seed: int, walks: int, names: list[str]) -> bool:
         faults = sum(bool(each["violation"]) for each in topics)
         print(f"with all fixes: {faults} faults in {walks} walks of the controller alone", flush=True)
         for fix in patches.load(names, DEFAULT):
-            others = patches.edited([each for each in fixes if each != fix], read)
+            others = patches.apply_fixes([each for each in fixes if each != fix], read)
             texts = {edit.file: others.get(edit.file) or read(edit.file) for edit in fix.edits}
             fewer = shutil.copytree(classes, Path(folder, fix.name))
             sources.compile_into(fewer, patches.without_tests(texts), jars)

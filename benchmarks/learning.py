@@ -17,10 +17,10 @@ from pathlib import Path
 
 from tidegauge.checker._base.observer import SILENT
 from tidegauge.checker._core.prove.induction import InductionCertificate
-from tidegauge.checker._core.prove.rounds import certificates, confirmed
+from tidegauge.checker._core.prove.rounds import certificates, extend_with_learned_lemmas
+from tidegauge.checker._heuristics.learn.batch_circuit import BatchCircuit
 from tidegauge.checker._heuristics.learn.learner import Learner
-from tidegauge.checker._heuristics.learn.lemmas import Learned
-from tidegauge.checker._heuristics.learn.net import Net
+from tidegauge.checker._heuristics.learn.lemmas import LearnedLemmas
 from tidegauge.checker.cli import WORTH_COLLECTING
 from tidegauge.checker.options import DEFAULTS, Options
 from tidegauge.checker.spec import load_spec
@@ -105,7 +105,7 @@ def is_proved(certificate: InductionCertificate, goals: tuple[Predicate, ...]) -
 def measured(problem: str, work: int) -> str:
     (protocol, goals), clock = staged(problem), DEFAULTS.clock(SILENT)
     gc.set_threshold(WORTH_COLLECTING)  # as the command does
-    Net(DEFAULTS.kept())  # compiles the kernels
+    BatchCircuit(DEFAULTS.kept())  # compiles the kernels
     seconds = dict.fromkeys(("induction", "learn", "check"), 0.0)
 
     @contextmanager
@@ -122,10 +122,10 @@ def measured(problem: str, work: int) -> str:
         with timed("learn"):
             found = learner.advance(work)
         with timed("check"):
-            if not isinstance(found, Learned):
+            if not isinstance(found, LearnedLemmas):
                 answer = "violated" if found else "no answer"
-            elif is_proved(confirmed(protocol, goals, given, found.lemmas, UNCACHED, clock), goals):
-                answer, lemmas = "proved", len(found.new)
+            elif is_proved(extend_with_learned_lemmas(protocol, goals, given, found.lemmas, UNCACHED, clock), goals):
+                answer, lemmas = "proved", len(found.new_clauses)
     memory = resource.getrusage(resource.RUSAGE_SELF).ru_maxrss // 1024
     return ROW.format(problem, answer, learner.work, lemmas, *(f"{each:.1f}" for each in seconds.values()), memory)
 

@@ -20,7 +20,7 @@ from dataclasses import replace
 
 from tidegauge.checker._base.observer import SILENT
 from tidegauge.checker._base.verdict import Verdict
-from tidegauge.checker._commands.suite.stretch import Stretch, raised
+from tidegauge.checker._commands.suite.stretch import Stretch, list_raised_bounds
 from tidegauge.checker._core.prove.rounds import certificates
 from tidegauge.checker._core.results.outcome import PROOF, InvariantOutcome
 from tidegauge.checker._kafka.overview.entries import DIVERGENCE, LOSS
@@ -51,7 +51,7 @@ def proved_by_lemmas(spec: Spec, options: Options) -> list[str]:
 def stretches(spec: Spec, names: Sequence[str], options: Options) -> Iterator[Stretch]:
     is_provable = True
     alone = ("log_size", "losses") if isinstance(spec.protocol_source, KafkaSource) else ()  # not part of this audit
-    for number, (bound, changes) in enumerate(each for each in raised(spec) if each[0] not in alone):
+    for number, (bound, changes) in enumerate(each for each in list_raised_bounds(spec) if each[0] not in alone):
         found = {name: InvariantOutcome(name, Verdict.INCONCLUSIVE) for name in names}
         states, reasons = 0, tuple[str, ...]()
         try:
@@ -81,7 +81,7 @@ def main() -> None:
         names = audited(spec)
         for each in stretches(spec, names, options) if names else ():
             for invariant, found in each.found.items():
-                totals[result := each.result(invariant)] += 1
+                totals[result := each.classify(invariant)] += 1
                 cells = (result, found.steps or "", each.states, round(time.process_time()), *each.reasons)
                 print(name, each.bound, invariant, *cells, sep="\t", flush=True)
     print(", ".join(f"{count} {result}" for result, count in totals.most_common()))

@@ -77,13 +77,13 @@ def advice_on(name: str) -> str:
 def explained(error: BaseException, who: str, when: str, where: SourceLocation | None) -> ModelError:
     """Convert an exception from a user's code into a model error, with advice if there is any."""
     what = f"{who} raised {type(error).__name__}{when}: {reason_of(error)}"
-    return ModelError(what, where=where, instead=_advice(error))
+    return ModelError(what, where=where, instead=_advise_on_error(error))
 
 
-def _advice(error: BaseException) -> str:
+def _advise_on_error(error: BaseException) -> str:
     match error:
         case NameError(name=str(name)):
-            return _on_name(name, error)
+            return _advise_on_undefined_name(name, error)
         case AttributeError(name=str(name), obj=owner):
             if type(owner).__name__ in ("Enum", "Scalarset") and name in getattr(owner, "members", ()):
                 return f'Write "{name}", in quotes'
@@ -97,7 +97,7 @@ def _advice(error: BaseException) -> str:
             return ""
 
 
-def _on_name(name: str, error: NameError) -> str:
+def _advise_on_undefined_name(name: str, error: NameError) -> str:
     if name in getattr(sys.modules.get(_LANGUAGE), "__all__", ()):
         return f"Import it: from {_LANGUAGE} import {name}"
     *_, (frame, _) = traceback.walk_tb(error.__traceback__)

@@ -91,7 +91,7 @@ class TidegaugeError(Exception):
     @property
     def message(self) -> str:
         """What, why and instead, for callers that already show the location."""
-        return " ".join(_sentence(part) for part in (self.what, self.why, self.instead) if part)
+        return " ".join(_end_sentence(part) for part in (self.what, self.why, self.instead) if part)
 
     def __str__(self) -> str:
         return f"{self.where}: {self.message}" if self.where else self.message
@@ -182,26 +182,26 @@ def nearest(name: str, known: Iterable[str]) -> str:
     """`Did you mean X?` for a mistyped name, else the list of what there is, or what is nearest in a long one."""
     names = sorted(set(known))
     if is_slip(name, names):
-        return f"Did you mean {_by_likeness(name, names)[0]!r}?"
+        return f"Did you mean {_sort_by_similarity(name, names)[0]!r}?"
     if len(names) > MOST_NAMED:
-        return f"The nearest of {len(names)} names: {', '.join(_by_likeness(name, names)[:NEAREST_NAMED])}."
+        return f"The nearest of {len(names)} names: {', '.join(_sort_by_similarity(name, names)[:NEAREST_NAMED])}."
     return f"Known: {', '.join(names)}." if names else "None is defined."
 
 
 def is_slip(name: str, known: Iterable[str]) -> bool:
     """Return whether the name is probably a misspelling of a known name."""
-    return any(_likeness(name, candidate) >= ALIKE for candidate in known)
+    return any(_measure_similarity(name, candidate) >= ALIKE for candidate in known)
 
 
-def _by_likeness(name: str, names: Iterable[str]) -> list[str]:
-    return sorted(names, key=lambda candidate: -_likeness(name, candidate))
+def _sort_by_similarity(name: str, names: Iterable[str]) -> list[str]:
+    return sorted(names, key=lambda candidate: -_measure_similarity(name, candidate))
 
 
-def _likeness(given: str, name: str) -> float:
+def _measure_similarity(typed_name: str, name: str) -> float:
     """From 0 to 1; the last part of a name such as `published/kip-320` may stand for the whole."""
     parts = (name.casefold(), name.casefold().rpartition("/")[2])
-    return max(difflib.SequenceMatcher(None, part, given[:200].casefold()).ratio() for part in parts)
+    return max(difflib.SequenceMatcher(None, part, typed_name[:200].casefold()).ratio() for part in parts)
 
 
-def _sentence(text: str) -> str:
+def _end_sentence(text: str) -> str:
     return text if text.endswith((".", "?", "!", ":")) else f"{text}."

@@ -51,15 +51,15 @@ def want_no_slip(tree: ast.Module, file: str, *, _is_plain: bool = False) -> Non
 def slips(tree: ast.Module, *, _is_plain: bool = False) -> Iterator[Slip]:
     """The errors in functions of the language, in no particular order."""
     functions = [node for node in ast.walk(tree) if isinstance(node, _Function)]
-    yield from _unused(tree, functions)
+    yield from _find_unused_functions(tree, functions)
     for function in functions:
-        if _mark(function) or _STATE in _parameters(function):
-            yield from _never_read(function)
-            yield from _thrown_away(function)
-            yield from _miscompared(function, _is_plain)
+        if _find_mark(function) or _STATE in _parameters(function):
+            yield from _find_unread_locals(function)
+            yield from _find_discarded_values(function)
+            yield from _find_precedence_errors(function, _is_plain)
 
 
-def _mark(function: _Function) -> str:
+def _find_mark(function: _Function) -> str:
     """The mark above the function, `action` say; empty if there is none."""
     for decorator in function.decorator_list:
         mark = decorator.func if isinstance(decorator, ast.Call) else decorator
@@ -73,7 +73,7 @@ def _parameters(function: _Function) -> list[str]:
     return [parameter.arg for parameter in (*function.args.posonlyargs, *function.args.args)]
 
 
-def _read(tree: ast.AST) -> set[str]:
+def _collect_read_names(tree: ast.AST) -> set[str]:
     """The names that are read somewhere below."""
     return {node.id for node in ast.walk(tree) if isinstance(node, ast.Name) and isinstance(node.ctx, ast.Load)}
 
@@ -81,19 +81,19 @@ def _read(tree: ast.AST) -> set[str]:
 # Unused functions
 
 
-def _unused(tree: ast.Module, functions: list[_Function]) -> Iterator[Slip]:
+def _find_unused_functions(tree: ast.Module, functions: list[_Function]) -> Iterator[Slip]:
     """Yield the marked functions that a file never uses, although it calls `protocol`."""
-    read_names = _read(tree)
+    read_names = _collect_read_names(tree)
     if "protocol" not in read_names or read_names & {"globals", "locals", "vars"}:
         return
     for function in functions:
-        if (mark := _mark(function)) and function.name not in read_names:
+        if (mark := _find_mark(function)) and function.name not in read_names:
             what = f"{function.name} is marked with @{mark} but never used"
             yield Slip(function, what, "Give it to protocol(...), or remove its mark")
 
 
-def _never_read(function: _Function) -> Iterator[Slip]:
-    read_names = _read(function)
+def _find_unread_locals(function: _Function) -> Iterator[Slip]:
+    read_names = _collect_read_names(function)
     declared = {
         name for node in ast.walk(function) if isinstance(node, ast.Global | ast.Nonlocal) for name in node.names
     }
@@ -111,12 +111,12 @@ def _never_read(function: _Function) -> Iterator[Slip]:
                 yield Slip(node, what, f"Write {_STATE}.{target.id} = … to change the state, or remove the line")
 
 
-def _thrown_away(function: _Function) -> Iterator[Slip]:
+def _find_discarded_values(function: _Function) -> Iterator[Slip]:
     for node in ast.walk(function):
         if isinstance(node, ast.Expr) and _only_computes(node.value):
             what = "the value of this expression is unused"
             # Any other function may be a handler, whose guard would block a step of Kafka.
-            test = "require(...)" if _mark(function) == "action" else "`if` or `with when(...):`"
+            test = "require(...)" if _find_mark(function) == "action" else "`if` or `with when(...):`"
             yield Slip(node, what, f"Write {test} for a condition, and = to change the state")
 
 
@@ -132,12 +132,12 @@ def _only_computes(value: ast.expr) -> bool:
 # Comparisons that mean something else
 
 
-def _miscompared(function: _Function, is_plain: bool) -> Iterator[Slip]:
-    symbolic = _symbolic(function)
+def _find_precedence_errors(function: _Function, is_plain: bool) -> Iterator[Slip]:
+    symbolic = _infer_symbolic_names(function)
     for node in ast.walk(function):
-        if not isinstance(node, ast.Compare) or not _read(node) & symbolic:
+        if not isinstance(node, ast.Compare) or not _collect_read_names(node) & symbolic:
             continue
-        if (junction := _swallowed(node)) and not (is_plain and _may_compare_sets(node, junction)):
+        if (junction := _find_bare_junction(node)) and not (is_plain and _may_compare_sets(node, junction)):
             sign = "&" if isinstance(junction.op, ast.BitAnd) else "|"
             what = f"{sign} binds more tightly than a comparison, so this compares {ast.unparse(junction)}"
             yield Slip(node, what, f"Put parentheses around each comparison: (a == b) {sign} (c == d)")
@@ -149,27 +149,27 @@ def _may_compare_sets(node: ast.Compare, junction: ast.BinOp) -> bool:
     return len(node.ops) == 1 and not any(isinstance(part, ast.Constant | ast.Compare) for part in parts)
 
 
-def _symbolic(function: _Function) -> set[str]:
+def _infer_symbolic_names(function: _Function) -> set[str]:
     """The names that stand for values of the state or of parameters, as far as the source shows."""
-    names = set(_parameters(function)) if _mark(function) else {_STATE}
+    names = set(_parameters(function)) if _find_mark(function) else {_STATE}
     previous_names: set[str] = set()
     while names != previous_names:
         previous_names = set(names)
         for node in ast.walk(function):
             match node:
-                case ast.Assign(targets=targets, value=value) if _read(value) & names:
+                case ast.Assign(targets=targets, value=value) if _collect_read_names(value) & names:
                     names.update(target.id for target in targets if isinstance(target, ast.Name))
                 case (
                     ast.comprehension(target=ast.Name(id=name), iter=value)
                     | ast.For(target=ast.Name(id=name), iter=value)
-                ) if _read(value) & names:
+                ) if _collect_read_names(value) & names:
                     names.add(name)
                 case _:
                     pass
     return names
 
 
-def _swallowed(node: ast.Compare) -> ast.BinOp | None:
+def _find_bare_junction(node: ast.Compare) -> ast.BinOp | None:
     """A conjunction or disjunction that stands in a comparison without parentheses of its own."""
     sides = [node.left, *node.comparators]
     for side in sides:

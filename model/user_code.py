@@ -69,10 +69,10 @@ _REPLICATION: Final = "tidegauge.model.replication"
 def written_in_language(name: str, purpose: str) -> Kind:
     """A file written in the language. Messages call it `name`."""
     listed = (PLAIN, _LANGUAGE, f"{_LANGUAGE}.*", f"{_KAFKA}.*")
-    return Kind(name, purpose, _of_the_model, listed, (*STANDARD, "collections"))
+    return Kind(name, purpose, _list_importable_names, listed, (*STANDARD, "collections"))
 
 
-def _of_the_model(module: str) -> tuple[str, ...] | None:
+def _list_importable_names(module: str) -> tuple[str, ...] | None:
     """Return the public names of a module of the language or the Kafka model, or None for any other module."""
     if module not in (_LANGUAGE, _KAFKA, _REPLICATION, PLAIN) and not module.startswith(
         (f"{_LANGUAGE}.", f"{_KAFKA}.")
@@ -101,14 +101,14 @@ def parsed(path: Path, kind: Kind, text: bytes | None = None) -> ast.Module:
     call, and for what would do nothing."""
     from tidegauge.compat._user_files import CurrentImports
 
-    tree = _tree(path, kind, content(path, kind) if text is None else text)
+    tree = _parse_within_limits(path, kind, content(path, kind) if text is None else text)
     try:
         ast.fix_missing_locations(CurrentImports(path).visit(tree))
     except RecursionError:  # the only limit of the explicit dialect, whose conditions may be generated
         _refuse_depth(kind, SourceLocation(str(path), 0))
     own_names = _defined_names(tree)
     for node in ast.walk(tree):
-        _want_harmless(path, kind, node)
+        _require_allowed_import(path, kind, node)
         if isinstance(node, ast.Name) and node.id in REACHES_OUT and node.id not in own_names:
             _refuse_call(path, kind, node)
     want_no_slip(tree, str(path), _is_plain=is_plain(tree))
@@ -175,7 +175,7 @@ def sources(path: Path, kind: Kind) -> dict[Path, bytes]:
 
 @lru_cache(maxsize=100)
 def _imports(path: Path, kind: Kind, text: bytes) -> tuple[tuple[str, int], ...]:
-    nodes = list(ast.walk(_tree(path, kind, text)))
+    nodes = list(ast.walk(_parse_within_limits(path, kind, text)))
     plain = [(alias.name, 0) for node in nodes if isinstance(node, ast.Import) for alias in node.names]
     return (*plain, *((node.module or "", node.level) for node in nodes if isinstance(node, ast.ImportFrom)))
 
@@ -220,7 +220,7 @@ def line_in(file: str, traceback: TracebackType | None) -> SourceLocation | None
     return location
 
 
-def _tree(path: Path, kind: Kind, text: bytes) -> ast.Module:
+def _parse_within_limits(path: Path, kind: Kind, text: bytes) -> ast.Module:
     where = SourceLocation(str(path), 0)
     # Python honours a coding comment by itself, but cannot read UTF-16.
     source = decode_text(text, str(path), error=ModelError) if encoding_of(text)[0] else text
@@ -263,7 +263,7 @@ def _refuse_call(path: Path, kind: Kind, node: ast.Name) -> NoReturn:
     )
 
 
-def _want_harmless(path: Path, kind: Kind, node: ast.AST) -> None:
+def _require_allowed_import(path: Path, kind: Kind, node: ast.AST) -> None:
     match node:
         case ast.Import(names=aliases):
             for alias in aliases:
@@ -272,17 +272,17 @@ def _want_harmless(path: Path, kind: Kind, node: ast.AST) -> None:
         case ast.ImportFrom(level=level, module=str(module)) if _local_file(path, kind, module, level):
             pass
         case ast.ImportFrom(level=0, module=str(module), names=aliases):
-            _want_names(path, kind, node, module, [alias.name for alias in aliases])
+            _require_importable_names(path, kind, node, module, [alias.name for alias in aliases])
         case ast.ImportFrom(level=level, module=module, names=aliases):
             _refuse_module(path, kind, node, f"{'.' * level}{module or aliases[0].name}")
         case _:
             pass
 
 
-def _want_names(path: Path, kind: Kind, node: ast.ImportFrom, module: str, names: list[str]) -> None:
+def _require_importable_names(path: Path, kind: Kind, node: ast.ImportFrom, module: str, names: list[str]) -> None:
     if module in kind.standard:
         return
-    allowed_names = _of_the_model(module) if module == PLAIN else kind.importable(module)
+    allowed_names = _list_importable_names(module) if module == PLAIN else kind.importable(module)
     if allowed_names is None:
         _refuse_module(path, kind, node, module)
     for name in names:

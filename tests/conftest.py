@@ -25,8 +25,8 @@ from tidegauge.checker.cli import WORTH_COLLECTING
 from tidegauge.model.kafka._staging import build
 
 gc.set_threshold(WORTH_COLLECTING)
-build.staged_once = lru_cache(maxsize=500)(build._staged)
-original._original = lru_cache(maxsize=100)(original._original.__wrapped__)
+build.staged_once = lru_cache(maxsize=500)(build._assemble_and_stage)
+original._stage_original = lru_cache(maxsize=100)(original._stage_original.__wrapped__)
 os.environ.setdefault("OPENBLAS_NUM_THREADS", "1")
 os.environ.pop("PYTHONDONTWRITEBYTECODE", None)
 

@@ -26,13 +26,13 @@ from tidegauge.checker._base.files import replace_file
 
 DIRECTORY_VARIABLE = "TIDEGAUGE_CACHE_DIR"
 
-_MOST_BYTES = 2**30
+_MAX_CACHE_BYTES = 2**30
 #: The size is measured after about this many written bytes. Keys decide when, so that processes share no counter.
-_BETWEEN_TRIMS = 2**24
-_BLOCK = 4096  # the least that a file takes
+_BYTES_BETWEEN_TRIMS = 2**24
+_DISK_BLOCK_BYTES = 4096  # the least that a file takes
 _KEY = re.compile(r"[0-9a-f]{64}(-[\w-]+)?")
 _PACKAGES = ("site-packages", "dist-packages")
-_RECORD = ".dist-info"
+_METADATA_SUFFIX = ".dist-info"
 _DIGEST_BYTES = hashlib.sha256().digest_size
 _ROOT = Path(__file__).resolve().parents[2]
 _IMPORT = re.compile(r"\n *from (tidegauge[\w.]*) import (\([^)]*\)|.*)")  # `^` would be tried at every character
@@ -63,7 +63,7 @@ class Cache:
                 path.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
                 replace_file(path, hashlib.sha256(content).digest() + content, private=True)
                 # The key's hash serves as a random number, so the chance of a trim is proportional to the size.
-                if int(key_of(key), 16) % _BETWEEN_TRIMS < max(len(content), _BLOCK):
+                if int(key_of(key), 16) % _BYTES_BETWEEN_TRIMS < max(len(content), _DISK_BLOCK_BYTES):
                     self._trim(self.directory)
 
     def _trim(self, directory: Path) -> None:
@@ -75,9 +75,11 @@ class Cache:
             with contextlib.suppress(OSError):  # another process may be trimming too
                 if _KEY.fullmatch(path.name) and not (path.is_symlink() or path.parent.is_symlink()):
                     status = path.stat()
-                    entries.append((max(status.st_atime, status.st_mtime), max(status.st_size, _BLOCK), path))
+                    entries.append(
+                        (max(status.st_atime, status.st_mtime), max(status.st_size, _DISK_BLOCK_BYTES), path)
+                    )
         for _, size, path in sorted(entries, reverse=True):
-            if (total := total + size) > _MOST_BYTES and self.load(path.parent.name, path.name) is not None:
+            if (total := total + size) > _MAX_CACHE_BYTES and self.load(path.parent.name, path.name) is not None:
                 path.unlink(missing_ok=True)
 
     def _path(self, kind: str, key: str) -> Path | None:
@@ -129,8 +131,8 @@ def version_of(package: str) -> str:
     for folder in (path for path in map(Path, sys.path) if path.name in _PACKAGES):
         with contextlib.suppress(OSError):
             for entry in folder.iterdir():
-                if entry.name.startswith(prefix) and entry.name.endswith(_RECORD):
-                    return entry.name[len(prefix) : -len(_RECORD)]
+                if entry.name.startswith(prefix) and entry.name.endswith(_METADATA_SUFFIX):
+                    return entry.name[len(prefix) : -len(_METADATA_SUFFIX)]
     from importlib import metadata
 
     return metadata.version(package)
@@ -139,7 +141,7 @@ def version_of(package: str) -> str:
 @cache
 def source_hash() -> str:
     """A digest of tidegauge's own sources: an entry made by another version of them is not used."""
-    return _key_of_files(_sources())
+    return _key_of_files(_hash_all_sources())
 
 
 @cache
@@ -147,7 +149,9 @@ def engine_hash() -> str:
     """Return `source_hash` without Kafka's model, for entries whose key already has a hash of the protocol's
     content.
     """
-    return _key_of_files({name: digest for name, digest in _sources().items() if not name.startswith("model/kafka/")})
+    return _key_of_files(
+        {name: digest for name, digest in _hash_all_sources().items() if not name.startswith("model/kafka/")}
+    )
 
 
 @cache
@@ -166,26 +170,26 @@ def imported_sources(module: str) -> dict[str, str]:
         name = pending_modules.pop()
         # `compat` only helps to build protocols, so it is left out.
         if name not in sources and (name == module or not name.startswith("tidegauge.compat")):
-            sources[name] = _read(_file_of(name)).decode()
-            pending_modules += chain.from_iterable(starmap(_imported, _IMPORT.findall(f"\n{sources[name]}")))
+            sources[name] = _read(_locate_module(name)).decode()
+            pending_modules += chain.from_iterable(starmap(_resolve_import, _IMPORT.findall(f"\n{sources[name]}")))
     return sources
 
 
 @cache
-def _imported(origin: str, names: str) -> list[str]:
+def _resolve_import(origin: str, names: str) -> list[str]:
     """The modules that one `from` statement loads."""
-    if not _file_of(origin).endswith("__init__.py"):
+    if not _locate_module(origin).endswith("__init__.py"):
         return [origin]
     submodules = [
         f"{origin}.{imported_name.split()[0]}"
         for imported_name in names.strip("()").split(",")
         if imported_name.strip()
     ]
-    return [part if isfile(_file_of(part)) else origin for part in submodules]  # noqa: PTH113
+    return [part if isfile(_locate_module(part)) else origin for part in submodules]  # noqa: PTH113
 
 
 @cache
-def _file_of(module: str) -> str:
+def _locate_module(module: str) -> str:
     is_apart = module.startswith("tidegauge.compat") and not (_ROOT / "compat").is_dir()  # as in a checkout
     path = "/".join((str(_ROOT), *module.split(".")[0 if is_apart else 1 :]))
     return f"{path}/__init__.py" if isfile(f"{path}/__init__.py") else f"{path}.py"  # noqa: PTH113
@@ -202,7 +206,7 @@ def _key_of_files(digests: Mapping[str, str]) -> str:
 
 
 @cache
-def _sources() -> Mapping[str, str]:
+def _hash_all_sources() -> Mapping[str, str]:
     """Every module, with a digest of its text."""
     root = _ROOT
     digests = {}

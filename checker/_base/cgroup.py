@@ -20,7 +20,7 @@ _ROOT: Final = Path("/")
 #: Version 1 writes "no limit" as a number near 2**63.
 _UNLIMITED: Final = 2**60
 #: Kept free for what is allocated between two checks: a tenth of the limit, and at most this.
-_MOST_RESERVE: Final = 256 * 2**20
+_MAX_RESERVE_BYTES: Final = 256 * 2**20
 
 
 @dataclass(frozen=True, slots=True)
@@ -35,13 +35,13 @@ class GroupMemory:
 
 def limited_groups() -> list[GroupMemory]:
     """The groups above this process that have a memory limit."""
-    return [memory for folder in _folders("memory") if (memory := _memory(folder))]
+    return [memory for folder in _find_group_folders("memory") if (memory := _read_group_memory(folder))]
 
 
 def spare_memory() -> int | None:
     """Bytes that may still be allocated now, given what other processes use; negative if a group is nearly full, and
     none without a limit."""
-    return min((group.free - min(group.limit // 10, _MOST_RESERVE) for group in limited_groups()), default=None)
+    return min((group.free - min(group.limit // 10, _MAX_RESERVE_BYTES) for group in limited_groups()), default=None)
 
 
 def has_room_for_workers() -> bool:
@@ -54,9 +54,10 @@ def has_room_for_workers() -> bool:
 def cpu_quota() -> int | None:
     """The CPU time allowed, in cores, rounded up; none without a quota."""
     quotas = []
-    for folder in _folders("cpu"):
+    for folder in _find_group_folders("cpu"):
         quota_and_period = (
-            _text(folder / "cpu.max") or f"{_text(folder / 'cpu.cfs_quota_us')} {_text(folder / 'cpu.cfs_period_us')}"
+            _read_text(folder / "cpu.max")
+            or f"{_read_text(folder / 'cpu.cfs_quota_us')} {_read_text(folder / 'cpu.cfs_period_us')}"
         )
         if match := re.fullmatch(r"([1-9][0-9]*) ([1-9][0-9]*)", quota_and_period):
             quotas.append(math.ceil(int(match[1]) / int(match[2])))
@@ -69,15 +70,15 @@ def usable_cores() -> int:
     return min(cores, cpu_quota() or cores)
 
 
-def _memory(folder: Path) -> GroupMemory | None:
-    stat = {name: int(value) for name, value in re.findall(r"(?m)^(\w+) ([0-9]+)$", _text(folder / "memory.stat"))}
+def _read_group_memory(folder: Path) -> GroupMemory | None:
+    stat = {name: int(value) for name, value in re.findall(r"(?m)^(\w+) ([0-9]+)$", _read_text(folder / "memory.stat"))}
     # Above memory.high a process is not killed, but throttled almost to a halt.
-    limits = [_number(folder / name) for name in ("memory.max", "memory.high", "memory.limit_in_bytes")]
+    limits = [_read_number(folder / name) for name in ("memory.max", "memory.high", "memory.limit_in_bytes")]
     limits.append(stat.get("hierarchical_memory_limit"))  # version 1: includes ancestors that are not visible
     limit = min((byte_count for byte_count in limits if byte_count is not None), default=_UNLIMITED)
     if limit >= _UNLIMITED:
         return None
-    used = _number(folder / "memory.current") or _number(folder / "memory.usage_in_bytes") or 0
+    used = _read_number(folder / "memory.current") or _read_number(folder / "memory.usage_in_bytes") or 0
     # In version 1, only the total_ fields include descendants. Files in tmpfs cannot be dropped, and are in neither.
     cache = sum(stat.get(f"total_{name}", stat.get(name, 0)) for name in ("active_file", "inactive_file"))
     mapped = stat.get("total_mapped_file", stat.get("file_mapped", 0))
@@ -85,8 +86,8 @@ def _memory(folder: Path) -> GroupMemory | None:
     return GroupMemory(limit, max(0, limit - max(0, used - droppable)), min(mapped, cache))
 
 
-def _folders(controller: str) -> tuple[Path, ...]:
-    return _mounted_folders(_ROOT, _text(_ROOT / "proc/self/cgroup"), controller)
+def _find_group_folders(controller: str) -> tuple[Path, ...]:
+    return _mounted_folders(_ROOT, _read_text(_ROOT / "proc/self/cgroup"), controller)
 
 
 @lru_cache(maxsize=4)
@@ -95,7 +96,7 @@ def _mounted_folders(root: Path, membership: str, controller: str) -> tuple[Path
     groups = re.findall(r"(?m)^[0-9]+:([^:]*):(.*)$", membership)
     paths = {name: PurePosixPath(path) for names, path in groups for name in names.split(",")}
     folders: list[Path] = []
-    for kind, options, top, mount_point in _mounts(root):
+    for kind, options, top, mount_point in _list_cgroup_mounts(root):
         if kind == "cgroup2":
             path = paths.get("")  # version 2 has one hierarchy, which names no controller
         else:
@@ -109,23 +110,23 @@ def _mounted_folders(root: Path, membership: str, controller: str) -> tuple[Path
     return tuple(dict.fromkeys(folders))
 
 
-def _mounts(root: Path) -> Iterator[tuple[str, list[str], str, str]]:
+def _list_cgroup_mounts(root: Path) -> Iterator[tuple[str, list[str], str, str]]:
     """For each cgroup file system: its type, its options, the group at its top and its mount point."""
     pattern = r"(?m)^\S+ \S+ \S+ (\S+) (\S+) .*- (cgroup2?) \S* (\S+)$"
-    for top, point, kind, options in re.findall(pattern, _text(root / "proc/self/mountinfo")):
-        yield kind, options.split(","), _unescaped(top), _unescaped(point)
+    for top, point, kind, options in re.findall(pattern, _read_text(root / "proc/self/mountinfo")):
+        yield kind, options.split(","), _decode_octal_escapes(top), _decode_octal_escapes(point)
 
 
-def _unescaped(path: str) -> str:
+def _decode_octal_escapes(path: str) -> str:
     return re.sub(r"\\([0-7]{3})", lambda match: chr(int(match[1], 8)), path)
 
 
-def _number(path: Path) -> int | None:
-    text = _text(path)
+def _read_number(path: Path) -> int | None:
+    text = _read_text(path)
     return int(text) if text.isdecimal() else None
 
 
-def _text(path: Path) -> str:
+def _read_text(path: Path) -> str:
     try:
         file = os.open(path, os.O_RDONLY)  # a file object that Ctrl-C leaves open would print a warning
         try:

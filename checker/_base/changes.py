@@ -15,18 +15,20 @@ from tidegauge.model.errors import UsageError
 def changed_since(revision: str) -> frozenset[str]:
     """The real paths of all files that differ from `revision` or are not tracked yet, deleted ones included. Raises
     `UsageError` outside a git work tree and for a revision that git does not know."""
-    top = _git("rev-parse", "--show-toplevel")
+    top = _run_git("rev-parse", "--show-toplevel")
     if top is None:
         raise UsageError("--changed-since must be run inside a git work tree", instead="Leave the option out")
     root = Path(top.rstrip("\n"))
-    commit = None if revision.startswith("-") else _git("rev-parse", "--verify", "--quiet", f"{revision}^{{commit}}")
+    commit = (
+        None if revision.startswith("-") else _run_git("rev-parse", "--verify", "--quiet", f"{revision}^{{commit}}")
+    )
     if commit is None:
         raise UsageError(
             f"unknown git revision {revision!r}",
             instead="Name a commit, branch or tag; a shallow clone has only the newest (fetch-depth: 0 in GitHub)",
         )
-    differing = _listed(root, "diff", "--name-only", "--no-renames", "-z", commit.strip(), "--")
-    untracked = _listed(root, "ls-files", "--others", "--exclude-standard", "-z")
+    differing = _list_git_files(root, "diff", "--name-only", "--no-renames", "-z", commit.strip(), "--")
+    untracked = _list_git_files(root, "ls-files", "--others", "--exclude-standard", "-z")
     names = [file_name for file_name in (differing + untracked).split("\0") if file_name]
     return frozenset(os.path.realpath(root / file_name) for file_name in names)
 
@@ -40,15 +42,15 @@ def touches(files: Iterable[Path], changed: frozenset[str]) -> bool:
     )
 
 
-def _listed(root: Path, *arguments: str) -> str:
+def _list_git_files(root: Path, *arguments: str) -> str:
     """Return git's list of files. A failure raises, since an empty list would mean that nothing has changed."""
-    output = _git("-C", str(root), *arguments)
+    output = _run_git("-C", str(root), *arguments)
     if output is None:
         raise UsageError(f"git {arguments[0]} fails in {str(root)!r}", instead="Leave --changed-since out")
     return output
 
 
-def _git(*arguments: str) -> str | None:
+def _run_git(*arguments: str) -> str | None:
     """What git prints; none if it refuses. Raises `UsageError` if there is no git."""
     try:
         process = subprocess.run(["git", *arguments], capture_output=True, check=False)

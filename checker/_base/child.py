@@ -39,7 +39,7 @@ class Child:
         code: int | None = self._process.exitcode
         return 128 - code if code and code < 0 else code
 
-    def received(self) -> Iterator[Any]:
+    def receive_messages(self) -> Iterator[Any]:
         """Yield what the child has sent since the last call."""
         with suppress(EOFError, OSError):
             while self._connection.poll():

@@ -45,13 +45,13 @@ def write_text(path: Path, text: str) -> None:
 def write_bytes(path: Path, data: bytes | Iterator[bytes]) -> None:
     """As `write_text`, for bytes, which may come in pieces."""
     try:
-        if (stream := _stream(path)) is not None:
+        if (stream := _parse_descriptor(path)) is not None:
             sys.stdout.flush()  # earlier output comes first
             with os.fdopen(os.dup(stream), "wb") as file:
-                file.writelines(_pieces(data))
+                file.writelines(_as_chunks(data))
         elif is_device(path):
             with path.open("wb") as device:
-                device.writelines(_pieces(data))
+                device.writelines(_as_chunks(data))
         else:
             target = Path(os.path.realpath(path))
             target.parent.mkdir(parents=True, exist_ok=True)
@@ -60,7 +60,7 @@ def write_bytes(path: Path, data: bytes | Iterator[bytes]) -> None:
         raise OutputError(f"{path} cannot be written: {error.strerror or error}") from error
 
 
-def _pieces(data: bytes | Iterator[bytes]) -> Iterable[bytes]:
+def _as_chunks(data: bytes | Iterator[bytes]) -> Iterable[bytes]:
     return data if isinstance(data, Iterator) else [data]
 
 
@@ -68,10 +68,10 @@ def is_device(path: Path) -> bool:
     """Whether the path is a device, a pipe, or a stream such as `/dev/stdout`, even if that stream is redirected to
     a file.
     """
-    return _stream(path) is not None or (path.exists() and not (path.is_file() or path.is_dir()))
+    return _parse_descriptor(path) is not None or (path.exists() and not (path.is_file() or path.is_dir()))
 
 
-def _stream(path: Path) -> int | None:
+def _parse_descriptor(path: Path) -> int | None:
     """The number of the open stream of this process that `/dev/stdout`, `/dev/fd/3` and their like stand for."""
     match = _STREAM.fullmatch(str(path))
     return None if match is None else int(match[2] or {"stdout": 1, "stderr": 2}[match[1]])
@@ -94,7 +94,7 @@ def replace_file(path: Path, data: bytes | Iterator[bytes], *, private: bool = F
     temporary_file = Path(name)
     try:
         with os.fdopen(descriptor, "wb") as file:
-            file.writelines(_pieces(data))
+            file.writelines(_as_chunks(data))
         if not private:  # `mkstemp` has made the file private
             temporary_file.chmod(0o666 & ~_umask())
         temporary_file.replace(path)

@@ -26,7 +26,7 @@ from tidegauge.checker._base.cgroup import limited_groups, spare_memory
 from tidegauge.checker._base.verdict import Stopped
 from tidegauge.model.errors import SourceLocation
 
-_IMPORTING_OR_TIDYING: Final = ("<frozen importlib", weakref.__file__)
+_UNINTERRUPTIBLE_FILES: Final = ("<frozen importlib", weakref.__file__)
 
 #: The recursion limit, and the stack for that many calls. Most calls take less than a kilobyte.
 DEPTH: Final = 30_000
@@ -41,7 +41,7 @@ SHARE_OF_MEMORY: Final = 0.85
 PATIENCE_SECONDS: Final = 0.25
 
 #: While it is set, the command line ignores one Ctrl-C. A result that is being written is not lost that way.
-SPARED: Final = ContextVar("spared", default=False)
+IGNORE_NEXT_INTERRUPT: Final = ContextVar("spared", default=False)
 
 
 class LimitReached(KeyboardInterrupt):
@@ -110,7 +110,7 @@ class Lookout:
         stopped = None if self.is_over else self.reason()
         now = time.monotonic()
         self._reason_since = None if stopped is None else self._reason_since or now
-        if stopped is None or now - (self._reason_since or now) < PATIENCE_SECONDS or _is_delicate(frame):
+        if stopped is None or now - (self._reason_since or now) < PATIENCE_SECONDS or _is_unsafe_to_raise(frame):
             return
         self._reason_since = now + 1.0  # so that cleanup is not interrupted again at once
         from tidegauge.model.language._internal.source_location import (
@@ -123,10 +123,10 @@ class Lookout:
 def interrupt(number: int, frame: FrameType | None) -> None:
     """The handler of a signal that ends the work: raises `KeyboardInterrupt`, or resends the signal where that would be
     lost. Python only prints an exception that is raised during cleanup, and continues."""
-    if SPARED.get():
-        SPARED.set(False)
+    if IGNORE_NEXT_INTERRUPT.get():
+        IGNORE_NEXT_INTERRUPT.set(False)
         return
-    if not _is_delicate(frame):
+    if not _is_unsafe_to_raise(frame):
         raise KeyboardInterrupt
     retry_timer = threading.Timer(AGAIN_SECONDS, _send_again, [number])
     retry_timer.daemon = True
@@ -250,12 +250,12 @@ def most_memory(sharing: int = 1) -> int | None:
     return min([memory_limit, *(round(group.limit * SHARE_OF_MEMORY) for group in groups)])
 
 
-def _is_delicate(frame: FrameType | None) -> bool:
+def _is_unsafe_to_raise(frame: FrameType | None) -> bool:
     """Whether it is unsafe to raise now: a half-imported module stays broken as long as the process lives, z3's terms
     must not be left half-way either, and during cleanup Python would print the exception and continue."""
     z3 = getattr(sys.modules.get("z3"), "__file__", None)
     z3_folders = [] if z3 is None else [f"{Path(z3).parent}{os.sep}"]
-    unsafe_prefixes = (*_IMPORTING_OR_TIDYING, *z3_folders)
+    unsafe_prefixes = (*_UNINTERRUPTIBLE_FILES, *z3_folders)
     while frame is not None:
         if frame.f_code.co_name == "__del__" or frame.f_code.co_filename.startswith(unsafe_prefixes):
             return True

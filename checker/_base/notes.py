@@ -20,12 +20,12 @@ def warn_cannot_hold(observer: object, message: str) -> None:
     getattr(observer, "_cannot_hold", lambda _: None)(message)
 
 
-def tell_so_far(observer: object, message: str) -> None:
+def report_interim_result(observer: object, message: str) -> None:
     """Report a result that a longer attempt may improve on."""
     getattr(observer, "_so_far", lambda _: None)(message)
 
 
-def tell_properties(observer: object, results: Mapping[str, str]) -> None:
+def report_property_statuses(observer: object, results: Mapping[str, str]) -> None:
     """Report what is now known of these properties, in a few words each."""
     getattr(observer, "_properties", lambda _: None)(results)
 
@@ -35,7 +35,7 @@ def tell_plan(observer: object, checklist: str) -> None:
     getattr(observer, "_planned", lambda _: None)(checklist)
 
 
-def tell_decided(observer: object, outcome: object) -> None:
+def report_partial_outcome(observer: object, outcome: object) -> None:
     """Report an unfinished `Outcome`, which is all that is left if this process is stopped early."""
     getattr(observer, "_decided", lambda _: None)(outcome)
 

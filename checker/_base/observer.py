@@ -117,14 +117,17 @@ class Clock:
         self.observer.phase(name)
         started = time.perf_counter() - sum(self.seconds.values())  # a phase within this one counts only as itself
         try:
-            with room_for_depth(), limited(Lookout() if to_the_end else self._lookout(name, share, minds_memory)):
+            with (
+                room_for_depth(),
+                limited(Lookout() if to_the_end else self._build_watchdog(name, share, minds_memory)),
+            ):
                 yield
         finally:
             self.seconds[name] = (
                 self.seconds.get(name, 0.0) + time.perf_counter() - sum(self.seconds.values()) - started
             )
 
-    def _lookout(self, name: str, share: float, minds_memory: bool) -> Lookout:
+    def _build_watchdog(self, name: str, share: float, minds_memory: bool) -> Lookout:
         now = time.monotonic()
         deadline = None if self.deadline is None else now + share * max(0.0, self.deadline - now)
         interrupted = self.observer.interrupted if isinstance(self.observer, Stoppable) else None

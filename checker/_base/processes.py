@@ -37,7 +37,7 @@ SECONDS_TO_TELL: Final = 1.5
 #: What a process needs to prove and compile before its search starts.
 _MEMORY_OF_A_PROCESS: Final = 512 * 2**20
 
-_HELD_BACK: Final = {signal.SIGINT, signal.SIGTERM}
+_BLOCKED_SIGNALS: Final = {signal.SIGINT, signal.SIGTERM}
 _PR_SET_PDEATHSIG: Final = 1
 
 
@@ -194,7 +194,7 @@ def signals_held_back() -> Iterator[None]:
     Workers learn of a stop through a shared flag.
     """
     resource_tracker.ensure_running()  # it would let the signals through again as it starts
-    previous_mask = signal.pthread_sigmask(signal.SIG_BLOCK, _HELD_BACK)
+    previous_mask = signal.pthread_sigmask(signal.SIG_BLOCK, _BLOCKED_SIGNALS)
     try:
         yield
     finally:
@@ -227,7 +227,7 @@ def _serve(connection: Connection, stop: Any, parent: int, work: Callable[..., A
     Stopping.begin(stop, parent)
     TO_PARENT.append(connection)
     warned_lines.update(warned)
-    while (piece := _next_piece(connection)) is not None:
+    while (piece := _receive_piece(connection)) is not None:
         value = None
         with (
             snapshot(piece[0]),
@@ -239,7 +239,7 @@ def _serve(connection: Connection, stop: Any, parent: int, work: Callable[..., A
             connection.send((value, read_paths))
 
 
-def _next_piece(connection: Connection) -> tuple[Any, ...] | None:
+def _receive_piece(connection: Connection) -> tuple[Any, ...] | None:
     try:
         piece: tuple[Any, ...] = connection.recv()
     except (EOFError, OSError):

@@ -30,14 +30,14 @@ class Interruption:
         if threading.current_thread() is not threading.main_thread():
             yield
             return
-        previous_handlers = {number: signal.signal(number, _by or self._note) for number in self._signals}
+        previous_handlers = {number: signal.signal(number, _by or self._record_signal) for number in self._signals}
         try:
             yield
         finally:
             for number, handler in previous_handlers.items():
                 signal.signal(number, handler)
 
-    def _note(self, *_: object) -> None:
+    def _record_signal(self, *_: object) -> None:
         self.wanted = True
 
 

@@ -134,10 +134,10 @@ def grid(rows: Sequence[Sequence[Piece]], margin: str = "  ", gap: str = "  ") -
     rows = [[(one_line(text), style) for text, style in row] for row in rows]
     columns = max(map(len, rows), default=0)
     widths = [max(len(row[column][0]) for row in rows if column < len(row)) for column in range(columns)]
-    return [_row(row, widths, margin, gap) for row in rows]
+    return [_align_row(row, widths, margin, gap) for row in rows]
 
 
-def _row(row: Sequence[Piece], widths: Sequence[int], margin: str, gap: str) -> Line:
+def _align_row(row: Sequence[Piece], widths: Sequence[int], margin: str, gap: str) -> Line:
     pieces = [plain(margin)]
     for column, (text, style) in enumerate(row):
         padding = " " * (widths[column] - len(text)) + gap if any(text for text, _ in row[column + 1 :]) else ""
@@ -187,14 +187,14 @@ def bytes_text(count: float) -> str:
 
 
 #: Unicode's line separators, two noncharacters, and the controls of text direction.
-_UNFIT: Final = "\u2028\u2029\ufffe\uffff\u202a\u202b\u202c\u202d\u202e\u2066\u2067\u2068\u2069"
+_UNSAFE_CHARACTERS: Final = "\u2028\u2029\ufffe\uffff\u202a\u202b\u202c\u202d\u202e\u2066\u2067\u2068\u2069"
 
 
 def printable(text: str) -> str:
     """Escape the characters that XML cannot hold, that cannot be shown or that reverse other text. Newlines stay."""
     if text.replace("\n", "").isprintable():
         return text
-    return "".join(f"\\u{ord(character):04x}" if _is_hidden(character) else character for character in text)
+    return "".join(f"\\u{ord(character):04x}" if _needs_escaping(character) else character for character in text)
 
 
 def one_line(text: str) -> str:
@@ -202,6 +202,6 @@ def one_line(text: str) -> str:
     return text if text.isprintable() else printable(text).replace("\n", "\\u000a")
 
 
-def _is_hidden(character: str) -> bool:
-    is_unsafe = unicodedata.category(character) in ("Cc", "Cs") or character in _UNFIT
+def _needs_escaping(character: str) -> bool:
+    is_unsafe = unicodedata.category(character) in ("Cc", "Cs") or character in _UNSAFE_CHARACTERS
     return is_unsafe and character != "\n"

@@ -26,7 +26,7 @@ from tidegauge.checker._commands.report.console import live_progress
 from tidegauge.checker._core.results.certify.result import Certification
 from tidegauge.checker._core.results.outcome import Outcome as Found
 from tidegauge.checker._core.trace.trace_file import StoredTrace, load, parameters_of, trace_path
-from tidegauge.checker._decide.analyses.scenarios import failed_outcome, scenario_results
+from tidegauge.checker._decide.analyses.scenarios import run_scenarios, scenario_failure_outcome
 from tidegauge.checker._decide.check import decided
 from tidegauge.checker._decide.command import CHECK
 from tidegauge.checker._explain.lanes import tell_in_full
@@ -97,7 +97,7 @@ class Trace:
 
     def _repr_html_(self) -> str:
         """The lanes of every state, for notebooks."""
-        return filled("export/notebook.html", headline="", rows=(), pictures=[_picture(self)])
+        return filled("export/notebook.html", headline="", rows=(), pictures=[_embed_picture(self)])
 
 
 @dataclass(frozen=True)
@@ -153,7 +153,7 @@ class Outcome:
         by_length = sorted(
             counterexamples or [self.traces[name] for name in self.found[1].sought if name in self.traces], key=len
         )
-        pictures = [_picture(trace) for trace in by_length[:1]]
+        pictures = [_embed_picture(trace) for trace in by_length[:1]]
         return filled("export/notebook.html", headline=headline(*self.found), rows=rows, pictures=pictures)
 
 
@@ -186,14 +186,14 @@ def check(
     at the first counterexample, which need not be a shortest one.
     Raises `TidegaugeError`, with a sentence, for whatever is wrong in what was given. `cache=False` is `--no-cache`.
     """
-    checked_spec = _spec(spec).changed(bounds, features, invariants or None)
+    checked_spec = _resolve_spec(spec).changed(bounds, features, invariants or None)
     if checked_spec.sweep:
         swept = " and ".join(checked_spec.sweep)
         raise UsageError(
             f"{checked_spec.name} sweeps {swept}, and this checks one size", instead=f"Give {swept} in bounds"
         )
     queries = [
-        Query(kind, text) for kind, conditions in ((NEVER, never), (REACH, reach)) for text in _several(conditions)
+        Query(kind, text) for kind, conditions in ((NEVER, never), (REACH, reach)) for text in _as_sequence(conditions)
     ]
     if queries:
         checked_spec = checked_spec.asking(queries, invariants)
@@ -210,11 +210,11 @@ def check(
     )
     with live_progress(quiet=not progress) as observer:
         # The spec's scenarios (scripted runs) come first. If one fails, no property is checked.
-        outcome = failed_outcome(checked_spec, scenario_results(checked_spec)) or decided(
+        outcome = scenario_failure_outcome(checked_spec, run_scenarios(checked_spec)) or decided(
             checked_spec, options, observer, CHECK
         )
-    _warn(checked_spec, outcome._findings(checked_spec).warnings)
-    return _outcome(checked_spec, outcome)
+    _log_warnings(checked_spec, outcome._findings(checked_spec).warnings)
+    return _to_public_outcome(checked_spec, outcome)
 
 
 @dataclass(frozen=True)
@@ -258,10 +258,10 @@ def certify(
     defaults; `max_states` limits the small search after a failed proof. `workers` are processes, so a script that wants
     several needs `if __name__ == "__main__"`. `all_sizes` is `--all-sizes`. Raises `TidegaugeError` for whatever is
     wrong in what was given."""
-    from tidegauge.checker._decide.proofs.request import requested
+    from tidegauge.checker._decide.proofs.request import choose_proof
 
     with sized_for_proofs():
-        checked_spec, run_certify = requested(_spec(spec), all_sizes, {**(features or {}), **(bounds or {})})
+        checked_spec, run_certify = choose_proof(_resolve_spec(spec), all_sizes, {**(features or {}), **(bounds or {})})
         checked_spec = checked_spec.changed(bounds, features, invariants or None)
     options = Options(
         max_states=max_states,
@@ -273,7 +273,7 @@ def certify(
     )
     with live_progress(quiet=not progress) as observer:
         certification = run_certify(checked_spec, options, observer)
-    _warn(checked_spec, certification._warnings)
+    _log_warnings(checked_spec, certification._warnings)
     invariant_statuses, lemmas = (
         {claim.name: claim.status.value for claim in claims}
         for claims in (certification.invariants, certification.lemmas)
@@ -287,27 +287,27 @@ def certify(
 def load_trace(path: str | Path, spec: str | Path | None = None) -> Trace:
     """A stored trace, replayed against the current model. A trace of custom code needs its `spec`, which is run."""
     trusted_spec = Known(load_spec(spec)) if spec else NOTHING_KNOWN
-    return _trace(load(trace_path(str(path)), trusted_spec))
+    return _to_public_trace(load(trace_path(str(path)), trusted_spec))
 
 
-def _spec(given: Checkable) -> Spec:
-    if isinstance(given, Protocol):
-        return spec_of(given)
+def _resolve_spec(checkable: Checkable) -> Spec:
+    if isinstance(checkable, Protocol):
+        return spec_of(checkable)
     warned_lines.clear()
-    return given if isinstance(given, Spec) else load_spec(given)
+    return checkable if isinstance(checkable, Spec) else load_spec(checkable)
 
 
-def _warn(spec: Spec, texts: Sequence[str]) -> None:
+def _log_warnings(spec: Spec, texts: Sequence[str]) -> None:
     """Use the logger, since a filter could turn `warnings.warn` into an exception in a program that works today."""
     for text in texts:
         logging.getLogger("tidegauge").warning("%s: %s", spec.name, text)
 
 
-def _several(conditions: str | Sequence[str]) -> Sequence[str]:
+def _as_sequence(conditions: str | Sequence[str]) -> Sequence[str]:
     return [conditions] if isinstance(conditions, str) else conditions
 
 
-def _outcome(spec: Spec, outcome: Found) -> Outcome:
+def _to_public_outcome(spec: Spec, outcome: Found) -> Outcome:
     traces = [*(invariant.trace for invariant in outcome.invariants if invariant.trace), *outcome.reached]
     return Outcome(
         spec=spec.name,
@@ -315,7 +315,8 @@ def _outcome(spec: Spec, outcome: Found) -> Outcome:
         properties={invariant.name: invariant.verdict for invariant in outcome.invariants},
         reached=dict(outcome.witnesses),
         traces={
-            trace.predicate.name: _trace(StoredTrace(trace, _replayed_on(spec, trace.bounds), "")) for trace in traces
+            trace.predicate.name: _to_public_trace(StoredTrace(trace, _resize_for_trace(spec, trace.bounds), ""))
+            for trace in traces
         },
         states=outcome.explored.distinct,
         depth=outcome.explored.depth,
@@ -324,11 +325,11 @@ def _outcome(spec: Spec, outcome: Found) -> Outcome:
     )
 
 
-def _replayed_on(spec: Spec, bounds: Sequence[tuple[str, int]]) -> Spec:
+def _resize_for_trace(spec: Spec, bounds: Sequence[tuple[str, int]]) -> Spec:
     return spec._resized(dict(bounds)) if bounds or spec.unbounded else spec
 
 
-def _trace(stored: StoredTrace) -> Trace:
+def _to_public_trace(stored: StoredTrace) -> Trace:
     trace = stored.trace
     steps = zip(trace.steps, trace.sentences(), strict=True)
     return Trace(
@@ -339,7 +340,7 @@ def _trace(stored: StoredTrace) -> Trace:
     )
 
 
-def _picture(trace: Trace) -> dict[str, str]:
+def _embed_picture(trace: Trace) -> dict[str, str]:
     """Return the SVG as an image URL with its alternative text, so that it cannot affect the notebook around it."""
     data = base64.b64encode(trace.to("svg").encode()).decode()
     return {"data": f"data:image/svg+xml;base64,{data}", "says": " ".join(map(str, trace.steps))}

@@ -1,7 +1,7 @@
 """Checks symmetry reduction by searching a protocol both with and without it, for `--symmetry=audit`.
 
 States that differ only in the names of replicas form an orbit. The search with symmetry must store exactly one state of
-each orbit, and the search without symmetry stores them all. `_decide/methods/counts.py` calls this after the first
+each orbit, and the search without symmetry stores them all. `_decide/methods/search_statistics.py` calls this after the first
 search. Any disagreement is a bug in the checker.
 """
 
@@ -36,7 +36,7 @@ def audit(reduced: Search, group: Group, options: Options, clock: Clock) -> str 
         stop_reason = full_search.exploration.stopped
         if stop_reason is None:
             with clock.phase("auditing"):
-                _compare(reduced, full_search, group)
+                _require_one_state_per_orbit(reduced, full_search, group)
     except KeyboardInterrupt as interruption:
         stop_reason = reason_of(interruption)
     if stop_reason is not None:
@@ -47,14 +47,14 @@ def audit(reduced: Search, group: Group, options: Options, clock: Clock) -> str 
     return f"Audited: {counts_text}; same depths."
 
 
-def _compare(reduced_search: Search, full_search: Search, group: Group) -> None:
+def _require_one_state_per_orbit(reduced_search: Search, full_search: Search, group: Group) -> None:
     """Check that the search under symmetry stored exactly one state of every orbit.
 
     Orbits are enumerated in plain Python, because the compiled canonical form is what is being audited.
     """
     from tidegauge.checker._core.explore.reference import orbit_under
 
-    stored_states = set(_packed_states(reduced_search))
+    stored_states = set(_iter_packed_states(reduced_search))
     orbit_of = orbit_under(reduced_search.protocol, group)
     pack = reduced_search.packing.pack
     states_in_orbits = 0
@@ -63,7 +63,7 @@ def _compare(reduced_search: Search, full_search: Search, group: Group) -> None:
         orbit = orbit_of(reduced_search.packing.unpack(state))
         states_in_orbits += len(orbit)
         least_of_orbits.add(pack(min(orbit)))
-    if sum(state in stored_states for state in _packed_states(full_search)) != len(stored_states):
+    if sum(state in stored_states for state in _iter_packed_states(full_search)) != len(stored_states):
         raise InternalError("under symmetry the search stores a state that cannot be reached")
     if len(least_of_orbits) != len(stored_states):
         raise InternalError("under symmetry the search stores two states of one orbit")
@@ -71,16 +71,16 @@ def _compare(reduced_search: Search, full_search: Search, group: Group) -> None:
         raise InternalError(
             f"the orbits found have {states_in_orbits:,} states, and there are {full_search.exploration.distinct:,}"
         )
-    if set(map(reduced_search.packed_representative, _packed_states(full_search))) != stored_states:
+    if set(map(reduced_search.packed_representative, _iter_packed_states(full_search))) != stored_states:
         raise InternalError("there is a state whose orbit was not found under symmetry")
-    if _depths(reduced_search.exploration) != _depths(full_search.exploration):
+    if _list_depths(reduced_search.exploration) != _list_depths(full_search.exploration):
         raise InternalError("with and without symmetry the predicates are met at different depths")
 
 
-def _packed_states(search: Search) -> Iterator[Words]:
+def _iter_packed_states(search: Search) -> Iterator[Words]:
     return (tuple(state) for block in search.exploration.store.blocks() for state in block.tolist())
 
 
-def _depths(exploration: Exploration) -> tuple[int | None, ...]:
+def _list_depths(exploration: Exploration) -> tuple[int | None, ...]:
     """Return the depth of the search, and then the depth at which it first met each invariant and witness."""
     return (exploration.depth, *(first_hit.depth if first_hit else None for first_hit in exploration.first))

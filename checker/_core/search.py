@@ -195,7 +195,7 @@ class Prepared:
             predicates=len(self.protocol.invariants) + len(self.protocol.witnesses),
             stop_mask=stop_mask,
             enough=enough,
-            limits=_limits(options, on_disk=storage is not None),
+            limits=_choose_limits(options, on_disk=storage is not None),
             progress=observer.progress,
             interrupted=observer.interrupted,
             cache=options.kept(),  # the cache on disk
@@ -252,7 +252,7 @@ class Ends(NamedTuple):
     enough: int
 
 
-def _ends(protocol: Protocol, options: Options) -> Ends:
+def _choose_stop_masks(protocol: Protocol, options: Options) -> Ends:
     """Let a search end at a violation with `--fail-fast`, or once it has all witnesses if nothing else is asked for."""
     needs_every_state = protocol.invariants or protocol.progress or options.wants_all
     # `(1 << n) - 1` is the mask of the first n predicates. Without invariants, the witnesses come first.
@@ -274,13 +274,13 @@ def searched(
     """
     folder = states_folder(options)
     # A checkpoint stores this, so that only the same search can resume from it.
-    identity = {**_identity(protocol, certificate), **recorded(options._origin, protocol, certificate)}
-    storage = _storage(folder, identity, options) if folder and not cluster else None
+    identity = {**_build_checkpoint_identity(protocol, certificate), **recorded(options._origin, protocol, certificate)}
+    storage = _open_storage(folder, identity, options) if folder and not cluster else None
     prepared = compiled(protocol, certificate, options, clock)
     group = certificate.group if certificate else None
-    wait_for_members = _recruited(cluster, prepared, group, identity, options) if cluster else None
+    wait_for_members = _start_members(cluster, prepared, group, identity, options) if cluster else None
     with clock.phase("searching", minds_memory=True):
-        stop_mask, enough = ends or _ends(protocol, options)
+        stop_mask, enough = ends or _choose_stop_masks(protocol, options)
         if options._until:  # the caller needs only these predicates
             names = (*protocol.invariant_names, *protocol.witness_names)
             enough = sum(1 << bit for bit, name in enumerate(names) if name in options._until)
@@ -309,7 +309,7 @@ def gathered(options: Options, clock: Clock) -> Iterator[ClusterProxy | None]:
         yield cluster
 
 
-def _recruited(
+def _start_members(
     cluster: ClusterProxy, prepared: Prepared, group: Group | None, identity: Mapping[str, Any], options: Options
 ) -> Callable[[], Cluster]:
     """Start the cluster's search processes, and return a function that waits until they are ready."""
@@ -345,7 +345,9 @@ def states_folder(options: Options) -> Path | None:
     return next((folder for folder in folder_by_flag.values() if folder is not None), None)
 
 
-def _identity(protocol: Protocol, certificate: SymmetryCertificate | ReductionCertificate | None) -> Mapping[str, str]:
+def _build_checkpoint_identity(
+    protocol: Protocol, certificate: SymmetryCertificate | ReductionCertificate | None
+) -> Mapping[str, str]:
     """Return everything that must be unchanged for a search to resume from a checkpoint."""
     from tidegauge.checker._core.compile.packing import Packing
     from tidegauge.checker._core.explore.disk.marks import FORMAT
@@ -358,7 +360,7 @@ def _identity(protocol: Protocol, certificate: SymmetryCertificate | ReductionCe
     }
 
 
-def _storage(folder: Path, identity: Mapping[str, Any], options: Options) -> Storage:
+def _open_storage(folder: Path, identity: Mapping[str, Any], options: Options) -> Storage:
     """Open the scratch folder or checkpoint. Raise `UsageError` if that fails, or if it belongs to another search."""
     from tidegauge.checker._core.explore.disk.checkpoint import Checkpoint
     from tidegauge.checker._core.explore.disk.columns import Storage
@@ -368,7 +370,7 @@ def _storage(folder: Path, identity: Mapping[str, Any], options: Options) -> Sto
     return Checkpoint(folder, identity, resume=options.resume is not None)
 
 
-def _limits(options: Options, on_disk: bool) -> Limits:
+def _choose_limits(options: Options, on_disk: bool) -> Limits:
     """Return the limits of a search, with a default for memory.
 
     A search on disk leaves half of the memory to the system's page cache. Starving that cache would be slower than

@@ -18,14 +18,14 @@ from tidegauge.checker._base.limits import want_time
 from tidegauge.checker._base.observer import Stoppable
 from tidegauge.checker._base.processes import Team, processes_for
 from tidegauge.checker._base.verdict import Verdict
-from tidegauge.checker._core.prove.answers import Unproved
+from tidegauge.checker._core.prove.answers import RecoveryNotProved
 from tidegauge.checker._core.results.outcome import InvariantOutcome
 from tidegauge.checker._decide.command import CHECK
 from tidegauge.checker._decide.groups.all_sizes import AllSizesCheck
-from tidegauge.checker._decide.groups.recovery import RecoveryCheck
-from tidegauge.checker._decide.methods.findings.stalls import stall_in
+from tidegauge.checker._decide.groups.recovery_check import RecoveryCheck
+from tidegauge.checker._decide.methods.findings.stuck_states import find_stuck_state
 from tidegauge.checker._decide.outcome.thresholds import out_of_reach
-from tidegauge.checker._decide.plans.recovery import BRIEF_RECOVERY, RECOVERY, STALL_SEARCH
+from tidegauge.checker._decide.plans.recovery_plans import BRIEF_RECOVERY, RECOVERY, STUCK_STATE_SEARCH
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.choice import traits_of
@@ -35,7 +35,7 @@ from tidegauge.model.errors import TidegaugeError
 
 @contextmanager
 def background_worker(
-    job: Callable[[Spec, Options], object], spec: Spec, options: Options, helps: bool
+    job: Callable[[Spec, Options], object], spec: Spec, options: Options, is_useful: bool
 ) -> Iterator[Team]:
     """Start the job in a second process, which is killed when the `with` block ends.
 
@@ -43,7 +43,7 @@ def background_worker(
     have to share a core or scarce memory. The team is then not `busy`.
     """
     team = Team(job, inf)  # with no time limit
-    is_wanted = helps and spec._is_hopeful and not options.memory_limit
+    is_wanted = is_useful and spec._expects_all_to_hold and not options.memory_limit
     try:
         if is_wanted and processes_for(options.workers) > 1 and has_room_for_workers():
             team.begin(0, (spec, replace(options, workers=1)))
@@ -57,17 +57,24 @@ def warm_cache(spec: Spec, options: Options) -> None:
 
     Errors are ignored here, and left to the main process.
     """
-    from tidegauge.checker._core.prove.all_sizes.solver import Context
-    from tidegauge.checker._decide.methods.sizes.attempt import attempt_at
+    from tidegauge.checker._core.prove.all_sizes.solver import SolverContext
+    from tidegauge.checker._decide.methods.sizes.proof_setup import start_proof
 
     clock = options.clock(Stoppable())
     check = AllSizesCheck(spec, spec.invariants, options, clock, CHECK)
     with suppress(Exception), redirect_stderr(StringIO()):
-        attempt_at(check.at(check.table.SMALL), check.lifted, options, clock, Context(), with_lemmas=False)
-        stall_in(spec, options, clock, STALL_SEARCH)
+        start_proof(
+            check.spec_at(check.bounds_table.SMALL),
+            check.symbolic_bounds,
+            options,
+            clock,
+            SolverContext(),
+            certify_lemmas=False,
+        )
+        find_stuck_state(spec, options, clock, STUCK_STATE_SEARCH)
 
 
-def prove_recovery(spec: Spec, options: Options) -> InvariantOutcome | Unproved | None:
+def prove_recovery(spec: Spec, options: Options) -> InvariantOutcome | RecoveryNotProved | None:
     """Return a proof of `Recoverability`, the reason why there is none, or None to leave the work to the main process.
 
     A trace, an error or a warning is dropped, since the main process finds it again. For an edited machine, the proper
@@ -80,8 +87,8 @@ def prove_recovery(spec: Spec, options: Options) -> InvariantOutcome | Unproved 
     with suppress(TidegaugeError), redirect_stderr(StringIO()):
         try:
             check = RecoveryCheck(spec, options, options.clock(Stoppable()))
-            outcome = check.run_plan(plan).result()
-        except Unproved as failure:
+            outcome = check.run_plan(plan).verdict_or_raise()
+        except RecoveryNotProved as failure:
             if plan is BRIEF_RECOVERY:
                 return None
             return failure
@@ -89,25 +96,25 @@ def prove_recovery(spec: Spec, options: Options) -> InvariantOutcome | Unproved 
     return None
 
 
-def teams_proof(check: RecoveryCheck, team: Team) -> InvariantOutcome | None:
+def collect_worker_proof(check: RecoveryCheck, team: Team) -> InvariantOutcome | None:
     """Return the worker's proof of recovery. Before waiting, build the protocols that the check will need
     afterwards.
     """
     with check.clock.phase("proving recovery"):
-        warn(check.roomy._cautions)  # the worker has dropped these warnings
+        warn(check.extended_protocol._cautions)  # the worker has dropped these warnings
         if check.command.tests_vacuity:
-            out_of_reach(check.own.spec or check.spec)  # the later vacuity check reuses this work
-        return proof_from(team)
+            out_of_reach(check.base_check.spec or check.spec)  # the later vacuity check reuses this work
+        return wait_for_proof(team)
 
 
-def proof_from(team: Team) -> InvariantOutcome | None:
+def wait_for_proof(team: Team) -> InvariantOutcome | None:
     """Wait for the result of `prove_recovery`, and raise it if it is an `Unproved`."""
-    answer: InvariantOutcome | Unproved | None = None
+    answer: InvariantOutcome | RecoveryNotProved | None = None
     while team.busy:
         # This raises once the time limit has passed.
         want_time()
         # The team has one task, so at most one round of this loop gets a value.
         answer = next((finished_job.value for _, finished_job in team.finished()), None) or answer
-    if isinstance(answer, Unproved):
+    if isinstance(answer, RecoveryNotProved):
         raise answer
     return answer

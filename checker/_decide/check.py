@@ -14,10 +14,10 @@ from tidegauge.checker._base.observer import Observer
 from tidegauge.checker._base.verdict import InconclusiveReason, ReasonKind
 from tidegauge.checker._core.results.outcome import Outcome
 from tidegauge.checker._decide.command import Command
-from tidegauge.checker._decide.driver import run_groups
+from tidegauge.checker._decide.driver import run_all_phases
 from tidegauge.checker._decide.groups.conclusion import Conclusion
-from tidegauge.checker._decide.known import KNOWN, Known, known
-from tidegauge.checker._decide.methods.last_counterexample import keep_counterexample
+from tidegauge.checker._decide.methods.last_counterexample import save_counterexample
+from tidegauge.checker._decide.partial_results import PARTIAL_RESULTS, PartialResults, current_results
 from tidegauge.checker.options import Options
 from tidegauge.model._internal.seen import saved_meanwhile, snapshot
 from tidegauge.model._internal.switches import switched
@@ -34,24 +34,24 @@ def decided(spec: Spec, options: Options, observer: Observer, command: Command) 
     """
     conclusion = Conclusion(spec, options, options.clock(observer), command, is_announced=True)
     # Set two context variables for the duration of the check: its cache, and a fresh record of partial results.
-    with switched(IN_USE, options.kept()), switched(KNOWN, Known()):
+    with switched(IN_USE, options.kept()), switched(PARTIAL_RESULTS, PartialResults()):
         try:
-            run_groups(conclusion)
+            run_all_phases(conclusion)
             # The next check replays this counterexample first, to see whether an edit has fixed it.
             if command.replays_last:
-                keep_counterexample(spec, options, conclusion.outcome())
-            if known().is_interrupted:
+                save_counterexample(spec, options, conclusion.build_outcome())
+            if current_results().is_interrupted:
                 raise KeyboardInterrupt
-            outcome = _with_analyses(conclusion)
+            outcome = _run_optional_analyses(conclusion)
         except KeyboardInterrupt as interruption:
             conclusion.limit = interruption
-            outcome = conclusion.outcome()
+            outcome = conclusion.build_outcome()
         return unless_saved(spec, outcome)
 
 
-def _with_analyses(conclusion: Conclusion) -> Outcome:
+def _run_optional_analyses(conclusion: Conclusion) -> Outcome:
     """Return the outcome, with the results of `--threats` and `--all` if the command asks for them."""
-    outcome = conclusion.outcome()
+    outcome = conclusion.build_outcome()
     if conclusion.command.finds_threats:
         from tidegauge.checker._decide.analyses.threats import with_threats
 

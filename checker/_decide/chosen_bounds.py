@@ -19,18 +19,22 @@ from tidegauge.checker._base.text import listed
 from tidegauge.checker._base.verdict import Verdict
 from tidegauge.checker._core.results.outcome import Outcome, unfinished
 from tidegauge.checker._decide.background import background_worker, warm_cache
-from tidegauge.checker._decide.choice import Sizes, with_method
+from tidegauge.checker._decide.choose_plan import Sizes, resolve_method
 from tidegauge.checker._decide.command import Command
 from tidegauge.checker._decide.groups.all_sizes import AllSizesCheck
-from tidegauge.checker._decide.groups.bounded import LIMITS, BoundedCheck
-from tidegauge.checker._decide.groups.group import LaterGroup
+from tidegauge.checker._decide.groups.bounded import CHECK_ENDING_LIMITS, BoundedCheck
+from tidegauge.checker._decide.groups.group import RecoveryGroup
 from tidegauge.checker._decide.groups.machine import MachineCheck
-from tidegauge.checker._decide.outcome.bounded import cut_short, outcome_of
-from tidegauge.checker._decide.outcome.sizes import all_sizes_outcome, liveness_outcome, machine_outcome
-from tidegauge.checker._decide.own_bounds import STAGES, at_own_bounds, checklist
-from tidegauge.checker._decide.plans.bounded import AFTER_A_STALL
+from tidegauge.checker._decide.outcome.bounded import build_bounded_outcome, interrupted_outcome
+from tidegauge.checker._decide.outcome.sizes import (
+    build_all_sizes_outcome,
+    build_liveness_outcome,
+    build_machine_outcome,
+)
+from tidegauge.checker._decide.plans.bounded import WITNESSES_AFTER_EARLY_END
 from tidegauge.checker._decide.plans.machine import MACHINE
 from tidegauge.checker._decide.plans.policy import FEWER_REPLICAS, LIVENESS, LONGER_LOGS, POLICY
+from tidegauge.checker._decide.stated_bounds import STAGE_TITLES, check_at_stated_bounds, show_checklist
 from tidegauge.checker.options import QUICK, Options
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind
@@ -38,93 +42,103 @@ from tidegauge.checker.spec._internal.keys import DURABLE, RELIABLE
 from tidegauge.model.errors import ModelFault
 
 
-def at_chosen_bounds(
-    sizes: Sizes, spec: Spec, options: Options, clock: Clock, command: Command, recovery: LaterGroup | None
+def check_at_chosen_bounds(
+    sizes: Sizes, spec: Spec, options: Options, clock: Clock, command: Command, recovery: RecoveryGroup | None
 ) -> Outcome:
     """Decide a spec at the sizes that `choose_sizes` has selected."""
     invariant_names = [name for name in spec.invariants if name not in spec.vocabulary().progress]
     if sizes is Sizes.MACHINE and len(invariant_names) < len(spec.invariants):
-        return _with_own_liveness(spec, invariant_names, options, clock, command, recovery)
+        return _check_machine_and_liveness(spec, invariant_names, options, clock, command, recovery)
     if sizes is Sizes.MACHINE:
-        return _of_a_machine(spec, options, clock, command, recovery)
+        return _check_machine(spec, options, clock, command, recovery)
     check = AllSizesCheck(spec, invariant_names, options, clock, command, recovery=recovery, is_announced=True)
     if sizes is Sizes.LIVENESS:
-        return liveness_outcome(check.run_plan([LIVENESS]))
+        return build_liveness_outcome(check.run_plan([LIVENESS]))
     if sizes is Sizes.ALL:
-        return _for_all_sizes(check)
+        return _check_policy(check)
     if sizes is Sizes.LONGER_LOGS:
         check.run_plan(LONGER_LOGS)
         if check.is_refuted or check.limit:
-            return all_sizes_outcome(check)
-    return _at_given_bounds(check, looks_first=sizes is Sizes.FEWER_REPLICAS)
+            return build_all_sizes_outcome(check)
+    return _check_at_given_bounds(check, tries_fewer_replicas=sizes is Sizes.FEWER_REPLICAS)
 
 
-def _for_all_sizes(check: AllSizesCheck) -> Outcome:
+def _check_policy(check: AllSizesCheck) -> Outcome:
     """Decide a spec of the full Kafka model for all sizes. A second process fills the cache meanwhile."""
     options = check.options
     titles = ["Check of short runs", "Proof at small bounds", "Proof for all sizes, or a deep counterexample"]
-    if check.live.names:
-        titles.insert(1, f"{listed(check.live.names)} at small bounds")
-    check.stages = checklist(check.clock, check.recovery, *titles)
+    if check.liveness_check.property_names:
+        titles.insert(1, f"{listed(check.liveness_check.property_names)} at small bounds")
+    check.stages = show_checklist(check.clock, check.recovery, *titles)
     busy_workers = 2 if check.recovery else 1  # this process, and the one that proves recovery
     has_spare_worker = options.cache and options.workers > busy_workers
-    with background_worker(warm_cache, replace(check.spec, invariants=tuple(check.safety)), options, has_spare_worker):
-        return all_sizes_outcome(check.run_plan(POLICY))
+    with background_worker(
+        warm_cache, replace(check.spec, invariants=tuple(check.invariant_names)), options, has_spare_worker
+    ):
+        return build_all_sizes_outcome(check.run_plan(POLICY))
 
 
-def _of_a_machine(spec: Spec, options: Options, clock: Clock, command: Command, recovery: LaterGroup | None) -> Outcome:
+def _check_machine(
+    spec: Spec, options: Options, clock: Clock, command: Command, recovery: RecoveryGroup | None
+) -> Outcome:
     """Decide a machine's invariants at its base bounds, and then at larger bounds."""
     try:
-        base_check = BoundedCheck.of(spec, with_method(replace(spec, method=QUICK), options, command), clock, command)
-        base_check.stages = checklist(clock, recovery, *STAGES, "Larger sizes")
+        base_check = BoundedCheck.from_spec(
+            spec, resolve_method(replace(spec, method=QUICK), options, command), clock, command
+        )
+        base_check.stages = show_checklist(clock, recovery, *STAGE_TITLES, "Larger sizes")
         check = MachineCheck(
-            spec, spec.invariants, options, clock, command, own=base_check, recovery=recovery, is_announced=True
+            spec, spec.invariants, options, clock, command, base_check=base_check, recovery=recovery, is_announced=True
         )
         check.run_plan(MACHINE)
         if not check.is_refuted:
-            base_check.run_plan(AFTER_A_STALL, to_the_end=True)
-        return machine_outcome(check)
+            base_check.run_plan(WITNESSES_AFTER_EARLY_END, to_the_end=True)
+        return build_machine_outcome(check)
     except LimitReached as limit:
-        return cut_short(spec.invariants, limit, clock)
+        return interrupted_outcome(spec.invariants, limit, clock)
     except ModelFault as model_error:
         raise spec.rephrase(model_error) from model_error
 
 
-def _with_own_liveness(
+def _check_machine_and_liveness(
     spec: Spec,
     invariant_names: Sequence[str],
     options: Options,
     clock: Clock,
     command: Command,
-    recovery: LaterGroup | None,
+    recovery: RecoveryGroup | None,
 ) -> Outcome:
     """Decide all of a machine's properties at its base bounds, and then the invariants at larger bounds.
 
     Earlier releases checked a machine with temporal properties only at its base bounds. So a project that such a
     release has created must still pass when larger sizes stay undecided.
     """
-    base_outcome = at_own_bounds(replace(spec, method=QUICK), options, clock, command, recovery)
+    base_outcome = check_at_stated_bounds(replace(spec, method=QUICK), options, clock, command, recovery)
     if any(prop.verdict is not Verdict.HOLDS for prop in base_outcome.invariants if prop.name in invariant_names):
         return base_outcome
     if base_outcome.verdict is Verdict.VIOLATED and command.may_stop_early:
         return base_outcome
     is_older_project = spec.document.data.keys().isdisjoint((DURABLE, RELIABLE))  # newer projects have these keys
     try:
-        larger_outcome = _of_a_machine(
+        larger_outcome = _check_machine(
             replace(spec, invariants=tuple(invariant_names)), options, clock, command, recovery
         )
     except ModelFault as model_error:
         if not is_older_project:
             raise
-        return base_outcome._noting(Caveat(CaveatKind.SIZES, f"Larger sizes are not decided: {model_error.what}"))
+        return base_outcome._with_findings(
+            Caveat(CaveatKind.SIZES, f"Larger sizes are not decided: {model_error.what}")
+        )
     # An older project keeps the verdict of its base bounds, if larger sizes would only make the verdict weaker.
     is_weaker = larger_outcome.verdict is Verdict.INCONCLUSIVE or any(
         prop.unexercised for prop in larger_outcome.invariants
     )
     # Whether the project passes must not depend on a time or memory limit.
-    is_cut_short = any(reason.stopped in LIMITS for reason in larger_outcome.reasons)
+    is_cut_short = any(reason.stopped in CHECK_ENDING_LIMITS for reason in larger_outcome.reasons)
     if is_older_project and is_weaker and not is_cut_short and larger_outcome.verdict is not Verdict.VIOLATED:
-        return base_outcome._noting(*larger_outcome._noted, Caveat(CaveatKind.SIZES, "Larger sizes are not decided."))
+        return base_outcome._with_findings(
+            *larger_outcome._noted, Caveat(CaveatKind.SIZES, "Larger sizes are not decided.")
+        )
     # Otherwise join the invariants of the larger sizes with the temporal properties of the base bounds.
     base_bounds = tuple(spec.used_bounds().items())
     temporal_verdicts = (
@@ -140,28 +154,28 @@ def _with_own_liveness(
     )
 
 
-def _at_given_bounds(check: AllSizesCheck, looks_first: bool) -> Outcome:
+def _check_at_given_bounds(check: AllSizesCheck, tries_fewer_replicas: bool) -> Outcome:
     """Decide the invariants at the spec's bounds, and the temporal properties at small bounds.
 
     With `tries_fewer_replicas`, first look for a counterexample with fewer replicas, which is much cheaper.
     """
-    spec = replace(check.spec, invariants=tuple(check.safety), method=QUICK)
+    spec = replace(check.spec, invariants=tuple(check.invariant_names), method=QUICK)
     smaller_check = replace(check, spec=spec)
-    if looks_first:
+    if tries_fewer_replicas:
         smaller_check.run_plan(FEWER_REPLICAS)
-    if smaller_check.last and smaller_check.is_refuted:
-        outcome = outcome_of(smaller_check.last, QUICK)
+    if smaller_check.last_subcheck and smaller_check.is_refuted:
+        outcome = build_bounded_outcome(smaller_check.last_subcheck, QUICK)
     elif smaller_check.limit:
         outcome = unfinished(spec.invariants, reason_of(smaller_check.limit))
     else:
-        outcome = at_own_bounds(spec, check.options, check.clock, check.command, check.recovery)
-    if not check.live.names:
+        outcome = check_at_stated_bounds(spec, check.options, check.clock, check.command, check.recovery)
+    if not check.liveness_check.property_names:
         return outcome
     stop_reason = outcome.explored.stopped
-    if stop_reason and stop_reason in LIMITS:
-        liveness = unfinished(check.live.names, stop_reason)
+    if stop_reason and stop_reason in CHECK_ENDING_LIMITS:
+        liveness = unfinished(check.liveness_check.property_names, stop_reason)
     else:
-        liveness = liveness_outcome(check.run_plan([LIVENESS]))
+        liveness = build_liveness_outcome(check.run_plan([LIVENESS]))
     reasons = (*outcome.reservations, *(reason for reason in liveness.reasons if reason not in outcome.reasons))
     # The report shows the bounds of the first counterexample.
     shown_outcome = (

@@ -11,7 +11,7 @@ from dataclasses import dataclass
 from typing import Final
 
 
-class Stalls(enum.Enum):
+class StuckStateSeverity(enum.Enum):
     """How to report a state from which the partition cannot recover, if the spec does not select `Recoverability`."""
 
     WARN = enum.auto()
@@ -44,7 +44,7 @@ class Command:
     #: `--all`: find all shortest counterexamples.
     finds_endings: bool = False
     #: How to report a stuck state if `Recoverability` is not selected. None means that there is no search for one then.
-    stalls: Stalls | None = None
+    stalls: StuckStateSeverity | None = None
 
 
 CHECK: Final = Command(may_stop_early=True, replays_last=True, announces=True)

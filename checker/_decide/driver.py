@@ -15,15 +15,15 @@ from functools import partial
 
 from tidegauge.checker._base.text import listed
 from tidegauge.checker._base.verdict import Verdict
-from tidegauge.checker._decide.choice import Sizes, needing_search, sizes_for
+from tidegauge.checker._decide.choose_plan import Sizes, choose_sizes, needing_search
 from tidegauge.checker._decide.groups.announcer import Announcer
 from tidegauge.checker._decide.groups.conclusion import Conclusion
-from tidegauge.checker._decide.groups.recovery import RecoveryCheck, with_chosen_bounds
-from tidegauge.checker._decide.known import known
-from tidegauge.checker._decide.methods.findings.lost_messages import with_losses
-from tidegauge.checker._decide.methods.findings.stalls import NOT_CHECKED
-from tidegauge.checker._decide.own_bounds import at_own_bounds
-from tidegauge.checker._decide.plans.conclusion import FINDINGS, TURN_OF_RECOVERY
+from tidegauge.checker._decide.groups.recovery_check import RecoveryCheck, choose_recovery_bounds
+from tidegauge.checker._decide.methods.findings.lost_messages import make_lossy_check
+from tidegauge.checker._decide.methods.findings.stuck_states import NOT_CHECKED
+from tidegauge.checker._decide.partial_results import current_results
+from tidegauge.checker._decide.plans.conclusion import FINDINGS, RECOVERY_PHASE
+from tidegauge.checker._decide.stated_bounds import check_at_stated_bounds
 from tidegauge.checker.options import AUTO, QUICK, Options
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind
@@ -33,44 +33,48 @@ from tidegauge.model.errors import UsageError
 from tidegauge.model.language._internal.recovery import RECOVERABILITY, Recovery
 
 
-def run_groups(end: Conclusion) -> None:
+def run_all_phases(conclusion: Conclusion) -> None:
     """Run every plan of a check. The conclusion supplies the spec and options, and receives the results."""
-    spec = end.spec
-    expects_pass = spec._is_hopeful and not end.options._needs_lengths
-    if end.command.judges_idle and expects_pass and traits_of(spec.protocol_source).edits():
-        end.command = replace(end.command, may_stop_early=True)  # one counterexample fails a machine's gate
+    spec = conclusion.spec
+    expects_pass = spec._expects_all_to_hold and not conclusion.options._needs_lengths
+    if conclusion.command.judges_idle and expects_pass and traits_of(spec.protocol_source).edits():
+        conclusion.command = replace(
+            conclusion.command, may_stop_early=True
+        )  # one counterexample fails a machine's gate
     if RECOVERABILITY in spec.invariants and isinstance(spec.vocabulary().predicates[RECOVERABILITY], Recovery):
-        _with_recovery(end)
+        _decide_with_recovery(conclusion)
     else:
-        _decide_others(end, spec, end.options)
-    end.run_plan(FINDINGS)
+        _decide_main_properties(conclusion, spec, conclusion.options)
+    conclusion.run_plan(FINDINGS)
 
 
-def _with_recovery(end: Conclusion) -> None:
+def _decide_with_recovery(conclusion: Conclusion) -> None:
     """Decide the other properties, and then `Recoverability`, which a second worker may begin at once."""
-    from tidegauge.checker._decide.background import background_worker, prove_recovery, teams_proof
+    from tidegauge.checker._decide.background import background_worker, collect_worker_proof, prove_recovery
 
-    spec_and_options = _without_recovery(end)
-    recovery = end.recovery = RecoveryCheck(end.spec, end.options, end.clock, end.command, is_announced=True)
-    recovery.with_losses = with_losses(recovery)
+    spec_and_options = _exclude_recovery(conclusion)
+    recovery = conclusion.recovery = RecoveryCheck(
+        conclusion.spec, conclusion.options, conclusion.clock, conclusion.command, is_announced=True
+    )
+    recovery.lossy_check = make_lossy_check(recovery)
     # If some messages always arrive without being declared reliable, the second worker assumes that they can be lost. A
     # proof under that assumption covers the spec's own network too.
-    strongest_check = recovery.with_losses or recovery
+    strongest_check = recovery.lossy_check or recovery
     with background_worker(
-        prove_recovery, strongest_check.spec, end.options, helps=len(end.spec.invariants) > 1
+        prove_recovery, strongest_check.spec, conclusion.options, is_useful=len(conclusion.spec.invariants) > 1
     ) as team:
         if team.busy:
-            strongest_check.workers_proof = partial(teams_proof, strongest_check, team)
-        _decide_others(end, *spec_and_options)
-        end.run_plan(TURN_OF_RECOVERY)
+            strongest_check.wait_for_worker = partial(collect_worker_proof, strongest_check, team)
+        _decide_main_properties(conclusion, *spec_and_options)
+        conclusion.run_plan(RECOVERY_PHASE)
 
 
-def _without_recovery(end: Conclusion) -> tuple[Spec, Options]:
+def _exclude_recovery(conclusion: Conclusion) -> tuple[Spec, Options]:
     """Return the spec and options for everything but `Recoverability`.
 
     If only reachability goals and action coverage are left, the method is `auto`, since they need no complete search.
     """
-    spec = end.spec
+    spec = conclusion.spec
     if spec.unbounded:
         message = f"{RECOVERABILITY} is decided within bounds, not for unbounded {listed(spec.unbounded)}"
         raise UsageError(message, instead="Give a number, or check invariants alone with --invariant")
@@ -78,40 +82,48 @@ def _without_recovery(end: Conclusion) -> tuple[Spec, Options]:
     remaining_spec = replace(
         spec, invariants=other_names, expect={name: spec.expect[name] for name in other_names if name in spec.expect}
     )
-    if other_names or spec.queries or spec.counts or needing_search(end.options):
-        return remaining_spec, end.options
-    return with_chosen_bounds(remaining_spec, end.options, end.clock), replace(end.options, method=AUTO)
+    if other_names or spec.queries or spec.counts or needing_search(conclusion.options):
+        return remaining_spec, conclusion.options
+    return choose_recovery_bounds(remaining_spec, conclusion.options, conclusion.clock), replace(
+        conclusion.options, method=AUTO
+    )
 
 
-def _decide_others(end: Conclusion, spec: Spec, options: Options) -> None:
+def _decide_main_properties(conclusion: Conclusion, spec: Spec, options: Options) -> None:
     """Decide every property but `Recoverability`, at the sizes that the spec calls for."""
-    recovery = end.recovery
-    sizes = sizes_for(spec, options, end.command)
-    if end.command.announces:
-        known().announcer = Announcer(end.clock.observer, end.spec.invariants, sizes.is_sizeless)
-    if sizes is Sizes.FIRST:
-        outcome = at_own_bounds(replace(spec, method=QUICK), options, end.clock, end.command, recovery)
-    elif sizes is Sizes.OWN:
-        outcome = at_own_bounds(spec, options, end.clock, end.command, recovery)
+    recovery = conclusion.recovery
+    sizes = choose_sizes(spec, options, conclusion.command)
+    if conclusion.command.announces:
+        current_results().announcer = Announcer(
+            conclusion.clock.observer, conclusion.spec.invariants, sizes.tries_all_sizes
+        )
+    if sizes is Sizes.BASE_ONLY:
+        outcome = check_at_stated_bounds(
+            replace(spec, method=QUICK), options, conclusion.clock, conclusion.command, recovery
+        )
+    elif sizes is Sizes.STATED:
+        outcome = check_at_stated_bounds(spec, options, conclusion.clock, conclusion.command, recovery)
     else:
-        from tidegauge.checker._decide.chosen_bounds import at_chosen_bounds
+        from tidegauge.checker._decide.chosen_bounds import check_at_chosen_bounds
 
-        outcome = at_chosen_bounds(sizes, spec, options, end.clock, end.command, recovery)
+        outcome = check_at_chosen_bounds(sizes, spec, options, conclusion.clock, conclusion.command, recovery)
     if recovery and recovery.is_refuted:  # an early search has found a stuck state
-        end.first = replace(outcome, _account=recovery.own.account)
-        end.on_recovery = recovery.result()
+        conclusion.main_outcome = replace(outcome, _account=recovery.base_check.notes)
+        conclusion.recovery_verdict = recovery.verdict_or_raise()
     elif recovery:
-        end.first = outcome
-        end.on_recovery = recovery.proof or NOT_CHECKED
+        conclusion.main_outcome = outcome
+        conclusion.recovery_verdict = recovery.proof or NOT_CHECKED
     else:
-        end.first = outcome
-    end.is_sizeless = sizes.is_sizeless
-    if sizes is Sizes.OWN and outcome.verdict is Verdict.HOLDS and _is_old_copy(spec):
-        end.notes.append(Caveat(CaveatKind.SIZES, f'For all sizes, write method = "{SIZELESS}" in the spec.'))
-    known().is_interrupted |= outcome.was_interrupted  # a search catches Ctrl-C itself
+        conclusion.main_outcome = outcome
+    conclusion.tried_all_sizes = sizes.tries_all_sizes
+    if sizes is Sizes.STATED and outcome.verdict is Verdict.HOLDS and _is_legacy_machine(spec):
+        conclusion.notes.append(Caveat(CaveatKind.SIZES, f'For all sizes, write method = "{SIZELESS}" in the spec.'))
+    current_results().is_interrupted |= outcome.was_interrupted  # a search catches Ctrl-C itself
 
 
-def _is_old_copy(spec: Spec) -> bool:
+def _is_legacy_machine(spec: Spec) -> bool:
     """Return whether this is a machine whose spec, as in 0.6.0, states no method or size. It is checked at one size."""
-    states_method_or_size = spec._is_own("method") or any(spec._is_own("bounds", name) for name in SIZES)
+    states_method_or_size = spec._is_in_own_file("method") or any(
+        spec._is_in_own_file("bounds", name) for name in SIZES
+    )
     return not states_method_or_size and traits_of(spec.protocol_source).edits() is not None

@@ -11,13 +11,13 @@ from typing import Final, TypeVar
 
 from tidegauge.checker._base.cache import Cache
 
-KIND: Final = "decided"
+CACHE_KIND: Final = "decided"
 _Entry = TypeVar("_Entry")
 
 
 def recall(cache: Cache, key: str | None, kind: type[_Entry]) -> _Entry | None:
     """Load the entry for this key. Return None if the entry is missing, is damaged or is not of the type `kind`."""
-    pickled_entry = cache.load(KIND, key) if key else None
+    pickled_entry = cache.load(CACHE_KIND, key) if key else None
     try:
         entry = pickle.loads(pickled_entry) if pickled_entry else None
     except (pickle.UnpicklingError, AttributeError, EOFError, ImportError, LookupError, TypeError, ValueError):
@@ -28,4 +28,4 @@ def recall(cache: Cache, key: str | None, kind: type[_Entry]) -> _Entry | None:
 def remember(cache: Cache, key: str | None, entry: object) -> None:
     """Store an entry, unless it has no key."""
     if key:
-        cache.store(KIND, key, pickle.dumps(entry))
+        cache.store(CACHE_KIND, key, pickle.dumps(entry))

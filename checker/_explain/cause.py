@@ -15,12 +15,17 @@ from itertools import dropwhile
 from typing import Final
 
 from tidegauge.checker._base.text import listed
-from tidegauge.checker._core.trace.blockage import point_of_no_return
-from tidegauge.checker._core.trace.own_lines import Calls
-from tidegauge.checker._core.trace.reason import deciding, descend, unit_of, unmet_requirement
+from tidegauge.checker._core.trace.blockage import find_point_of_no_return
+from tidegauge.checker._core.trace.kafka_comparison import CallRecorder
+from tidegauge.checker._core.trace.reason import (
+    descend_to_false_part,
+    find_deciding_cells,
+    find_enclosing_path,
+    unmet_requirement,
+)
 from tidegauge.checker._core.trace.trace import Trace
-from tidegauge.checker._explain.departure import Departure, departures_of
-from tidegauge.checker._explain.edit_parts import parts_of
+from tidegauge.checker._explain.blamed_edits import find_blamed_edits
+from tidegauge.checker._explain.departure import Departure, find_departures
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.model.errors import ModelError
 from tidegauge.model.language._internal.step_invariants import StepInvariant
@@ -30,9 +35,9 @@ from tidegauge.model.language.protocol import NO_DEADLOCK, Predicate, State
 from tidegauge.model.language.show import differences, sentence, show_state, snapshot
 
 #: Values that have not changed since the initial state are listed only while the list stays this short.
-_SHORT: Final = 6
+_SHORT_LIST_LENGTH: Final = 6
 _LONGEST_FAULT: Final = 70
-_MOST_STEPS: Final = 3
+_MAX_DESCRIBED_STEPS: Final = 3
 
 
 @dataclass(frozen=True, slots=True)
@@ -49,7 +54,7 @@ class BrokenLemma:
 
 
 @dataclass(frozen=True, slots=True)
-class Involved:
+class InvolvedValue:
     """A value behind the cause, the step that last changed it (0 if none has), and its value under other rules."""
 
     path: str
@@ -75,7 +80,7 @@ class Cause:
     step: int
     fault: str
     sentences: tuple[str, ...]
-    values: tuple[Involved, ...]
+    values: tuple[InvolvedValue, ...]
     lemmas: tuple[BrokenLemma, ...] = ()
     is_in_words: bool = False  # the fault is clear without the values
     line: str = ""  # the user's, as `policy.py:7`
@@ -114,11 +119,11 @@ def cause_of(trace: Trace) -> Cause | None:
     """
     predicate = trace.predicate
     if stall := trace._stall:
-        step, is_exact = point_of_no_return(stall, trace.states)
+        step, is_exact = find_point_of_no_return(stall, trace.states)
         fault = "is the point of no return" if is_exact else "is at or past the point of no return"
         stuck_sentences = tuple(f"Stuck at {requirement}" for requirement in trace.reason().missing)
         # the edit may have led to a state in which a guard of Kafka's blocks recovery
-        if edit_cause := _by_edits(trace):
+        if edit_cause := _blame_edits(trace):
             names_obstacle = trace._obstacle.place or trace._obstacle.changed
             return (
                 edit_cause
@@ -128,32 +133,32 @@ def cause_of(trace: Trace) -> Cause | None:
         return Cause(step, fault, stuck_sentences, (), is_in_words=True) if step else None
     if trace.is_about_runs or not trace.is_counterexample or predicate.name == NO_DEADLOCK or predicate.place is None:
         return None
-    if edit_cause := _by_edits(trace):
+    if edit_cause := _blame_edits(trace):
         return edit_cause
-    departures = departures_of(trace, trace._spec) if trace._spec else []
+    departures = find_departures(trace, trace._spec) if trace._spec else []
     if not departures:
-        lemma_cause = _by_lemmas(trace)
-        return lemma_cause and _with_line(lemma_cause, trace, None)
+        lemma_cause = _blame_broken_lemmas(trace)
+        return lemma_cause and _with_user_line(lemma_cause, trace, None)
     # No second opinion is needed for a known fix, an effect that blocks no later step, or a lone known mistake.
     if (
         departures[0].rules.rule
         or not departures[0].blocked
-        or (len(departures) == 1 and _mistake(trace, departures[0])[0])
+        or (len(departures) == 1 and _describe_mistake(trace, departures[0])[0])
     ):
-        return _with_line(_by_rules(trace, departures[0], is_sure=True), trace, departures[0])
+        return _with_user_line(_blame_departure(trace, departures[0], is_sure=True), trace, departures[0])
     # The harm may be done by the step that differs or by the one that it enables, so the lemmas decide if they can.
-    lemma_cause = _by_lemmas(trace)
+    lemma_cause = _blame_broken_lemmas(trace)
     confirmed_departure = next(
         (departure for departure in departures if lemma_cause and departure.number == lemma_cause.step), None
     )
-    return _with_line(
-        _by_rules(trace, confirmed_departure or departures[0], is_sure=confirmed_departure is not None),
+    return _with_user_line(
+        _blame_departure(trace, confirmed_departure or departures[0], is_sure=confirmed_departure is not None),
         trace,
         confirmed_departure or departures[0],
     )
 
 
-def _with_line(cause: Cause, trace: Trace, departure: Departure | None) -> Cause:
+def _with_user_line(cause: Cause, trace: Trace, departure: Departure | None) -> Cause:
     """Where a user's code extends Kafka, cite the user's line in place of Kafka's guard, unless the bug is a known
     one.
     """
@@ -163,13 +168,13 @@ def _with_line(cause: Cause, trace: Trace, departure: Departure | None) -> Cause
         step = trace.steps[number - 1]
         before, after = trace.states[number - 1 : number + 1]
         other_calls = (
-            Calls(departure.replay.other, departure.step, departure.before, ())
+            CallRecorder(departure.replay.other, departure.step, departure.before, ())
             if departure and departure.step
             else None
         )
         other_subject = f"with {departure.rules.name}, it" if departure and departure.rules.source.code else ""
         correct_state = departure.replay.as_own(departure.after or departure.before, after) if departure else before
-        for line, text in Calls(trace.protocol, step, before, spec.code).lines(
+        for line, text in CallRecorder(trace.protocol, step, before, spec.code).blame_lines(
             after, correct_state, other_calls, other_subject
         ):
             other_sentences = (
@@ -182,14 +187,14 @@ def _with_line(cause: Cause, trace: Trace, departure: Departure | None) -> Cause
     return cause
 
 
-def _by_edits(trace: Trace) -> Cause | None:
+def _blame_edits(trace: Trace) -> Cause | None:
     """Blame the user's edits. The last step that the violation needs comes first, since earlier steps mostly
     prepare it.
     """
-    if not (edits := parts_of(trace)):
+    if not (edits := find_blamed_edits(trace)):
         return None
     main_edit = edits[0]
-    described_edits = edits[:_MOST_STEPS]
+    described_edits = edits[:_MAX_DESCRIBED_STEPS]
     steps = sorted({number for edit in edits for number in edit.steps})
     numbers = [edit.steps[0] for edit in described_edits]
     texts = [*main_edit.texts, *main_edit.values, *(text for edit in described_edits[1:] for text in edit.texts)]
@@ -206,7 +211,7 @@ def _by_edits(trace: Trace) -> Cause | None:
     return Cause(numbers[0], fault, tuple(texts), (), is_in_words=True, title=title, steps=tuple(steps))
 
 
-def _by_rules(trace: Trace, departure: Departure, *, is_sure: bool) -> Cause:
+def _blame_departure(trace: Trace, departure: Departure, *, is_sure: bool) -> Cause:
     """Say what the other rules would have done at the departure.
 
     Unless `is_sure`, the blame may go to the later step that those rules would have blocked.
@@ -218,16 +223,16 @@ def _by_rules(trace: Trace, departure: Departure, *, is_sure: bool) -> Cause:
     changes = differences(
         trace.protocol, trace_state, departure.replay.as_own(departure.after or departure.before, trace_state)
     )
-    values = tuple(Involved(change.path, change.before, number, change.after) for change in changes)
+    values = tuple(InvolvedValue(change.path, change.before, number, change.after) for change in changes)
     # prefer the values that the blocked step's guard reads
     if departure.blocked:
         guard_paths = [
             str(trace.protocol.cells[cell].path) for cell in cells_read(trace.steps[departure.blocked - 1].enabled)
         ]
         shown_state = dict(show_state(trace.protocol, trace_state))
-        guard_variables = {unit_of(path, shown_state) for path in guard_paths}
+        guard_variables = {find_enclosing_path(path, shown_state) for path in guard_paths}
         values = tuple(value for value in values if value.path in guard_variables) or values
-    fault, instead = _mistake(trace, departure)
+    fault, instead = _describe_mistake(trace, departure)
     if departure.step is None:
         # A fix replaces an action of its bug: an operator can still stop a broker, but with another effect.
         explanation = rules.rule or "Those rules have no step with this effect."
@@ -242,7 +247,7 @@ def _by_rules(trace: Trace, departure: Departure, *, is_sure: bool) -> Cause:
             else f"{unmet_requirement(other_protocol, departure.step, departure.before)}."
         )
         return Cause(number, fault or f"skips a check that {rules.name} makes", (rules.rule or explanation,), ())
-    instead = instead or _news(
+    instead = instead or _drop_shared_sentences(
         sentence(other_protocol, departure.step, departure.before, departure.after), trace.sentences()[number - 1]
     )
     if departure.blocked and not (is_sure or instead):
@@ -258,33 +263,39 @@ def _by_rules(trace: Trace, departure: Departure, *, is_sure: bool) -> Cause:
         f"With {rules.name}: {instead}" if instead else f"That does not happen with {rules.name}."
     )
     return Cause(
-        number, fault or _wrong_value(values[0]), (f"{safe_behaviour} {consequence}",), values, is_in_words=bool(fault)
+        number,
+        fault or _describe_wrong_value(values[0]),
+        (f"{safe_behaviour} {consequence}",),
+        values,
+        is_in_words=bool(fault),
     )
 
 
-def _mistake(trace: Trace, departure: Departure) -> tuple[str, str]:
+def _describe_mistake(trace: Trace, departure: Departure) -> tuple[str, str]:
     """Return what the step does wrong and what the other rules do instead. Either text is empty if it is unknown."""
     if departure.rules.fault or departure.step is None:
         return departure.rules.fault, ""
     trace_state = snapshot(trace.protocol, trace.states[departure.number])
-    return traits_of(departure.rules.source).mistake(
+    return traits_of(departure.rules.source).describe_mistake(
         departure.replay.other, departure.step, departure.before, departure.after, trace_state
     )
 
 
-def _news(other_text: str, own: str) -> str:
+def _drop_shared_sentences(other_text: str, trace_text: str) -> str:
     """Return the other rules' description of a step, from the first sentence that the trace's description lacks."""
-    return ". ".join(dropwhile(lambda part: part.rstrip(".") in own.rstrip(".").split(". "), other_text.split(". ")))
+    return ". ".join(
+        dropwhile(lambda part: part.rstrip(".") in trace_text.rstrip(".").split(". "), other_text.split(". "))
+    )
 
 
-def _wrong_value(value: Involved) -> str:
+def _describe_wrong_value(value: InvolvedValue) -> str:
     text = f"leaves {value.path} = {value.value} instead of {value.instead}"
     return text if len(text) <= _LONGEST_FAULT else f"leaves the wrong value in {value.path}"
 
 
-def _by_lemmas(trace: Trace) -> Cause | None:
+def _blame_broken_lemmas(trace: Trace) -> Cause | None:
     """Blame the first step that breaks a lemma for good. Return None if no step before the last does so."""
-    lemmas = _lemmas_about(trace)
+    lemmas = _select_relevant_lemmas(trace)
     memos = [Memo() for _ in trace.states]
     truths = [
         [evaluate(lemma.expr, *state_and_memo) for state_and_memo in zip(trace.states, memos, strict=True)]
@@ -296,34 +307,36 @@ def _by_lemmas(trace: Trace) -> Cause | None:
     step = min(false_since.values(), default=len(trace.steps))
     if step == len(trace.steps):
         return None
-    if any(_starts_broken(trace, lemma) for lemma, row in zip(lemmas, truths, strict=True) if not any(row)):
+    if any(_is_initial_state_to_blame(trace, lemma) for lemma, row in zip(lemmas, truths, strict=True) if not any(row)):
         return None
     # Lemmas are declared from the most basic on, so the first that this step breaks is the nearest to the bug.
     most_basic = next(number for number, row in enumerate(truths) if row[step - 1] and not row[step])
     lemma_numbers = sorted({most_basic, next(number for number, since in false_since.items() if since == step)})
-    broken_lemmas, cells = zip(*(_broken(lemmas[number], trace.states[step]) for number in lemma_numbers), strict=True)
+    broken_lemmas, cells = zip(
+        *(_describe_broken_lemma(lemmas[number], trace.states[step]) for number in lemma_numbers), strict=True
+    )
     fault = f"breaks {' and '.join(lemma.name for lemma in broken_lemmas)}"
     return Cause(
         step,
         fault,
         tuple(lemma.text for lemma in broken_lemmas),
-        tuple(_involved(trace, step, cells[0])),
+        tuple(_list_involved_values(trace, step, cells[0])),
         broken_lemmas,
     )
 
 
-def _starts_broken(trace: Trace, lemma: Predicate) -> bool:
+def _is_initial_state_to_blame(trace: Trace, lemma: Predicate) -> bool:
     """Whether a lemma that is never true depends only on values that no step changes, and the violation on one of them.
 
     Any other lemma that is never true just does not describe this protocol.
     """
     # a cell is one integer of the state
-    cells = deciding(lemma.expr, trace.states[0])
+    cells = find_deciding_cells(lemma.expr, trace.states[0])
     is_untouched = all(state[cell] == trace.states[0][cell] for state in trace.states for cell in cells)
-    return is_untouched and not cells.isdisjoint(deciding(trace.predicate.expr, trace.states[-1]))
+    return is_untouched and not cells.isdisjoint(find_deciding_cells(trace.predicate.expr, trace.states[-1]))
 
 
-def _lemmas_about(trace: Trace) -> Sequence[Predicate]:
+def _select_relevant_lemmas(trace: Trace) -> Sequence[Predicate]:
     """Return the lemmas if they can support the violated invariant. They never support an invariant of a step."""
     predicate = trace.predicate
     if isinstance(predicate, StepInvariant):
@@ -337,27 +350,29 @@ def _lemmas_about(trace: Trace) -> Sequence[Predicate]:
     lemma_variables = {
         cells[node.value].path._variable for node in walk(lemma.expr for lemma in lemmas) if node.op is Op.READ
     }
-    deciding_cells = deciding(predicate.expr, trace.states[-1])
+    deciding_cells = find_deciding_cells(predicate.expr, trace.states[-1])
     is_covered = all(cells[cell].path._variable in lemma_variables for cell in deciding_cells)
     return lemmas if is_covered else ()
 
 
-def _broken(lemma: Predicate, state: State) -> tuple[BrokenLemma, frozenset[int]]:
-    bindings, premises, scope, _ = descend(lemma.formula, state)
+def _describe_broken_lemma(lemma: Predicate, state: State) -> tuple[BrokenLemma, frozenset[int]]:
+    bindings, premises, scope, _ = descend_to_false_part(lemma.formula, state)
     case = ", ".join(dict.fromkeys(f"{binding.name} = {binding.shown}" for binding in bindings))
-    cells = frozenset().union(*(deciding(formula.expr, state) for formula in (*premises, scope)))
+    cells = frozenset().union(*(find_deciding_cells(formula.expr, state) for formula in (*premises, scope)))
     return BrokenLemma(lemma.name, " ".join(lemma.summary.split()), case), cells
 
 
-def _involved(trace: Trace, step: int, cells: frozenset[int]) -> Iterator[Involved]:
+def _list_involved_values(trace: Trace, step: int, cells: frozenset[int]) -> Iterator[InvolvedValue]:
     """Return the values of the cells after the step, the most recently changed first."""
     history = [dict(show_state(trace.protocol, state)) for state in trace.states[: step + 1]]
-    paths = dict.fromkeys(unit_of(str(trace.protocol.cells[cell].path), history[0]) for cell in sorted(cells))
+    paths = dict.fromkeys(
+        find_enclosing_path(str(trace.protocol.cells[cell].path), history[0]) for cell in sorted(cells)
+    )
 
     def last_change(path: str) -> int:
         return next((number for number in range(step, 0, -1) if history[number][path] != history[number - 1][path]), 0)
 
     values = sorted(
-        (Involved(path, history[step][path], last_change(path)) for path in paths), key=lambda value: -value.step
+        (InvolvedValue(path, history[step][path], last_change(path)) for path in paths), key=lambda value: -value.step
     )
-    return (value for value in values if value.step or len(values) <= _SHORT)
+    return (value for value in values if value.step or len(values) <= _SHORT_LIST_LENGTH)

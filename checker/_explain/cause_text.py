@@ -15,7 +15,7 @@ from tidegauge.checker._core.trace.trace import Trace
 from tidegauge.checker._explain.cause import Cause
 from tidegauge.checker._explain.story import Aside, Telling, nothing_else, tell
 
-ATTEMPT: Final = "Faults stop. An attempt to recover:"
+RECOVERY_ATTEMPT_HEADING: Final = "Faults stop. An attempt to recover:"
 
 
 def tell_with_cause(
@@ -33,24 +33,24 @@ def tell_with_cause(
         yield from drawn(number, margin)
 
     yield from tell(traces, about, within, telling, aside)
-    recovery_steps = [*enumerate(traces[0]._attempted.sentences(), start=1)][len(traces[0].steps) :]
+    recovery_steps = [*enumerate(traces[0]._with_recovery_attempt.sentences(), start=1)][len(traces[0].steps) :]
     if recovery_steps:
-        yield from (BLANK, line(ATTEMPT, Style.HEADING))
+        yield from (BLANK, line(RECOVERY_ATTEMPT_HEADING, Style.HEADING))
     for number, text in recovery_steps:
-        yield from _hanging(f"{number:2}  ", text, telling.width, Style.PLAIN)
+        yield from _wrap_with_hanging_indent(f"{number:2}  ", text, telling.width, Style.PLAIN)
     if cause:
         # A cause beyond the trace's last step has not been marked above, so its heading gets the mark.
-        yield from (BLANK, *_cause_lines(cause, telling.width, "◆ " if cause.step > len(traces[0].steps) else ""))
+        yield from (BLANK, *_format_cause(cause, telling.width, "◆ " if cause.step > len(traces[0].steps) else ""))
 
 
-def is_of_diff(text: str) -> bool:
+def is_diff_line(text: str) -> bool:
     return text.startswith(("- ", "+ "))
 
 
-def paragraph(text: str, width: int) -> list[Line]:
+def wrap_cause_paragraph(text: str, width: int) -> list[Line]:
     """Wrap a sentence of a cause. A line of a diff keeps its indentation, and is coloured by its sign."""
-    if is_of_diff(text):
-        return _hanging(
+    if is_diff_line(text):
+        return _wrap_with_hanging_indent(
             f"    {text.removesuffix(text[2:].lstrip())}",
             text[2:].lstrip(),
             width,
@@ -59,15 +59,15 @@ def paragraph(text: str, width: int) -> list[Line]:
     return wrapped(text, width, margin="  ")
 
 
-def _hanging(head: str, text: str, width: int, style: Style) -> list[Line]:
+def _wrap_with_hanging_indent(head: str, text: str, width: int, style: Style) -> list[Line]:
     lines = textwrap.wrap(text, width, initial_indent=head, subsequent_indent=" " * len(head), break_on_hyphens=False)
     return [line(line_text, style) for line_text in lines]
 
 
-def _cause_lines(cause: Cause, width: int, mark: str) -> Iterator[Line]:
+def _format_cause(cause: Cause, width: int, mark: str) -> Iterator[Line]:
     yield from wrapped(mark + cause.heading, width, Style.HEADING)
     for text in cause.sentences:
-        yield from paragraph(text, width)
+        yield from wrap_cause_paragraph(text, width)
     rows = [[plain(value.path), plain(value.value), faint(value.since)] for value in cause.values]
     for value, row in zip(cause.values, grid(rows, "    "), strict=True):
         yield from [row] if len(row.text) <= width else wrapped(value.text, width, margin="    ")

@@ -15,7 +15,7 @@ from typing import Final
 from tidegauge.checker._base.verdict import Verdict
 from tidegauge.checker._core.trace.last_step import holds_on_arrival
 from tidegauge.checker._core.trace.trace import Trace
-from tidegauge.checker._explain.other_rules import Replay, at_bounds_of, beside, is_custom
+from tidegauge.checker._explain.other_rules import CrossReplay, is_user_step, load_at_trace_bounds, pair_trace_with_spec
 from tidegauge.checker.spec import Spec, load_spec
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec._internal.traits import OtherRules
@@ -26,7 +26,7 @@ from tidegauge.model.language.expr import cells_read
 from tidegauge.model.language.protocol import State, Step
 
 #: Building the protocol for each set of rules takes up to a second.
-_MOST_TRIED: Final = 8
+_MAX_RULE_SETS: Final = 8
 
 
 @dataclass(frozen=True, slots=True)
@@ -38,7 +38,7 @@ class Departure:
     """
 
     rules: OtherRules
-    replay: Replay
+    replay: CrossReplay
     number: int
     before: State
     step: Step | None
@@ -46,7 +46,7 @@ class Departure:
     blocked: int | None = None
 
 
-def departures_of(trace: Trace, spec: Spec) -> list[Departure]:
+def find_departures(trace: Trace, spec: Spec) -> list[Departure]:
     """Return the departures from the first rules that prevent the trace, in the order of its steps, or an empty list.
 
     Rules that merely lack several steps cannot tell which does the harm, so another choice of a custom feature is
@@ -55,29 +55,33 @@ def departures_of(trace: Trace, spec: Spec) -> list[Departure]:
     fallback: list[Departure] = []
     with suppress(TidegaugeError):  # a file of custom code may have changed since
         trace_spec = spec._resized(dict(trace.bounds))
-        for rules in islice(_candidates(trace, trace_spec), _MOST_TRIED):
+        for rules in islice(_propose_other_rules(trace, trace_spec), _MAX_RULE_SETS):
             # `rule` is the sentence that states a known fix
             if fallback and rules.rule:
                 continue
             with suppress(TidegaugeError):
                 other_spec = replace(trace_spec, protocol_source=rules.source, invariants=(trace.predicate.name,))
-                replay = beside(trace, other_spec)
+                replay = pair_trace_with_spec(trace, other_spec)
                 # Rules that lack a variable of the invariant were not made to keep it.
                 has_all_variables = replay.shared.keys() >= set(cells_read(trace.predicate.expr))
-                if has_all_variables and not replay.violates_too() and (departures := _decisive(rules, replay)):
+                if (
+                    has_all_variables
+                    and not replay.violates_too()
+                    and (departures := _select_departures(rules, replay))
+                ):
                     if rules.rule or len(departures) == 1 or any(departure.step for departure in departures):
                         return departures
                     fallback = fallback or departures
     return fallback
 
 
-def _candidates(trace: Trace, spec: Spec) -> Iterator[OtherRules]:
+def _propose_other_rules(trace: Trace, spec: Spec) -> Iterator[OtherRules]:
     """Yield rules to try. The spec's own changes are undone first, so an inherited bug is blamed only if they are
     not.
     """
     traits = traits_of(spec.protocol_source)
     actions = {step.action for step in trace.steps}
-    fixes = list(traits.fixes(actions))
+    fixes = list(traits.known_fixes(actions))
     merged_features = (
         traits.merged_features()
     )  # the base merges these steps too: that is not the difference to look for
@@ -85,19 +89,19 @@ def _candidates(trace: Trace, spec: Spec) -> Iterator[OtherRules]:
     # File 0 is the spec as written, which differs only if it was changed after loading. File 1 is its base.
     for file in spec.document.files[0 if is_changed else 1 : 2]:
         with suppress(TidegaugeError):
-            base = at_bounds_of(trace, spec, file)
+            base = load_at_trace_bounds(trace, spec, file)
             if base and (source := base.protocol_source.with_settings(merged_features)) != spec.protocol_source:
-                inherited_fixes = {fix.name for fix in traits_of(source).fixes(actions)}
+                inherited_fixes = {fix.name for fix in traits_of(source).known_fixes(actions)}
                 yield from (fix for fix in fixes if fix.name not in inherited_fixes)
                 fixes = [fix for fix in fixes if fix.name in inherited_fixes]
                 yield OtherRules(f"{base.name} as written" if base.name == spec.name else base.name, source)
     yield from (*fixes, *traits.other_choices())
     if plain_kafka := traits.without_code(spec.document):
         yield OtherRules("Kafka", plain_kafka)
-    yield from _inherited(spec)
+    yield from _undo_inherited_changes(spec)
 
 
-def _inherited(spec: Spec) -> Iterator[OtherRules]:
+def _undo_inherited_changes(spec: Spec) -> Iterator[OtherRules]:
     """For a faulty base, yield the spec's rules without what its bases have changed since the nearest safe base."""
     changed_names: set[str] = set()
     for child, base in pairwise(map(load_spec, spec.document.files[1:])):
@@ -118,13 +122,13 @@ def _is_safe(spec: Spec) -> bool:
     return all(expectation.verdict is Verdict.HOLDS for expectation in spec.expect.values())
 
 
-def _decisive(rules: OtherRules, replay: Replay) -> list[Departure]:
+def _select_departures(rules: OtherRules, replay: CrossReplay) -> list[Departure]:
     """Return the steps that the rules refuse or take differently, or else the steps that they lack.
 
     Only a fix lacks a shipped action on purpose: a base may just leave out crashes.
     """
     trace = replay.trace
-    departures = list(_departures(rules, replay))
+    departures = list(_replay_for_departures(rules, replay))
     in_shared_actions = [
         departure for departure in departures if trace.steps[departure.number - 1].action in replay.other.action_named
     ]
@@ -132,7 +136,7 @@ def _decisive(rules: OtherRules, replay: Replay) -> list[Departure]:
         return [
             departure
             for departure in departures
-            if rules.rule or is_custom(trace.protocol, trace.steps[departure.number - 1])
+            if rules.rule or is_user_step(trace.protocol, trace.steps[departure.number - 1])
         ]
     # Of consecutive steps that could each have stopped the same later one, the last does the harm.
     blocking_pairs = {(departure.number, departure.blocked) for departure in in_shared_actions if departure.blocked}
@@ -148,7 +152,7 @@ def _decisive(rules: OtherRules, replay: Replay) -> list[Departure]:
     ]
 
 
-def _departures(rules: OtherRules, replay: Replay) -> Iterator[Departure]:
+def _replay_for_departures(rules: OtherRules, replay: CrossReplay) -> Iterator[Departure]:
     """Yield each step that the rules lack or refuse, or whose effect under them would alone prevent the violation.
 
     After a departure, the replay goes on with the trace's values of the shared variables.
@@ -159,21 +163,21 @@ def _departures(rules: OtherRules, replay: Replay) -> Iterator[Departure]:
         return
     for number, (trace_step, after) in enumerate(zip(trace.steps, trace.states[1:], strict=True), start=1):
         before = state
-        step = replay.counterpart(trace_step, state, after)
+        step = replay.find_counterpart(trace_step, state, after)
         if step is not None and enabled(step, state):
             state = apply(replay.other, step, state)
             changed_cells = (cell for cell, value in enumerate(after) if value != trace.states[number - 1][cell])
-            if replay.agree(after, state) or not replay.shared.keys() >= set(changed_cells):
+            if replay.states_agree(after, state) or not replay.shared.keys() >= set(changed_cells):
                 continue  # a variable that these rules lack may record the same fact in another way
-            blocked, is_violated = continued(trace, number, replay.as_own(state, after))
+            blocked, is_violated = replay_remaining_steps(trace, number, replay.as_own(state, after))
             if not is_violated:
                 yield Departure(rules, replay, number, before, step, state, blocked)
-        elif not replay.is_unseen(trace_step, state, after):
+        elif not replay.is_invisible_step(trace_step, state, after):
             yield Departure(rules, replay, number, before, step)
         state = replay.as_theirs(after, state)
 
 
-def continued(trace: Trace, number: int, state: State) -> tuple[int | None, bool]:
+def replay_remaining_steps(trace: Trace, number: int, state: State) -> tuple[int | None, bool]:
     """Take the steps after step `number` from another state.
 
     Return the number of the first disabled step, if any, and whether the property is still violated.

@@ -78,7 +78,7 @@ def follow(trace: Trace) -> tuple[list[Flight], list[tuple[Event | Note, ...]]]:
         try:
             telling.answer(
                 "following the messages",
-                _end,
+                _end_flights,
                 telling.anything,
                 (),
                 {"trace": trace, "number": number, "flying": in_flight},
@@ -90,14 +90,14 @@ def follow(trace: Trace) -> tuple[list[Flight], list[tuple[Event | Note, ...]]]:
             step_drawing = (*step_drawing, Note((), telling.remark(error)))
         ends = [flight for flight in in_flight if flight.ended is not None]
         before = in_flight
-        in_flight = _carried(in_flight, pending_messages, step_drawing, number)
+        in_flight = _match_flights(in_flight, pending_messages, step_drawing, number)
         for flight in before:
             if flight not in in_flight and flight.ended is None:
                 flight.ended = number
                 flight.is_lost = True
                 ends.append(flight)
         starts = [flight for flight in in_flight if flight not in before]
-        rows.append(tuple(_events(step_drawing, ends, starts, number)))
+        rows.append(tuple(_order_events(step_drawing, ends, starts, number)))
         flights |= dict.fromkeys((*(event.flight for event in rows[-1] if isinstance(event, Event)), *starts))
         for flight in (flight for flight in ends if not (flight.is_lost and before[flight].may_be_skipped)):
             flight.is_late = any(_overtakes(other, flight) for other in flights)
@@ -108,7 +108,7 @@ def follow(trace: Trace) -> tuple[list[Flight], list[tuple[Event | Note, ...]]]:
     return sorted((*flights, *declared), key=lambda flight: flight.sent), rows
 
 
-def _end(trace: Trace, number: int, in_flight: dict[Flight, InFlight]) -> None:
+def _end_flights(trace: Trace, number: int, in_flight: dict[Flight, InFlight]) -> None:
     """End the flights that a step receives or replaces."""
     if not in_flight:
         return
@@ -120,7 +120,7 @@ def _end(trace: Trace, number: int, in_flight: dict[Flight, InFlight]) -> None:
             flight.is_lost = not pending.arrives(*step_details)
 
 
-def _carried(
+def _match_flights(
     before: dict[Flight, InFlight],
     pending_messages: list[InFlight],
     step_drawing: Sequence[Message | Note],
@@ -145,7 +145,7 @@ def _carried(
     return in_flight
 
 
-def _events(
+def _order_events(
     step_drawing: Sequence[Message | Note], ends: list[Flight], starts: list[Flight], number: int
 ) -> Iterator[Event | Note]:
     """Yield a step's events. A message that the step draws is matched to a flight, or else is taken to arrive at

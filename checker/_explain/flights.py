@@ -11,7 +11,7 @@ from dataclasses import dataclass
 
 from tidegauge.checker._core.trace import Trace
 from tidegauge.model.language._internal.messages import RECEIVER, SENDER, networks
-from tidegauge.model.language._internal.traffic import Letter, Traffic, actors, contents, end_of, traffic
+from tidegauge.model.language._internal.traffic import Letter, Traffic, actors, count_messages, name_endpoint, traffic
 from tidegauge.model.language._internal.trees import message_text, shown_message
 from tidegauge.model.language.sequence_diagram import Message, Note
 
@@ -47,17 +47,19 @@ _Row = list[Event | Note]
 def declared_flights(trace: Trace) -> tuple[list[Flight], list[tuple[_Row, _Row]]]:
     """Return the flights, and for each step the events before and after those that the step draws itself."""
     protocol = trace.protocol
-    tracker = _Post(trace)
+    tracker = _FlightTracker(trace)
     if networks(protocol.variables):
-        initial = [letter for letter, copies in contents(protocol, trace.states[0]).items() for _ in range(copies)]
-        tracker.follow(0, Traffic([], [], initial, [], ""), ())
+        initial = [
+            letter for letter, copies in count_messages(protocol, trace.states[0]).items() for _ in range(copies)
+        ]
+        tracker.record_step(0, Traffic([], [], initial, [], ""), ())
         for number, step in enumerate(trace.steps, start=1):
             transition = protocol, step, trace.states[number - 1], trace.states[number]
-            tracker.follow(number, traffic(*transition), actors(*transition))
-    return tracker.finished(), tracker.rows
+            tracker.record_step(number, traffic(*transition), actors(*transition))
+    return tracker.finish_flights(), tracker.rows
 
 
-class _Post:
+class _FlightTracker:
     """Collects flights step by step. A missing sender or receiver is the step's first actor, or else the variable's
     name.
     """
@@ -65,18 +67,18 @@ class _Post:
     def __init__(self, trace: Trace) -> None:
         self._protocol = trace.protocol
         self.rows: list[tuple[_Row, _Row]] = [([], []) for _ in trace.states]
-        self._held: dict[Letter, list[Flight]] = {}  # one for each copy, the oldest first
+        self._in_network: dict[Letter, list[Flight]] = {}  # one for each copy, the oldest first
         self._flights: list[Flight] = []
 
-    def follow(self, number: int, step_traffic: Traffic, actors: tuple[str, ...]) -> None:
+    def record_step(self, number: int, step_traffic: Traffic, actors: tuple[str, ...]) -> None:
         # A fault of the network loses or duplicates a message, and delivers nothing.
         delivered = () if step_traffic.fault else (*step_traffic.received, *step_traffic.read)
         for letter in delivered:
-            receiver = end_of(self._protocol, letter, RECEIVER)
+            receiver = name_endpoint(self._protocol, letter, RECEIVER)
             if not receiver or receiver in actors or RECEIVER in letter.kind.ends:  # others only look at it
                 self._receive(number, letter, receiver or [*actors, letter.variable][0])
         for letter in step_traffic.removed:
-            flight = self._held[letter].pop(0)
+            flight = self._in_network[letter].pop(0)
             if flight.ended is None:
                 flight.ended = number
                 flight.is_lost = True
@@ -84,17 +86,17 @@ class _Post:
                     self.rows[number][1].append(Event(flight))
         for letter in step_traffic.sent:
             text = message_text(letter.kind, shown_message(letter.kind, letter.codes), without=(SENDER, RECEIVER))
-            sender = end_of(self._protocol, letter, SENDER) or [*actors, letter.variable][0]
-            flight = Flight(Message(sender, end_of(self._protocol, letter, RECEIVER), text), number)
+            sender = name_endpoint(self._protocol, letter, SENDER) or [*actors, letter.variable][0]
+            flight = Flight(Message(sender, name_endpoint(self._protocol, letter, RECEIVER), text), number)
             # a duplicate starts where the oldest copy did
             if step_traffic.fault:
-                flight = Flight(self._held[letter][0].message, self._held[letter][0].sent)
-            self._held.setdefault(letter, []).append(flight)
+                flight = Flight(self._in_network[letter][0].message, self._in_network[letter][0].sent)
+            self._in_network.setdefault(letter, []).append(flight)
             self._flights.append(flight)
 
     def _receive(self, number: int, letter: Letter, receiver: str) -> None:
         """A message that stays after its receipt may arrive again, and was not sent again."""
-        flight = self._held[letter][0]
+        flight = self._in_network[letter][0]
         if flight.ended is not None:
             flight = Flight(flight.message, flight.sent)
             self._flights.append(flight)
@@ -102,7 +104,7 @@ class _Post:
         flight.ended = number
         self.rows[number][0].append(Event(flight))
 
-    def finished(self) -> list[Flight]:
+    def finish_flights(self) -> list[Flight]:
         """Add the event that starts each flight, and return the flights that have a receiver.
 
         An arrow is labelled at its end, or at its start if it never ends. A message without a receiver becomes a note.

@@ -16,10 +16,10 @@ from tidegauge.checker._core.trace.reason import Reason
 from tidegauge.checker._core.trace.trace_file import StoredTrace
 from tidegauge.checker._explain.cause import Cause, cause_of
 from tidegauge.checker._explain.diagram import Diagram, diagram_of
-from tidegauge.checker._explain.record_history import RecordHistory, history_in, identity, record_history
+from tidegauge.checker._explain.record_history import RecordHistory, identity, read_record_history, record_history
 from tidegauge.checker._explain.story import heading
 from tidegauge.checker._explain.turning_point import turning_point, turning_text
-from tidegauge.checker.spec._internal.meaning import shown_name
+from tidegauge.checker.spec._internal.meaning import spec_display_name
 from tidegauge.model.language.drawing import Badge, CellText, Fact, Lane
 from tidegauge.model.language.evaluate import step_text
 from tidegauge.model.language.lanes import drawn
@@ -180,7 +180,7 @@ def timeline_of(trace: Trace, about: str) -> Timeline:
     """The frames of a trace of the spec called `about`."""
     timeline = without_diagram(trace, about)
     lanes = [drawn.lane for drawn in timeline.frames[0].lanes]
-    return replace(timeline, _diagram=diagram_of(trace, lanes, losses(timeline, trace)))
+    return replace(timeline, _diagram=diagram_of(trace, lanes, describe_log_damage(timeline, trace)))
 
 
 def without_diagram(trace: Trace, about: str) -> Timeline:
@@ -189,8 +189,8 @@ def without_diagram(trace: Trace, about: str) -> Timeline:
         heading=heading([trace], about),
         about=about,
         frames=(
-            _first(trace),
-            *(_later(trace, number, sentence) for number, sentence in enumerate(trace.sentences(), start=1)),
+            _build_initial_frame(trace),
+            *(_build_step_frame(trace, number, sentence) for number, sentence in enumerate(trace.sentences(), start=1)),
         ),
         predicate=trace.predicate.name,
         summary=trace.predicate.summary,
@@ -200,19 +200,19 @@ def without_diagram(trace: Trace, about: str) -> Timeline:
     )
 
 
-def with_attempt(timeline: Timeline, trace: Trace) -> Timeline:
+def with_recovery_attempt(timeline: Timeline, trace: Trace) -> Timeline:
     """Extend the frames of a stuck trace by an attempt to recover, and by a last frame for the step that is
     disabled.
     """
     if not trace._stall:
         return timeline
-    extended_trace = trace._attempted
+    extended_trace = trace._with_recovery_attempt
     disabled = trace._obstacle.disabled
     attempt_start = len(timeline.frames)
     frames = [
         *timeline.frames,
         *(
-            _later(extended_trace, number, sentence)
+            _build_step_frame(extended_trace, number, sentence)
             for number, sentence in enumerate(extended_trace.sentences(), start=1)
             if number >= attempt_start
         ),
@@ -223,7 +223,9 @@ def with_attempt(timeline: Timeline, trace: Trace) -> Timeline:
         lanes = tuple(DrawnLane(drawn_lane.lane) for drawn_lane in frames[-1].lanes)
         frames.append(Frame(len(frames), name, f"Stuck: {name} is disabled.", lanes, (), frames[-1].values))
         if diagram:
-            over = tuple(actor for actor in _actors(extended_trace, disabled) if actor in diagram.participants)[:1]
+            over = tuple(actor for actor in _guess_actors(extended_trace, disabled) if actor in diagram.participants)[
+                :1
+            ]
             diagram = replace(diagram, rows=(*diagram.rows, (Note(over, frames[-1].sentence),)))
     ending = (
         f"{timeline.ending} An attempt to recover begins with step {attempt_start}."
@@ -233,7 +235,7 @@ def with_attempt(timeline: Timeline, trace: Trace) -> Timeline:
     return replace(timeline, frames=tuple(frames), ending=ending, attempt=attempt_start, _diagram=diagram)
 
 
-def _actors(trace: Trace, step: Step) -> list[str]:
+def _guess_actors(trace: Trace, step: Step) -> list[str]:
     """Return who would take a further step, the likeliest first, by drawing the step as if it changed nothing."""
     parts = drawn_step(trace.protocol, step, trace.states[-1], trace.states[-1])
     names_in_notes = [name for part in parts if isinstance(part, Note) for name in part.over]
@@ -242,7 +244,7 @@ def _actors(trace: Trace, step: Step) -> list[str]:
 
 def timeline_of_stored(stored: StoredTrace) -> Timeline:
     """The frames of a stored trace, with everything that is known about it."""
-    timeline = with_attempt(timeline_of(stored.trace, shown_name(stored.spec)), stored.trace)
+    timeline = with_recovery_attempt(timeline_of(stored.trace, spec_display_name(stored.spec)), stored.trace)
     spec = stored.spec
     timeline = replace(timeline, title=spec.title, source=spec.source, notes=spec.notes, cause=cause_of(stored.trace))
     step, summary = key_step(stored.trace, timeline)
@@ -265,12 +267,12 @@ def lost_records(timeline: Timeline, trace: Trace | None = None) -> list[RecordH
     """The histories of the committed records that the violation concerns and that some log lacks at the end. They
     come from the states of the `trace` if its protocol says where records are, else from the lanes."""
     if trace is not None and trace.protocol._records:
-        return [history for record in sorted(followed(timeline)) if (history := history_in(trace, record))]
+        return [history for record in sorted(followed(timeline)) if (history := read_record_history(trace, record))]
     states = [[drawn.lane for drawn in frame.lanes] for frame in timeline.frames]
     return [history for record in sorted(followed(timeline)) if (history := record_history(record, states))]
 
 
-def losses(timeline: Timeline, trace: Trace) -> Iterator[tuple[str, str]]:
+def describe_log_damage(timeline: Timeline, trace: Trace) -> Iterator[tuple[str, str]]:
     """Yield the name of each log that the violation names, with how it diverges or which record it lacks.
 
     If the violation names no log, a record is reported only if all logs lack it.
@@ -283,7 +285,7 @@ def losses(timeline: Timeline, trace: Trace) -> Iterator[tuple[str, str]]:
         for drawn_lane in timeline.frames[-1].lanes
         if drawn_lane.lane.name in names
     }
-    if (offset := _offset(timeline.reason)) is not None:
+    if (offset := _find_failing_offset(timeline.reason)) is not None:
         cell_by_log = {name: cells[offset] for name, cells in logs.items() if offset < len(cells)}
         if len(set(map(identity, cell_by_log.values()))) > 1:
             for name, cell in cell_by_log.items():
@@ -309,10 +311,10 @@ def followed(timeline: Timeline) -> frozenset[str]:
     records = {
         identity(cell) for frame in timeline.frames for cell in _cells(frame.lanes) if cell.text in mentioned_values
     }
-    return frozenset(records) or _at_offset(timeline, timeline.reason)
+    return frozenset(records) or _find_records_at_offset(timeline, timeline.reason)
 
 
-def _offset(reason: Reason) -> int | None:
+def _find_failing_offset(reason: Reason) -> int | None:
     return next(
         (
             int(binding.shown)
@@ -323,11 +325,11 @@ def _offset(reason: Reason) -> int | None:
     )
 
 
-def _at_offset(timeline: Timeline, reason: Reason) -> frozenset[str]:
+def _find_records_at_offset(timeline: Timeline, reason: Reason) -> frozenset[str]:
     """Return the records that were last at the failing offset, in the lanes that the reason names or else in any
     lane.
     """
-    offset = _offset(reason)
+    offset = _find_failing_offset(reason)
     if offset is None:
         return frozenset()
     names = {binding.shown for binding in reason.bindings}
@@ -343,12 +345,12 @@ def _cells(lanes: Iterable[DrawnLane]) -> Iterator[CellText]:
     return (cell for drawn in lanes for cell in drawn.track)
 
 
-def _first(trace: Trace) -> Frame:
+def _build_initial_frame(trace: Trace) -> Frame:
     lanes = tuple(DrawnLane(lane) for lane in drawn(trace.protocol, trace.states[0]))
     return Frame(0, "", START, lanes, (), tuple(show_state(trace.protocol, trace.states[0], _declared=True)))
 
 
-def _later(trace: Trace, number: int, sentence: str) -> Frame:
+def _build_step_frame(trace: Trace, number: int, sentence: str) -> Frame:
     before = trace.states[number - 1]
     after = trace.states[number]
     old_lanes = {lane.name: lane for lane in drawn(trace.protocol, before)}
@@ -362,12 +364,14 @@ def _later(trace: Trace, number: int, sentence: str) -> Frame:
         changes=differences(trace.protocol, before, after),
         values=tuple(show_state(trace.protocol, after, _declared=True)),
         arrows=tuple(
-            _arrows(drawn_step(trace.protocol, step, before, after), [drawn_lane.lane.name for drawn_lane in lanes])
+            _build_arrows(
+                drawn_step(trace.protocol, step, before, after), [drawn_lane.lane.name for drawn_lane in lanes]
+            )
         ),
     )
 
 
-def _arrows(step: Sequence[Drawn], names: Sequence[str]) -> Iterator[Arrow]:
+def _build_arrows(step: Sequence[Drawn], names: Sequence[str]) -> Iterator[Arrow]:
     """Yield an arrow for each message between two different participants that have lanes."""
     positions = {name.casefold(): position for position, name in enumerate(names)}
     for message in step:

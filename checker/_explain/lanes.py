@@ -44,28 +44,32 @@ class Lanes:
 
     def __init__(self, trace: Trace | Timeline, width: int, full: bool = False) -> None:
         self._timeline = trace if isinstance(trace, Timeline) else without_diagram(trace, "")
-        self._first = 0 if isinstance(trace, Timeline) or not trace.steps else 1
-        self._followed = followed(self._timeline)
+        self._first_drawn_frame = 0 if isinstance(trace, Timeline) or not trace.steps else 1
+        self._affected_records = followed(self._timeline)
         self._full = full
-        self._sizes = _sizes(self._timeline, width)
+        self._sizes = _measure_lanes(self._timeline, width)
 
     def __call__(self, number: int, margin: str) -> Iterator[Line]:
         if number == 0:
             yield from self.legend()
-        if number >= self._first:
+        if number >= self._first_drawn_frame:
             yield from self.rows(number, margin)
 
     def rows(self, number: int, margin: str) -> Iterator[Line]:
         """The lanes after a step alone."""
         before = {drawn.lane.name: drawn.lane for drawn in self._timeline.frames[max(0, number - 1)].lanes}
-        for drawn in self._chosen(self._timeline.frames[number], before):
-            yield from _Row(drawn, before[drawn.lane.name], self._sizes, self._followed).lines(margin)
+        for drawn in self._select_lanes(self._timeline.frames[number], before):
+            yield from _Row(drawn, before[drawn.lane.name], self._sizes, self._affected_records).lines(margin)
 
-    def _chosen(self, frame: Frame, before: dict[str, Lane]) -> list[DrawnLane]:
+    def _select_lanes(self, frame: Frame, before: dict[str, Lane]) -> list[DrawnLane]:
         log_lanes = [drawn for drawn in frame.lanes if drawn.lane.cells is not None]
         if self._full or frame is self._timeline.frames[-1]:
             return log_lanes
-        return [drawn for drawn in log_lanes if _leads(drawn) or _look(drawn.lane) != _look(before[drawn.lane.name])]
+        return [
+            drawn
+            for drawn in log_lanes
+            if _is_leader(drawn) or _get_appearance(drawn.lane) != _get_appearance(before[drawn.lane.name])
+        ]
 
     def legend(self) -> Iterator[Line]:
         """What the signs mean, as far as they occur."""
@@ -80,19 +84,19 @@ class Lanes:
         if any(lane.width < self._timeline.width for lane in drawn):
             signs.append("· empty")
         signs += [f"{sign} {meaning}" for sign, meaning in self._timeline.signs]
-        names = sorted(self._followed)
+        names = sorted(self._affected_records)
         affected_entry = [f"[ ] affected: {listed(names)}"] if 0 < len(names) <= NAMED else []
         text = ", ".join((*signs, *affected_entry))
         yield from wrapped(f"Legend: {text}." if text else "", self._sizes.width, Style.FAINT)
         yield BLANK
 
 
-def _look(lane: Lane) -> tuple[object, ...]:
+def _get_appearance(lane: Lane) -> tuple[object, ...]:
     """Return the parts of a lane that are drawn here. Its other values are listed among the step's changes."""
     return lane.cells, lane.marks, lane.badges, lane.dimmed
 
 
-def _leads(drawn: DrawnLane) -> bool:
+def _is_leader(drawn: DrawnLane) -> bool:
     return any(badge.role is Role.LEADER for badge in drawn.lane.badges)
 
 
@@ -111,18 +115,18 @@ class _Sizes:
     signs: int
 
 
-def _sizes(timeline: Timeline, width: int) -> _Sizes:
+def _measure_lanes(timeline: Timeline, width: int) -> _Sizes:
     lanes = [drawn for frame in timeline.frames for drawn in frame.lanes if drawn.lane.cells is not None]
     return _Sizes(
         width=width,
         name=max((len(drawn.lane.name) for drawn in lanes), default=0),
-        block=max((len(_text(cell)) for drawn in lanes for cell in drawn.track), default=0),
+        block=max((len(_format_block(cell)) for drawn in lanes for cell in drawn.track), default=0),
         slots=timeline.width,
         signs=min(len(MARKS), max((len(drawn.lane.marks) for drawn in lanes), default=0)),
     )
 
 
-def _text(cell: CellText) -> str:
+def _format_block(cell: CellText) -> str:
     return f"{identity(cell)}{cell.mark}"
 
 
@@ -131,7 +135,7 @@ class _Row:
     drawn: DrawnLane
     before: Lane
     sizes: _Sizes
-    followed: frozenset[str]
+    affected_records: frozenset[str]
 
     def lines(self, margin: str) -> Iterator[Line]:
         """Yield the log, on several lines if it is too long for one, with the badges beside or below it."""
@@ -140,25 +144,25 @@ class _Row:
         heads = [plain(margin), self._styled(f"{self.drawn.lane.name:{self.sizes.name}}  ", Style.PLAIN)]
         starts = range(0, self.sizes.slots, per_line) or range(1)
         for start in starts[:-1]:
-            yield _line([*heads, *self._part(start, start + per_line)])
+            yield _join_pieces([*heads, *self._draw_range(start, start + per_line)])
             heads = [plain(" " * indent)]
-        yield from self._with_badges([*heads, *self._part(starts[-1], self.sizes.slots)], " " * indent)
+        yield from self._with_badges([*heads, *self._draw_range(starts[-1], self.sizes.slots)], " " * indent)
 
-    def _part(self, start: int, end: int) -> Iterator[Piece]:
+    def _draw_range(self, start: int, end: int) -> Iterator[Piece]:
         for position in range(start, end):
-            yield from self._signs(position)
-            yield from self._slot(position)
+            yield from self._draw_marks(position)
+            yield from self._draw_slot(position)
         if end == self.sizes.slots:
-            yield from self._signs(end)
+            yield from self._draw_marks(end)
 
-    def _signs(self, position: int) -> Iterator[Piece]:
+    def _draw_marks(self, position: int) -> Iterator[Piece]:
         marks = self.drawn.lane.marks[: self.sizes.signs]
         for row, mark in enumerate(marks):
             style = Style.CHANGED if row in self.drawn.moved_marks else Style.PLAIN
             yield self._styled(MARKS[row], style) if mark.offset == position else plain(" ")
         yield plain(" " * (self.sizes.signs - len(marks)))
 
-    def _slot(self, position: int) -> Iterator[Piece]:
+    def _draw_slot(self, position: int) -> Iterator[Piece]:
         track = self.drawn.track  # the log, followed by the records that the step removed
         width = self.sizes.block + 1
         if position >= len(track):
@@ -172,10 +176,10 @@ class _Row:
         else:
             sign = "+" if self._is_new(position, cell) else " "
             style = BLOCKS[cell.colour % len(BLOCKS)] if cell.note else Style.PLAIN
-        left, right = ("[", "]") if identity(cell) in self.followed else ("", "")
+        left, right = ("[", "]") if identity(cell) in self.affected_records else ("", "")
         bracket_style = Style.FOLLOWED if left else Style.PLAIN
         yield left or " ", bracket_style
-        yield self._styled(f"{sign}{_text(cell):{width - 1}}", style)
+        yield self._styled(f"{sign}{_format_block(cell):{width - 1}}", style)
         yield right or " ", bracket_style
 
     def _is_new(self, position: int, cell: CellText) -> bool:
@@ -188,9 +192,9 @@ class _Row:
         length = sum(len(text) for text, _ in (*track, *badges)) + 2
         if not badges or length <= self.sizes.width:
             gap = [plain("  ")] if badges else []
-            yield _line([*track, *gap, *badges])
+            yield _join_pieces([*track, *gap, *badges])
             return
-        yield _line(track)
+        yield _join_pieces(track)
         badge_text = "".join(text for text, _ in badges)
         if len(indent + badge_text) <= self.sizes.width:
             yield Line((plain(indent), *badges))
@@ -211,7 +215,7 @@ class _Row:
         return text, Style.FAINT if is_dim else style
 
 
-def _line(pieces: list[Piece]) -> Line:
+def _join_pieces(pieces: list[Piece]) -> Line:
     """The pieces without blanks at the end."""
     visible_pieces = [piece for piece in pieces if piece[0]]
     while visible_pieces and not visible_pieces[-1][0].strip():

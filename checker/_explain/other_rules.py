@@ -11,7 +11,7 @@ from contextlib import suppress
 from dataclasses import replace
 from pathlib import Path
 
-from tidegauge.checker._core.trace.own_lines import Beside
+from tidegauge.checker._core.trace.kafka_comparison import Beside
 from tidegauge.checker._core.trace.trace import Trace, replay
 from tidegauge.checker.spec import Spec, load_spec
 from tidegauge.checker.spec._internal.choice import traits_of
@@ -20,7 +20,7 @@ from tidegauge.model.language.evaluate import apply, enabled, step_text, success
 from tidegauge.model.language.protocol import Protocol, State, Step
 
 
-class Replay(Beside):
+class CrossReplay(Beside):
     """A trace paired with another protocol. `shared` maps positions in the trace's states to those in the other's
     states.
     """
@@ -28,21 +28,21 @@ class Replay(Beside):
     def __init__(self, trace: Trace, other: Protocol) -> None:
         super().__init__(trace.protocol, other)
         self.trace = trace
-        self.start = next((state for state in other.initial if self.agree(trace.states[0], state)), None)
+        self.start = next((state for state in other.initial if self.states_agree(trace.states[0], state)), None)
 
-    def agree(self, own: State, other_state: State) -> bool:
-        return all(own[cell] == other_state[other_cell] for cell, other_cell in self.shared.items())
+    def states_agree(self, trace_state: State, other_state: State) -> bool:
+        return all(trace_state[cell] == other_state[other_cell] for cell, other_cell in self.shared.items())
 
-    def counterpart(self, own: Step, state: State, after: State) -> Step | None:
+    def find_counterpart(self, trace_step: Step, state: State, after: State) -> Step | None:
         """The other's step of that name or, for a custom action, one that leads from `state` to the trace's `after`."""
-        if own.action in self.other.action_named:
-            return self.twin(own)
-        steps = successors(self.other, state) if is_custom(self.trace.protocol, own) else ()
-        return next((step for step, other_state in steps if self.agree(after, other_state)), None)
+        if trace_step.action in self.other.action_named:
+            return self.twin(trace_step)
+        steps = successors(self.other, state) if is_user_step(self.trace.protocol, trace_step) else ()
+        return next((step for step, other_state in steps if self.states_agree(after, other_state)), None)
 
-    def is_unseen(self, own: Step, state: State, after: State) -> bool:
+    def is_invisible_step(self, trace_step: Step, state: State, after: State) -> bool:
         """Whether the other rules lack both the action and the variables that it changes."""
-        return own.action not in self.other.action_named and self.agree(after, state)
+        return trace_step.action not in self.other.action_named and self.states_agree(after, state)
 
     def violates_too(self) -> bool:
         """Whether the same steps violate the other protocol's invariant of that name."""
@@ -51,8 +51,8 @@ class Replay(Beside):
             return False
         state, steps = self.start, []
         for trace_step, after in zip(self.trace.steps, self.trace.states[1:], strict=True):
-            if not self.is_unseen(trace_step, state, after):
-                step = self.counterpart(trace_step, state, after)
+            if not self.is_invisible_step(trace_step, state, after):
+                step = self.find_counterpart(trace_step, state, after)
                 if step is None or not enabled(step, state):
                     return False
                 state = apply(self.other, step, state)
@@ -60,22 +60,24 @@ class Replay(Beside):
         return replay(self.other, predicate, self.start, steps).is_counterexample
 
 
-def is_custom(protocol: Protocol, step: Step) -> bool:
+def is_user_step(protocol: Protocol, step: Step) -> bool:
     place = protocol.action_named[step.action].place
     return place is None or not place.is_ours
 
 
-def beside(trace: Trace, other: Spec) -> Replay:
+def pair_trace_with_spec(trace: Trace, other: Spec) -> CrossReplay:
     """Prepare a replay. To save time, build only the trace's steps where possible: any step may stand in for a
     user's step.
     """
     protocol = trace.protocol
     excerpt = None
-    if not (other.code or other.queries or other.unbounded or any(is_custom(protocol, step) for step in trace.steps)):
+    if not (
+        other.code or other.queries or other.unbounded or any(is_user_step(protocol, step) for step in trace.steps)
+    ):
         excerpt = traits_of(other.protocol_source).excerpt(
             trace.predicate.name, {step_text(protocol, step) for step in trace.steps}
         )
-    return Replay(trace, excerpt if excerpt and excerpt.invariants else other.full_protocol())
+    return CrossReplay(trace, excerpt if excerpt and excerpt.invariants else other.full_protocol())
 
 
 def also_in_base(trace: Trace | None, spec: Spec) -> str | None:
@@ -85,13 +87,13 @@ def also_in_base(trace: Trace | None, spec: Spec) -> str | None:
         with suppress(TidegaugeError):
             # File 0 is the spec as written, and file 1 is its base.
             files = spec.document.files[0 if spec.changed_features else 1 : 2]
-            others = (at_bounds_of(trace, spec, file) for file in files)
-            if all(other_spec and beside(trace, other_spec).violates_too() for other_spec in others):
+            others = (load_at_trace_bounds(trace, spec, file) for file in files)
+            if all(other_spec and pair_trace_with_spec(trace, other_spec).violates_too() for other_spec in others):
                 return spec.document.base
     return None
 
 
-def at_bounds_of(trace: Trace, spec: Spec, file: Path) -> Spec | None:
+def load_at_trace_bounds(trace: Trace, spec: Spec, file: Path) -> Spec | None:
     """The spec in a file, at the bounds of a trace of `spec`. None if the two specs differ only in their bounds."""
     loaded_spec = load_spec(file)
     trace_spec = spec._resized(dict(trace.bounds))

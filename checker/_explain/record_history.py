@@ -57,14 +57,14 @@ def record_history(record: str, states: Sequence[Sequence[Lane]]) -> RecordHisto
     """The history of `record` as the lanes draw it, for a protocol that does not say where its records are."""
     logs = [lanes for lanes in zip(*states, strict=False) if lanes[0].cells is not None]
     logs = [lanes for lanes in logs if lanes[0].marks] or logs  # unlike a log, a consumer has no high watermark
-    statuses = [{status for lane in state for status in _statuses(lane, record)} for state in states]
+    statuses = [{status for lane in state for status in _read_statuses(lane, record)} for state in states]
     holdings = {
         lanes[0].name: [(record in map(identity, lane.cells or ()), lane.dimmed) for lane in lanes] for lanes in logs
     }
-    return _history(record, statuses, holdings)
+    return _build_history(record, statuses, holdings)
 
 
-def history_in(trace: Trace, record: str) -> RecordHistory | None:
+def read_record_history(trace: Trace, record: str) -> RecordHistory | None:
     """The history of `record`, named as in the lanes, from the states of a protocol that says where its records are."""
     record_conditions = trace.protocol._records().get(record.split()[0]) if trace.protocol._records else None
     if record_conditions is None:
@@ -80,22 +80,22 @@ def history_in(trace: Trace, record: str) -> RecordHistory | None:
         ]
         for name, stored in record_conditions.stored.items()
     }
-    return _history(record, statuses, holdings)
+    return _build_history(record, statuses, holdings)
 
 
-def _history(record: str, statuses: Sequence[set[str]], held: Mapping[str, _Holding]) -> RecordHistory | None:
+def _build_history(record: str, statuses: Sequence[set[str]], holdings: Mapping[str, _Holding]) -> RecordHistory | None:
     """None if the record was never acknowledged or committed, or if it ends up in every log."""
-    if all(holding[-1][0] for holding in held.values()):
+    if all(holding[-1][0] for holding in holdings.values()):
         return None
     for status in ("acknowledged", "committed"):
         for step in (step for step, step_statuses in enumerate(statuses) if status in step_statuses):
             return RecordHistory(
-                record, status, step, {name: tuple(_copies(holding)) for name, holding in held.items()}
+                record, status, step, {name: tuple(_find_copies(holding)) for name, holding in holdings.items()}
             )
     return None
 
 
-def _statuses(lane: Lane, record: str) -> Iterator[str]:
+def _read_statuses(lane: Lane, record: str) -> Iterator[str]:
     for offset, cell in enumerate(lane.cells or ()):
         if identity(cell) == record:
             yield cell.meaning
@@ -103,7 +103,7 @@ def _statuses(lane: Lane, record: str) -> Iterator[str]:
                 yield "committed"
 
 
-def _copies(holding: _Holding) -> Iterator[Copy]:
+def _find_copies(holding: _Holding) -> Iterator[Copy]:
     """Yield each unbroken stay of the record in one log. It ends in a crash if the replica goes down in the same
     step.
     """

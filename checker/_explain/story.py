@@ -75,7 +75,7 @@ def tell(
     gives for a step appear below its sentence. Raises `UsageError` if `telling` asks for steps or variables that the
     trace does not have.
     """
-    return tuple(_Story(traces, about, within, telling, aside).lines())
+    return tuple(_TracePrinter(traces, about, within, telling, aside).lines())
 
 
 def tell_briefly(trace: Trace, width: int) -> Iterator[Line]:
@@ -97,13 +97,13 @@ def same_story(one: Trace, other: Trace) -> bool:
     return (one.states, one.steps, one.ending) == (other.states, other.steps, other.ending)
 
 
-class _Story:
+class _TracePrinter:
     def __init__(self, traces: Sequence[Trace], about: str, within: str, telling: Telling, aside: Aside) -> None:
         self.trace = traces[0]
         self._traces = traces
-        self._about = about
-        self._within = within
-        self._telling = telling
+        self._spec_name = about
+        self._bounds_text = within
+        self._options = telling
         self._aside = aside
         self._width = max(telling.width, NARROWEST)
         self._number_width = max(2, len(str(len(self.trace.steps))))
@@ -111,21 +111,21 @@ class _Story:
 
     def lines(self) -> Iterator[Line]:
         first, last = self._range
-        yield from wrapped(heading(self._traces, self._about), self._width, Style.HEADING)
-        yield from wrapped(self._within, self._width, Style.FAINT)
+        yield from wrapped(heading(self._traces, self._spec_name), self._width, Style.HEADING)
+        yield from wrapped(self._bounds_text, self._width, Style.FAINT)
         yield BLANK
         yield from self._aside(0, "")
-        if first <= 1 and (self._telling.full or not self.trace.steps):
-            yield from self._initial()
-        yield from self._left_out(1, first - 1)
+        if first <= 1 and (self._options.full or not self.trace.steps):
+            yield from self._format_initial_state()
+        yield from self._note_omitted_steps(1, first - 1)
         for number in range(first, last + 1):
             if self.trace.loop == number - 1:
                 yield line("Cycle:", Style.HEADING)
-            yield from self._step(number)
-        yield from self._left_out(last + 1, len(self.trace.steps))
+            yield from self._format_step(number)
+        yield from self._note_omitted_steps(last + 1, len(self.trace.steps))
         if last == len(self.trace.steps):
             yield from wrapped(self.trace.ending, self._width, Style.HEADING)
-            yield from self._reasons()
+            yield from self._explain_violations()
 
     # Steps
 
@@ -137,9 +137,9 @@ class _Story:
     def _range(self) -> tuple[int, int]:
         """The first and the last step to print."""
         count = len(self.trace.steps)
-        if self._telling.steps is None:
+        if self._options.steps is None:
             return 1, count
-        first, last = self._telling.steps
+        first, last = self._options.steps
         if not 1 <= first <= last or first > count:
             raise UsageError(
                 f"the trace has no steps {first}..{last}; it has {count}",
@@ -147,50 +147,50 @@ class _Story:
             )
         return first, min(last, count)
 
-    def _left_out(self, first: int, last: int) -> Iterator[Line]:
+    def _note_omitted_steps(self, first: int, last: int) -> Iterator[Line]:
         if first <= last:
             which = f"step {first} is" if first == last else f"steps {first} to {last} are"
             yield line(f"({which} left out)", Style.FAINT)
 
-    def _initial(self) -> Iterator[Line]:
-        yield Line((self._numbered(0), ("Initially:", Style.PLAIN)))
-        yield from self._rows([Change(path, value, value) for path, value in self._shown(0)])
+    def _format_initial_state(self) -> Iterator[Line]:
+        yield Line((self._format_step_number(0), ("Initially:", Style.PLAIN)))
+        yield from self._format_changes([Change(path, value, value) for path, value in self._list_values(0)])
 
-    def _step(self, number: int) -> Iterator[Line]:
+    def _format_step(self, number: int) -> Iterator[Line]:
         head, *rest = wrap(self._sentences[number - 1], self._width, " " * (self._number_width + 2))
-        yield Line((self._numbered(number), (head.lstrip(), Style.PLAIN)))
+        yield Line((self._format_step_number(number), (head.lstrip(), Style.PLAIN)))
         yield from map(line, rest)
         yield from self._aside(number, self._margin)
-        pairs = zip(self._shown(number - 1), self._shown(number), strict=True)
+        pairs = zip(self._list_values(number - 1), self._list_values(number), strict=True)
         rows = [Change(path, old, new) for (path, old), (_, new) in pairs]
         changes = differences(self.trace.protocol, *self.trace.states[number - 1 : number + 1])
-        yield from self._rows(rows if self._telling.full else list(changes))
+        yield from self._format_changes(rows if self._options.full else list(changes))
 
-    def _numbered(self, number: int) -> tuple[str, Style]:
+    def _format_step_number(self, number: int) -> tuple[str, Style]:
         return f"{number:{self._number_width}}  ", Style.FAINT
 
-    def _shown(self, number: int) -> list[tuple[str, str]]:
+    def _list_values(self, number: int) -> list[tuple[str, str]]:
         return show_state(self.trace.protocol, self.trace.states[number], _declared=True)
 
     # Variables
 
-    def _rows(self, rows: list[Change]) -> Iterator[Line]:
+    def _format_changes(self, rows: list[Change]) -> Iterator[Line]:
         """Yield a row for each variable that passes the filters, and say how many changes are hidden."""
-        visible_rows = [row for row in rows if self._is_wanted(row.path)]
+        visible_rows = [row for row in rows if self._passes_filters(row.path)]
         width = max((len(row.path) for row in visible_rows), default=0)
         for row in visible_rows:
-            yield from self._row(row, f"{self._margin}{row.path:{width}}  ")
+            yield from self._format_change(row, f"{self._margin}{row.path:{width}}  ")
         if not rows:
             yield line("(nothing changes)", Style.FAINT, self._margin)
-        elif len(visible_rows) < len(rows) and not self._telling.full:
+        elif len(visible_rows) < len(rows) and not self._options.full:
             yield line(f"({len(rows) - len(visible_rows)} more not shown)", Style.FAINT, self._margin)
 
-    def _row(self, row: Change, margin: str) -> Iterator[Line]:
+    def _format_change(self, row: Change, margin: str) -> Iterator[Line]:
         """A change that is too wide for one line continues below, with less indentation if necessary."""
         path = (margin, Style.FAINT)
         arrow = ("-> ", Style.FAINT)
         if row.before == row.after:
-            yield from self._value((path,), row.after, Style.PLAIN)
+            yield from self._format_value((path,), row.after, Style.PLAIN)
         elif len(f"{margin}{row.before} -> {row.after}") <= self._width:
             yield Line((path, (f"{row.before} ", Style.FAINT), arrow, (row.after, Style.CHANGED)))
         else:
@@ -199,28 +199,30 @@ class _Story:
                 yield line(row.path, Style.FAINT, self._margin)
                 below = f"{self._margin}  "
                 path = (below, Style.PLAIN)
-            yield from self._value((path,), row.before, Style.FAINT)
-            yield from self._value(((below, Style.PLAIN), arrow), row.after, Style.CHANGED)
+            yield from self._format_value((path,), row.before, Style.FAINT)
+            yield from self._format_value(((below, Style.PLAIN), arrow), row.after, Style.CHANGED)
 
-    def _value(self, head: tuple[tuple[str, Style], ...], text: str, style: Style) -> Iterator[Line]:
+    def _format_value(self, head: tuple[tuple[str, Style], ...], text: str, style: Style) -> Iterator[Line]:
         """Yield a value after its head. Only a set of messages is wrapped, since it can be of any length."""
         indent = " " * sum(len(head_text) for head_text, _ in head)
         first_line, *rest = wrap(text, self._width, indent) if text.startswith(("{(", "{…")) else [text]
         yield Line((*head, (first_line.lstrip(), style)))
         yield from (line(continuation, style) for continuation in rest)
 
-    def _is_wanted(self, path: str) -> bool:
+    def _passes_filters(self, path: str) -> bool:
         shown, hidden = self._globs
         return (not shown or any(glob.match(path) for glob in shown)) and not any(glob.match(path) for glob in hidden)
 
     @cached_property
     def _globs(self) -> tuple[list[re.Pattern[str]], list[re.Pattern[str]]]:
-        paths = [path for path, _ in self._shown(0)]
-        return [_glob(g, paths) for g in self._telling.show], [_glob(g, paths) for g in self._telling.hide]
+        paths = [path for path, _ in self._list_values(0)]
+        return [_compile_glob(g, paths) for g in self._options.show], [
+            _compile_glob(g, paths) for g in self._options.hide
+        ]
 
     # Reasons
 
-    def _reasons(self) -> Iterator[Line]:
+    def _explain_violations(self) -> Iterator[Line]:
         printed: list[Reason] = []
         if not self.trace.is_counterexample:
             return
@@ -230,20 +232,22 @@ class _Story:
             if reason in printed:
                 yield line(f"{trace.predicate.name} fails for the same reason.", Style.HEADING)
             else:
-                yield from self._reason(trace, reason)
+                yield from self._explain_violation(trace, reason)
                 printed.append(reason)
 
-    def _reason(self, trace: Trace, reason: Reason) -> Iterator[Line]:
+    def _explain_violation(self, trace: Trace, reason: Reason) -> Iterator[Line]:
         yield from wrapped(f"Why {trace.predicate.name} fails here", self._width, Style.HEADING)
-        yield from self._labelled("property", [trace.predicate.summary])
-        yield from self._labelled("fails for", [reason.bindings_text])
-        yield from self._labelled("failing", [reason.condition, reason.where])
-        yield from self._labelled("false", [reason.comparison])
-        yield from self._labelled("missing", reason.missing)
+        yield from self._format_labelled("property", [trace.predicate.summary])
+        yield from self._format_labelled("fails for", [reason.bindings_text])
+        yield from self._format_labelled("failing", [reason.condition, reason.where])
+        yield from self._format_labelled("false", [reason.comparison])
+        yield from self._format_labelled("missing", reason.missing)
         width = max((len(reading.path) for reading in reason.readings), default=0)
-        yield from self._labelled("values", [f"{reading.path:{width}}  {reading.value}" for reading in reason.readings])
+        yield from self._format_labelled(
+            "values", [f"{reading.path:{width}}  {reading.value}" for reading in reason.readings]
+        )
 
-    def _labelled(self, label: str, texts: Iterable[str]) -> Iterator[Line]:
+    def _format_labelled(self, label: str, texts: Iterable[str]) -> Iterator[Line]:
         lines = [line_text for text in texts for line_text in wrap(text, self._width, " " * 12)]
         for position, text in enumerate(lines):
             head = "" if position else label
@@ -253,10 +257,10 @@ class _Story:
 def heading(traces: Sequence[Trace], about: str) -> str:
     """`WeakIsr and StrongIsr are violated in published/kip-279, by the same 10 steps.`"""
     caveat = " A shorter trace may exist." if traces[0]._may_be_long and traces[0].steps else ""
-    return _heading(traces, about) + caveat
+    return _summarise_traces(traces, about) + caveat
 
 
-def _heading(traces: Sequence[Trace], about: str) -> str:
+def _summarise_traces(traces: Sequence[Trace], about: str) -> str:
     count = len(traces[0].steps)
     # steps with no property to violate or reach
     if traces[0].is_walk:
@@ -266,7 +270,7 @@ def _heading(traces: Sequence[Trace], about: str) -> str:
     names = listed([trace.predicate.name for trace in traces])
     # a liveness property
     if traces[0].is_about_runs:
-        return f"{names} {agreeing(len(traces), 'are')} violated in {about}: {_course(traces[0])}."
+        return f"{names} {agreeing(len(traces), 'are')} violated in {about}: {_describe_liveness_failure(traces[0])}."
     if not traces[0].is_counterexample:
         return f"{names} {agreeing(len(traces), 'are')} reached in {about}, in {steps_text(count)}."
     are = agreeing(len(traces), "are")
@@ -275,7 +279,7 @@ def _heading(traces: Sequence[Trace], about: str) -> str:
     return f"{names} {are} violated in {about}, {'in' if len(traces) == 1 else 'by the same'} {steps_text(count)}."
 
 
-def _course(trace: Trace) -> str:
+def _describe_liveness_failure(trace: Trace) -> str:
     """`after 4 steps, a cycle of 2 steps can repeat forever`."""
     loop = trace.loop
     last = len(trace.steps)
@@ -290,7 +294,7 @@ def _course(trace: Trace) -> str:
     )
 
 
-def _glob(pattern: str, paths: Sequence[str]) -> re.Pattern[str]:
+def _compile_glob(pattern: str, paths: Sequence[str]) -> re.Pattern[str]:
     """A glob over variables: `*` and `?` as usual, brackets as they stand; a whole variable stands for its parts.
 
     Raises `UsageError` for one that fits no variable: it would hide or show nothing, silently.

@@ -39,9 +39,9 @@ def turning_point(trace: Trace, most_states: int = MOST_STATES) -> TurningPoint 
     if isinstance(trace.predicate, StepInvariant):  # the last step is the violation itself
         return None
     try:
-        turning_step = _computed(trace, most_states)
-    except (_TooMany, ModelFault):  # a model error off the trace is irrelevant here
-        changing_step = _last_change(trace)
+        turning_step = _search_turning_step(trace, most_states)
+    except (_StateLimitReached, ModelFault):  # a model error off the trace is irrelevant here
+        changing_step = _find_last_change(trace)
         return TurningPoint(changing_step, False) if changing_step else None
     return TurningPoint(turning_step, True) if turning_step else None
 
@@ -54,68 +54,68 @@ def turning_text(turning: TurningPoint, trace: Trace) -> str:
     return f"Turning point: after step {turning.step}, every continuation within the bounds violates {name}."
 
 
-class _TooMany(Exception):
+class _StateLimitReached(Exception):
     """More states than may be looked at."""
 
 
-def _computed(trace: Trace, most_states: int) -> int:
+def _search_turning_step(trace: Trace, most_states: int) -> int:
     """The first step after which the violation is unavoidable, or 0 if it always was. Searches from the end: what is
     unavoidable after one step is unavoidable after the next."""
-    search = _Search(trace, most_states)
+    search = _EscapeSearch(trace, most_states)
     for number in range(len(trace.steps) - 1, -1, -1):
         if search.has_way_out(trace.states[number]):
             return number + 1
     return 0
 
 
-class _Search:
+class _EscapeSearch:
     """Depth-first, since most continuations that avoid the violation are short. States from which it is unavoidable are
     remembered between calls."""
 
     def __init__(self, trace: Trace, most_states: int) -> None:
         self._protocol = trace.protocol
         self._invariant = trace.predicate.expr
-        self._lost: set[State] = set()
-        self._left = most_states
+        self._doomed_states: set[State] = set()
+        self._states_left = most_states
 
     def has_way_out(self, start: State) -> bool:
         """Whether some continuation of `start` never violates the invariant. Raises `_StateLimitReached`."""
-        if self._is_lost(start):
+        if self._is_doomed(start):
             return False
-        path: list[tuple[State, Iterator[State]]] = [self._opened(start)]
+        path: list[tuple[State, Iterator[State]]] = [self._expand_state(start)]
         on_path = {start}
         while path:
             state, untried_successors = path[-1]
-            after = next((successor for successor in untried_successors if not self._is_lost(successor)), None)
+            after = next((successor for successor in untried_successors if not self._is_doomed(successor)), None)
             if after is None:
-                self._lost.add(state)
+                self._doomed_states.add(state)
                 on_path.discard(state)
                 path.pop()
             elif after in on_path or not self._can_go_on(after):
                 return True
             else:
                 on_path.add(after)
-                path.append(self._opened(after))
+                path.append(self._expand_state(after))
         return False
 
-    def _is_lost(self, state: State) -> bool:
-        return state in self._lost or not evaluate(self._invariant, state)
+    def _is_doomed(self, state: State) -> bool:
+        return state in self._doomed_states or not evaluate(self._invariant, state)
 
-    def _opened(self, state: State) -> tuple[State, Iterator[State]]:
-        if not self._left:
-            raise _TooMany
-        self._left -= 1
-        return state, self._later(state)
+    def _expand_state(self, state: State) -> tuple[State, Iterator[State]]:
+        if not self._states_left:
+            raise _StateLimitReached
+        self._states_left -= 1
+        return state, self._generate_successors(state)
 
     def _can_go_on(self, state: State) -> bool:
-        return next(self._later(state), None) is not None
+        return next(self._generate_successors(state), None) is not None
 
-    def _later(self, state: State) -> Iterator[State]:
+    def _generate_successors(self, state: State) -> Iterator[State]:
         """The successors of a state. A step that changes nothing is left out: it does not avoid the violation."""
         return (after for _, after in successors(self._protocol, state) if after != state)
 
 
-def _last_change(trace: Trace) -> int:
+def _find_last_change(trace: Trace) -> int:
     """The last step that changed a value the failing part looks at; 0 if none did."""
     paths = {reading.path for reading in trace.reason().readings}
     values_by_state = [

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from tidegauge.checker._kafka.policy import POLICIES, other_meaning, policy_spec
+from tidegauge.checker._kafka.policy import POLICIES, policy_spec, warn_of_ambiguous_name
 from tidegauge.checker._kafka.spec.missing_features import missing_features
 from tidegauge.checker._kafka.spec.source import KafkaSource, kafka_source, kafka_source_of
 from tidegauge.checker._kafka.spec.traits import CustomTraits, KafkaTraits
@@ -18,7 +18,7 @@ from tidegauge.checker.spec.protocol_source import ProtocolSource
 from tidegauge.checker.spec.user_protocol import UserSource
 
 
-def _traits(source: ProtocolSource) -> Traits:
+def _make_traits(source: ProtocolSource) -> Traits:
     """Return the object that answers the checker's model-specific questions, such as which bounds to try."""
     if isinstance(source, KafkaSource):
         return KafkaTraits(source)
@@ -29,19 +29,19 @@ def _traits(source: ProtocolSource) -> Traits:
     return CustomTraits(source)
 
 
-def _machine(name: str, path: Path) -> UserSource:
-    from tidegauge.checker._kafka.machine.source import machine_source
+def _load_machine(name: str, path: Path) -> UserSource:
+    from tidegauge.checker._kafka.machine.source import load_machine_source
 
-    return machine_source(name, path)
+    return load_machine_source(name, path)
 
 
 def _warm_up(text: str) -> None:
     """Do the slow work that checks of a machine's file with this text share, without running the file."""
     from tidegauge.checker._kafka.machine import locality, traits  # noqa: F401  # so that no check has to load them
-    from tidegauge.checker._kafka.machine.original import stage_ahead
-    from tidegauge.checker._kafka.machine.source import BOUNDS
+    from tidegauge.checker._kafka.machine.original import prestage_original
+    from tidegauge.checker._kafka.machine.source import DEFAULT_MACHINE_BOUNDS
 
-    stage_ahead(text, BOUNDS)
+    prestage_original(text, DEFAULT_MACHINE_BOUNDS)
 
 
 register(
@@ -50,15 +50,15 @@ register(
         kafka_source,
         # reads the model from a stored trace
         kafka_source_of,
-        _traits,
+        _make_traits,
         # suggests settings that make a refused request valid
         missing_features,
         # the names that `check --policy` accepts
         POLICIES,
         policy_spec,
         # warns if a spec's short name is easily mistaken for another
-        other_meaning,
-        _machine,
+        warn_of_ambiguous_name,
+        _load_machine,
         _warm_up,
     )
 )

@@ -26,7 +26,7 @@ POLICIES: Final = {
     "kip-279": "strong/policy-kip-279",
     "kip-279-on-fetch": "strong/policy-on-fetch",
 }
-_SAFE: Final = POLICIES["kip-279"]
+_SAFE_POLICY_SPEC: Final = POLICIES["kip-279"]
 
 
 def policy_spec(policy: str) -> Spec:
@@ -41,27 +41,27 @@ def policy_spec(policy: str) -> Spec:
         general_advice = f"Give a Python file, such as policy.py, or one of {', '.join(POLICIES)}"
         advice = nearest(name, POLICIES) if is_slip(name, POLICIES) else general_advice  # correct a likely typo
         raise UsageError(f"there is no policy {policy!r}", instead=advice)
-    safe_spec = load_spec(_SAFE)
+    safe_spec = load_spec(_SAFE_POLICY_SPEC)
     spec = safe_spec.changed(features={"truncation": policy}, invariants=(*safe_spec.invariants, "TruncationEnds"))
-    traits_of(spec.protocol_source).require_sizeless()
+    traits_of(spec.protocol_source).require_all_sizes_support()
     document = replace(safe_spec.document, data={**safe_spec.document.data, "method": SIZELESS})
     spec = replace(spec, title=f"Followers truncate by {policy}", source="", section="", document=document)
     return replace(spec, name=Path(policy).stem, method=SIZELESS)
 
 
-def other_meaning(given: str, spec: Spec) -> str:
+def warn_of_ambiguous_name(typed_name: str, spec: Spec) -> str:
     """Return a warning if the name that loaded `spec` means another spec in the documentation, and otherwise "".
 
     For example, `check kip-279` loads the published TLA+ model, and not the overview's row of that name. The warning's
     second line is the command that the user may have meant.
     """
-    if given in POLICIES and spec.name != POLICIES[given]:
+    if typed_name in POLICIES and spec.name != POLICIES[typed_name]:
         warning = "This is the published TLA+ model, which has no epoch fencing (KIP-320)."
-        return f"{warning} For the overview's row, run:\ntidegauge check --policy {given}"
-    if given in ("kafka-3", "kafka-4"):
-        release = CURRENT.preset if given == "kafka-4" else "releases/kafka-3.9"
+        return f"{warning} For the overview's row, run:\ntidegauge check --policy {typed_name}"
+    if typed_name in ("kafka-3", "kafka-4"):
+        release = CURRENT.preset if typed_name == "kafka-4" else "releases/kafka-3.9"
         return f"For Kafka as released, run:\ntidegauge check {release}"
-    for bug in (bug for bug in CURRENT.bugs if bug.name == given and bug.spec not in ("", spec.name)):
+    for bug in (bug for bug in CURRENT.bugs if bug.name == typed_name and bug.spec not in ("", spec.name)):
         if not spec.name.startswith("losses/"):
-            return f"This spec is not the known loss {given}. For that, run:\ntidegauge check {bug.spec}"
+            return f"This spec is not the known loss {typed_name}. For that, run:\ntidegauge check {bug.spec}"
     return ""

@@ -29,9 +29,16 @@ from textwrap import wrap
 from types import SimpleNamespace
 from typing import Any, Final
 
-from tidegauge.checker.spec._show.calls import Called, Context, Key, key_of
-from tidegauge.checker.spec._show.functions import Definition, Function, Listing, Printer, Runs, definition
-from tidegauge.checker.spec._show.pruning import UNKNOWN, Pruner, dedented, margin, names_in
+from tidegauge.checker.spec._show.calls import CallContext, CalledFunction, FunctionKey, function_key
+from tidegauge.checker.spec._show.functions import (
+    CallSequence,
+    Definition,
+    Listing,
+    PrintedFunction,
+    Printer,
+    find_definition,
+)
+from tidegauge.checker.spec._show.pruning import UNKNOWN, Pruner, dedent_once, indent_of, names_in
 from tidegauge.model.errors import ModelError, SourceLocation
 from tidegauge.model.kafka._extension import context, handlers
 from tidegauge.model.kafka._extension.assembly import Model
@@ -41,30 +48,36 @@ from tidegauge.model.kafka._protocol.assumption import note_rejoined
 from tidegauge.model.kafka.bounds import Bounds
 from tidegauge.model.kafka.truncation.policy import Policy
 from tidegauge.model.language._internal.draft import drafts
-from tidegauge.model.language._internal.source_location import is_the_authors
+from tidegauge.model.language._internal.source_location import is_client_file
 from tidegauge.model.language.marks import ActionFunction, PredicateFunction
 
 #: Matches `file:function` for plumbing: code that only passes calls on or checks results, and is not printed.
-_PLUMBING: Final = re.compile(r"model/kafka/(_staging/|_extension/|hooks\.py|truncation/policy\.py:[_<])")
+_PLUMBING_PATTERN: Final = re.compile(r"model/kafka/(_staging/|_extension/|hooks\.py|truncation/policy\.py:[_<])")
 #: Methods of a truncation policy that are written out where they are called, so that a fetch reads as one piece.
-_INLINED: Final = (Policy.epoch_asked_by.__code__, Policy.fetch_check.__code__)
-_OF_SPEC: Final = (context.features, context.rules, context.chosen, handlers.has_handlers, handlers.is_handled)
-_ASKS: Final = {"has_handlers", "is_handled"}
+_INLINED_METHODS: Final = (Policy.epoch_asked_by.__code__, Policy.fetch_check.__code__)
+_CONFIGURATION_GLOBALS: Final = (
+    context.features,
+    context.rules,
+    context.chosen,
+    handlers.has_handlers,
+    handlers.is_handled,
+)
+_HANDLER_QUERIES: Final = {"has_handlers", "is_handled"}
 #: Rules that one step passes to its parts, and that so depend on which steps the bounds allow.
-_OF_STEP: Final = ("_is_part", "_log_start")
-_BOUNDS: Final = {field.name for field in fields(Bounds)}
+_PER_STEP_RULES: Final = ("_is_part", "_log_start")
+_BOUND_NAMES: Final = {field.name for field in fields(Bounds)}
 #: The initial state passes this bound to no effect, so it is not worth a note.
-_OF_EPOCH_ZERO: Final = {"epochs": 1}
-_LONGEST: Final = 120
+_INITIAL_STATE_OVERRIDE: Final = {"epochs": 1}
+_MAX_LINE_LENGTH: Final = 120
 
 
 class KafkaPrinter(Pruner):
     """Prints one function. The base class drops the branches that constant conditions rule out."""
 
     # a call that ends every step in which it runs
-    endings = ((note_rejoined, "state, before"),)
+    final_calls = ((note_rejoined, "state, before"),)
 
-    def __init__(self, listing: Listing, called: Called, node: Definition) -> None:
+    def __init__(self, listing: Listing, called: CalledFunction, node: Definition) -> None:
         super().__init__(listing, called, node)
         code = called.code
         descendants = [child for part in ast.iter_child_nodes(node) for child in ast.walk(part)]
@@ -73,11 +86,11 @@ class KafkaPrinter(Pruner):
             child.id for child in descendants if isinstance(child, ast.Name) and isinstance(child.ctx, ast.Store)
         }
         assigned_names |= {child.name for child in descendants if isinstance(child, ast.FunctionDef)}
-        self.shadows = self.locals = self.locals | assigned_names
+        self.shadowing_names = self.locals = self.locals | assigned_names
         # A function requests a rule by having a keyword-only parameter of that name.
-        requested_rules = {parameter.arg for parameter in node.args.kwonlyargs} - {*_OF_STEP}
-        self.contexts = _distinct(called.contexts, {*requested_rules, *code.co_freevars}, assigned_names)
-        self.settings = {
+        requested_rules = {parameter.arg for parameter in node.args.kwonlyargs} - {*_PER_STEP_RULES}
+        self.contexts = _distinct_contexts(called.contexts, {*requested_rules, *code.co_freevars}, assigned_names)
+        self.setting_names = {
             name
             for call in self.contexts
             for name, value in call.names.items()
@@ -85,13 +98,13 @@ class KafkaPrinter(Pruner):
             or (name in requested_rules and isinstance(value, bool | str))
         }
         # the functions that the printed text calls, and that must be printed too
-        self.needs: list[Key] = []
-        self.types: list[Function] = []
+        self.needs: list[FunctionKey] = []
+        self.types: list[PrintedFunction] = []
         # comments to print above the current statement
         self.notes: list[str] = []
-        self.given: dict[str, str] = {}  # by parameter, if this function is being inlined
-        self.values = cache(self._values)
-        self.options = cache(self._options)
+        self.inlined_arguments: dict[str, str] = {}  # by parameter, if this function is being inlined
+        self.values_of = cache(self._evaluate_in_contexts)
+        self.callee_lists_of = cache(self._find_callee_lists)
 
     @staticmethod
     def rewrites(file: str) -> bool:
@@ -100,56 +113,60 @@ class KafkaPrinter(Pruner):
         return (
             place.is_ours
             and place.portable_file.startswith("model/kafka/")
-            and not _PLUMBING.match(place.portable_file)
+            and not _PLUMBING_PATTERN.match(place.portable_file)
         )
 
     @staticmethod
-    def is_plumbing(key: Key) -> bool:
+    def is_plumbing(key: FunctionKey) -> bool:
         place = SourceLocation(key[0], 0)
-        return Printer.is_plumbing(key) or bool(place.is_ours and _PLUMBING.match(f"{place.portable_file}:{key[2]}"))
+        return Printer.is_plumbing(key) or bool(
+            place.is_ours and _PLUMBING_PATTERN.match(f"{place.portable_file}:{key[2]}")
+        )
 
     @classmethod
-    def runs(cls, function: Any) -> Runs:
+    def expand_call(cls, function: Any) -> CallSequence:
         """Return the callees behind a function, by looking through each known wrapper to what its closure calls."""
         if isinstance(function, ActionFunction | PredicateFunction):
-            return cls.runs(function.function)
-        if not hasattr(function, "__code__") or not cls.is_plumbing(key_of(function.__code__)):
+            return cls.expand_call(function.function)
+        if not hasattr(function, "__code__") or not cls.is_plumbing(function_key(function.__code__)):
             return [(function, None)]
         closure = inspect.getclosurevars(function).nonlocals
         match function.__code__.co_qualname.replace("<locals>.", ""):
             case "Policy._asked" | "Policy._answer" | "Policy._cut":
-                return cls.runs(getattr(function.__self__, function.__name__[1:]))
+                return cls.expand_call(getattr(function.__self__, function.__name__[1:]))
             case "rule.mark.call":
-                return cls.runs(attrgetter(f"{closure['bundle']}.{closure['part']}".rstrip("."))(context.rules))
+                return cls.expand_call(attrgetter(f"{closure['bundle']}.{closure['part']}".rstrip("."))(context.rules))
             case "Model.final.call":
-                return cls.runs(closure["self"]._rule(closure["name"]))
+                return cls.expand_call(closure["self"]._rule(closure["name"]))
             case "Model._as_part.run":
-                return cls.runs(closure["final"]())
+                return cls.expand_call(closure["final"]())
             case "Model._extend.extended":
-                action = cls.runs(closure["action"])
-                handler_function = cls.runs(closure["handler"])[0][0]
+                action = cls.expand_call(closure["action"])
+                handler_function = cls.expand_call(closure["handler"])[0][0]
                 handler = [(handler_function, closure["taken"])]
                 return handler + action if closure["side"] == handlers.BEFORE else action + handler
-        return cls.runs(function.__wrapped__) if hasattr(function, "__wrapped__") else [(function, None)]
+        return cls.expand_call(function.__wrapped__) if hasattr(function, "__wrapped__") else [(function, None)]
 
-    def printed(self) -> Function:
+    def print_function(self) -> PrintedFunction:
         """Return the function's rewritten source, marked as needless if it does nothing or is inlined."""
         node = self.definition
         code = self.called.code
         if not self.rewrites(code.co_filename) or isinstance(node, ast.Lambda):
-            return super().printed()
-        text = "\n".join(self.pruned(node))
+            return super().print_function()
+        text = "\n".join(self.prune_function(node))
         text = text.replace("self, ", "", 1) if code.co_qualname.startswith("Policy.") else text
         tree: Any = ast.parse(text).body[0]
         body_start = 0 if ast.get_docstring(tree) is None else 1
         is_empty = all(isinstance(statement, ast.Pass) for statement in tree.body[body_start:])
         place = SourceLocation(code.co_filename, node.lineno)
         lines = tuple(text.split("\n"))
-        return Function(node.name, place, lines, (*self.needs,), (*self.types,), is_empty or code in _INLINED)
+        return PrintedFunction(
+            node.name, place, lines, (*self.needs,), (*self.types,), is_empty or code in _INLINED_METHODS
+        )
 
     # Values
 
-    def _values(self, node: ast.expr, resolve: Callable[[Any], Runs] | None = None) -> list[Any]:
+    def _evaluate_in_contexts(self, node: ast.expr, resolve: Callable[[Any], CallSequence] | None = None) -> list[Any]:
         """Return the expression's distinct values in all contexts, after `resolve`. Return [] if any is unknown."""
         code = compile(ast.Expression(node), "", "eval")
         values: list[Any] = []
@@ -174,36 +191,40 @@ class KafkaPrinter(Pruner):
                 values.append(value)
         return values
 
-    def fixed(self, node: ast.expr) -> object:
+    def constant_value(self, node: ast.expr) -> object:
         """Return the expression's value if it is constant for this spec, and otherwise `UNKNOWN`. Bounds stay names."""
         names = names_in(node)
         module = self.called.module
-        setting_names = {name for name in names if name in self.settings or id(self._global(name)) in map(id, _OF_SPEC)}
+        setting_names = {
+            name
+            for name in names
+            if name in self.setting_names or id(self._lookup_global(name)) in map(id, _CONFIGURATION_GLOBALS)
+        }
         calls = {ast.unparse(child.func) for child in ast.walk(node) if isinstance(child, ast.Call)}
         reads_only_settings = (
             setting_names
-            and calls <= _ASKS
+            and calls <= _HANDLER_QUERIES
             and all(inspect.isfunction(module.get(name)) for name in names - setting_names)
         )
         if not reads_only_settings or "bounds" in ast.unparse(node):
             return UNKNOWN
-        values = self.values(node)
+        values = self.values_of(node)
         return values[0] if len(values) == 1 and isinstance(values[0], bool | str | None) else UNKNOWN
 
-    def _global(self, name: str) -> object:
+    def _lookup_global(self, name: str) -> object:
         return None if name in self.locals else self.called.module.get(name)
 
     # Calls
 
-    def statement(self, node: ast.stmt) -> list[str]:
+    def render_statement(self, node: ast.stmt) -> list[str]:
         """Return a statement's lines, below the comments that printing it has called for."""
         outer_notes = self.notes
         self.notes = []
-        lines = self._expanded(node)
-        lines = super().statement(node) if lines is None else lines
+        lines = self._expand_statement(node)
+        lines = super().render_statement(node) if lines is None else lines
         notes = self.notes
         self.notes = outer_notes
-        comment_prefix = f"{margin(node)}# "
+        comment_prefix = f"{indent_of(node)}# "
         comments = wrap(
             " ".join(dict.fromkeys(notes)),
             80,
@@ -211,35 +232,35 @@ class KafkaPrinter(Pruner):
             subsequent_indent=comment_prefix,
             break_long_words=False,
         )
-        return lines and [*comments, *chain(*map(_fitted, lines))]
+        return lines and [*comments, *chain(*map(_wrap_long_call, lines))]
 
-    def _expanded(self, node: ast.stmt) -> list[str] | None:
+    def _expand_statement(self, node: ast.stmt) -> list[str] | None:
         """Return the direct calls that replace a statement of the extension machinery, or None for any other
         statement.
         """
-        indent = margin(node)
+        indent = indent_of(node)
         match node:
             # These blocks replace rules while their body runs.
             case ast.With([ast.withitem(ast.Call(ast.Name("passing"), [ast.Name(name)]))], body):
-                return [f"{indent}# With the rules in `{name}`:", *dedented(self.block(body))]
+                return [f"{indent}# With the rules in `{name}`:", *dedent_once(self.render_block(body))]
             case ast.With([ast.withitem(ast.Call(ast.Name("passing" | "with_rules")))], body):
-                return dedented(self.block(body))  # the calls inside are printed as they run
+                return dedent_once(self.render_block(body))  # the calls inside are printed as they run
             # This block counts as a step of another action, so that action's handlers run around it.
             case ast.With([ast.withitem(ast.Call(ast.Name("as_step_of")) as call)], body):
-                before, after = self._around(call)
+                before, after = self._format_surrounding_handlers(call)
                 return [
                     *(indent + line for line in before),
-                    *dedented(self.block(body)),
+                    *dedent_once(self.render_block(body)),
                     *(indent + line for line in after),
                 ]
             # The same on an `ExitStack`, which runs its callbacks in reverse.
             case ast.Expr(ast.Call(ast.Attribute(ast.Name(stack), "enter_context"), [ast.Call() as call])):
-                before, after = self._around(call)
+                before, after = self._format_surrounding_handlers(call)
                 callbacks = (f"{stack}.callback({line.replace('(', ', ', 1)}" for line in reversed(after))
                 return [indent + line for line in (*before, *callbacks)]
             # `Unfinished` only makes a user's handlers wait for `finish`, so without any it is left out.
             case ast.With([ast.withitem(ast.Call(ast.Name("Unfinished")))], body) if not self._has_custom_handlers():
-                return dedented(self.block(body))
+                return dedent_once(self.render_block(body))
             case ast.Expr(ast.Call(ast.Attribute(ast.Name(), "finish" | "cancel"))) if not self._has_custom_handlers():
                 return []
             case ast.Expr(ast.Call(ast.Name("announce_epoch_zero" | "announce_history"))):
@@ -249,34 +270,36 @@ class KafkaPrinter(Pruner):
                 return [indent + note]
             case ast.Expr(ast.Call(ast.Name("hook" | "announce" as kind), [name, *arguments], keywords)):
                 # Only the events before a given initial state run fewer handlers.
-                callees = max(self.values(name, _handlers if kind == "hook" else _custom_handlers), key=len)
-                lines = [indent + line for line in self._calls(callees, arguments, keywords)]
+                callees = max(self.values_of(name, _hook_callees if kind == "hook" else _custom_hook_callees), key=len)
+                lines = [indent + line for line in self._format_calls(callees, arguments, keywords)]
                 guard_lines = [
-                    f"{indent}with only_if({self.text(keyword.value)}):"
+                    f"{indent}with only_if({self.render_expression(keyword.value)}):"
                     for keyword in keywords
                     if keyword.arg == "when"
                 ]
                 return [*guard_lines, *(f"    {line}" for line in lines)] if guard_lines and lines else lines
             case ast.Expr(ast.Call(ast.Name("run_handler"), [function, *arguments], keywords)):
-                if callees := self._only(function):
-                    return [indent + line for line in self._calls(callees, arguments, keywords)]
-                return [f"{indent}{self.text(function)}({', '.join(map(ast.unparse, (*arguments, *keywords)))})"]
+                if callees := self._unique_callees(function):
+                    return [indent + line for line in self._format_calls(callees, arguments, keywords)]
+                return [
+                    f"{indent}{self.render_expression(function)}({', '.join(map(ast.unparse, (*arguments, *keywords)))})"
+                ]
             case ast.Expr(ast.Call(function, arguments, keywords)):
                 # An ordinary call is expanded only if it does nothing, or runs several functions.
-                callees = self._only(function)
+                callees = self._unique_callees(function)
                 if not callees:
                     return None
                 if all(self._is_empty(callee) for callee, _ in callees) or len(callees) > 1:
-                    return [indent + line for line in self._calls(callees, arguments, keywords)]
+                    return [indent + line for line in self._format_calls(callees, arguments, keywords)]
         return None
 
-    def _around(self, call: ast.Call) -> list[list[str]]:
+    def _format_surrounding_handlers(self, call: ast.Call) -> list[list[str]]:
         """The calls of the handlers before and after `as_step_of(action, ...)`."""
         action, *arguments = call.args
-        lookups = (partial(_of_action, side, len(arguments)) for side in (handlers.BEFORE, handlers.AFTER))
-        return [self._calls(self.values(action, lookup)[0], arguments, []) for lookup in lookups]
+        lookups = (partial(_action_handlers, side, len(arguments)) for side in (handlers.BEFORE, handlers.AFTER))
+        return [self._format_calls(self.values_of(action, lookup)[0], arguments, []) for lookup in lookups]
 
-    def _calls(self, callees: Runs, arguments: list[ast.expr], keywords: list[ast.keyword]) -> list[str]:
+    def _format_calls(self, callees: CallSequence, arguments: list[ast.expr], keywords: list[ast.keyword]) -> list[str]:
         """Return a call for each callee that does anything.
 
         A handler gets only the keywords that it requests. An action gets all, since they replace rules while it runs.
@@ -286,54 +309,58 @@ class KafkaPrinter(Pruner):
             if not self._is_empty(function):
                 keyword_names = inspect.getfullargspec(function).kwonlyargs
                 named_args = [
-                    f"{keyword.arg}={self.text(keyword.value)}"
+                    f"{keyword.arg}={self.render_expression(keyword.value)}"
                     for keyword in keywords
                     if argument_count is None or keyword.arg in keyword_names
                 ]
                 lines.append(
-                    f"{self._name(function)}({', '.join([*map(self.text, arguments[:argument_count]), *named_args])})"
+                    f"{self._format_function_name(function)}({', '.join([*map(self.render_expression, arguments[:argument_count]), *named_args])})"
                 )
         return lines
 
-    def text(self, node: ast.expr) -> str:
+    def render_expression(self, node: ast.expr) -> str:
         """Return an expression's rewritten source, and note the classes and functions that it refers to."""
         if isinstance(node, ast.Call):
-            class_ = self._global(ast.unparse(node.func))
+            class_ = self._lookup_global(ast.unparse(node.func))
             if inspect.isclass(class_) and class_.__module__.startswith("tidegauge.model.kafka."):
-                self.types.append(_type(class_))
+                self.types.append(_class_summary(class_))
         match node:
-            case ast.Name(name) if name in self.given:
-                return self.given[name]
-            case ast.Attribute(ast.Name("chosen"), name) if name in _BOUNDS:
+            case ast.Name(name) if name in self.inlined_arguments:
+                return self.inlined_arguments[name]
+            case ast.Attribute(ast.Name("chosen"), name) if name in _BOUND_NAMES:
                 return f"bounds.{name}"
-            case ast.Attribute(ast.Name("bounds"), name) | ast.Name(name) if name in _BOUNDS:
+            case ast.Attribute(ast.Name("bounds"), name) | ast.Name(name) if name in _BOUND_NAMES:
                 self._note_override(node, name)
             case ast.Name(ctx=ast.Store()) | ast.Attribute(ctx=ast.Store()):
                 return ast.unparse(node)
             case ast.Call(function, arguments):
-                callees = self._only(function)
-                if callees and callees[0][0].__code__ in _INLINED:
+                callees = self._unique_callees(function)
+                if callees and callees[0][0].__code__ in _INLINED_METHODS:
                     # Print the expression that the method returns, with the arguments in place of its parameters.
-                    called = self._called(callees[0][0])
-                    method: Any = definition(key_of(called.code))
+                    called = self._calls_observed(callees[0][0])
+                    method: Any = find_definition(function_key(called.code))
                     inner_printer = KafkaPrinter(self.listing, called, method)
                     inner_printer.needs = self.needs
                     inner_printer.types = self.types
-                    inner_printer.shadows = self.shadows
-                    inner_printer.given = dict(zip(called.code.co_varnames[1:], map(self.text, arguments), strict=True))
+                    inner_printer.shadowing_names = self.shadowing_names
+                    inner_printer.inlined_arguments = dict(
+                        zip(called.code.co_varnames[1:], map(self.render_expression, arguments), strict=True)
+                    )
                     inner_printer.read_file()
-                    return inner_printer.text(method.body[-1].value)
+                    return inner_printer.render_expression(method.body[-1].value)
             case ast.Name() | ast.Attribute():
-                if callee_lists := self.options(node):
-                    return self._reference(node, callee_lists)
-        return super().text(node)
+                if callee_lists := self.callee_lists_of(node):
+                    return self._format_reference(node, callee_lists)
+        return super().render_expression(node)
 
     def _note_override(self, node: ast.expr, bound: str) -> None:
         """Add a comment if custom code gives this bound another value here than the spec does."""
         if isinstance(node, ast.Attribute) or bound in (parameter.arg for parameter in self.definition.args.kwonlyargs):
             installed_rules = (call.mechanisms for call in self.contexts)
             effective_rules = [
-                {**rules, **rules.get(PASSED, {})} for rules in installed_rules if rules.get(PASSED) != _OF_EPOCH_ZERO
+                {**rules, **rules.get(PASSED, {})}
+                for rules in installed_rules
+                if rules.get(PASSED) != _INITIAL_STATE_OVERRIDE
             ]
             if any(
                 rules[bound] != rules[context.SELECTED].chosen[bound]
@@ -341,69 +368,74 @@ class KafkaPrinter(Pruner):
                 if context.SELECTED in rules
             ):
                 values = sorted({str(rules[bound]) for rules in effective_rules})
-                self.notes.append(f"Custom code sets {ast.unparse(node)} here: it is {_either(values)}.")
+                self.notes.append(f"Custom code sets {ast.unparse(node)} here: it is {_join_alternatives(values)}.")
 
-    def _options(self, node: ast.expr) -> list[Runs]:
+    def _find_callee_lists(self, node: ast.expr) -> list[CallSequence]:
         """Return each distinct list of callees that the expression stands for. Empty unless all are protocol code."""
-        if not _is_path(node):
+        if not _has_no_calls(node):
             return []
-        values = self.values(node)
+        values = self.values_of(node)
         if not values or not all(map(callable, values)):
             return []
-        callee_lists = self.values(node, self.runs)
-        codes = [tuple(getattr(_plain(callee), "__code__", None) for callee, _ in callees) for callees in callee_lists]
-        is_printable = all(code and is_the_authors(code.co_filename) for group in codes for code in group)
+        callee_lists = self.values_of(node, self.expand_call)
+        codes = [
+            tuple(getattr(_unwrap_callable(callee), "__code__", None) for callee, _ in callees)
+            for callees in callee_lists
+        ]
+        is_printable = all(code and is_client_file(code.co_filename) for group in codes for code in group)
         is_printable = is_printable and not any(
-            self.is_plumbing(key_of(code)) for group in codes for code in group if code
+            self.is_plumbing(function_key(code)) for group in codes for code in group if code
         )
         if not is_printable:
             return []
         distinct_lists = dict(zip(codes, callee_lists, strict=True))
         return list(distinct_lists.values())
 
-    def _only(self, node: ast.expr) -> Runs:
+    def _unique_callees(self, node: ast.expr) -> CallSequence:
         """Return the expression's callees if they are the same in every context and all have names, and otherwise
         [].
         """
         if not isinstance(node, ast.Name | ast.Attribute):
             return []
-        callee_lists = self.options(node)
+        callee_lists = self.callee_lists_of(node)
         has_names = len(callee_lists) == 1 and all(_has_name(callee) for callee, _ in callee_lists[0])
         if not has_names:
             return []
         return callee_lists[0]
 
-    def _reference(self, node: ast.expr, options: list[Runs]) -> str:
+    def _format_reference(self, node: ast.expr, callee_lists: list[CallSequence]) -> str:
         """Return the name of the expression's one callee. With several, keep the expression and add a comment."""
-        names = [" then ".join(self._name(callee) for callee, _ in callees) for callees in options]
+        names = [" then ".join(self._format_function_name(callee) for callee, _ in callees) for callees in callee_lists]
         source_name = ast.unparse(node)
-        if len(self._only(node)) == 1:
-            code = options[0][0][0].__code__
+        if len(self._unique_callees(node)) == 1:
+            code = callee_lists[0][0][0].__code__
             is_direct_name = code.co_filename == self.called.code.co_filename and code.co_name == source_name
-            return source_name if is_direct_name and source_name not in self.shadows else names[0]
+            return source_name if is_direct_name and source_name not in self.shadowing_names else names[0]
         if not all(
-            inspect.ismethod(callee) and not is_custom(callee.__func__) for callees in options for callee, _ in callees
+            inspect.ismethod(callee) and not is_custom(callee.__func__)
+            for callees in callee_lists
+            for callee, _ in callees
         ):
-            self.notes.append(f"{source_name} stands for {_either(names)}.")
+            self.notes.append(f"{source_name} stands for {_join_alternatives(names)}.")
         return source_name
 
-    def _name(self, function: Any) -> str:
+    def _format_function_name(self, function: Any) -> str:
         """Return a function's name, prefixed by its file's if a variable or another function has the same name."""
-        code = self._called(function).code
-        self.needs.append(key_of(code))
+        code = self._calls_observed(function).code
+        self.needs.append(function_key(code))
         file = re.sub(r"\W|^(?=\d)", "_", Path(code.co_filename).stem)
-        if iskeyword(file) or file in self.shadows:
+        if iskeyword(file) or file in self.shadowing_names:
             file += "_py"
         if code.co_name == "<lambda>":
             return f"{file}.lambda_at_line_{code.co_firstlineno}"
-        is_ambiguous = code.co_name in self.shadows or self.listing.names[code.co_name] > 1
+        is_ambiguous = code.co_name in self.shadowing_names or self.listing.name_counts[code.co_name] > 1
         name = f"{file}.{code.co_name}" if is_ambiguous else code.co_name
         return f"partial({name}, ...)" if isinstance(function, partial) else name
 
-    def _called(self, function: Any) -> Called:
+    def _calls_observed(self, function: Any) -> CalledFunction:
         """Return the observed calls of a function. If staging never reached it, assume its caller's rules."""
-        function = _plain(function)
-        if (key := key_of(function.__code__)) not in self.listing.called:
+        function = _unwrap_callable(function)
+        if (key := function_key(function.__code__)) not in self.listing.called:
             defaults = {**(function.__kwdefaults__ or {}), "self": getattr(function, "__self__", None)}
             closure = inspect.getclosurevars(function).nonlocals if self.rewrites(key[0]) else {}
             keyword_names = inspect.getfullargspec(function).kwonlyargs
@@ -415,11 +447,11 @@ class KafkaPrinter(Pruner):
                 )
                 for call in self.contexts
             ]
-            self.listing.called[key] = Called(function.__code__, function.__globals__, contexts)
+            self.listing.called[key] = CalledFunction(function.__code__, function.__globals__, contexts)
         return self.listing.called[key]
 
     def _is_empty(self, function: Any) -> bool:
-        printed = self.listing.function(key_of(self._called(function).code))
+        printed = self.listing.function(function_key(self._calls_observed(function).code))
         return bool(printed and printed.is_needless)
 
     def _has_custom_handlers(self) -> bool:
@@ -427,17 +459,17 @@ class KafkaPrinter(Pruner):
         return bool(rules.get(handlers.OF_ACTIONS)) or any(map(is_custom, chain(*rules.get("hooks", {}).values())))
 
 
-def _either(texts: list[str]) -> str:
+def _join_alternatives(texts: list[str]) -> str:
     return " or ".join(texts) + (", depending on the step" if len(texts) > 1 else "")
 
 
-def _fitted(line: str) -> list[str]:
+def _wrap_long_call(line: str) -> list[str]:
     """Put a call's arguments on a line of their own, if rewriting has made the line too long."""
-    match = re.fullmatch(r"( *)([\w =]+\()([^#]*)\)", line) if len(line) > _LONGEST else None
+    match = re.fullmatch(r"( *)([\w =]+\()([^#]*)\)", line) if len(line) > _MAX_LINE_LENGTH else None
     return [match[1] + match[2], f"{match[1]}    {match[3]}", f"{match[1]})"] if match else [line]
 
 
-def _distinct(contexts: Iterable[Context], rules: set[str], assigned: set[str]) -> list[Context]:
+def _distinct_contexts(contexts: Iterable[CallContext], rules: set[str], assigned: set[str]) -> list[CallContext]:
     """Drop duplicate contexts, keeping only the names that may stand for rules or for dataclasses of rules."""
     contexts_by_key = {}
     for call in contexts:
@@ -460,12 +492,12 @@ def _may_be_rule(value: object) -> bool:
     return isinstance(value, ActionFunction | PredicateFunction | bool) or not (is_staged or isinstance(value, int))
 
 
-def _is_path(node: ast.expr) -> bool:
+def _has_no_calls(node: ast.expr) -> bool:
     """Whether the expression only looks something up, and so is safe to evaluate."""
     return not any(isinstance(child, ast.Call) for child in ast.walk(node))
 
 
-def _plain(function: Any) -> Any:
+def _unwrap_callable(function: Any) -> Any:
     function = function.func if isinstance(function, partial) else function
     return function.__call__ if is_custom(type(function).__call__) else function
 
@@ -477,29 +509,33 @@ def _has_name(function: Any) -> bool:
     return inspect.isfunction(function)
 
 
-def _handlers(hook: str) -> Runs:
+def _hook_callees(hook: str) -> CallSequence:
     installed: Any = drafts[-1].mechanisms.get("hooks")
     hook_handlers = (
         handlers.handlers_by_variables(hook, drafts[-1]._variables) if installed is None else installed[hook]
     )
     return [
-        (callee, len(handlers.HOOKS[hook])) for handler in hook_handlers for callee, _ in KafkaPrinter.runs(handler)
+        (callee, len(handlers.HOOKS[hook]))
+        for handler in hook_handlers
+        for callee, _ in KafkaPrinter.expand_call(handler)
     ]
 
 
-def _custom_handlers(hook: str) -> Runs:
-    return [callee for callee in _handlers(hook) if is_custom(callee[0])]
+def _custom_hook_callees(hook: str) -> CallSequence:
+    return [callee for callee in _hook_callees(hook) if is_custom(callee[0])]
 
 
-def _of_action(side: str, count: int, action: str) -> Runs:
+def _action_handlers(side: str, count: int, action: str) -> CallSequence:
     """Return the handlers on one side of an action, in running order. Before it, the last installed runs first."""
     installed: Any = drafts[-1].mechanisms.get(handlers.OF_ACTIONS, {})
     return list(installed.get((side, action, count), ()))[:: -1 if side == handlers.BEFORE else 1]
 
 
-def _type(kind: Any) -> Function:
+def _class_summary(class_: Any) -> PrintedFunction:
     """Return a class's source up to its first method, which is its docstring and fields."""
-    lines, first_line = inspect.getsourcelines(kind)
+    lines, first_line = inspect.getsourcelines(class_)
     start = next(index for index, line in enumerate(lines) if line.startswith("class "))
     head = takewhile(lambda line: not line.lstrip().startswith(("def ", "@")), lines[start:])
-    return Function(kind.__name__, SourceLocation(inspect.getfile(kind), first_line + start), (*map(str.rstrip, head),))
+    return PrintedFunction(
+        class_.__name__, SourceLocation(inspect.getfile(class_), first_line + start), (*map(str.rstrip, head),)
+    )

@@ -37,7 +37,7 @@ SIZE_LIMIT: Final = 2**20
 
 #: What Java's String.trim removes. Python would also remove a no-break space.
 _BLANKS: Final = "".join(map(chr, range(33)))
-_LONGS: Final = ("flush.messages", "log.flush.interval.messages")
+_LONG_TYPED_SETTINGS: Final = ("flush.messages", "log.flush.interval.messages")
 
 
 class Level(enum.Enum):
@@ -65,7 +65,7 @@ class Setting:
         match = re.fullmatch(r"([+-]?)0*([0-9]{1,19})", self.text.strip(_BLANKS))
         if not match or (number := int(match[1] + match[2])) < minimum:
             raise self._invalid(f"a whole number of at least {minimum}")
-        if number >= (limit := 2 ** (63 if self.name in _LONGS else 31)):
+        if number >= (limit := 2 ** (63 if self.name in _LONG_TYPED_SETTINGS else 31)):
             raise self._invalid(f"a whole number below {limit:,}")
         return number
 
@@ -105,10 +105,10 @@ def node_names(*names: str) -> tuple[str, ...]:
 def read_properties(file: Path, wanted: Collection[str]) -> dict[str, Setting]:
     """Read the named settings from a properties file. As in Kafka, the last duplicate wins. Raises `UsageError`."""
     content = read_bytes(file, limit=SIZE_LIMIT)
-    return parse_properties(as_kafka_reads(content, str(file), wanted), str(file), wanted)
+    return parse_properties(decode_like_kafka(content, str(file), wanted), str(file), wanted)
 
 
-def as_kafka_reads(content: bytes, file: str, relevant_keys: Collection[str]) -> str:
+def decode_like_kafka(content: bytes, file: str, relevant_keys: Collection[str]) -> str:
     """The text of a properties file. Raises `UsageError` if its encoding hides a relevant setting from Kafka.
 
     Utils.loadProps reads ISO-8859-1, in which a byte order mark is the start of the first key.
@@ -119,7 +119,7 @@ def as_kafka_reads(content: bytes, file: str, relevant_keys: Collection[str]) ->
     if encoding != "UTF-8":
         message = f"Kafka sees no setting in this file: it is {encoding}, with a byte order mark"
         raise UsageError(message, where=SourceLocation(file, 1), instead=instead)
-    first_entry = next(entries_of(text, file), None) if bom else None
+    first_entry = next(parse_entries(text, file), None) if bom else None
     if first_entry and first_entry.line == 1 and first_entry.key in relevant_keys:
         message = f"Kafka never sees {first_entry.key}: the byte order mark before it becomes part of the key"
         raise UsageError(message, where=SourceLocation(file, 1), instead=instead)
@@ -127,12 +127,12 @@ def as_kafka_reads(content: bytes, file: str, relevant_keys: Collection[str]) ->
 
 
 def parse_properties(text: str, file: str, wanted: Collection[str]) -> dict[str, Setting]:
-    entries = (entry for entry in entries_of(text, file) if entry.key in wanted)
+    entries = (entry for entry in parse_entries(text, file) if entry.key in wanted)
     return {entry.key: Setting(entry.key, entry.value, SourceLocation(file, entry.line)) for entry in entries}
 
 
 @dataclass(frozen=True, slots=True, repr=False)
-class Entry:
+class PropertyEntry:
     """A key and its value. `start` is how its first line begins, as written."""
 
     key: str
@@ -142,7 +142,7 @@ class Entry:
     start: str
 
 
-def _java_lines(text: str) -> Iterator[str]:
+def _blank_lone_backslashes(text: str) -> Iterator[str]:
     """For Java a lone backslash continues nothing, so a comment may follow it. javaproperties would join the two."""
     is_continued = False
     for line in text.split("\n"):
@@ -152,13 +152,15 @@ def _java_lines(text: str) -> Iterator[str]:
         is_continued = backslashes % 2 == 1 and start != "\\" and not start.startswith(("#", "!"))
 
 
-def entries_of(text: str, file: str) -> Iterator[Entry]:
+def parse_entries(text: str, file: str) -> Iterator[PropertyEntry]:
     line = 1
     try:
-        for element in javaproperties.parse("\n".join(_java_lines(text))):
+        for element in javaproperties.parse("\n".join(_blank_lone_backslashes(text))):
             if isinstance(element, javaproperties.KeyValue):
                 last_line = line + element.source.removesuffix("\n").count("\n")
-                yield Entry(element.key, element.value, line, last_line, element.source[:200].partition("\n")[0])
+                yield PropertyEntry(
+                    element.key, element.value, line, last_line, element.source[:200].partition("\n")[0]
+                )
             line += element.source.count("\n")
     except javaproperties.InvalidUEscapeError:
         raise UsageError(

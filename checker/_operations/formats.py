@@ -13,7 +13,7 @@ from itertools import pairwise
 from pathlib import PurePath
 from typing import Final
 
-from tidegauge.checker._operations.configuration import Entry, entries_of
+from tidegauge.checker._operations.configuration import PropertyEntry, parse_entries
 from tidegauge.model.errors import SourceLocation, UsageError
 
 YAML: Final = "YAML"
@@ -28,7 +28,7 @@ _SPRING: Final = "a Spring application's configuration"
 NODE_KEYS: Final = ("process.roles", "node.id", "broker.id", "log.dirs", "log.dir", "zookeeper.connect")
 
 #: For each format, a pattern for a line that no properties file has.
-_SYNTAX: Final = {
+_TELLTALE_LINES: Final = {
     "a template": r"\{\{|\{%|<%|%\{",
     "Markdown": r"```",
     "XML": r"<[?!]?[A-Za-z-][^<>]*>",
@@ -40,7 +40,7 @@ _SYNTAX: Final = {
     "a file with nested blocks, such as HCL or HOCON": r"[\w.\"-]+\s*[=:]?\s*\{\s*$",
 }
 #: Keys of other programs, which pass settings on to Kafka by rules of their own.
-_PROGRAMS: Final = {
+_OTHER_PROGRAM_KEYS: Final = {
     _SPRING: r"spring\..*",
     "a MirrorMaker configuration": r"clusters|[\w.-]+->.*|(?:source|target)\.cluster\..*",
     "a Kafka Connect configuration": r"connector\.class|(?:key|value)\.converter|offset\.storage\..*|plugin\.path",
@@ -49,7 +49,7 @@ _PROGRAMS: Final = {
     "a Quarkus or MicroProfile configuration": r"(?:quarkus|mp\.messaging)\..*",
 }
 #: The keys by which the top level of a YAML or JSON file shows its program.
-_DOCUMENTS: Final = {
+_TOP_LEVEL_KEYS: Final = {
     _SPRING: r"spring(?:\..*)?",
     "a Kafka Connect configuration": r"connector\.class",
     _HELM_VALUES: r"replicaCount|(?:full)?nameOverride|extraConfig(?:Yaml)?|overrideConfiguration|kraft|cp-kafka",
@@ -60,7 +60,7 @@ _VARIABLE: Final = re.compile(r"(?:export\s+)?[A-Z][A-Z0-9]*_\w+\s*[=:]")
 _SETTING: Final = re.compile(r"[\w.$/\[\]-]+\s*[=:]|[\w-]+\.[\w.-]+(?:\s|$)|(?:acks|retries|listeners)\s")
 _HELM: Final = re.compile(r'\{\{.*(?:\.Values|\.Release|\.Chart|include ")')
 _KAFKA_KEY: Final = re.compile(r"acks|bootstrap\.|min\.insync|unclean\.|default\.replication|log\.flush")
-_WITHOUT_DOT: Final = ("acks", "retries", "listeners")
+_KAFKA_KEYS_WITHOUT_DOT: Final = ("acks", "retries", "listeners")
 
 
 @dataclass(frozen=True, slots=True)
@@ -78,21 +78,25 @@ class Format:
 def other_format(text: str, file: str) -> Format | None:
     """Return the format, or None for the properties of a Kafka node or client and for text that shows no format."""
     # Other formats need not have valid \u escapes.
-    entries = list(entries_of(text.replace("\\u", "\\U"), file))
-    name, line = next(_signs(text, entries), ("", 0))
+    entries = list(parse_entries(text.replace("\\u", "\\U"), file))
+    name, line = next(_find_format_signs(text, entries), ("", 0))
     if name not in (YAML, JSON):
         return Format(name, SourceLocation(file, line)) if name else None
     top_level_keys = [entry.key for entry in entries if not entry.start[0].isspace()]
     keys = re.findall(r'"([\w.]{1,40})"\s*:', text) if name == JSON else top_level_keys
     name = next(
-        (name for name, pattern in _DOCUMENTS.items() if any(re.fullmatch(pattern, file_key) for file_key in keys)),
+        (
+            name
+            for name, pattern in _TOP_LEVEL_KEYS.items()
+            if any(re.fullmatch(pattern, file_key) for file_key in keys)
+        ),
         name,
     )
     is_helm_values = name == YAML and "values" in re.split(r"[._-]", PurePath(file).name)
     return Format(_HELM_VALUES if is_helm_values else name, SourceLocation(file, line), is_tree=True)
 
 
-def _signs(text: str, entries: Sequence[Entry]) -> Iterator[tuple[str, int]]:
+def _find_format_signs(text: str, entries: Sequence[PropertyEntry]) -> Iterator[tuple[str, int]]:
     """Yield each format that the text shows, with the number of the line, the most telling sign first."""
     if re.match(r"#! ?/", text):
         yield "a script", 1
@@ -100,12 +104,12 @@ def _signs(text: str, entries: Sequence[Entry]) -> Iterator[tuple[str, int]]:
         return
     if re.match(r'\s*(?://.*\n\s*)?(?:\{\s*(?:["}]|\w+:)|\[\s*[{\["\]])', text):
         yield JSON, entries[0].line
-    yaml_line = min(_yaml(entries), default=None)
+    yaml_line = min(_find_yaml_lines(entries), default=None)
     is_node = any(entry.key in NODE_KEYS for entry in entries)
     for entry in entries:
         if (yaml_line or entry.start.lstrip().startswith("{{")) and _HELM.search(entry.start):
             yield "a Helm template", entry.line
-    for name, pattern in _SYNTAX.items():
+    for name, pattern in _TELLTALE_LINES.items():
         match_start = re.compile(pattern).match
         lines = [entry.line for entry in entries if match_start(entry.start.lstrip())]
         if name == _INI and len(lines) == 1 and is_node:  # Kafka ignores a heading, and one hides nothing
@@ -115,16 +119,16 @@ def _signs(text: str, entries: Sequence[Entry]) -> Iterator[tuple[str, int]]:
     if yaml_line:
         yield YAML, yaml_line
     variable_lines = [entry.line for entry in entries if _VARIABLE.match(entry.start.lstrip())]
-    settings = [entry.key for entry in entries if "." in entry.key or entry.key in _WITHOUT_DOT]
+    settings = [entry.key for entry in entries if "." in entry.key or entry.key in _KAFKA_KEYS_WITHOUT_DOT]
     if len(variable_lines) > 2 * len(settings) and not any(
         key in NODE_KEYS or _KAFKA_KEY.match(key) for key in settings
     ):
         yield ENV, variable_lines[0]
     if not is_node:
-        yield from _not_of_a_node(entries)
+        yield from _find_non_node_signs(entries)
 
 
-def _yaml(entries: Sequence[Entry]) -> Iterator[int]:
+def _find_yaml_lines(entries: Sequence[PropertyEntry]) -> Iterator[int]:
     """Yield the numbers of the lines that open a YAML document, or a nested mapping, list or text."""
     if entries[0].start.startswith(("---", "%YAML", "- ")) and any(
         _YAML_KEY.search(opening_entry.start) for opening_entry in entries[:2]
@@ -141,15 +145,17 @@ def _yaml(entries: Sequence[Entry]) -> Iterator[int]:
                 yield entry.line
 
 
-def _not_of_a_node(entries: Sequence[Entry]) -> Iterator[tuple[str, int]]:
+def _find_non_node_signs(entries: Sequence[PropertyEntry]) -> Iterator[tuple[str, int]]:
     """Yield the weaker signs, which count only in a file without any key of a broker or controller."""
-    for name, pattern in _PROGRAMS.items():
+    for name, pattern in _OTHER_PROGRAM_KEYS.items():
         yield from ((name, entry.line) for entry in entries if re.fullmatch(pattern, entry.key))
     keys = {entry.key for entry in entries}
     if {"listeners", "bootstrap.servers"} <= keys:
         yield "the configuration of a service that is a client of Kafka", entries[0].line
     if all(_YAML_KEY.match(entry.start) for entry in entries) and "bootstrap.servers" not in keys:
-        yield from ((YAML, entry.line) for entry in entries if "." not in entry.key and entry.key not in _WITHOUT_DOT)
+        yield from (
+            (YAML, entry.line) for entry in entries if "." not in entry.key and entry.key not in _KAFKA_KEYS_WITHOUT_DOT
+        )
     non_setting_lines = [entry.line for entry in entries if not _SETTING.match(entry.start.lstrip())]
     if 2 * len(non_setting_lines) > len(entries):
         yield UNKNOWN, non_setting_lines[0]

@@ -26,10 +26,10 @@ def main() -> NoReturn:
         code = run(sys.argv[1:])
     except KeyboardInterrupt:  # before the handler was installed
         code = INTERRUPTED
-    _leave(code)
+    _exit_immediately(code)
 
 
-def _leave(code: int) -> NoReturn:
+def _exit_immediately(code: int) -> NoReturn:
     """End the process without interpreter shutdown, which would free z3's and LLVM's objects one by one and can take
     longer than the search; the system frees them at once. All output has been written."""
     for stream in filter(None, (sys.stdout, sys.stderr)):

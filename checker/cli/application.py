@@ -66,7 +66,7 @@ GROUPS = {
     },
 }
 COMMANDS = {name: summary for group in GROUPS.values() for name, summary in group.items()}
-_FIRST = ("new", "check", "explore", "gate")
+_STARTER_COMMANDS = ("new", "check", "explore", "gate")
 #: The commands whose module is not in `cli/`.
 _ELSEWHERE = {name: f"_kafka.{name}.cli" for name in ("overview", "new")}
 _ELSEWHERE |= {name: f"_operations.{name}.cli" for name in GROUPS["Work with real Kafka"]}
@@ -98,8 +98,10 @@ class _Commands(click.Group):
     def format_commands(self, ctx: click.Context, formatter: click.HelpFormatter) -> None:  # noqa: ARG002
         """As click does it, but without loading the commands, and with those that a new user needs first."""
         width = max(map(len, COMMANDS))
-        other_groups = {title: [name for name in group if name not in _FIRST] for title, group in GROUPS.items()}
-        for title, names in {"Start here": list(_FIRST), **other_groups}.items():
+        other_groups = {
+            title: [name for name in group if name not in _STARTER_COMMANDS] for title, group in GROUPS.items()
+        }
+        for title, names in {"Start here": list(_STARTER_COMMANDS), **other_groups}.items():
             with formatter.section(title):
                 formatter.write_dl([(name.ljust(width), COMMANDS[name]) for name in names])
 
@@ -113,19 +115,19 @@ class _Commands(click.Group):
         return super().resolve_command(ctx, args)
 
 
-def _versions(context: click.Context, _parameter: click.Parameter, wanted: bool) -> None:
-    if not wanted or context.resilient_parsing:
+def _print_versions(context: click.Context, _parameter: click.Parameter, is_requested: bool) -> None:
+    if not is_requested or context.resilient_parsing:
         return
     import platform
 
-    click.echo(f"{NAME} {_version(NAME)}")
+    click.echo(f"{NAME} {_look_up_version(NAME)}")
     click.echo(f"python {platform.python_version()}")
     for package in ENGINE:
-        click.echo(f"{package} {_version(package)}")
+        click.echo(f"{package} {_look_up_version(package)}")
     context.exit()
 
 
-def _version(package: str) -> str:
+def _look_up_version(package: str) -> str:
     from importlib import metadata  # it brings half of the standard library along
 
     try:
@@ -140,7 +142,7 @@ def _version(package: str) -> str:
     is_flag=True,
     is_eager=True,
     expose_value=False,
-    callback=_versions,
+    callback=_print_versions,
     help="Print the versions of tidegauge and its engines.",
 )
 def application() -> None:
@@ -163,13 +165,13 @@ def run(arguments: Sequence[str]) -> int:
         return answer(application, completion_request)
     try:
         # Allow deep recursion, and read each of the user's files only once (`snapshot`).
-        with room_for_depth(), _interruptible(), snapshot():
+        with room_for_depth(), _handle_stop_signals(), snapshot():
             code = application.main(list(arguments), prog_name=NAME, standalone_mode=False)
         return int(code or 0)
     except click.ClickException as error:
-        return _usage(error)
+        return _report_click_error(error)
     except TidegaugeError as error:
-        return _mistake(error)
+        return _report_tidegauge_error(error)
     except (click.Abort, KeyboardInterrupt):
         return _report("interrupted before there was a result", ExitCode.INCONCLUSIVE)
     except MemoryError:
@@ -181,10 +183,10 @@ def run(arguments: Sequence[str]) -> int:
         file_text = "" if error.filename is None else f" {os.fsdecode(error.filename)}"
         return _report(f"error: operating system error{file_text}: {error.strerror or error}.", OutputError.exit_code)
     except BaseException as error:  # noqa: BLE001  # the last line of defence: a sentence, and never an exit code of 0
-        return _internal(f"{type(error).__name__}: {error}")
+        return _report_internal_error(f"{type(error).__name__}: {error}")
 
 
-def _interruptible() -> contextlib.AbstractContextManager[None]:
+def _handle_stop_signals() -> contextlib.AbstractContextManager[None]:
     """SIGTERM ends a command as Ctrl-C does: the results so far are reported. An ignored signal, such as Ctrl-C in a
     shell's background job, stays ignored."""
     active_signals = [
@@ -217,27 +219,31 @@ def _prepare_streams() -> None:
             stream.reconfigure(errors="replace")
 
 
-def _usage(error: click.ClickException) -> int:
+def _report_click_error(error: click.ClickException) -> int:
     if isinstance(error, NoArgsIsHelpError):
-        return _shown(error.format_message(), error.exit_code)
+        return _print_to_stderr(error.format_message(), error.exit_code)
     command = error.ctx.command_path if isinstance(error, click.UsageError) and error.ctx else NAME
     message = " ".join(error.format_message().split())
     full_stop = "" if message.endswith((".", "?", "?)")) else "."
     return _report(f"error: {message[:1].lower()}{message[1:]}{full_stop} See {command} --help.", error.exit_code)
 
 
-def _mistake(error: TidegaugeError) -> int:
+def _report_tidegauge_error(error: TidegaugeError) -> int:
     """Print the error, followed by any commands that it suggests, and return its exit code."""
     if isinstance(error, UsageError) and error.command:
         _report(f"error: {error}", error.exit_code)
-        return _shown(f"With the features that it needs:\n  {one_line(error.command)}", error.exit_code)
+        return _print_to_stderr(f"With the features that it needs:\n  {one_line(error.command)}", error.exit_code)
     if isinstance(error, UsageError) and (commands := getattr(error, "__notes__", ())):
         _report(f"error: {error}", error.exit_code)
-        return _shown("\n".join(commands), error.exit_code)
-    return _internal(str(error)) if isinstance(error, InternalError) else _report(f"error: {error}", error.exit_code)
+        return _print_to_stderr("\n".join(commands), error.exit_code)
+    return (
+        _report_internal_error(str(error))
+        if isinstance(error, InternalError)
+        else _report(f"error: {error}", error.exit_code)
+    )
 
 
-def _internal(message: str) -> int:
+def _report_internal_error(message: str) -> int:
     if os.environ.get(DEBUG_VARIABLE):
         traceback.print_exc()
         advice = "Please report it, with the command line and the traceback above."
@@ -245,29 +251,29 @@ def _internal(message: str) -> int:
         advice = f"Please report it, with the command line and the traceback that {DEBUG_VARIABLE}=1 shows."
     description = " ".join(message.split())
     _report(f"internal error: {description}", ExitCode.INTERNAL_ERROR)
-    return _shown(_fitted(f"This is a bug in tidegauge. {advice}"), ExitCode.INTERNAL_ERROR)
+    return _print_to_stderr(_wrap_for_stderr(f"This is a bug in tidegauge. {advice}"), ExitCode.INTERNAL_ERROR)
 
 
 def _report(message: str, code: int) -> int:
-    return _shown(_fitted(f"{NAME}: {one_line(message)}"), code)
+    return _print_to_stderr(_wrap_for_stderr(f"{NAME}: {one_line(message)}"), code)
 
 
-def _fitted(text: str) -> str:
-    from tidegauge.checker._commands.report.error_stream import for_error_stream  # not needed for --help
+def _wrap_for_stderr(text: str) -> str:
+    from tidegauge.checker._commands.report.error_stream import wrap_for_stderr  # not needed for --help
 
-    return for_error_stream(text)
+    return wrap_for_stderr(text)
 
 
-def _shown(text: str, code: int) -> int:
+def _print_to_stderr(text: str, code: int) -> int:
     """Print the text, and pass the exit code through for the caller to return."""
     try:
         click.echo(text, err=True)
     except OSError:  # the reader has gone; the exit code is enough
-        _write_no_more()
+        _discard_further_output()
     return code
 
 
-def _write_no_more() -> None:
+def _discard_further_output() -> None:
     from tidegauge.checker._commands.report.console import (
         point_at_nothing,  # loaded by any command that has written something
     )

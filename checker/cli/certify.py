@@ -44,11 +44,11 @@ def command(
 
     Exit codes: 0 every selected invariant is proved for these bounds, 3 not proved.
     """
-    from tidegauge.checker._decide.proofs.request import requested
+    from tidegauge.checker._decide.proofs.request import choose_proof
 
     with options.clock(SILENT).phase(LOADING), sized_for_proofs():
         # `requested` returns the spec to prove, and the prover for fixed bounds or for all sizes.
-        loaded_spec, certify = requested(load_spec(spec), all_sizes, {**model.features, **model.bounds})
+        loaded_spec, certify = choose_proof(load_spec(spec), all_sizes, {**model.features, **model.bounds})
         loaded_spec = changed(loaded_spec, model)
     # the spec lists several sizes, but a proof uses only one
     if loaded_spec.sweep:

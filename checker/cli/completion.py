@@ -50,17 +50,17 @@ def answer(application: click.Command, question: str) -> int:
 
 def specs(_context: click.Context, _parameter: click.Parameter, incomplete: str) -> list[CompletionItem]:
     """Shipped specs, or else files."""
-    return _or_files(incomplete, _shipped_specs())
+    return _complete_name_or_file(incomplete, _shipped_specs())
 
 
 def traces(_context: click.Context, _parameter: click.Parameter, incomplete: str) -> list[CompletionItem]:
     """Shipped counterexamples, or else files."""
-    return _or_files(incomplete, _shipped_traces())
+    return _complete_name_or_file(incomplete, _shipped_traces())
 
 
 def specs_and_traces(_context: click.Context, _parameter: click.Parameter, incomplete: str) -> list[CompletionItem]:
     """Whatever is shipped, or else files."""
-    return _or_files(incomplete, [*_shipped_specs(), *_shipped_traces()])
+    return _complete_name_or_file(incomplete, [*_shipped_specs(), *_shipped_traces()])
 
 
 def invariants(context: click.Context, _parameter: click.Parameter, incomplete: str) -> list[CompletionItem]:
@@ -69,7 +69,7 @@ def invariants(context: click.Context, _parameter: click.Parameter, incomplete: 
 
     try:  # the option has no value yet, for which click leaves the arguments before it unread
         vocabulary = load_spec(context.args[0]).vocabulary()
-        return _starting(incomplete, (*vocabulary.invariants, *vocabulary._on_request))
+        return _complete_name(incomplete, (*vocabulary.invariants, *vocabulary._on_request))
     except (TidegaugeError, IndexError):
         return []
 
@@ -84,8 +84,8 @@ def settings(_context: click.Context, _parameter: click.Parameter, incomplete: s
         feature for feature in features if feature.startswith(incomplete) or incomplete.startswith(feature)
     ]
     if len(matching_features) > 1:
-        return _starting(incomplete, matching_features)
-    return _starting(
+        return _complete_name(incomplete, matching_features)
+    return _complete_name(
         incomplete, [f"{feature}{rule}" for feature in matching_features for rule in choices[feature.rstrip("=")]]
     )
 
@@ -102,9 +102,9 @@ def _shipped_traces() -> list[str]:
     return sorted(path.stem for path in counterexamples_folder().glob("*.json"))
 
 
-def _or_files(incomplete: str, names: Iterable[str]) -> list[CompletionItem]:
-    return _starting(incomplete, names) or [CompletionItem(incomplete, _FILES)]
+def _complete_name_or_file(incomplete: str, names: Iterable[str]) -> list[CompletionItem]:
+    return _complete_name(incomplete, names) or [CompletionItem(incomplete, _FILES)]
 
 
-def _starting(incomplete: str, names: Iterable[str]) -> list[CompletionItem]:
+def _complete_name(incomplete: str, names: Iterable[str]) -> list[CompletionItem]:
     return [CompletionItem(name) for name in names if name.startswith(incomplete)]

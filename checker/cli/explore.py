@@ -21,7 +21,7 @@ from tidegauge.checker.cli import completion
 from tidegauge.checker.cli.options import DEFAULT_FOLDER, ModelChoice, beside_trace, model_options
 from tidegauge.checker.cli.specs import chosen_spec
 from tidegauge.checker.spec import Known, load_spec
-from tidegauge.checker.spec._internal.meaning import shown_name
+from tidegauge.checker.spec._internal.meaning import spec_display_name
 from tidegauge.checker.spec.load import NOTHING_KNOWN
 from tidegauge.checker.spec.shipped import counterexamples_folder, shipped_specs
 from tidegauge.model.errors import ExitCode
@@ -48,16 +48,16 @@ def command(
     """
     if terminal and (port or no_browser):
         raise click.UsageError(f"{'--port' if port else '--no-browser'} cannot be combined with --terminal")
-    explorer, walk = _begin(subject, model, known)
+    explorer, walk = _open_explorer(subject, model, known)
     with contextlib.suppress(KeyboardInterrupt):  # expected: Ctrl-C is the normal way to stop
         if terminal:
-            _converse(explorer, walk)
+            _run_in_terminal(explorer, walk)
         else:
             _serve(explorer, walk, port or 0, not no_browser)
     return ExitCode.PASSED
 
 
-def _begin(subject: str, model: ModelChoice, known: Known) -> tuple[Explorer, Walk]:
+def _open_explorer(subject: str, model: ModelChoice, known: Known) -> tuple[Explorer, Walk]:
     if not is_trace_name(subject):
         if known != NOTHING_KNOWN:
             raise click.UsageError("--spec and --policy apply only to a TRACE")
@@ -78,16 +78,16 @@ def _begin(subject: str, model: ModelChoice, known: Known) -> tuple[Explorer, Wa
     return explorer, explorer.walk_of(trace_file.trace)
 
 
-def _converse(explorer: Explorer, walk: Walk) -> None:
+def _run_in_terminal(explorer: Explorer, walk: Walk) -> None:
     from tidegauge.checker._commands.web.terminal import Terminal, converse
 
     console = Console()
     is_script = not sys.stdin.isatty()
-    input_lines = (text.rstrip("\n") for text in sys.stdin) if is_script else _asked()
+    input_lines = (text.rstrip("\n") for text in sys.stdin) if is_script else _prompt_for_lines()
     converse(Terminal(explorer, walk, console.width), input_lines, console.show, is_script)
 
 
-def _asked() -> Iterator[str]:
+def _prompt_for_lines() -> Iterator[str]:
     """The lines that the user types, with history on the arrow keys if Python has readline."""
     with contextlib.suppress(ImportError):
         import readline  # noqa: F401  # input() uses it once it is there
@@ -100,15 +100,15 @@ def _serve(explorer: Explorer, walk: Walk, port: int, opens_browser: bool) -> No
     from tidegauge.checker._commands.web.server import Site
 
     with Site(explorer, walk, port) as site:
-        Console().show(_where(explorer, site.address))
+        Console().show(_describe_address(explorer, site.address))
         if opens_browser and not site.open_browser():
             warn("no browser found; open the URL yourself, or use --terminal")
         site.serve()
 
 
-def _where(explorer: Explorer, address: str) -> list[Line]:
+def _describe_address(explorer: Explorer, address: str) -> list[Line]:
     return [
-        line(f"Exploring {shown_name(explorer.spec)} at"),
+        line(f"Exploring {spec_display_name(explorer.spec)} at"),
         line(f"  {address}"),
         line("Anyone on this machine with the URL can open it. Press Ctrl-C to stop."),
     ]

@@ -9,7 +9,7 @@ import click
 from tidegauge.checker._base.observer import SILENT
 from tidegauge.checker._commands.report.console import live_progress
 from tidegauge.checker._commands.report.lemmas import lemmas_document, lemmas_report
-from tidegauge.checker._decide.proofs.lemma_round import lemma_round
+from tidegauge.checker._decide.proofs.lemma_round import run_lemma_round
 from tidegauge.checker.cli import completion
 from tidegauge.checker.cli.emit import emit, require_writable
 from tidegauge.checker.cli.options import ModelChoice, document_options, model_options, search_options
@@ -40,7 +40,7 @@ def command(
         loaded_spec = changed(load_spec(spec), model)
     require_writable(None, json_file)
     with live_progress(quiet) as observer:
-        round_result = lemma_round(loaded_spec, options, observer, guess)
+        round_result = run_lemma_round(loaded_spec, options, observer, guess)
     with sized_for_proofs():
         emit(
             lambda width: lemmas_report(round_result, width),

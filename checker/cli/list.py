@@ -25,7 +25,7 @@ def command(json_file: str | None, quiet: bool, wanted: str = "") -> ExitCode:
     `KAFKA-7128`, "unclean kraft". Without one, a terminal gets a summary, and a pipe gets every spec.
     """
     specs = (*load_shipped(is_trusted=True), *load_examples(is_trusted=True))
-    names = _matching(specs, wanted.casefold())
+    names = _find_matching_names(specs, wanted.casefold())
     if wanted and not names:
         raise UsageError(f"no shipped spec matches {wanted!r}", instead="Try part of a name, title or source")
     matching_specs = [spec for spec in specs if spec.name in names]
@@ -39,7 +39,7 @@ def command(json_file: str | None, quiet: bool, wanted: str = "") -> ExitCode:
     return ExitCode.PASSED
 
 
-def _matching(specs: Sequence[Spec], wanted: str) -> set[str]:
+def _find_matching_names(specs: Sequence[Spec], filter_text: str) -> set[str]:
     texts = {spec.name: f"{spec.name} {spec.title} {spec.source}".casefold() for spec in specs}
-    in_directory = {name for name in texts if name.partition("/")[0] == wanted.removesuffix("/")}
-    return in_directory or {name for name, text in texts.items() if all(word in text for word in wanted.split())}
+    in_directory = {name for name in texts if name.partition("/")[0] == filter_text.removesuffix("/")}
+    return in_directory or {name for name, text in texts.items() if all(word in text for word in filter_text.split())}

@@ -47,7 +47,7 @@ def command(
     with sized_for_proofs(), prints_aside():
         loaded_spec = spec_of_one_size(spec, model)
         if output is not None:
-            lines = _export(loaded_spec, Path(output), console.width)
+            lines = _export_tla(loaded_spec, Path(output), console.width)
         elif action is None:
             lines = list(protocol_report(loaded_spec, loaded_spec.window().full_protocol(), console.width))
         else:
@@ -56,11 +56,11 @@ def command(
     return ExitCode.PASSED
 
 
-def _export(spec: Spec, folder: Path, width: int) -> list[Line]:
-    from tidegauge.checker._commands.tla.export import exported
+def _export_tla(spec: Spec, folder: Path, width: int) -> list[Line]:
+    from tidegauge.checker._commands.tla.export import export_tla
 
     require_folder(folder)
-    files, left_out = exported(spec)
+    files, left_out = export_tla(spec)
     module, configuration = (folder / f"{files.name}.{extension}" for extension in ("tla", "cfg"))
     write_together(folder, {module.name: files.module, configuration.name: files.configuration})
     return [

@@ -16,7 +16,7 @@ from tidegauge.checker.cli.emit import TraceFolder, emit, require_writable
 from tidegauge.checker.cli.options import ModelChoice, model_options, output_options, query_options, search_options
 from tidegauge.checker.cli.specs import spec_of_one_size
 from tidegauge.checker.options import Options
-from tidegauge.checker.spec._internal.meaning import shown_name
+from tidegauge.checker.spec._internal.meaning import spec_display_name
 from tidegauge.checker.spec.query import Query
 from tidegauge.model.errors import ExitCode
 
@@ -56,7 +56,7 @@ def command(
     trace_folder = TraceFolder()
     paths = trace_folder.add(loaded_spec, simulation.outcome, output)
     document = simulation_document(loaded_spec, simulation, paths)
-    display_spec = replace(loaded_spec, name=shown_name(loaded_spec))
+    display_spec = replace(loaded_spec, name=spec_display_name(loaded_spec))
     emit(lambda width: simulation_report(display_spec, simulation, paths, width), document, json_file, quiet)
     trace_folder.raise_failure()
     return simulation.outcome.exit_code

@@ -47,11 +47,11 @@ def spec_of_one_size(
 ) -> Spec:
     """As `chosen_spec`, for commands that do not run a sweep; they say so."""
     spec = chosen_spec(name, model, options, queries)
-    _tell_of_one_size(spec)
+    _warn_of_ignored_sweep(spec)
     return spec
 
 
-def _tell_of_one_size(spec: Spec) -> None:
+def _warn_of_ignored_sweep(spec: Spec) -> None:
     if spec.sweep:
         warn(one_size(spec))
 
@@ -88,23 +88,23 @@ def standing_specs(names: tuple[str, ...], model: ModelChoice, options: Options 
     """
     specs = chosen_specs(names, model, options)
     if not names:
-        specs = sorted(filter(_stands, specs), key=_size)
+        specs = sorted(filter(_can_catch_mutants, specs), key=_count_expected_states)
     for spec in specs:
-        _tell_of_one_size(spec)
+        _warn_of_ignored_sweep(spec)
     quick_specs = [spec.at_quick_bounds() if spec.is_as_written else spec for spec in specs]
     return list(
         {(spec.protocol_source, spec.user_invariants, spec.invariants): spec for spec in reversed(quick_specs)}.values()
     )[::-1]
 
 
-def _stands(spec: Spec) -> bool:
+def _can_catch_mutants(spec: Spec) -> bool:
     """Whether the spec expects everything to hold and has state counts. Mutants are searched without reductions, so
     the size must be known.
     """
-    return bool(spec.expect and spec.counts) and spec._is_hopeful
+    return bool(spec.expect and spec.counts) and spec._expects_all_to_hold
 
 
-def _size(spec: Spec) -> float:
+def _count_expected_states(spec: Spec) -> float:
     state_count = spec.counts.distinct if spec.counts else None
     return float("inf") if state_count is None else state_count
 
@@ -117,13 +117,13 @@ def changed(spec: Spec, model: ModelChoice) -> Spec:
 def all_changed(requests: Sequence[tuple[Spec, ModelChoice]]) -> list[Spec]:
     """Each spec as requested. If that needs other features changed too, the error ends with the command that works."""
     try:
-        return [_changed(spec, model) for spec, model in requests]
+        return [_apply_flags(spec, model) for spec, model in requests]
     except UsageError as error:
-        error.command = _working_command(requests)
+        error.command = _suggest_working_command(requests)
         raise
 
 
-def _working_command(requests: Sequence[tuple[Spec, ModelChoice]]) -> str:
+def _suggest_working_command(requests: Sequence[tuple[Spec, ModelChoice]]) -> str:
     """Return the command line with the further `--set` flags that make every request valid, or "" if there are none."""
     context = click.get_current_context(silent=True)
     if context is None or ARGUMENTS not in context.meta:
@@ -133,7 +133,7 @@ def _working_command(requests: Sequence[tuple[Spec, ModelChoice]]) -> str:
     ):
         try:
             for spec, model in requests:
-                _changed(spec, replace(model, features=model.features | extra_features))
+                _apply_flags(spec, replace(model, features=model.features | extra_features))
         except UsageError:
             continue
         arguments = context.meta[ARGUMENTS]
@@ -143,7 +143,7 @@ def _working_command(requests: Sequence[tuple[Spec, ModelChoice]]) -> str:
     return ""
 
 
-def _changed(spec: Spec, model: ModelChoice) -> Spec:
+def _apply_flags(spec: Spec, model: ModelChoice) -> Spec:
     changed_spec = spec.changed(model.bounds, model.features, model.invariants or None)
     require_use_for(model.bounds, changed_spec.protocol_source, spec.name)
     return changed_spec

@@ -55,12 +55,18 @@ def varied_specs(
     bases = chosen_specs(names, ModelChoice({}, {}, ()), options)
     with options.clock(SILENT).phase(LOADING):
         specs = iter(
-            all_changed([(base, _choice(model, combination)) for base in bases for combination in combinations])
+            all_changed(
+                [(base, _add_combination(model, combination)) for base in bases for combination in combinations]
+            )
         )
-    return [_row(next(specs), combination, label) for _ in bases for combination, label in _labelled(combinations)]
+    return [
+        _build_row_spec(next(specs), combination, label)
+        for _ in bases
+        for combination, label in _label_combinations(combinations)
+    ]
 
 
-def _choice(model: ModelChoice, combination: Mapping[str, str]) -> ModelChoice:
+def _add_combination(model: ModelChoice, combination: Mapping[str, str]) -> ModelChoice:
     """Bounds are parsed by their own options, so that they take the same values here."""
     context = click.get_current_context()
     options_by_name = {option.name: option for option in context.command.params}
@@ -73,7 +79,7 @@ def _choice(model: ModelChoice, combination: Mapping[str, str]) -> ModelChoice:
     return replace(model, bounds=model.bounds | bounds, features=model.features | features)
 
 
-def _labelled(combinations: Sequence[Mapping[str, str]]) -> Iterator[tuple[Mapping[str, str], str]]:
+def _label_combinations(combinations: Sequence[Mapping[str, str]]) -> Iterator[tuple[Mapping[str, str], str]]:
     """Labels become part of file names, so they are plain and distinct."""
     raw_labels = [
         ",".join(f"{name}={PurePath(value).name}" for name, value in combination.items())
@@ -85,7 +91,7 @@ def _labelled(combinations: Sequence[Mapping[str, str]]) -> Iterator[tuple[Mappi
         yield combination, label if are_distinct else f"{label}-{number}"
 
 
-def _row(spec: Spec, combination: Mapping[str, str], label: str) -> Spec:
+def _build_row_spec(spec: Spec, combination: Mapping[str, str], label: str) -> Spec:
     """All rows use the full bounds, also the one that happens to be the spec as written."""
     if spec.sweep:
         warn(one_size(spec))

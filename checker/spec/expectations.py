@@ -80,10 +80,10 @@ def expectations(top: Table, checked: Sequence[str], known: Sequence[str]) -> di
             raise table.error(f"there is no invariant {shown(name)}", name, instead=nearest(name, known))
         if name not in checked:
             raise table.error(f"{name} is not checked by this spec", name, instead="Add it to invariants")
-    return {name: _expectation(table, name) for name in names}
+    return {name: _parse_expectation(table, name) for name in names}
 
 
-def _expectation(table: Table, name: str) -> Expectation:
+def _parse_expectation(table: Table, name: str) -> Expectation:
     value = table.values[name]
     if value == HOLDS:
         return Expectation()

@@ -22,7 +22,7 @@ from functools import cached_property, partial
 from typing import Any, Final, NoReturn
 
 from tidegauge.checker._base.text import cut
-from tidegauge.checker.spec._internal.one_line import in_one_line
+from tidegauge.checker.spec._internal.one_line import join_condition_lines
 from tidegauge.checker.spec.query_budget import Budget, Metered
 from tidegauge.model import language
 from tidegauge.model._internal.seen import Caution, warn
@@ -46,31 +46,33 @@ STATE: Final = "state"
 LONGEST_SHOWN: Final = 200
 MAX_LENGTH: Final = 10_000
 
-_OF_THE_LANGUAGE: Final = (
+_LANGUAGE_FUNCTIONS: Final = (
     *("all_of", "any_of", "count", "declares", "empty_set", "enabled", "first", "full_set", "implies", "maximum"),
     *("minimum", "none", "quiet", "where"),
 )
 
 #: The names that every condition may use.
 VOCABULARY: Final[Mapping[str, Any]] = {
-    **{name: getattr(language, name) for name in _OF_THE_LANGUAGE},
+    **{name: getattr(language, name) for name in _LANGUAGE_FUNCTIONS},
     "exists": language.any_of,
     "for_all": language.all_of,
     "range": range,
     "len": len,
 }
 
-_OF_RUNS: Final = ("leads_to", "always_eventually", "eventually_always")
+_TEMPORAL_OPERATORS: Final = ("leads_to", "always_eventually", "eventually_always")
 
-_VALUES: Final = (
+_SYMBOLIC_TYPES: Final = (
     *(language.Truth, language.Number, language.Member),
     *(language.RecordValue, language.MapValue, language.SetValue, language.SequenceValue),
 )
-_INNER: Final = ("domain", "expr", "fixed", "formula")
+_INTERNAL_ATTRIBUTES: Final = ("domain", "expr", "fixed", "formula")
 
-_ATTRIBUTES: Final = {name for kind in _VALUES for name in dir(kind) if not name.startswith("_")}.difference(_INNER)
+_ALLOWED_ATTRIBUTES: Final = {
+    name for kind in _SYMBOLIC_TYPES for name in dir(kind) if not name.startswith("_")
+}.difference(_INTERNAL_ATTRIBUTES)
 
-_ALLOWED: Final = (
+_ALLOWED_NODES: Final = (
     *(ast.Attribute, ast.BinOp, ast.Call, ast.Compare, ast.Constant, ast.Lambda, ast.Name),
     *(ast.GeneratorExp, ast.List, ast.ListComp, ast.Set, ast.SetComp, ast.Subscript, ast.Tuple, ast.UnaryOp),
     *(ast.arg, ast.arguments, ast.comprehension, ast.keyword),
@@ -78,18 +80,27 @@ _ALLOWED: Final = (
 )
 
 #: Only the plain dialect has this syntax, besides `is` and chained comparisons.
-_PLAIN: Final = (ast.BoolOp, ast.Dict, ast.IfExp, ast.NamedExpr, ast.Not, ast.Slice, ast.Starred)
+_PLAIN_ONLY_NODES: Final = (ast.BoolOp, ast.Dict, ast.IfExp, ast.NamedExpr, ast.Not, ast.Slice, ast.Starred)
 
 #: The names and attributes by which a query shows that it is meant to be explicit.
-_EXPLICIT: Final = {*VOCABULARY, *_ATTRIBUTES} - {"len", "range", "enabled", "quiet", "get", "items", "keys", "values"}
+_EXPLICIT_ONLY_NAMES: Final = {*VOCABULARY, *_ALLOWED_ATTRIBUTES} - {
+    "len",
+    "range",
+    "enabled",
+    "quiet",
+    "get",
+    "items",
+    "keys",
+    "values",
+}
 
-_DIFFERS: Final = (
+_DIALECT_WARNING: Final = (
     "this query is read in the explicit dialect, where None is a number and a missing entry has a value. For Python's "
     "meaning, guard such reads, as in `x is not None and x < 1` or `len(log) > 0 and log[0] == y`."
 )
 
 #: Operators that no value of the language has, and that can take forever on numbers.
-_ENDLESS: Final = {ast.Pow: ("**", "Write x * x"), ast.LShift: ("<<", "Write 2 * x")}
+_EXPENSIVE_OPERATORS: Final = {ast.Pow: ("**", "Write x * x"), ast.LShift: ("<<", "Write 2 * x")}
 
 
 def condition(
@@ -101,10 +112,10 @@ def condition(
     With `_run`, the text is read as plain Python. `_run` gets a function that computes the text's value, and must
     return the condition.
     """
-    return _Text(text, {**scope, **VOCABULARY}, protocol, label).staged(_run)
+    return _QueryCompiler(text, {**scope, **VOCABULARY}, protocol, label).stage(_run)
 
 
-class _Text:
+class _QueryCompiler:
     """Compiles one query.
 
     Tracebacks and formulas record line numbers, but a query has only one line. So each node's column is stored as its
@@ -112,71 +123,71 @@ class _Text:
     """
 
     def __init__(self, text: str, scope: Mapping[str, Any], protocol: Protocol, label: str) -> None:
-        self.text = in_one_line(text)
+        self.text = join_condition_lines(text)
         self.scope = scope
         self.protocol = protocol
         self.label = label
         self.file = f"{label} {cut(self.text, LONGEST_SHOWN)!r}"
 
-    def staged(self, wrapper: Callable[..., Any] | None) -> Formula:
+    def stage(self, wrapper: Callable[..., Any] | None) -> Formula:
         """Choose the dialect and stage the text. Warn if it looks like Python, but means something else as it is
         read.
         """
         with warnings.catch_warnings(action="ignore"):
-            nodes = list(ast.walk(self._parsed()))
-        free_names = _free(nodes)
-        if any(map(_is_plain, nodes)) or (free_names & BUILT_IN_NAMES.keys()).difference(self.scope):
-            return self._staged(None, wrapper)
+            nodes = list(ast.walk(self._parse()))
+        free_names = _find_free_names(nodes)
+        if any(map(_is_plain_only, nodes)) or (free_names & BUILT_IN_NAMES.keys()).difference(self.scope):
+            return self._stage_in_dialect(None, wrapper)
         language_names = (free_names & VOCABULARY.keys()) | (
-            {getattr(node, "attr", "") for node in nodes} - self._fields
+            {getattr(node, "attr", "") for node in nodes} - self._field_names
         )
-        is_explicit = bool(language_names & _EXPLICIT) or any(isinstance(node, ast.Invert) for node in nodes)
+        is_explicit = bool(language_names & _EXPLICIT_ONLY_NAMES) or any(isinstance(node, ast.Invert) for node in nodes)
         if wrapper:
-            return self._on_one_state(wrapper, may_be_explicit=is_explicit and self.label == "eval")
+            return self._stage_for_one_state(wrapper, may_be_explicit=is_explicit and self.label == "eval")
         cautions: list[Caution] = []
         try:
-            formula = self._staged(cautions)
+            formula = self._stage_in_dialect(cautions)
         except UsageError as error:
             # Try the plain dialect. If that fails too, report the error of the dialect that the user seems to have
             # meant.
             if not is_explicit or "len" in language_names or USE_PLAIN in error.instead:
-                return self._staged(None)
+                return self._stage_in_dialect(None)
             with suppress(UsageError):
-                return self._staged(None)
+                return self._stage_in_dialect(None)
             raise
-        if not (is_explicit or cautions or self._is_as_in_python(formula)):
-            cautions.append(Caution(SourceLocation(self.file, 0), _DIFFERS))
+        if not (is_explicit or cautions or self._dialects_agree(formula)):
+            cautions.append(Caution(SourceLocation(self.file, 0), _DIALECT_WARNING))
         warn(cautions)
         return formula
 
-    def _on_one_state(self, wrapper: Callable[..., Any], may_be_explicit: bool) -> Formula:
+    def _stage_for_one_state(self, wrapper: Callable[..., Any], may_be_explicit: bool) -> Formula:
         """Stage the text as plain Python. The explorer's `eval` falls back on the explicit dialect, which Kafka's
         model uses.
         """
         try:
-            return self._staged(None, wrapper)
+            return self._stage_in_dialect(None, wrapper)
         except UsageError:
             if may_be_explicit:
                 with suppress(UsageError):
-                    formula = self._staged([], wrapper)
-                    warn([Caution(SourceLocation(self.file, 0), _DIFFERS)])
+                    formula = self._stage_in_dialect([], wrapper)
+                    warn([Caution(SourceLocation(self.file, 0), _DIALECT_WARNING)])
                     return formula
             raise
 
-    def _is_as_in_python(self, explicit: Formula) -> bool:
+    def _dialects_agree(self, explicit: Formula) -> bool:
         with suppress(UsageError):
-            plain = self._staged(None)
+            plain = self._stage_in_dialect(None)
             return plain.expr is explicit.expr or not may_be_satisfied((Truth(plain) != Truth(explicit)).expr)
         return False
 
-    def _staged(self, cautions: list[Caution] | None, wrapper: Callable[..., Any] | None = None) -> Formula:
+    def _stage_in_dialect(self, cautions: list[Caution] | None, wrapper: Callable[..., Any] | None = None) -> Formula:
         """Stage the text as plain Python if `cautions` is None, and else in the explicit dialect, collecting
         warnings there.
         """
         try:
             # Python's own warnings are about things that are refused here or are harmless.
             with warnings.catch_warnings(action="ignore"):
-                compute = self._compiled(cautions)
+                compute = self._compile(cautions)
         except ModelError as error:  # The text has a `:=` that the rewriting cannot place.
             self._refuse(_column_of(error, self.file), error.what, instead="Write the value out in each place")
         # Some syntax errors are found only by the compiler, and not by the parser.
@@ -189,14 +200,14 @@ class _Text:
 
         def the_condition(state: Any) -> Any:
             value = wrapper(partial(compute, state)) if wrapper else compute(state)
-            return value if isinstance(value, Truth | bool) else _refuse_other(value)
+            return value if isinstance(value, Truth | bool) else _refuse_non_condition(value)
 
         the_condition.__name__ = "the condition"  # Error messages quote this name.
         try:
             predicate = adding(self.protocol.selecting([], []), [PredicateFunction(the_condition)]).invariants[0]
         except ModelError as error:
             self._refuse(_column_of(error, self.file), error.what, error.why, error.instead)
-        return _without_places(replace(predicate.formula, place=None), self.file)
+        return _strip_query_locations(replace(predicate.formula, place=None), self.file)
 
     def _refuse(self, column: int, problem: str, why: str = "", instead: str = "") -> NoReturn:
         raise UsageError(f"in column {column} of {self.file}: {problem}", why=why, instead=instead)
@@ -206,21 +217,21 @@ class _Text:
 
     # From text to a function of the state
 
-    def _compiled(self, cautions: list[Caution] | None) -> Callable[[Any], Any]:
+    def _compile(self, cautions: list[Caution] | None) -> Callable[[Any], Any]:
         """Validate the text, add the hooks that limit its work, and compile it to a function of the state without
         builtins.
         """
-        tree = self._parsed()
+        tree = self._parse()
         module = ast.parse(f"def condition({STATE}): return 0")
         module.body[0].body[0].value = tree  # type: ignore[attr-defined]  # it is a function that returns
         is_plain = cautions is None
         for mistake in slips(module, _is_plain=is_plain):
             self._refuse_node(mistake.node, mistake.what, mistake.instead)
         nodes = list(ast.walk(tree))
-        free_names = _free(nodes)
+        free_names = _find_free_names(nodes)
         for node in nodes:
-            self._want_harmless(node, free_names, is_plain=is_plain)
-        self._note_columns(tree)
+            self._require_allowed(node, free_names, is_plain=is_plain)
+        self._store_columns_as_lines(tree)
         Metered().visit(module)
         scope = self.scope
         hooks = Budget(_is_plain=is_plain).hooks()
@@ -230,7 +241,7 @@ class _Text:
         function: Callable[[Any], Any] = namespace["condition"]
         return function
 
-    def _parsed(self) -> ast.expr:
+    def _parse(self) -> ast.expr:
         if len(self.text) > MAX_LENGTH:
             problem = f"the condition is longer than the limit of {MAX_LENGTH:,} characters"
             self._refuse(MAX_LENGTH + 1, problem, instead="Define it in a file named by own_invariants")
@@ -260,7 +271,7 @@ class _Text:
                 offset = getattr(node, "col_offset", 0)
         return len(self.text.encode()[:offset].decode(errors="replace")) + 1
 
-    def _note_columns(self, tree: ast.expr) -> None:
+    def _store_columns_as_lines(self, tree: ast.expr) -> None:
         columns = [(node, self._column(node)) for node in ast.walk(tree) if isinstance(node, ast.expr | ast.arg)]
         for node, column in columns:
             node.lineno = node.end_lineno = column
@@ -268,7 +279,7 @@ class _Text:
 
     # What is refused
 
-    def _want_harmless(self, node: ast.AST, free_names: Collection[str], *, is_plain: bool) -> None:
+    def _require_allowed(self, node: ast.AST, free_names: Collection[str], *, is_plain: bool) -> None:
         """Refuse any name, attribute or syntax that is not explicitly allowed, and suggest what the user may have
         meant.
         """
@@ -277,7 +288,7 @@ class _Text:
             case ast.Name(id=name) | ast.arg(arg=name) if is_plain and name.startswith("__"):
                 self._refuse_node(node, f"there is no {name!r} here", "Choose a name that does not begin with __")
             case ast.Name(id=name) if name in free_names and name not in (STATE, *self.scope, *BUILT_IN_NAMES):
-                if name in (*_OF_RUNS, *(liveness.name for liveness in self.protocol.progress)):
+                if name in (*_TEMPORAL_OPERATORS, *(liveness.name for liveness in self.protocol.progress)):
                     instead = "Declare it in the protocol with @progress"
                     self._refuse_node(node, f"{name} is a temporal operator, but a query is a state predicate", instead)
                 is_variable = name in self.protocol.variables
@@ -286,9 +297,11 @@ class _Text:
                     suggestions += self.protocol.action_named
                 instead = f"Write {STATE}.{name}" if is_variable else nearest(name, suggestions)
                 self._refuse_node(node, f"there is no {name!r} here", instead)
-            case ast.Attribute(attr=name, value=value) if name not in _ATTRIBUTES and name not in self._fields:
+            case ast.Attribute(attr=name, value=value) if (
+                name not in _ALLOWED_ATTRIBUTES and name not in self._field_names
+            ):
                 is_of_state = isinstance(value, ast.Name) and value.id == STATE
-                suggestions = list(self.protocol.variables if is_of_state else _ATTRIBUTES | self._fields)
+                suggestions = list(self.protocol.variables if is_of_state else _ALLOWED_ATTRIBUTES | self._field_names)
                 self._refuse_node(node, f"there is no variable or field {name!r}", nearest(name, suggestions))
             case (
                 ast.Subscript(ast.Name(name) as name_node)
@@ -297,29 +310,31 @@ class _Text:
             ) if name in free_names and name in self.protocol.variables and isinstance(self.scope.get(name), int):
                 # A bound and a variable can share a name, as `replicas` and `state.replicas` do.
                 self._refuse_node(name_node, f"{name} is a number here, and not the variable", f"Write {STATE}.{name}")
-            case ast.BinOp(op=operator) if type(operator) in _ENDLESS:
-                sign, instead = _ENDLESS[type(operator)]
+            case ast.BinOp(op=operator) if type(operator) in _EXPENSIVE_OPERATORS:
+                sign, instead = _EXPENSIVE_OPERATORS[type(operator)]
                 self._refuse_node(node, f"the language has no {sign}", instead)
-            case _ if not isinstance(node, (*_ALLOWED, *_PLAIN)):
+            case _ if not isinstance(node, (*_ALLOWED_NODES, *_PLAIN_ONLY_NODES)):
                 problem = f"{ast.unparse(node)} is not allowed in a query"
                 self._refuse_node(node, problem, "Write it with comparisons, and, or, not, any(...) and all(...)")
 
     @cached_property
-    def _fields(self) -> set[str]:
-        return set(self.protocol.variables).union(*map(_fields, self.protocol.variables.values()))
+    def _field_names(self) -> set[str]:
+        return set(self.protocol.variables).union(*map(_field_names_of, self.protocol.variables.values()))
 
 
-def _is_plain(node: ast.AST) -> bool:
-    return isinstance(node, (*_PLAIN, ast.Is, ast.IsNot)) or (isinstance(node, ast.Compare) and len(node.ops) > 1)
+def _is_plain_only(node: ast.AST) -> bool:
+    return isinstance(node, (*_PLAIN_ONLY_NODES, ast.Is, ast.IsNot)) or (
+        isinstance(node, ast.Compare) and len(node.ops) > 1
+    )
 
 
-def _free(nodes: list[ast.AST]) -> set[str]:
+def _find_free_names(nodes: list[ast.AST]) -> set[str]:
     names = [node for node in nodes if isinstance(node, ast.Name)]
     bound = {node.id for node in names if isinstance(node.ctx, ast.Store)}
     return {node.id for node in names} - bound - {node.arg for node in nodes if isinstance(node, ast.arg)}
 
 
-def _refuse_other(value: object) -> NoReturn:
+def _refuse_non_condition(value: object) -> NoReturn:
     if isinstance(value, NoCondition):
         raise ModelError(f"this is {value!r}, not a condition", instead=value.instead)
     if callable(value):
@@ -328,15 +343,15 @@ def _refuse_other(value: object) -> NoReturn:
     raise ModelError(f"this is {value_text}, not a condition", instead="Compare it: … == 2, … > 0")
 
 
-def _fields(domain: Domain) -> set[str]:
+def _field_names_of(domain: Domain) -> set[str]:
     """Return the names of the fields that values of a domain have, at any depth."""
     match domain:
         case Messages(_kinds=kinds):
-            return {"count", *kinds}.union(*(_fields(kind.record) for kind in kinds.values()))
+            return {"count", *kinds}.union(*(_field_names_of(kind.record) for kind in kinds.values()))
         case Record(fields=fields):
-            return set(fields).union(*map(_fields, fields.values()))
+            return set(fields).union(*map(_field_names_of, fields.values()))
         case Map(value=inner) | Sequence(element=inner):
-            return _fields(inner)
+            return _field_names_of(inner)
         case _:
             return set()
 
@@ -352,8 +367,8 @@ def _column_of(error: ModelError, file: str) -> int:
     return column
 
 
-def _without_places(formula: Formula, file: str) -> Formula:
+def _strip_query_locations(formula: Formula, file: str) -> Formula:
     """Remove the source locations that point into the query, which is no file that a report could open."""
     if formula.place is not None and formula.place.file != file:
         return formula
-    return replace(formula, place=None, parts=tuple(_without_places(part, file) for part in formula.parts))
+    return replace(formula, place=None, parts=tuple(_strip_query_locations(part, file) for part in formula.parts))

@@ -94,36 +94,36 @@ def load_spec(spec: str | Path) -> Spec:
     """
     if isinstance(spec, str):
         want_nothing_hidden(spec)
-    return _loaded(spec, is_trusted=False)
+    return _load_and_validate(spec, is_trusted=False)
 
 
-def _loaded(spec: str | Path, is_trusted: bool) -> Spec:
+def _load_and_validate(spec: str | Path, is_trusted: bool) -> Spec:
     """Load one spec. If it `is_trusted`, its names are presumed to exist, which saves building the protocol."""
     document = load_document(spec)
     root_table = Table(document, (), dict(document.data))
     root_table.want_only(KEYS)
-    source = _protocol_source(root_table)
+    source = _read_protocol_source(root_table)
     with blaming(document.place("bounds")):
-        document = traits_of(source).completed(document)
+        document = traits_of(source).with_default_keys(document)
     document = _drop_unfitting_assumptions(document, source)
     root_table = Table(document, (), dict(document.data))
     bare_spec = Spec(document.name, source, user_invariants(root_table), document=document)
     with blaming(document.place(FEATURES)):
-        bare_spec._want_messages()
+        bare_spec._refuse_merged_steps()
     with blaming(document.place("bounds")):
-        vocabulary = _named_by(root_table) if is_trusted else bare_spec.vocabulary()
-    vocabulary = vocabulary._offered
-    _want_in_place(root_table, vocabulary)
+        vocabulary = _vocabulary_from_spec(root_table) if is_trusted else bare_spec.vocabulary()
+    vocabulary = vocabulary._with_optional_properties
+    _refuse_misplaced_names(root_table, vocabulary)
     if testgen := root_table.table(TESTGEN):
         # A key such as `deadlock` lands in this table if it is added at the end of the file, and would go unchecked.
         testgen.want_only(("eager", "same_call", "never_refused"))
     if RESTRICTS in root_table.values and not is_trusted:
-        _want_restrictable(root_table, source, vocabulary)
+        _validate_restricts(root_table, source, vocabulary)
     if not is_trusted:
-        _want_known_assumptions(root_table, source)
+        _validate_assumptions(root_table, source)
     if STRICTNESS in root_table.values:
         _require_known_strictness(root_table, source)
-    invariants = _properties(root_table, vocabulary)
+    invariants = _selected_properties(root_table, vocabulary)
     quick_table = root_table.table("quick")
     full_spec = replace(
         bare_spec,
@@ -135,7 +135,7 @@ def _loaded(spec: str | Path, is_trusted: bool) -> Spec:
         quick_source=None if quick_table is None else source.with_bounds_table(quick_table),
         invariants=invariants,
         reachable=root_table.names("reachable", vocabulary.witnesses, "witness", []),
-        never_enabled=_never_enabled(root_table, vocabulary),
+        never_enabled=_read_never_enabled(root_table, vocabulary),
         expect=expectations(root_table, invariants, vocabulary.properties),
         counts=expected_counts(root_table),
         exact_counts=wants_exact_counts(root_table),
@@ -149,22 +149,24 @@ def _loaded(spec: str | Path, is_trusted: bool) -> Spec:
     return _with_method(root_table, replace(full_spec, proof=proof_request(root_table, source, provable)))
 
 
-def _want_restrictable(top: Table, source: ProtocolSource, vocabulary: Vocabulary) -> None:
+def _validate_restricts(root_table: Table, source: ProtocolSource, vocabulary: Vocabulary) -> None:
     """Check the names under `restricts`, where a user declares which of Kafka's behaviour their code rules out."""
     traits = traits_of(source)
-    names = top.values[RESTRICTS]
+    names = root_table.values[RESTRICTS]
     if not (edits := traits.edits()) and not traits.is_shipped:
-        raise top.error("a custom protocol has no steps of Kafka to restrict", RESTRICTS, instead="Remove the key")
+        raise root_table.error(
+            "a custom protocol has no steps of Kafka to restrict", RESTRICTS, instead="Remove the key"
+        )
     valid_names = [*vocabulary.actions, *vocabulary.properties, START]
     if edits:
         valid_names.append(ANY_CRASH)
     if isinstance(names, list) and any(name not in valid_names for name in names):
         # The name may be an action that the user's code has removed, or have the form ACTION:VARIABLE.
-        if unmodified_source := traits.without_code(top.document):
+        if unmodified_source := traits.without_code(root_table.document):
             valid_names += unmodified_source.vocabulary().actions
         if edits:
             valid_names += [f"{action}:{name}" for action in (*vocabulary.actions, START) for name in edits.variables()]
-    top.names(RESTRICTS, dict.fromkeys(valid_names), "action", [])
+    root_table.names(RESTRICTS, dict.fromkeys(valid_names), "action", [])
 
 
 def _drop_unfitting_assumptions(document: Document, source: ProtocolSource) -> Document:
@@ -178,25 +180,27 @@ def _drop_unfitting_assumptions(document: Document, source: ProtocolSource) -> D
     if document._is_shipped(PROTOCOL):
         return document
     try:
-        _want_known_assumptions(Table(document, (), inherited), source)
+        _validate_assumptions(Table(document, (), inherited), source)
     except SpecError:
         return replace(document, data={key: value for key, value in document.data.items() if key not in inherited})
     return document
 
 
-def _want_known_assumptions(top: Table, source: ProtocolSource) -> None:
+def _validate_assumptions(root_table: Table, source: ProtocolSource) -> None:
     """Check the variables that the spec declares `durable`, and the kinds of message that it declares `reliable`."""
-    for key in (key for key in (DURABLE, RELIABLE) if key in top.values):
+    for key in (key for key in (DURABLE, RELIABLE) if key in root_table.values):
         if not (edits := traits_of(source).edits()):
-            raise top.error(f"{key} is only for an edited machine", key, instead="Remove the key")
+            raise root_table.error(f"{key} is only for an edited machine", key, instead="Remove the key")
         if key == DURABLE:
-            names = edits.world().broker_variables()
-            top.names(key, [*names, *(name.partition(".")[2] for name in names)], "new variable of a broker", [])
+            names = edits.fault_model().broker_variables()
+            root_table.names(key, [*names, *(name.partition(".")[2] for name in names)], "new variable of a broker", [])
         else:
-            kinds = top.names(key, edits.world().message_kinds(), "message kind", [])
-            for kind in filter(edits.world().per_pair().__contains__, kinds):
+            kinds = root_table.names(key, edits.fault_model().message_kinds(), "message kind", [])
+            for kind in filter(edits.fault_model().per_pair().__contains__, kinds):
                 problem = f"{kind} cannot be reliable, since per_pair loses messages"
-                raise top.error(problem, key, instead="Remove it from the list, and let its sender send it again")
+                raise root_table.error(
+                    problem, key, instead="Remove it from the list, and let its sender send it again"
+                )
 
 
 def _require_known_strictness(top: Table, source: ProtocolSource) -> None:
@@ -207,56 +211,62 @@ def _require_known_strictness(top: Table, source: ProtocolSource) -> None:
         raise top.error(f"{STRICTNESS} must be 1 or 2", STRICTNESS, instead=f"Write {STRICTNESS} = 2")
 
 
-def _never_enabled(top: Table, vocabulary: Vocabulary) -> tuple[str, ...]:
+def _read_never_enabled(root_table: Table, vocabulary: Vocabulary) -> tuple[str, ...]:
     """Read the actions that may never run. A list inherited from a shipped spec may name actions that are now
     replaced.
     """
-    if top.document.base and top.document._is_shipped("never_enabled") and not top.document._is_shipped(EXTENDS):
-        return tuple(name for name in top.values["never_enabled"] if name in vocabulary.actions)
-    return top.names("never_enabled", vocabulary.actions, "action", [])
+    if (
+        root_table.document.base
+        and root_table.document._is_shipped("never_enabled")
+        and not root_table.document._is_shipped(EXTENDS)
+    ):
+        return tuple(name for name in root_table.values["never_enabled"] if name in vocabulary.actions)
+    return root_table.names("never_enabled", vocabulary.actions, "action", [])
 
 
-def _with_method(top: Table, spec: Spec) -> Spec:
+def _with_method(root_table: Table, spec: Spec) -> Spec:
     """Read the spec's method, and resolve a conflict with its expected counts.
 
     Only the complete search counts states. If another method meets expected counts, whichever was inherited gives way,
     and it is an error if the spec's own file states both.
     """
-    method = top.text("method", SEARCH)
+    method = root_table.text("method", SEARCH)
     if method not in (*METHODS, SIZELESS):
         instead = f'Write "{SEARCH}", "{AUTO}", "{QUICK}" or "{SIZELESS}"'
-        raise top.error(f"there is no method {shown(method)}", "method", instead=instead)
+        raise root_table.error(f"there is no method {shown(method)}", "method", instead=instead)
     if method == SIZELESS:
-        _want_no_sizes(top, spec)
+        _validate_all_sizes_method(root_table, spec)
     if method == SEARCH:
         return spec
-    if any(spec._is_own(*key) for key in spec.document.lines if key[:2] in ((EXPECT, COUNTS), ("gate", COUNTS))):
-        if not spec._is_own("method"):
+    if any(
+        spec._is_in_own_file(*key) for key in spec.document.lines if key[:2] in ((EXPECT, COUNTS), ("gate", COUNTS))
+    ):
+        if not spec._is_in_own_file("method"):
             return spec
         problem = f"the method {method} does not count states, but the spec expects counts"
-        raise top.error(problem, "method", instead=f'Remove the counts, or write method = "{SEARCH}"')
+        raise root_table.error(problem, "method", instead=f'Remove the counts, or write method = "{SEARCH}"')
     return replace(spec, method=method, counts=None, exact_counts=False)
 
 
-def _want_no_sizes(top: Table, spec: Spec) -> None:
+def _validate_all_sizes_method(root_table: Table, spec: Spec) -> None:
     """Refuse the method `all-sizes` for a protocol that lacks it, or together with keys that only suit fixed sizes."""
-    with blaming(top.place("method")):
-        traits_of(spec.protocol_source).require_sizeless()
+    with blaming(root_table.place("method")):
+        traits_of(spec.protocol_source).require_all_sizes_support()
     for key in (*(("bounds", name) for name in SIZES), (SWEEP,), (INITIAL,), (EXPECT, COUNTS)):
-        if spec._is_own(*key):
+        if spec._is_in_own_file(*key):
             instead = f'Remove it, or write method = "{QUICK}" for a bounded verdict'
-            raise top.error(f"the method {SIZELESS} takes no {'.'.join(key)}", *key, instead=instead)
+            raise root_table.error(f"the method {SIZELESS} takes no {'.'.join(key)}", *key, instead=instead)
 
 
-def _named_by(top: Table) -> Vocabulary:
+def _vocabulary_from_spec(root_table: Table) -> Vocabulary:
     """Return the names that a spec uses, as if the protocol had exactly those."""
     invariants, progress, witnesses, actions = (
-        tuple(top.values.get(key, ())) for key in (INVARIANTS, PROGRESS, "reachable", "never_enabled")
+        tuple(root_table.values.get(key, ())) for key in (INVARIANTS, PROGRESS, "reachable", "never_enabled")
     )
     return Vocabulary(invariants, witnesses, dict.fromkeys(actions, ()), progress=progress)
 
 
-def _want_in_place(top: Table, vocabulary: Vocabulary) -> None:
+def _refuse_misplaced_names(root_table: Table, vocabulary: Vocabulary) -> None:
     """Refuse a name that belongs under another key, such as a liveness property under `invariants`."""
     lists = {
         INVARIANTS: ("invariant", vocabulary.invariants),
@@ -265,37 +275,39 @@ def _want_in_place(top: Table, vocabulary: Vocabulary) -> None:
         "never_enabled": ("action", tuple(vocabulary.actions)),
     }
     for key, (kind, valid_names) in lists.items():
-        values = top.values.get(key)
+        values = root_table.values.get(key)
         if not isinstance(values, list):
             continue
         for index, name in enumerate(values):
             proper_key = next((other_key for other_key, (_, names) in lists.items() if name in names), key)
             if name not in valid_names and proper_key != key:
-                raise top.error(f"there is no {kind} {name!r}", key, index, instead=f"List it under {proper_key}")
+                raise root_table.error(
+                    f"there is no {kind} {name!r}", key, index, instead=f"List it under {proper_key}"
+                )
 
 
-def _properties(top: Table, vocabulary: Vocabulary) -> tuple[str, ...]:
+def _selected_properties(root_table: Table, vocabulary: Vocabulary) -> tuple[str, ...]:
     """Return the invariants and liveness properties that a spec lists, and deadlock freedom if it asks for that."""
-    no_deadlock = [NO_DEADLOCK] if top.flag(DEADLOCK) else []
-    listed_progress = top.values.get(PROGRESS)
+    no_deadlock = [NO_DEADLOCK] if root_table.flag(DEADLOCK) else []
+    listed_progress = root_table.values.get(PROGRESS)
     if isinstance(listed_progress, list):
-        with blaming(top.place(PROGRESS)):
+        with blaming(root_table.place(PROGRESS)):
             require_recoverable(listed_progress, vocabulary)
-    progress = top.names(PROGRESS, vocabulary.progress, "liveness property", [])
+    progress = root_table.names(PROGRESS, vocabulary.progress, "liveness property", [])
     # Without a default, the key is required: a spec must check something.
     default: list[str] | None = [] if progress or no_deadlock else None
-    invariants = top.names(INVARIANTS, vocabulary.invariants, "invariant", default)
-    return tuple(dict.fromkeys((*invariants, *no_deadlock, *progress, *_expected_beyond_base(top, vocabulary))))
+    invariants = root_table.names(INVARIANTS, vocabulary.invariants, "invariant", default)
+    return tuple(dict.fromkeys((*invariants, *no_deadlock, *progress, *_expected_beyond_base(root_table, vocabulary))))
 
 
-def _expected_beyond_base(top: Table, vocabulary: Vocabulary) -> list[str]:
+def _expected_beyond_base(root_table: Table, vocabulary: Vocabulary) -> list[str]:
     """Return the properties under `[expect]`, if the spec inherits its invariants from a shipped spec.
 
     A later release may shorten the inherited list, and what the user expects must still be checked then.
     """
-    expect = top.table(EXPECT)
-    location = top.place(INVARIANTS)
-    if expect is None or location is None or location.file == str(top.document.files[0]):
+    expect = root_table.table(EXPECT)
+    location = root_table.place(INVARIANTS)
+    if expect is None or location is None or location.file == str(root_table.document.files[0]):
         return []
     if not shipped_name(Path(location.file)):
         return []
@@ -303,15 +315,17 @@ def _expected_beyond_base(top: Table, vocabulary: Vocabulary) -> list[str]:
     return [name for name in expect.values if name in properties]
 
 
-def _protocol_source(top: Table) -> ProtocolSource:
-    source: ProtocolSource = user_source(top) if PROTOCOL in top.values else shipped_model().source(top)
-    bounds = top.table("bounds")
-    initialised_source = _begun(source if bounds is None else source.with_bounds_table(bounds), top)
-    return traits_of(initialised_source).fitted(top.values.get(FEATURES, ()))
+def _read_protocol_source(root_table: Table) -> ProtocolSource:
+    source: ProtocolSource = (
+        user_source(root_table) if PROTOCOL in root_table.values else shipped_model().source(root_table)
+    )
+    bounds = root_table.table("bounds")
+    initialised_source = _with_initial_state(source if bounds is None else source.with_bounds_table(bounds), root_table)
+    return traits_of(initialised_source).fit_features(root_table.values.get(FEATURES, ()))
 
 
-def _begun(source: ProtocolSource, top: Table) -> ProtocolSource:
-    initial = top.table(INITIAL)
+def _with_initial_state(source: ProtocolSource, root_table: Table) -> ProtocolSource:
+    initial = root_table.table(INITIAL)
     return source if initial is None else source.with_initial(initial)
 
 
@@ -324,17 +338,17 @@ def load_shipped(is_trusted: bool = False) -> tuple[Spec, ...]:
     reading_list = list(reading_order())
     names = [name for name in shipped_specs() if not name.startswith(EXAMPLES)]
     ordered = [*(name for name in reading_list if name in names), *(name for name in names if name not in reading_list)]
-    return _all_loaded(ordered, is_trusted)
+    return _load_all(ordered, is_trusted)
 
 
 def load_examples(is_trusted: bool = False) -> tuple[Spec, ...]:
     """Load the shipped specs of other protocols, which show how to write one. `is_trusted` is as for `load_shipped`."""
-    return _all_loaded([name for name in shipped_specs() if name.startswith(EXAMPLES)], is_trusted)
+    return _load_all([name for name in shipped_specs() if name.startswith(EXAMPLES)], is_trusted)
 
 
 @prints_aside()
-def _all_loaded(names: Iterable[str], is_trusted: bool) -> tuple[Spec, ...]:
-    return tuple(_loaded(name, is_trusted) for name in names)
+def _load_all(names: Iterable[str], is_trusted: bool) -> tuple[Spec, ...]:
+    return tuple(_load_and_validate(name, is_trusted) for name in names)
 
 
 # From a trace
@@ -370,10 +384,10 @@ def spec_for_trace(document: Mapping[str, Any], known: Known = NOTHING_KNOWN) ->
     name = document.get("spec")
     if not isinstance(name, str):
         raise TraceError("spec and variant must be strings")
-    spec = _loaded(name, is_trusted=False) if known.spec is None and name in shipped_specs() else known.spec
+    spec = _load_and_validate(name, is_trusted=False) if known.spec is None and name in shipped_specs() else known.spec
     if known.spec is not None:
-        _want_same_variant(document, known.spec)
-    source = _protocol_source_of(document, spec, known)
+        _require_same_variant(document, known.spec)
+    source = _protocol_source_for_trace(document, spec, known)
     if known.policy is not None and source.policy is None:
         problem = "the trace does not use a custom truncation policy"
         raise UsageError(problem, instead="Leave out --policy")
@@ -382,15 +396,15 @@ def spec_for_trace(document: Mapping[str, Any], known: Known = NOTHING_KNOWN) ->
     if not isinstance(bounds, dict):
         raise TraceError("bounds must be a table of names and values")
     root_table = Table(Document(name), (), dict(document))
-    initialised_source = _begun(source.with_bounds(bounds, name), root_table)
+    initialised_source = _with_initial_state(source.with_bounds(bounds, name), root_table)
     queries = queries_of(document)
     bare_spec = Spec(name, initialised_source, properties, queries=queries, document=root_table.document)
     if spec is not None:
         notes = spec.notes if spec.all_bounds() == bare_spec.all_bounds() else spec._general_notes
         # The notes describe the spec's own rules, and so do not apply to other features.
         notes = notes if spec.all_features() == bare_spec.all_features() else ""
-        notes = OLDER_RULES if _is_older(bare_spec, spec, document) else notes
-        bare_spec = replace(bare_spec, title=_title(spec, document), source=spec.source, notes=notes)
+        notes = OLDER_RULES if _predates_features(bare_spec, spec, document) else notes
+        bare_spec = replace(bare_spec, title=_title_for_trace(spec, document), source=spec.source, notes=notes)
         bare_spec = (
             replace(bare_spec, title=f"A variant of {name}", source="") if source.code and not spec.code else bare_spec
         )
@@ -399,7 +413,7 @@ def spec_for_trace(document: Mapping[str, Any], known: Known = NOTHING_KNOWN) ->
     return bare_spec.changed(invariants=(*vocabulary.invariants, *optional_properties, *vocabulary.progress))
 
 
-def _title(spec: Spec, document: Mapping[str, Any]) -> str:
+def _title_for_trace(spec: Spec, document: Mapping[str, Any]) -> str:
     """Return the spec's title, which may call its rules safe, and add the rules that the trace has instead."""
     spec_features = spec.all_features()
     differences = [
@@ -408,13 +422,13 @@ def _title(spec: Spec, document: Mapping[str, Any]) -> str:
     return f"{spec.title} (but this trace has {', '.join(differences)})" if differences else spec.title
 
 
-def _is_older(trace_spec: Spec, spec: Spec, document: Mapping[str, Any]) -> bool:
+def _predates_features(trace_spec: Spec, spec: Spec, document: Mapping[str, Any]) -> bool:
     """Whether the spec has gained features since the trace was stored. A newer trace without them would name them."""
     has_gained = spec._before_messages() is not spec and trace_spec._before_messages() is trace_spec
     return has_gained and "isr_messages" not in document.get(FEATURES, ())
 
 
-def _want_same_variant(document: Mapping[str, Any], spec: Spec) -> None:
+def _require_same_variant(document: Mapping[str, Any], spec: Spec) -> None:
     """Refuse a spec of another version of Kafka's protocol. Other changes since the trace was stored are tolerated."""
     variant = document.get(VARIANT)
     spec_variant = spec.model_document().get(VARIANT)
@@ -427,23 +441,23 @@ def _want_same_variant(document: Mapping[str, Any], spec: Spec) -> None:
         raise TraceError(problem, instead="Pass the spec that produced the trace")
 
 
-def _invariants_file(document: Mapping[str, Any], spec: Spec | None, known: Known) -> UserInvariants | None:
-    if known.invariants is None:
+def _invariants_file(document: Mapping[str, Any], spec: Spec | None, user_files: Known) -> UserInvariants | None:
+    if user_files.invariants is None:
         return spec.user_invariants if spec else None
     if OWN_INVARIANTS not in document:
         raise UsageError("the trace does not use custom invariants", instead="Leave out --invariants")
-    return UserInvariants(known.invariants.name, known.invariants)
+    return UserInvariants(user_files.invariants.name, user_files.invariants)
 
 
-def _protocol_source_of(document: Mapping[str, Any], spec: Spec | None, known: Known) -> ProtocolSource:
-    if known.protocol is not None:
+def _protocol_source_for_trace(document: Mapping[str, Any], spec: Spec | None, user_files: Known) -> ProtocolSource:
+    if user_files.protocol is not None:
         if PROTOCOL not in document:
             raise UsageError("the trace uses the Kafka protocol", instead="Leave out --protocol")
-        return user_source_of(document, named_source(known.protocol))
+        return user_source_of(document, named_source(user_files.protocol))
     if PROTOCOL in document:
         return user_source_of(document, spec.protocol_source if spec else None)
     if spec is not None and PROTOCOL in spec.model_document():
         problem = f"the trace uses the Kafka protocol, but {spec.name} uses a custom one"
         raise TraceError(problem, instead="Pass the spec that produced the trace")
     code_files = spec.protocol_source.code if spec else ()
-    return shipped_model().source_of_trace(document, code_files, known.policy)
+    return shipped_model().source_of_trace(document, code_files, user_files.policy)

@@ -75,7 +75,7 @@ class Vocabulary:
         return tuple(dict.fromkeys((*self.invariants, NO_DEADLOCK, *self.progress)))
 
     @property
-    def _offered(self) -> Vocabulary:
+    def _with_optional_properties(self) -> Vocabulary:
         """The vocabulary with the `_on_request` names in their lists. Only recovery from faults is a liveness
         property.
         """
@@ -98,7 +98,7 @@ def vocabulary_of(protocol: Protocol) -> Vocabulary:
 
 def require_recoverable(names: Iterable[object], vocabulary: Vocabulary) -> None:
     """Raise `UsageError` if the names select Kafka's property of recovery from faults, and the protocol lacks it."""
-    if RECOVERABILITY in names and RECOVERABILITY not in vocabulary._offered.properties:
+    if RECOVERABILITY in names and RECOVERABILITY not in vocabulary._with_optional_properties.properties:
         problem = f"{RECOVERABILITY} is defined only for the Kafka model, and this is a custom protocol"
         raise UsageError(problem, instead="State its own goal with @always_reachable or @progress")
 

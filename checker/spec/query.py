@@ -13,7 +13,7 @@ from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, replace
 from typing import Any, Final
 
-from tidegauge.checker.spec._internal.taken import Taken
+from tidegauge.checker.spec._internal.action_witness import ActionWitness
 from tidegauge.model.errors import ModelError, TraceError
 from tidegauge.model.language._internal.step_invariants import StepInvariant
 from tidegauge.model.language._plain.files import is_rewritten
@@ -42,7 +42,7 @@ class Query:
         """What the invariant or witness is called."""
         return f"{NEVER}({self.text})" if self.kind == NEVER else self.text
 
-    def _staged(
+    def _to_formula(
         self,
         protocol: Protocol,
         names: Mapping[str, Any],
@@ -62,7 +62,9 @@ class Query:
         file_functions = {
             name: value for name, value in file_globals.items() if is_rewritten(value) and name not in BUILT_IN_NAMES
         }
-        return condition(self.text, {**file_functions, **_names_of(protocol), **names}, protocol, label, _run=wrapper)
+        return condition(
+            self.text, {**file_functions, **_protocol_scope(protocol), **names}, protocol, label, _run=wrapper
+        )
 
 
 def with_queries(
@@ -82,11 +84,11 @@ def with_queries(
     for query in queries:
         is_action = query.kind == REACH and query.text in protocol.action_named
         text = f"enabled({query.text!r})" if is_action else query.text
-        formula = Query(query.kind, text)._staged(protocol, names, _flat, f"--{query.kind}")
+        formula = Query(query.kind, text)._to_formula(protocol, names, _flat, f"--{query.kind}")
         if query.kind == NEVER:
             invariants.append(Predicate(query.name, denied(formula), None, ""))
         else:
-            witnesses.append((Taken if is_action else Predicate)(query.name, formula, None, ""))
+            witnesses.append((ActionWitness if is_action else Predicate)(query.name, formula, None, ""))
     extended_protocol = replace(
         protocol, invariants=(*protocol.invariants, *invariants), witnesses=(*protocol.witnesses, *witnesses)
     )
@@ -94,15 +96,15 @@ def with_queries(
     return extended_protocol
 
 
-def _names_of(protocol: Protocol) -> dict[str, Any]:
+def _protocol_scope(protocol: Protocol) -> dict[str, Any]:
     """Return the protocol's names for a query: members such as `A`, domains such as `Replica`, and properties."""
     domains = [domain for domain in protocol.named_domains if isinstance(domain, Enum | Scalarset)]
     members = {member: member for domain in domains for member in domain.members}
-    predicates = {predicate.name: _asking(predicate) for predicate in (*protocol.invariants, *protocol.witnesses)}
+    predicates = {predicate.name: _as_function(predicate) for predicate in (*protocol.invariants, *protocol.witnesses)}
     return {**members, **{domain.name: domain for domain in domains}, **predicates}
 
 
-def _asking(predicate: Predicate) -> Callable[[object], Truth]:
+def _as_function(predicate: Predicate) -> Callable[[object], Truth]:
     """Wrap a property so that a query can call it. The argument is ignored, since there is only one symbolic state."""
 
     def asking(state: object) -> Truth:  # noqa: ARG001  # as it is written: WeakIsr(state)

@@ -22,10 +22,10 @@ MAX_OPERATIONS: Final = 20_000
 _ELEMENTS_PER_OPERATION: Final = 10
 
 # The names of the hooks are not identifiers, so a query cannot rebind them.
-_VALUE = "<value>"
-_LEFT = "<left>"
-_RIGHT = "<right>"
-_DIVIDEND = "<dividend>"
+_VALUE_HOOK = "<value>"
+_LEFT_FACTOR_HOOK = "<left>"
+_RIGHT_FACTOR_HOOK = "<right>"
+_DIVIDEND_HOOK = "<dividend>"
 
 
 class Metered(ast.NodeTransformer):
@@ -35,19 +35,19 @@ class Metered(ast.NodeTransformer):
         self.generic_visit(node)
         match node:
             case ast.BinOp(op=ast.Mult()):
-                node.left = _call(_LEFT, node.left)
-                node.right = _call(_RIGHT, node.right)
+                node.left = _wrap_in_hook(_LEFT_FACTOR_HOOK, node.left)
+                node.right = _wrap_in_hook(_RIGHT_FACTOR_HOOK, node.right)
             case ast.BinOp(op=ast.Mod()):
-                node.left = _call(_DIVIDEND, node.left)
+                node.left = _wrap_in_hook(_DIVIDEND_HOOK, node.left)
             # A later rewriting must find these nodes unwrapped. Their elements are charged anyway.
             case ast.Starred() | ast.Set():
                 return node
         if isinstance(node, ast.expr) and not isinstance(getattr(node, "ctx", None), ast.Store):
-            return _call(_VALUE, node)
+            return _wrap_in_hook(_VALUE_HOOK, node)
         return node
 
 
-def _call(hook: str, node: ast.expr) -> ast.expr:
+def _wrap_in_hook(hook: str, node: ast.expr) -> ast.expr:
     return ast.copy_location(ast.Call(ast.copy_location(ast.Name(hook, ast.Load()), node), [node], []), node)
 
 
@@ -61,13 +61,20 @@ class Budget:
     def __init__(self, *, _is_plain: bool = False) -> None:
         self._is_plain = _is_plain
         self._remaining = MAX_OPERATIONS * _ELEMENTS_PER_OPERATION
-        self._factors: list[Any] = []
+        self._left_factors: list[Any] = []
 
     def hooks(self) -> dict[str, Callable[[Any], Any]]:
         """Return the globals that a `Metered` expression needs."""
         if self._is_plain:
-            return {_VALUE: self._value} | dict.fromkeys((_LEFT, _RIGHT, _DIVIDEND), _number)
-        return {_VALUE: self._value, _LEFT: self._left, _RIGHT: self._right, _DIVIDEND: _dividend}
+            return {_VALUE_HOOK: self._charge_value} | dict.fromkeys(
+                (_LEFT_FACTOR_HOOK, _RIGHT_FACTOR_HOOK, _DIVIDEND_HOOK), _require_number
+            )
+        return {
+            _VALUE_HOOK: self._charge_value,
+            _LEFT_FACTOR_HOOK: self._remember_left_factor,
+            _RIGHT_FACTOR_HOOK: self._charge_repetition,
+            _DIVIDEND_HOOK: _refuse_formatting,
+        }
 
     def _spend(self, amount: int) -> None:
         self._remaining -= max(amount, 0)
@@ -77,7 +84,7 @@ class Budget:
                 instead="Use smaller ranges, or define it in a file named by own_invariants",
             )
 
-    def _value(self, value: Any) -> Any:
+    def _charge_value(self, value: Any) -> Any:
         """Charge for one operation and for everything that the value contains, and pass the value on."""
         self._spend(_ELEMENTS_PER_OPERATION)
         pending = [value]
@@ -103,32 +110,32 @@ class Budget:
                     pending.extend(parts)
         return value
 
-    def _left(self, factor: Any) -> Any:
-        self._factors.append(factor)
+    def _remember_left_factor(self, factor: Any) -> Any:
+        self._left_factors.append(factor)
         return factor
 
-    def _right(self, factor: Any) -> Any:
+    def _charge_repetition(self, factor: Any) -> Any:
         """Charge for `[x] * n` before it is allocated."""
-        left_factor = self._factors.pop()
+        left_factor = self._left_factors.pop()
         for items, times in ((factor, left_factor), (left_factor, factor)):
             if isinstance(items, str | bytes | list | tuple) and isinstance(times, int):
                 self._spend(len(items) * times)
         return factor
 
 
-def _number(value: Any) -> Any:
+def _require_number(value: Any) -> Any:
     """Refuse a sequence as an operand. The state may choose the operands, so a repetition cannot be charged in
     advance.
     """
     if isinstance(value, str | bytes | list | tuple):
         raise ModelError("in a plain query, * and % take only numbers", instead="Write the items out")
     if isinstance(value, Either):
-        _number(value.then)
-        _number(value.otherwise)
+        _require_number(value.then)
+        _require_number(value.otherwise)
     return value
 
 
-def _dividend(value: Any) -> Any:
+def _refuse_formatting(value: Any) -> Any:
     # A field width such as `%9999999999d` could allocate without limit.
     if isinstance(value, str | bytes):
         raise ModelError("a condition cannot format strings with %", instead="Write the string itself")

@@ -39,7 +39,7 @@ MODELS: Final = "https://github.com/hachikuji/kafka-specification"
 
 _WIKI: Final = "https://cwiki.apache.org/confluence/display/KAFKA/"
 _ISSUES: Final = "https://issues.apache.org/jira/browse/"
-_DASHED: Final = 200  # the titles of older proposals have a dash after the number, later ones a colon
+_FIRST_KIP_WITH_COLON: Final = 200  # the titles of older proposals have a dash after the number, later ones a colon
 
 #: This matches a citation in running text.
 NAME: Final = re.compile(r"\b(?:KIP-\d+|KAFKA-\d+|(?:Kip\w+|Kafka\w+)\.tla)\b")
@@ -54,7 +54,7 @@ def address(name: str) -> str:
     number = int(name.removeprefix("KIP-"))
     if number not in PROPOSALS:
         return f"{_WIKI}Kafka+Improvement+Proposals"
-    return _WIKI + quote_plus(f"{name}{' -' if number < _DASHED else ':'} {PROPOSALS[number]}")
+    return _WIKI + quote_plus(f"{name}{' -' if number < _FIRST_KIP_WITH_COLON else ':'} {PROPOSALS[number]}")
 
 
 def pieces(text: str) -> Iterator[tuple[str, str]]:

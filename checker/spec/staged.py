@@ -29,7 +29,7 @@ class StagedSource(UserSource):
         assert self.staged is not None
         return self.staged
 
-    def _flat_names(self, _staged: Protocol) -> dict[str, Any]:
+    def _file_globals(self, _staged: Protocol) -> dict[str, Any]:
         return {}
 
     def names(self) -> dict[str, Any]:

@@ -27,10 +27,10 @@ def swept_bounds(top: Table, source: ProtocolSource, name: str) -> dict[str, tup
         return {}
     if not table.values:
         raise table.error("[sweep] is empty", instead="Give a bound several values: epochs = [2, 3], or remove it")
-    return {bound: _values(table, bound, source, name) for bound in table.values}
+    return {bound: _read_bound_values(table, bound, source, name) for bound in table.values}
 
 
-def _values(table: Table, bound: str, source: ProtocolSource, name: str) -> tuple[int, ...]:
+def _read_bound_values(table: Table, bound: str, source: ProtocolSource, name: str) -> tuple[int, ...]:
     values = table.values[bound]
     if not isinstance(values, list) or not values:
         raise table.error(f"{bound} is {shown(values)}", bound, instead=f"Give a list of numbers: {bound} = [2, 3]")

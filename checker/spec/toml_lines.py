@@ -18,7 +18,7 @@ KeyPath: TypeAlias = "tuple[str | int, ...]"
 #: The limit on nested keys and lists. `tomllib` needs memory quadratic in the length of a dotted key.
 MAX_DEPTH: Final = 32
 
-_BLANK: Final = re.compile(r"(?:[ \t\r\n]+|#[^\n]*)*")
+_BLANKS_AND_COMMENTS: Final = re.compile(r"(?:[ \t\r\n]+|#[^\n]*)*")
 _SPACE: Final = re.compile(r"[ \t]*")
 _KEY: Final = re.compile(r"""[A-Za-z0-9_-]+|"(?:\\.|[^"\\\n])*"|'[^'\n]*'""")
 _STRING: Final = re.compile(
@@ -28,7 +28,7 @@ _STRING: Final = re.compile(
     r"|'[^'\n]*'",
     re.DOTALL,
 )
-_ATOM: Final = re.compile(r"[^,\]}#\r\n]+")  # a number, a truth value, a date
+_BARE_VALUE: Final = re.compile(r"[^,\]}#\r\n]+")  # a number, a truth value, a date
 
 
 def key_lines(text: str) -> dict[KeyPath, int]:
@@ -57,7 +57,7 @@ class TooDeep(ValueError):
         self.line = line
 
 
-class _Lost(Exception):
+class _UnexpectedText(Exception):
     """The text is not valid TOML here. Scanning stops, and the error is left for `tomllib` to report."""
 
 
@@ -66,117 +66,117 @@ class _Scanner:
 
     def __init__(self, text: str) -> None:
         self.text = text
-        self.at = 0
+        self.position = 0
         self.lines: dict[KeyPath, int] = {}
         self.spans: dict[KeyPath, tuple[int, int]] = {}
         self._newlines = [match.start() for match in re.finditer("\n", text)]
-        self._elements: dict[KeyPath, int] = {}  # how many [[tables]] of each name there are so far
-        with contextlib.suppress(_Lost, tomllib.TOMLDecodeError):
-            self.document()
+        self._array_lengths: dict[KeyPath, int] = {}  # how many [[tables]] of each name there are so far
+        with contextlib.suppress(_UnexpectedText, tomllib.TOMLDecodeError):
+            self.scan_document()
 
-    def document(self) -> None:
+    def scan_document(self) -> None:
         table: KeyPath = ()
-        self._take(_BLANK)
-        while self.at < len(self.text):
-            if self._sees("[["):
-                table = self._header(is_element=True)
-            elif self._sees("["):
-                table = self._header(is_element=False)
+        self._consume(_BLANKS_AND_COMMENTS)
+        while self.position < len(self.text):
+            if self._accept("[["):
+                table = self._scan_header(is_element=True)
+            elif self._accept("["):
+                table = self._scan_header(is_element=False)
             else:
-                self._pair(table)
-            self._take(_BLANK)
+                self._scan_pair(table)
+            self._consume(_BLANKS_AND_COMMENTS)
 
-    def _header(self, is_element: bool) -> KeyPath:
+    def _scan_header(self, is_element: bool) -> KeyPath:
         """Scan the rest of `[a.b]` or `[[a.b]]`, and return the path of the table that it opens."""
         table: KeyPath = ()
-        line = self._line()
-        keys = self._dotted_key()
+        line = self._current_line()
+        keys = self._scan_dotted_key()
         for number, key in enumerate(keys, start=1):
             table = (*table, key)
             self.lines.setdefault(table, line)
             if is_element and number == len(keys):
-                self._elements[table] = self._elements.get(table, 0) + 1
-            if table in self._elements:
-                table = (*table, self._elements[table] - 1)
+                self._array_lengths[table] = self._array_lengths.get(table, 0) + 1
+            if table in self._array_lengths:
+                table = (*table, self._array_lengths[table] - 1)
                 self.lines.setdefault(table, line)
-        self._want("]]" if is_element else "]")
+        self._expect("]]" if is_element else "]")
         return table
 
-    def _pair(self, table: KeyPath) -> None:
-        line = self._line()
-        for key in self._dotted_key():
+    def _scan_pair(self, table: KeyPath) -> None:
+        line = self._current_line()
+        for key in self._scan_dotted_key():
             table = (*table, key)
             self.lines.setdefault(table, line)
-        self._want("=")
-        self._take(_SPACE)
-        start = self.at
-        self._value(table)
-        self.spans[table] = start, start + len(self.text[start : self.at].rstrip())
+        self._expect("=")
+        self._consume(_SPACE)
+        start = self.position
+        self._scan_value(table)
+        self.spans[table] = start, start + len(self.text[start : self.position].rstrip())
 
-    def _dotted_key(self) -> list[str]:
-        keys = [self._key()]
-        while self._sees("."):
-            keys.append(self._key())
+    def _scan_dotted_key(self) -> list[str]:
+        keys = [self._scan_key()]
+        while self._accept("."):
+            keys.append(self._scan_key())
             if len(keys) > MAX_DEPTH:
-                raise TooDeep(self._line())
+                raise TooDeep(self._current_line())
         return keys
 
-    def _key(self) -> str:
-        self._take(_SPACE)
-        key_text = self._take(_KEY)
-        self._take(_SPACE)
+    def _scan_key(self) -> str:
+        self._consume(_SPACE)
+        key_text = self._consume(_KEY)
+        self._consume(_SPACE)
         return str(tomllib.loads(f"key = {key_text}")["key"]) if key_text[0] in "\"'" else key_text
 
-    def _value(self, path: KeyPath) -> None:
+    def _scan_value(self, path: KeyPath) -> None:
         if len(path) > MAX_DEPTH:
-            raise TooDeep(self._line())
-        if self._sees("["):
-            self._list(path)
-        elif self._sees("{"):
-            self._inline_table(path)
-        elif self.text[self.at : self.at + 1] in ('"', "'"):
-            self._take(_STRING)
+            raise TooDeep(self._current_line())
+        if self._accept("["):
+            self._scan_list(path)
+        elif self._accept("{"):
+            self._scan_inline_table(path)
+        elif self.text[self.position : self.position + 1] in ('"', "'"):
+            self._consume(_STRING)
         else:
-            self._take(_ATOM)
+            self._consume(_BARE_VALUE)
 
-    def _list(self, path: KeyPath) -> None:
-        self._take(_BLANK)
+    def _scan_list(self, path: KeyPath) -> None:
+        self._consume(_BLANKS_AND_COMMENTS)
         index = 0
-        while not self._sees("]"):
-            self.lines[*path, index] = self._line()
-            self._value((*path, index))
+        while not self._accept("]"):
+            self.lines[*path, index] = self._current_line()
+            self._scan_value((*path, index))
             index += 1
-            self._separator("]")
+            self._scan_separator("]")
 
-    def _inline_table(self, path: KeyPath) -> None:
-        self._take(_BLANK)
-        while not self._sees("}"):
-            self._pair(path)
-            self._separator("}")
+    def _scan_inline_table(self, path: KeyPath) -> None:
+        self._consume(_BLANKS_AND_COMMENTS)
+        while not self._accept("}"):
+            self._scan_pair(path)
+            self._scan_separator("}")
 
-    def _separator(self, end: str) -> None:
+    def _scan_separator(self, end: str) -> None:
         """Skip the comma before the next element. A closing bracket is left for the caller."""
-        self._take(_BLANK)
-        if not self._sees(",") and not self.text.startswith(end, self.at):
-            raise _Lost
-        self._take(_BLANK)
+        self._consume(_BLANKS_AND_COMMENTS)
+        if not self._accept(",") and not self.text.startswith(end, self.position):
+            raise _UnexpectedText
+        self._consume(_BLANKS_AND_COMMENTS)
 
-    def _sees(self, mark: str) -> bool:
+    def _accept(self, token: str) -> bool:
         """Skip the token if it comes next, and return whether it did."""
-        is_next = self.text.startswith(mark, self.at)
-        self.at += len(mark) if is_next else 0
+        is_next = self.text.startswith(token, self.position)
+        self.position += len(token) if is_next else 0
         return is_next
 
-    def _want(self, mark: str) -> None:
-        if not self._sees(mark):
-            raise _Lost
+    def _expect(self, token: str) -> None:
+        if not self._accept(token):
+            raise _UnexpectedText
 
-    def _take(self, pattern: re.Pattern[str]) -> str:
-        match = pattern.match(self.text, self.at)
+    def _consume(self, pattern: re.Pattern[str]) -> str:
+        match = pattern.match(self.text, self.position)
         if match is None:
-            raise _Lost
-        self.at = match.end()
+            raise _UnexpectedText
+        self.position = match.end()
         return match.group()
 
-    def _line(self) -> int:
-        return bisect_left(self._newlines, self.at) + 1
+    def _current_line(self) -> int:
+        return bisect_left(self._newlines, self.position) + 1

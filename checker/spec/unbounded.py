@@ -22,7 +22,7 @@ LIFTABLE: Final = ("epochs", "crashes")
 LAST_EPOCH: Final = "EpochsUsedUp"
 
 #: A stored state needs room for the next election or crash, and so does its successor.
-_SPARE: Final = 2
+_HEADROOM: Final = 2
 
 
 def window(source: ProtocolSource, unbounded: Collection[str]) -> dict[str, int]:
@@ -34,7 +34,7 @@ def window(source: ProtocolSource, unbounded: Collection[str]) -> dict[str, int]
     bounds = source.bounds()
     # The epochs in use are one for each record, one without records in each replica's epoch cache, and the current
     # epoch.
-    sizes = {"epochs": bounds["records"] + bounds["replicas"] + 1 + _SPARE, "crashes": _SPARE}
+    sizes = {"epochs": bounds["records"] + bounds["replicas"] + 1 + _HEADROOM, "crashes": _HEADROOM}
     # A spec's own initial state names epochs by number, and these must fit.
     if traits_of(source).has_initial():
         sizes["epochs"] = max(sizes["epochs"], bounds["epochs"])

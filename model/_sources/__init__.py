@@ -44,12 +44,12 @@ def read_once(path: Path, limit: int = 2**26) -> bytes:
 def source_text(file: str | Path) -> str:
     """Decode a file as Python does, with `\\n` for each line end. Empty if it cannot be read."""
     with suppress(OSError, ValueError):
-        return _decoded(read_once(Path(file)))
+        return _decode_source(read_once(Path(file)))
     return ""
 
 
 @lru_cache(maxsize=64)  # a report quotes many lines of few files
-def _decoded(content: bytes) -> str:
+def _decode_source(content: bytes) -> str:
     encoding = "utf-8-sig"
     if content.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE, codecs.BOM_UTF32_BE)):
         encoding = "utf-32" if b"\0\0" in content[:4] else "utf-16"

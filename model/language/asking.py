@@ -64,7 +64,7 @@ def enabled(action: ActionFunction | str, /, *unnamed: object, **parameters: Any
     """Return whether an action, or the action of this name, is enabled. Parameters that are left out may have any
     value.
     """
-    staged = _asked("enabled()")
+    staged = _get_staged_actions("enabled()")
     name = action.function.__name__ if isinstance(action, ActionFunction) else action
     if not isinstance(name, str):
         raise ModelError(f"enabled() takes an action, not {name!r}", where=here())
@@ -84,15 +84,17 @@ def enabled(action: ActionFunction | str, /, *unnamed: object, **parameters: Any
                 problem, where=here(), instead=nearest(keyword, declared) if declared else "It has no parameters"
             )
     steps = [step for step in staged.steps if step.action == name]
-    return _about_steps(ex.disjunction(_enabled_with(step, staged_action.parameters, parameters) for step in steps))
+    return _wrap_step_condition(
+        ex.disjunction(_is_enabled_with(step, staged_action.parameters, parameters) for step in steps)
+    )
 
 
-def _enabled_with(step: Step, declared: tuple[Parameter, ...], given: Mapping[str, Any]) -> Expr:
+def _is_enabled_with(step: Step, declared: tuple[Parameter, ...], required_values: Mapping[str, Any]) -> Expr:
     arguments = zip(declared, step.arguments, strict=True)
     matches = (
-        is_argument(given[parameter.name], parameter.domain, code)
+        is_argument(required_values[parameter.name], parameter.domain, code)
         for parameter, code in arguments
-        if parameter.name in given
+        if parameter.name in required_values
     )
     return ex.conjunction((*matches, step.enabled))
 
@@ -101,7 +103,7 @@ def _enabled_with(step: Step, declared: tuple[Parameter, ...], given: Mapping[st
 @or_symbolic
 def quiet() -> Truth:
     """Return whether no action that is marked as fair could change the state."""
-    staged = _asked("quiet()")
+    staged = _get_staged_actions("quiet()")
     if not staged.complete:
         problem = "quiet() depends on all actions, so an action cannot call it"
         raise ModelError(problem, where=here(), instead="Test a single action with enabled(other)")
@@ -111,14 +113,14 @@ def quiet() -> Truth:
             where=here(),
             instead='Write @action(fair="weak") above each action that must eventually be taken if it stays enabled',
         )
-    return _about_steps(staged.quiet)
+    return _wrap_step_condition(staged.quiet)
 
 
-def _about_steps(expr: Expr) -> Truth:
+def _wrap_step_condition(expr: Expr) -> Truth:
     return Truth(Formula(Shape.STEPS, expr, place=here()))
 
 
-def _asked(what: str) -> Staged:
+def _get_staged_actions(what: str) -> Staged:
     """Return the actions that the running function may ask about. `what` names the caller for error messages."""
     draft = draft_of(what)
     staged = draft.staged

@@ -113,7 +113,7 @@ def _require_nonempty(domain: Scalar) -> None:
         raise ModelError(f"the domain {domain} is empty", instead="A range needs low <= high, other domains a member")
 
 
-def _require_own_name(name: str) -> None:
+def _require_unreserved_name(name: str) -> None:
     if name in (BOOL, INT):
         raise ModelError(f"a domain cannot be named {name!r}", instead="Name it after what its members are")
 
@@ -205,7 +205,7 @@ class Enum(_Named):
     def __post_init__(self) -> None:
         object.__setattr__(self, "members", tuple(self.members))
         object.__setattr__(self, "high", len(self.members) - 1)
-        _require_own_name(self.name)
+        _require_unreserved_name(self.name)
         _require_nonempty(self)
         if len(set(self.members)) < len(self.members):
             raise ModelError(f"{self} names a member twice", instead="Give every member a name of its own")
@@ -225,7 +225,7 @@ class Scalarset(_Named):
 
     def __post_init__(self) -> None:
         object.__setattr__(self, "high", self.count - 1)
-        _require_own_name(self.name)
+        _require_unreserved_name(self.name)
         _require_nonempty(self)
 
     @property
@@ -385,7 +385,7 @@ class Record:
 
 Domain: TypeAlias = "Scalar | Map | Set | Sequence | Record"
 
-_KINDS = "Use Bool(), Range, Enum, Scalarset, Option, Map, Set, Sequence or Record"
+_USE_A_DOMAIN = "Use Bool(), Range, Enum, Scalarset, Option, Map, Set, Sequence or Record"
 
 
 def _require_scalar(domain: object, role: str, hint: str) -> None:
@@ -492,7 +492,9 @@ def leaves(domain: Domain, path: Path = Path()) -> Iterator[Leaf]:
         case Scalar():
             yield Leaf(path, domain)
         case _:
-            raise ModelError(f"{path or 'a part'} is declared as {domain!r}, which is not a domain", instead=_KINDS)
+            raise ModelError(
+                f"{path or 'a part'} is declared as {domain!r}, which is not a domain", instead=_USE_A_DOMAIN
+            )
 
 
 def leaf_count(domain: Domain) -> int:

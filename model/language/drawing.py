@@ -90,12 +90,12 @@ def described(lane: Lane) -> str:
     'A, leader: offset 0 holds m0 e0; high watermark 1'
     """
     head = ", ".join((lane.name, *(badge.text for badge in lane.badges)))
-    parts = [_cell(offset, cell) for offset, cell in enumerate(lane.cells or ())]
+    parts = [_describe_block(offset, cell) for offset, cell in enumerate(lane.cells or ())]
     if lane.cells == ():
         parts.append("empty")
     parts += [f"{mark.name} {mark.offset}" for mark in lane.marks]
     return f"{head}: {'; '.join(parts)}" if parts else head
 
 
-def _cell(offset: int, cell: CellText) -> str:
+def _describe_block(offset: int, cell: CellText) -> str:
     return f"offset {offset} holds {' '.join(part for part in (cell.text, cell.note, cell.meaning) if part)}"

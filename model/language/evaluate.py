@@ -57,12 +57,12 @@ def _compute(expr: Expr, state: State, memo: Memo) -> int:
         case Op.MULTIPLY:
             return evaluate(args[0], state, memo) * evaluate(args[1], state, memo)
         case Op.IF:
-            return _chosen(expr, state, memo)
+            return _evaluate_if_chain(expr, state, memo)
         case _:
             assert_never(expr.op)
 
 
-def _chosen(expr: Expr, state: State, memo: Memo) -> int:
+def _evaluate_if_chain(expr: Expr, state: State, memo: Memo) -> int:
     """Evaluate nested conditionals in a loop, since a read from a long sequence would exhaust Python's stack."""
     chain = []
     while expr.op is Op.IF and expr not in memo:
@@ -88,12 +88,12 @@ def apply(protocol: Protocol, step: Step, state: State, memo: Memo | None = None
         value = evaluate(update.value, state, memo)
         cell = protocol.cells[update.cell]
         if not cell.domain.low <= value <= cell.domain.high:
-            raise _fault(protocol, step, update, state, memo)
+            raise _build_model_error(protocol, step, update, state, memo)
         after[update.cell] = value
     return tuple(after)
 
 
-def _fault(protocol: Protocol, step: Step, update: Update, state: State, memo: Memo) -> ModelFault:
+def _build_model_error(protocol: Protocol, step: Step, update: Update, state: State, memo: Memo) -> ModelFault:
     """Explain why an update leaves its domain.
 
     A step also signals other errors, such as a bad index, by a value out of range. `Update.errors` lists their

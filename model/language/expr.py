@@ -30,7 +30,7 @@ SHOWN_DEPTH: Final = 4
 SHOWN_ARGS: Final = 4
 
 # Staging makes the same few thousand expressions over and over. The limit lets those of earlier protocols be freed.
-_remembered = lru_cache(maxsize=8_192)
+_memoised = lru_cache(maxsize=8_192)
 
 
 class Op(enum.Enum):
@@ -79,14 +79,14 @@ class Expr:
         return _restored, (self.op, self.args, self.value, self.sort, self.low, self.high)
 
     def __repr__(self) -> str:
-        return self._shown(SHOWN_DEPTH)
+        return self._abbreviate(SHOWN_DEPTH)
 
-    def _shown(self, depth: int) -> str:
+    def _abbreviate(self, depth: int) -> str:
         """Format the top of the expression only. Nodes are shared, so the full text may be exponentially long."""
         if self.op in (Op.CONSTANT, Op.READ):
             return f"{self.op.value}({self.value})"
         shown_count = SHOWN_ARGS if depth else 0
-        operands = [arg._shown(depth - 1) for arg in self.args[:shown_count]]
+        operands = [arg._abbreviate(depth - 1) for arg in self.args[:shown_count]]
         if len(operands) < len(self.args):
             operands.append("…")
         return f"{self.op.value}({', '.join(operands)})"
@@ -98,7 +98,7 @@ _NodeKey: TypeAlias = "tuple[Op, tuple[Expr, ...], int, str, int, int]"
 _nodes: WeakValueDictionary[_NodeKey, Expr] = WeakValueDictionary()
 
 
-@_remembered
+@_memoised
 def _node(op: Op, args: tuple[Expr, ...], value: int, sort: str, low: int, high: int) -> Expr:
     node = Expr()
     key = op, args, value, sort, low, high
@@ -110,7 +110,7 @@ def _restored(*parts: Any) -> Expr:
     return _node(*parts)
 
 
-@_remembered
+@_memoised
 def constant(value: int, sort: str = INT) -> Expr:
     return _node(Op.CONSTANT, (), value, sort, value, value)
 
@@ -128,9 +128,9 @@ def read(cell: int, sort: str, low: int, high: int) -> Expr:
     return constant(low, sort) if low == high else _node(Op.READ, (), cell, sort, low, high)
 
 
-@_remembered
+@_memoised
 def negate(arg: Expr) -> Expr:
-    _want(BOOL, arg)
+    _require_sort(BOOL, arg)
     if arg.is_constant:
         return truth(not arg.value)
     if arg.op is Op.NOT:
@@ -158,7 +158,7 @@ def _junction(op: Op, args: Iterable[Expr], neutral: Expr, absorbing: Expr) -> E
         if operand is absorbing:
             return absorbing
         if operand.sort != BOOL:
-            _want(BOOL, operand)
+            _require_sort(BOOL, operand)
         for arg in operand.args if operand.op is op else (operand,):
             if arg.op is _NOT:
                 if arg.args[0] in parts:
@@ -175,12 +175,12 @@ def _junction(op: Op, args: Iterable[Expr], neutral: Expr, absorbing: Expr) -> E
 
 
 # Only a tuple of operands can be a cache key. Other iterables are consumed lazily.
-_junction_of_tuple: Any = _remembered(_junction)
+_junction_of_tuple: Any = _memoised(_junction)
 
 
-@_remembered
+@_memoised
 def equal(left: Expr, right: Expr) -> Expr:
-    _same_sort(left, right)
+    _require_same_sort(left, right)
     if left is right:
         return TRUE
     if left.high < right.low or right.high < left.low:
@@ -192,9 +192,9 @@ def equal(left: Expr, right: Expr) -> Expr:
     return _node(Op.EQUAL, (left, right), 0, BOOL, 0, 1)
 
 
-@_remembered
+@_memoised
 def less(left: Expr, right: Expr) -> Expr:
-    _want(INT, left, right)
+    _require_sort(INT, left, right)
     if left is right or left.low >= right.high:
         return FALSE
     if left.high < right.low:
@@ -206,9 +206,9 @@ def at_most(left: Expr, right: Expr) -> Expr:
     return negate(less(right, left))
 
 
-@_remembered
+@_memoised
 def add(left: Expr, right: Expr) -> Expr:
-    _want(INT, left, right)
+    _require_sort(INT, left, right)
     if left.is_constant:
         left, right = right, left
     if left.is_constant:
@@ -221,7 +221,7 @@ def add(left: Expr, right: Expr) -> Expr:
 
 
 def subtract(left: Expr, right: Expr) -> Expr:
-    _want(INT, left, right)
+    _require_sort(INT, left, right)
     if right.is_constant:
         return add(left, constant(-right.value))
     if left is right:
@@ -230,7 +230,7 @@ def subtract(left: Expr, right: Expr) -> Expr:
 
 
 def multiply(left: Expr, right: Expr) -> Expr:
-    _want(INT, left, right)
+    _require_sort(INT, left, right)
     if left.is_constant:
         left, right = right, left
     if left.is_constant:
@@ -241,17 +241,17 @@ def multiply(left: Expr, right: Expr) -> Expr:
     return _node(Op.MULTIPLY, (left, right), 0, INT, min(corners), max(corners))
 
 
-@_remembered
+@_memoised
 def choose(condition: Expr, then: Expr, otherwise: Expr) -> Expr:
     """`then` where `condition` holds, else `otherwise`."""
-    _want(BOOL, condition)
-    _same_sort(then, otherwise)
+    _require_sort(BOOL, condition)
+    _require_same_sort(then, otherwise)
     if condition.is_constant:
         return then if condition.value else otherwise
     if condition.op is Op.NOT:
         return choose(condition.args[0], otherwise, then)
-    then = _under(condition, then, 1)
-    otherwise = _under(condition, otherwise, 2)
+    then = _skip_repeated_test(condition, then, 1)
+    otherwise = _skip_repeated_test(condition, otherwise, 2)
     if then is otherwise:
         return then
     if then.sort == BOOL and (then.is_constant or otherwise.is_constant):
@@ -261,7 +261,7 @@ def choose(condition: Expr, then: Expr, otherwise: Expr) -> Expr:
     return _node(Op.IF, (condition, then, otherwise), 0, then.sort, low, high)
 
 
-def _under(condition: Expr, branch: Expr, side: int) -> Expr:
+def _skip_repeated_test(condition: Expr, branch: Expr, side: int) -> Expr:
     """If a branch tests the same condition again, return its own branch on that side (1 for then, 2 for else)."""
     return branch.args[side] if branch.op is Op.IF and branch.args[0] is condition else branch
 
@@ -274,18 +274,18 @@ def _choose_truth(condition: Expr, then: Expr, otherwise: Expr) -> Expr:
     return disjunction((negate(condition), then)) if otherwise.value else conjunction((condition, then))
 
 
-@_remembered
+@_memoised
 def minimum_of(left: Expr, right: Expr) -> Expr:
     """The smaller of two integers, with the tight range that a plain `choose` would lose."""
-    return _clipped(choose(less(right, left), right, left), min(left.low, right.low), min(left.high, right.high))
+    return _narrow_range(choose(less(right, left), right, left), min(left.low, right.low), min(left.high, right.high))
 
 
-@_remembered
+@_memoised
 def maximum_of(left: Expr, right: Expr) -> Expr:
-    return _clipped(choose(less(left, right), right, left), max(left.low, right.low), max(left.high, right.high))
+    return _narrow_range(choose(less(left, right), right, left), max(left.low, right.low), max(left.high, right.high))
 
 
-def _clipped(expr: Expr, low: int, high: int) -> Expr:
+def _narrow_range(expr: Expr, low: int, high: int) -> Expr:
     if expr.op is not Op.IF or (expr.low >= low and expr.high <= high):
         return expr
     return _node(Op.IF, expr.args, 0, expr.sort, max(low, expr.low), min(high, expr.high))
@@ -334,12 +334,12 @@ def cells_read(expr: Expr) -> tuple[int, ...]:
     return tuple(sorted({node.value for node in walk([expr]) if node.op is Op.READ}))
 
 
-def _want(sort: str, *args: Expr) -> None:
+def _require_sort(sort: str, *args: Expr) -> None:
     for arg in args:
         if arg.sort != sort:
             raise ModelError(f"a value of type {arg.sort} is used where {sort} is needed")
 
 
-def _same_sort(left: Expr, right: Expr) -> None:
-    if left.sort != right.sort:
-        raise ModelError(f"a value of type {left.sort} cannot be compared or mixed with one of type {right.sort}")
+def _require_same_sort(lhs: Expr, rhs: Expr) -> None:
+    if lhs.sort != rhs.sort:
+        raise ModelError(f"a value of type {lhs.sort} cannot be compared or mixed with one of type {rhs.sort}")

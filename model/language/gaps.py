@@ -52,31 +52,33 @@ def gap_below(roots: Iterable[Expr], known: Known, is_ruled_out: RuledOut) -> tu
             gaps_by_node[node] = frozenset(
                 candidate
                 for candidate in candidates
-                if _reached(candidate, node, known, gaps_by_node, is_ruled_out) is not None
+                if _find_path_to_gap(candidate, node, known, gaps_by_node, is_ruled_out) is not None
             )
     for root in roots:
         for number in sorted(gaps_by_node.get(root, ())):
-            return number, _reached(number, root, known, gaps_by_node, is_ruled_out) or known
+            return number, _find_path_to_gap(number, root, known, gaps_by_node, is_ruled_out) or known
     return None
 
 
-def _reached(
-    number: int, root: Expr, known: Known, gaps: Mapping[Expr, frozenset[int]], is_ruled_out: RuledOut
+def _find_path_to_gap(
+    number: int, root: Expr, ranges: Known, gaps: Mapping[Expr, frozenset[int]], is_ruled_out: RuledOut
 ) -> Known | None:
     """Return the ranges under which the root depends on this gap, or None if it never does."""
-    pending = [(root, known)]
+    pending = [(root, ranges)]
     while pending:
-        node, known = pending.pop()
-        if number in gaps.get(node, ()) and not is_ruled_out(number, known):
+        node, ranges = pending.pop()
+        if number in gaps.get(node, ()) and not is_ruled_out(number, ranges):
             if node.op is Op.READ:
-                return known
+                return ranges
             pending.extend(
-                (part, part_ranges) for part, part_ranges in _deciding(node, known, gaps) if part_ranges is not None
+                (part, part_ranges)
+                for part, part_ranges in _list_deciding_operands(node, ranges, gaps)
+                if part_ranges is not None
             )
     return None
 
 
-def _deciding(node: Expr, known: Known, gaps: Container[Expr]) -> Iterator[tuple[Expr, Known | None]]:
+def _list_deciding_operands(node: Expr, ranges: Known, gaps: Container[Expr]) -> Iterator[tuple[Expr, Known | None]]:
     """Yield each operand that has gaps, with the ranges under which it affects the node, or None if it never does."""
     for position, part in enumerate(node.args):
         if part not in gaps:
@@ -84,8 +86,8 @@ def _deciding(node: Expr, known: Known, gaps: Container[Expr]) -> Iterator[tuple
         others = [other for other in node.args if other is not part]
         match node.op:
             case Op.AND | Op.OR:
-                yield part, assuming(known, [(other, node.op is Op.AND) for other in others])
+                yield part, assuming(ranges, [(other, node.op is Op.AND) for other in others])
             case Op.IF if position:
-                yield part, assuming(known, [(node.args[0], position == 1)])
+                yield part, assuming(ranges, [(node.args[0], position == 1)])
             case _:
-                yield part, known
+                yield part, ranges

@@ -43,17 +43,17 @@ def no_condition(value: object) -> ModelError:
 def call_text(function: Callable[..., Any]) -> str:
     """Return an example call of a function, such as `is_true_leader(state, replica)`."""
     try:
-        parameters = inspect.signature(_unmarked(function)).parameters.values()
+        parameters = inspect.signature(_strip_decorator(function)).parameters.values()
     except (TypeError, ValueError):  # some built-in functions have no signature
         return f"{_name_of(function)}(…)"
     return f"{_name_of(function)}({', '.join(parameter.name for parameter in parameters)})"
 
 
 def _name_of(function: Callable[..., Any]) -> str:
-    return str(getattr(_unmarked(function), "__name__", "this"))
+    return str(getattr(_strip_decorator(function), "__name__", "this"))
 
 
-def _unmarked(function: Callable[..., Any]) -> Callable[..., Any]:
+def _strip_decorator(function: Callable[..., Any]) -> Callable[..., Any]:
     """Return the function underneath a decorator such as `@invariant`."""
     undecorated: Callable[..., Any] = getattr(function, "function", function)
     return undecorated

@@ -35,79 +35,79 @@ def drawn(protocol: Protocol, state: State) -> tuple[Lane, ...]:
 def default_lanes(protocol: Protocol, state: State) -> tuple[Lane, ...]:
     """Return a lane for each variable that belongs to no participant, followed by a lane for each participant."""
     values = shown_values(protocol, state)
-    shared_names = [name for name, domain in protocol.variables.items() if _whose(protocol, domain) is None]
+    shared_names = [name for name, domain in protocol.variables.items() if _find_owner_domain(protocol, domain) is None]
     participant_domains = dict.fromkeys((*protocol.scalarsets, *numbered_nodes(protocol)))
     return (
-        *(_shared(name, protocol.variables[name], values[name]) for name in shared_names),
+        *(_draw_shared_variable(name, protocol.variables[name], values[name]) for name in shared_names),
         *(
-            _individual(protocol, values, participants, code)
+            _draw_participant(protocol, values, participants, code)
             for participants in participant_domains
             for code in participants.codes()
         ),
     )
 
 
-def _shared(name: str, domain: Domain, value: Any) -> Lane:
+def _draw_shared_variable(name: str, domain: Domain, value: Any) -> Lane:
     if not isinstance(domain, Messages):
-        return _lane(name, [(name, domain, value)])
+        return _build_lane(name, [(name, domain, value)])
     texts = ((kind, message) for kind in value for message in listing(domain._kinds[kind], value[kind]).parts)
     return Lane(name, facts=tuple(Fact(*kind_and_text) for kind_and_text in texts))
 
 
-def _whose(protocol: Protocol, domain: Domain) -> Scalar | None:
+def _find_owner_domain(protocol: Protocol, domain: Domain) -> Scalar | None:
     """Return the domain of the participants that a variable is keyed by or names, or None for a shared variable."""
     match domain:
         case Map(key) | Set(key):
-            return _whose(protocol, key)
+            return _find_owner_domain(protocol, key)
         case Scalar():
             return node_domain(protocol, domain)
         case _:
             return None
 
 
-def _individual(protocol: Protocol, values: dict[str, Any], participants: Scalar, code: int) -> Lane:
+def _draw_participant(protocol: Protocol, values: dict[str, Any], participants: Scalar, code: int) -> Lane:
     """Draw one participant, with its entry of each map, and a badge for each variable that names or contains it."""
     member = participants.show(code)
     parts: list[_Part] = []
     badges: list[Badge] = []
     for name, domain in protocol.variables.items():
-        if _whose(protocol, domain) != participants:
+        if _find_owner_domain(protocol, domain) != participants:
             continue
         if isinstance(domain, Map):
-            parts += _fields(name, domain.value, values[name][member])
+            parts += _split_into_fields(name, domain.value, values[name][member])
         elif member == values[name] or (isinstance(domain, Set) and member in values[name]):
             badges.append(Badge(name))
-    return _lane(node_names(protocol, participants)[code], parts, tuple(badges))
+    return _build_lane(node_names(protocol, participants)[code], parts, tuple(badges))
 
 
 #: Something to read on a lane: its name, its domain, and its value with scalars as text.
 _Part = tuple[str, Domain, Any]
 
 
-def _fields(name: str, domain: Domain, value: Any) -> Iterator[_Part]:
+def _split_into_fields(name: str, domain: Domain, value: Any) -> Iterator[_Part]:
     if isinstance(domain, Record):
         yield from ((field, part, value[field]) for field, part in domain.fields.items())
     else:
         yield name, domain, value
 
 
-def _lane(name: str, parts: list[_Part], badges: tuple[Badge, ...] = ()) -> Lane:
+def _build_lane(name: str, parts: list[_Part], badges: tuple[Badge, ...] = ()) -> Lane:
     """Draw the first sequence with short elements as blocks, and all other parts as text."""
-    track = next((part for part in parts if _is_track(part[1])), None)
+    track = next((part for part in parts if _fits_in_blocks(part[1])), None)
     facts = (
         Fact(label, show_value(value, domain)) for label, domain, value in parts if track is None or label != track[0]
     )
-    return Lane(name, None if track is None else _cells(track), badges=badges, facts=tuple(facts))
+    return Lane(name, None if track is None else _draw_blocks(track), badges=badges, facts=tuple(facts))
 
 
-def _is_track(domain: Domain) -> bool:
+def _fits_in_blocks(domain: Domain) -> bool:
     """Return whether this is a sequence of scalars, or of records that declare a short format."""
     if not isinstance(domain, Sequence):
         return False
     return isinstance(domain.element, Scalar) or (isinstance(domain.element, Record) and bool(domain.element.form))
 
 
-def _cells(part: _Part) -> tuple[CellText, ...]:
+def _draw_blocks(part: _Part) -> tuple[CellText, ...]:
     _, domain, items = part
     assert isinstance(domain, Sequence)
     return tuple(CellText(show_value(item, domain.element)) for item in items)

@@ -155,10 +155,10 @@ def action(
                 f"@action({function!r}) names no function", where=here(), instead='Write @action(fair="weak")'
             )
         return ActionFunction(function, **private_options)
-    fairness = _fairness(fair, fair_where=fair_where, fair_each=fair_each)
+    fairness = _parse_fairness(fair, fair_where=fair_where, fair_each=fair_each)
 
     def mark(marked: Function) -> ActionFunction:
-        fair_parameters = None if fair_each is None else _parameters_in(fair_each, marked)
+        fair_parameters = None if fair_each is None else _validate_fair_each(fair_each, marked)
         return ActionFunction(
             marked,
             describe if tells is None else tells,
@@ -172,7 +172,7 @@ def action(
     return mark
 
 
-def _parameters_in(names: object, function: Function) -> tuple[str, ...]:
+def _validate_fair_each(names: object, function: Function) -> tuple[str, ...]:
     parameters = inspect.signature(function).parameters.values()
     # Skip the state, and the keyword-only parameters, which are bounds and rules and are not chosen by a step.
     valid_names = [parameter.name for parameter in parameters if parameter.kind is not inspect.Parameter.KEYWORD_ONLY][
@@ -191,7 +191,7 @@ def _parameters_in(names: object, function: Function) -> tuple[str, ...]:
     return tuple(names)
 
 
-def _fairness(fair: object, **dependent_options: object) -> Fairness | None:
+def _parse_fairness(fair: object, **dependent_options: object) -> Fairness | None:
     valid_values = [fairness.value for fairness in Fairness]
     if fair is None:
         for name in (name for name, value in dependent_options.items() if value is not None):
@@ -220,7 +220,7 @@ def invariant(
 
     `exercised_by` gives the conditions that put it to the test, the most basic first. If one of them is never reached,
     the result is "holds, not exercised at these bounds"."""
-    situations = tuple(map(_situation, exercised_by if isinstance(exercised_by, list | tuple) else [exercised_by]))
+    situations = tuple(map(_as_situation, exercised_by if isinstance(exercised_by, list | tuple) else [exercised_by]))
 
     def mark(marked: Function) -> PredicateFunction:
         return PredicateFunction(marked, situations=situations)
@@ -228,12 +228,12 @@ def invariant(
     return mark if function is None else mark(function)
 
 
-def _situation(given: object) -> SituationFunction:
-    if isinstance(given, SituationFunction):
-        return given
-    function = given.function if isinstance(given, PredicateFunction) else given
+def _as_situation(condition: object) -> SituationFunction:
+    if isinstance(condition, SituationFunction):
+        return condition
+    function = condition.function if isinstance(condition, PredicateFunction) else condition
     if not inspect.isfunction(function):
-        problem = f"exercised_by is given {given!r}"
+        problem = f"exercised_by is given {condition!r}"
         raise ModelError(problem, where=here(), instead="Give a function of the state, or a list of them")
     return SituationFunction(function)
 

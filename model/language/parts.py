@@ -249,7 +249,7 @@ class Permutation:
 
     def path(self, path: Path) -> Path:
         """Where the cell at `path` goes."""
-        return Path(tuple(self._part(part) for part in path.parts))
+        return Path(tuple(self._permute_part(part) for part in path.parts))
 
-    def _part(self, part: Part) -> Part:
+    def _permute_part(self, part: Part) -> Part:
         return Key(part.domain, self.code(part.domain, part.code)) if isinstance(part, Key) else part

@@ -18,7 +18,7 @@ from typing import Any
 
 from tidegauge.model._internal.seen import Caution
 from tidegauge.model.errors import ModelError, SourceLocation, nearest
-from tidegauge.model.language._internal.messages import without_defaults
+from tidegauge.model.language._internal.messages import omit_default_arguments
 from tidegauge.model.language._internal.network import Network
 from tidegauge.model.language._internal.records import Whereabouts
 from tidegauge.model.language._internal.recovery import Recovery
@@ -222,7 +222,7 @@ class Protocol:
             parameter.name: parameter.domain.show(code)
             for parameter, code in zip(action.parameters, step.arguments, strict=True)
         }
-        return without_defaults(texts, action._messages)
+        return omit_default_arguments(texts, action._messages)
 
     def expressions(self) -> Iterator[Expr]:
         """The expressions of the guards, updates and properties."""
@@ -276,24 +276,26 @@ class Protocol:
         return tuple(name for name in self._on_request if name not in self._stagers)
 
     @cached_property
-    def _with(self) -> dict[str, Protocol]:
+    def _extension_cache(self) -> dict[str, Protocol]:
         return {}  # one command asks for the same property a dozen times
 
     def _including(self, names: Iterable[str]) -> Protocol:
         """Return the protocol with those of the named invariants added that are staged only on request."""
         extended = self
         for name in filter({*names}.__contains__, self._unrequested):
-            extended._with[name] = extended = extended._with.get(name) or self._on_request[name](extended)
+            extended._extension_cache[name] = extended = extended._extension_cache.get(name) or self._on_request[name](
+                extended
+            )
         return extended
 
     def selecting(self, invariants: Sequence[str], witnesses: Sequence[str] | None = None) -> Protocol:
         """The same protocol with only the named properties (and witnesses, unless all are to stay), in that order."""
-        selected = _named("invariant", self._including(invariants).properties, invariants)
+        selected = _select_by_name("invariant", self._including(invariants).properties, invariants)
         return replace(
             self,
             invariants=tuple(predicate for predicate in selected if not isinstance(predicate, LivenessProperty)),
             progress=tuple(predicate for predicate in selected if isinstance(predicate, LivenessProperty)),
-            witnesses=self.witnesses if witnesses is None else _named("witness", self.witnesses, witnesses),
+            witnesses=self.witnesses if witnesses is None else _select_by_name("witness", self.witnesses, witnesses),
         )
 
     # Permutations of a scalarset's members
@@ -404,7 +406,7 @@ class Protocol:
 
     def _description(self) -> Iterator[str]:
         """Yield the lines that are hashed. Users have stored these hashes, so even the repeated lines must stay."""
-        node_texts = _node_names(self.expressions())
+        node_texts = _serialise_nodes(self.expressions())
         yield from (f"domain {type(domain).__name__} {domain}" for domain in self.named_domains)
         yield from (f"action {a.name} {[(p.name, str(p.domain)) for p in a.parameters]}" for a in self.actions)
         yield from (f"cell {cell.path} {_key_sorts(cell)}: {cell.domain} {cell.domain.sort}" for cell in self.cells)
@@ -422,13 +424,13 @@ class Protocol:
         yield from (f"invariant {invariant.name} {index[invariant.expr]}" for invariant in self.invariants)
         for invariant in self.invariants:
             if isinstance(invariant, StepInvariant):  # the relation decides which step a trace ends with
-                yield f"of steps {invariant.name} {list(_node_names(iter([invariant.relation.expr])).values())}"
+                yield f"of steps {invariant.name} {list(_serialise_nodes(iter([invariant.relation.expr])).values())}"
         yield from (f"witness {witness.name} {index[witness.expr]}" for witness in self.witnesses)
         for liveness in self.progress_conjuncts:
             premise = index[liveness.premise.expr] if liveness.premise else None
             yield f"progress {liveness.name} {liveness.course} {premise} {index[liveness.expr]} {liveness.undisturbed}"
             if isinstance(liveness, Recovery):
-                yield from _node_names(liveness.expressions()).values()
+                yield from _serialise_nodes(liveness.expressions()).values()
                 yield f"benign {[[step.number for step, _ in clause.benign] for clause in liveness.clauses]}"
         if self.wants_fairness:
             yield from (f"fair {action.name} {action.fairness}" for action in self.actions)
@@ -443,8 +445,8 @@ def cells_of(variables: Record) -> tuple[Cell, ...]:
     return tuple(Cell(number, leaf.path, leaf.domain) for number, leaf in enumerate(leaves(variables)))
 
 
-def _named(kind: str, known: tuple[Predicate, ...], names: Sequence[str]) -> tuple[Predicate, ...]:
-    by_name = {predicate.name: predicate for predicate in known}
+def _select_by_name(kind: str, predicates: tuple[Predicate, ...], names: Sequence[str]) -> tuple[Predicate, ...]:
+    by_name = {predicate.name: predicate for predicate in predicates}
     for name in names:
         if name not in by_name:
             raise ModelError(f"there is no {kind} {name!r}", instead=nearest(name, by_name))
@@ -456,7 +458,7 @@ def _key_sorts(cell: Cell) -> list[str]:
     return [part.domain.sort for part in cell.path.parts if isinstance(part, Key)]
 
 
-def _node_names(roots: Iterator[Expr]) -> dict[Expr, str]:
+def _serialise_nodes(roots: Iterator[Expr]) -> dict[Expr, str]:
     texts: dict[Expr, str] = {}
     index: dict[Expr, int] = {}
     for node in walk(roots):

@@ -22,11 +22,18 @@ from typing import Any, cast
 
 from tidegauge.model.errors import ModelError
 from tidegauge.model.language import expr as ex
-from tidegauge.model.language._internal.composites import Composite, Either, Value, lift_composite, load, stray_members
+from tidegauge.model.language._internal.composites import (
+    ChoiceOfContainers,
+    Composite,
+    Value,
+    lift_composite,
+    load,
+    stray_members,
+)
 from tidegauge.model.language._internal.containers import copy_of, view
 from tidegauge.model.language._internal.draft import note_choice, or_symbolic
 from tidegauge.model.language._internal.methods import strict
-from tidegauge.model.language._internal.sets import combined_sets
+from tidegauge.model.language._internal.sets import combine_sets
 from tidegauge.model.language._internal.source_location import here
 from tidegauge.model.language._internal.sources import Computed
 from tidegauge.model.language._margins import compared
@@ -36,7 +43,7 @@ from tidegauge.model.language.runs import Claim
 from tidegauge.model.language.scalars import Choice, Number, Scalarlike, Truth, as_truth, lift, none, number, wrap
 
 # Tells `lift`, which converts a value to an expression, to expect an integer. The limits do not matter.
-_NUMBER = Range(0, 0)
+_ANY_INTEGER = Range(0, 0)
 
 
 @strict
@@ -45,14 +52,14 @@ def all_of(*conditions: Any) -> Truth:
     """Return whether every condition holds, which is true if there are none. Temporal formulas give their
     conjunction.
     """
-    return _junction(Shape.ALL, conditions)
+    return _combine_conditions(Shape.ALL, conditions)
 
 
 @strict
 @or_symbolic
 def any_of(*conditions: Any) -> Truth:
     """Return whether some condition holds, which is false if there are none."""
-    return _junction(Shape.ANY, conditions)
+    return _combine_conditions(Shape.ANY, conditions)
 
 
 @strict
@@ -73,7 +80,7 @@ def implies(condition: Any, consequence: Any) -> Truth:
 def count(*conditions: Any) -> Number:
     """How many of the conditions hold."""
     total = ex.constant(0)
-    for condition, _ in _items(conditions):
+    for condition, _ in _list_conditions(conditions):
         total = ex.add(total, ex.choose(as_truth(condition).expr, ex.constant(1), ex.constant(0)))
     return number(total)
 
@@ -83,26 +90,26 @@ def count(*conditions: Any) -> Number:
 def where(condition: Any, then: Value, otherwise: Value) -> Value:
     """`then` in the states where the condition holds, `otherwise` in the others."""
     note_choice(as_truth(condition).expr, 0)
-    return _either(condition, then, otherwise)
+    return _merge_values(condition, then, otherwise)
 
 
-def _either(condition: Any, then: Value, otherwise: Value) -> Value:
+def _merge_values(condition: Any, then: Value, otherwise: Value) -> Value:
     """Build `where` without recording a branch for coverage. Containers are merged scalar by scalar."""
     test = as_truth(condition).expr
     for value, other in ((then, otherwise), (otherwise, then)):
         if isinstance(value, Composite):
             if isinstance(value._domain, Set) and (stray_members(then) or stray_members(otherwise)):
-                container = combined_sets(value._domain, then, otherwise, lambda a, b: ex.choose(test, a, b))
+                container = combine_sets(value._domain, then, otherwise, lambda a, b: ex.choose(test, a, b))
             else:
                 is_other = ex.negate(test) if value is then else test
                 pairs = zip(load(value), lift_composite(other, value._domain, is_other), strict=True)
                 container = view(
                     value._domain, Computed(tuple(_choose(test, value is then, a, b) for a, b in pairs)), 0
                 )
-            return view(value._domain, Either(container, test, then, otherwise), 0)
+            return view(value._domain, ChoiceOfContainers(container, test, then, otherwise), 0)
     if isinstance(then, dict) and isinstance(otherwise, dict) and then.keys() == otherwise.keys():
-        return {name: _either(condition, then[name], otherwise[name]) for name in then}
-    domain = _domain_of(then, otherwise)
+        return {name: _merge_values(condition, then[name], otherwise[name]) for name in then}
+    domain = _find_common_domain(then, otherwise)
     choice = ex.choose(test, lift(then, domain), lift(otherwise, domain))
     # The code for none depends on the variable that gets the result, so a `Choice` keeps both alternatives.
     if isinstance(domain, Option) and domain.sort == INT:
@@ -126,7 +133,7 @@ def first(cases: Iterable[tuple[Any, Value]], *, otherwise: Value) -> Value:
         no_earlier_match = ex.conjunction((no_earlier_match, ex.negate(test)))
     result = otherwise if case_list else copy_of(otherwise)
     for condition, value in reversed(case_list):
-        result = _either(condition, value, result)
+        result = _merge_values(condition, value, result)
     return result
 
 
@@ -134,68 +141,68 @@ def first(cases: Iterable[tuple[Any, Value]], *, otherwise: Value) -> Value:
 @or_symbolic
 def minimum(*values: Any) -> Number:
     """The smallest of the integers given, or of one iterable of them."""
-    return _extreme(ex.minimum_of, values)
+    return _min_or_max(ex.minimum_of, values)
 
 
 @strict
 @or_symbolic
 def maximum(*values: Any) -> Number:
     """The largest of the integers given, or of one iterable of them."""
-    return _extreme(ex.maximum_of, values)
+    return _min_or_max(ex.maximum_of, values)
 
 
-def _extreme(pick: Callable[[ex.Expr, ex.Expr], ex.Expr], values: tuple[Any, ...]) -> Number:
+def _min_or_max(pick: Callable[[ex.Expr, ex.Expr], ex.Expr], values: tuple[Any, ...]) -> Number:
     is_one_iterable = len(values) == 1 and not isinstance(values[0], Scalarlike | int)
-    items = list(values[0] if is_one_iterable else _spread(values))
+    items = list(values[0] if is_one_iterable else _flatten_generators(values))
     if not items:
         raise ModelError("minimum() and maximum() need at least one value", where=here(), instead="Give one value")
-    best = lift(items[0], _NUMBER)
+    best = lift(items[0], _ANY_INTEGER)
     for operand, item in enumerate(items[1:]):
-        best = pick(*compared(best, "<>", lift(item, _NUMBER), 0 if is_one_iterable else operand))
+        best = pick(*compared(best, "<>", lift(item, _ANY_INTEGER), 0 if is_one_iterable else operand))
     return number(best)
 
 
-def _junction(shape: Shape, conditions: tuple[Any, ...]) -> Truth:
+def _combine_conditions(shape: Shape, conditions: tuple[Any, ...]) -> Truth:
     place = here()
-    items = list(_items(conditions))
+    items = list(_list_conditions(conditions))
     if shape is Shape.ALL and items and all(isinstance(part, Claim) for part, _ in items):
         claims = (
-            replace(part, goal=_bound(part.goal, loop_values))
+            replace(part, goal=_add_bindings(part.goal, loop_values))
             for claim, loop_values in items
             for part in claim.conjuncts
         )
         return cast(Truth, reduce(operator.and_, claims))  # a union would burden every caller that has conditions
     truths = [as_truth(condition) for condition, _ in items]
-    parts = tuple(_bound(truth.formula, bindings) for truth, (_, bindings) in zip(truths, items, strict=True))
+    parts = tuple(_add_bindings(truth.formula, bindings) for truth, (_, bindings) in zip(truths, items, strict=True))
     combine = ex.conjunction if shape is Shape.ALL else ex.disjunction
     formula = Formula(shape, combine(truth.expr for truth in truths), parts, place=place)
     return Truth(formula, all(truth.fixed for truth in truths))
 
 
-def _bound(formula: Formula, bindings: tuple[Binding, ...]) -> Formula:
+def _add_bindings(formula: Formula, bindings: tuple[Binding, ...]) -> Formula:
     if not bindings:
         return formula
     return Formula(formula.shape, formula.expr, formula.parts, (*bindings, *formula.bindings), formula.place)
 
 
-def _items(conditions: tuple[Any, ...]) -> Iterator[tuple[Any, tuple[Binding, ...]]]:
+def _list_conditions(conditions: tuple[Any, ...]) -> Iterator[tuple[Any, tuple[Binding, ...]]]:
     """Yield each condition with the values of the loop variables for which it was generated, if those are known."""
     if len(conditions) == 1 and isinstance(conditions[0], GeneratorType):
         generator = conditions[0]
         for condition in generator:
-            yield condition, _bindings(generator)
+            yield condition, _read_loop_variables(generator)
     elif len(conditions) == 1 and not isinstance(conditions[0], Scalarlike | bool | Claim):
         yield from ((condition, ()) for condition in conditions[0])
     else:
-        yield from ((condition, ()) for condition in _spread(conditions))
+        yield from ((condition, ()) for condition in _flatten_generators(conditions))
 
 
-def _spread(values: tuple[Any, ...]) -> Iterator[Any]:
+def _flatten_generators(values: tuple[Any, ...]) -> Iterator[Any]:
     for value in values:
         yield from value if isinstance(value, GeneratorType) else (value,)
 
 
-def _bindings(generator: GeneratorType[Any, Any, Any]) -> tuple[Binding, ...]:
+def _read_loop_variables(generator: GeneratorType[Any, Any, Any]) -> tuple[Binding, ...]:
     """Return the current values of a generator's loop variables, without the variables of enclosing functions."""
     bindings = []
     for name, value in inspect.getgeneratorlocals(generator).items():
@@ -208,7 +215,7 @@ def _bindings(generator: GeneratorType[Any, Any, Any]) -> tuple[Binding, ...]:
     return tuple(bindings)
 
 
-def _domain_of(*values: object) -> Scalar:
+def _find_common_domain(*values: object) -> Scalar:
     domains = [value.domain for value in values if isinstance(value, Scalarlike)]
     if domains:
         options = [domain for domain in domains if isinstance(domain, Option)]

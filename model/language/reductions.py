@@ -167,9 +167,11 @@ class Stager:
         """Stage the declarations and the lemmas for their proofs. Raise `ModelError` for one that is not well
         formed.
         """
-        marked = [self._fitted(reduction) if isinstance(reduction, Late) else reduction for reduction in marked]
+        marked = [
+            self._drop_unfit_actions(reduction) if isinstance(reduction, Late) else reduction for reduction in marked
+        ]
         if revision := next((reduction for reduction in marked if isinstance(reduction, Revision)), None):
-            return self._revised(
+            return self._stage_with_revision(
                 revision, [reduction for reduction in marked if reduction is not revision], tuple(lemmas)
             )
         names = [reduction.function.__name__ for reduction in marked]
@@ -179,30 +181,30 @@ class Stager:
                 raise ModelError(problem, where=definition(reduction.function), instead="Rename one of them")
         return Declared(
             lemmas=tuple(stage() for stage in lemmas),
-            late=self._late(reduction for reduction in marked if isinstance(reduction, Late)),
+            late=self._stage_late_conditions(reduction for reduction in marked if isinstance(reduction, Late)),
             normalisers=tuple(
-                self._rewrite(reduction.function, reduction.late_steps)
+                self._stage_rewrite(reduction.function, reduction.late_steps)
                 for reduction in marked
                 if isinstance(reduction, Normaliser)
             ),
             renamings=tuple(
-                self._rewrite(reduction.function) for reduction in marked if isinstance(reduction, Renaming)
+                self._stage_rewrite(reduction.function) for reduction in marked if isinstance(reduction, Renaming)
             ),
-            budgets=tuple(self._budget(reduction) for reduction in marked if isinstance(reduction, Refund)),
+            budgets=tuple(self._stage_refund(reduction) for reduction in marked if isinstance(reduction, Refund)),
             _late_marks=tuple(reduction for reduction in marked if isinstance(reduction, Late)),
-            _stage_late=self._late,
+            _stage_late=self._stage_late_conditions,
         )
 
-    def _fitted(self, mark: Late) -> Late:
+    def _drop_unfit_actions(self, mark: Late) -> Late:
         """Drop from a shipped `@late` the actions that a user has removed or given other parameters."""
         fitting_actions = []
         for name in mark.actions:
             with suppress(ModelError) if mark._place and mark._place.is_ours else nullcontext():
-                self._positions(mark, name)
+                self._match_parameters(mark, name)
                 fitting_actions.append(name)
         return replace(mark, actions=tuple(fitting_actions))
 
-    def _revised(
+    def _stage_with_revision(
         self, revision: Revision, marked: Sequence[Reduction], lemmas: Sequence[Callable[[], Predicate]]
     ) -> Declared:
         """Stage the reductions with a later change applied. Older checkpoints can still get them without the change."""
@@ -221,10 +223,10 @@ class Stager:
         )  # only these can be pasted elsewhere
         return replace(revised, _late_marks=reusable_marks, _unrevised=partial(self.staged, marked, older_lemmas))
 
-    def _rewrite(self, function: Body, late_steps: LateSteps | None = None) -> Rewrite:
+    def _stage_rewrite(self, function: Body, late_steps: LateSteps | None = None) -> Rewrite:
         return Rewrite(function.__name__, tuple(step for step in self.passes(function) if step.updates), late_steps)
 
-    def _budget(self, refund: Refund) -> Budget:
+    def _stage_refund(self, refund: Refund) -> Budget:
         counter = next(cell.read() for cell in self.cells if str(cell.path) == refund.counter)
         units_left = ex.subtract(ex.constant(counter.high), counter) if refund.counts_up else counter
         # Highest value first, so that one sweep frees them all.
@@ -232,11 +234,11 @@ class Stager:
             refund.function.__name__, refund.bound, self.passes(refund.function)[::-1], units_left, refund.parameter
         )
 
-    def _late(self, marked: Iterable[Late]) -> dict[tuple[str, tuple[int, ...]], ex.Expr]:
+    def _stage_late_conditions(self, marked: Iterable[Late]) -> dict[tuple[str, tuple[int, ...]], ex.Expr]:
         conditions: dict[tuple[str, tuple[int, ...]], ex.Expr] = {}
         for mark in marked:
             for name in mark.actions:
-                positions = self._positions(mark, name)
+                positions = self._match_parameters(mark, name)
                 domains = [parameter.domain for parameter in self.actions[name].parameters]
                 for key in ((name, step.arguments) for step in self.steps if step.action == name):
                     condition = self.condition(
@@ -245,7 +247,7 @@ class Stager:
                     conditions[key] = ex.disjunction((conditions.get(key, ex.FALSE), condition))
         return conditions
 
-    def _positions(self, mark: Late, action: str) -> list[int]:
+    def _match_parameters(self, mark: Late, action: str) -> list[int]:
         """Return the position of each of the function's parameters among the action's parameters."""
         function = mark.function
         location = mark._place or definition(mark.function)

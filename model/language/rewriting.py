@@ -43,13 +43,13 @@ class Numbers:
     one of the shell patterns `values`, and as the key of the maps and sets whose names match one of `keys`."""
 
     def __init__(self, values: Iterable[str], keys: Iterable[str]) -> None:
-        self._values = tuple(values)
-        self._keys = tuple(keys)
+        self._value_patterns = tuple(values)
+        self._key_patterns = tuple(keys)
         self._paths: set[tuple[Part, ...]] = set()  # further fields, maps and sets
 
-    def _also_of(self, domain: Scalar, leaves: Iterable[Leaf]) -> Numbers:
+    def _including_domain(self, domain: Scalar, leaves: Iterable[Leaf]) -> Numbers:
         """Return a copy that also covers the values and keys that are declared with this very domain object."""
-        extended = Numbers(self._values, self._keys)
+        extended = Numbers(self._value_patterns, self._key_patterns)
         for leaf in leaves:
             parts = leaf.path.parts
             extended._paths |= {parts} if leaf.domain.without_none is domain else set()
@@ -60,46 +60,54 @@ class Numbers:
 
     def occurs(self, state: RecordValue, wanted: Number) -> Truth:
         """Whether a field holds the number, or a map has anything but the lowest values under it."""
-        cells = _cells(state)
+        cells = _load_cells(state)
         occurrences = []
         for leaf in leaves_of(state._domain):
             value = cells[leaf.path]
-            if self._is_value(leaf.path, value):
+            if self._holds_number(leaf.path, value):
                 occurrences.append(ex.conjunction((_is_used(leaf.path, cells), ex.equal(value, wanted.expr))))
-            for _, key in self._keys_in(leaf.path):
+            for _, key in self._find_number_keys(leaf.path):
                 is_set = ex.negate(ex.equal(value, lowest(leaf.domain)))
                 occurrences.append(ex.conjunction((ex.equal(ex.constant(key.code), wanted.expr), is_set)))
         return Truth(Formula(Shape.ATOM, ex.disjunction(occurrences)))
 
     def renumber(self, state: RecordValue, new: Callable[[Number], Number]) -> None:
         """Replace each number by its `new` one. If two keys get the same number, the entry of the higher one stays."""
-        cells = _cells(state)
+        cells = _load_cells(state)
         new_cells = {}
         for path, value in cells.items():
-            if self._is_value(path, value):
+            if self._holds_number(path, value):
                 value = ex.choose(_is_used(path, cells), new(number(value)).expr, value)
             parts = list(path.parts)
-            for index, key in self._keys_in(path):
+            for index, key in self._find_number_keys(path):
                 parts[index] = Key(key.domain, new(number(ex.constant(key.code))).expr.value)
             new_cells[Path(tuple(parts))] = value
         for index, leaf in enumerate(leaves_of(state._domain), start=state._base):
             if (value := new_cells.get(leaf.path, lowest(leaf.domain))) is not cells[leaf.path]:
                 state._source.store(index, value)
 
-    def _is_value(self, path: Path, value: ex.Expr) -> bool:
-        return value.sort == INT and not isinstance(path.parts[-1], Length) and self._has(path.parts, self._values)
+    def _holds_number(self, path: Path, value: ex.Expr) -> bool:
+        return (
+            value.sort == INT
+            and not isinstance(path.parts[-1], Length)
+            and self._matches(path.parts, self._value_patterns)
+        )
 
-    def _keys_in(self, path: Path) -> Iterator[tuple[int, Key]]:
+    def _find_number_keys(self, path: Path) -> Iterator[tuple[int, Key]]:
         for index, part in enumerate(path.parts):
-            if isinstance(part, Key) and part.domain.sort == INT and self._has(path.parts[:index], self._keys):
+            if (
+                isinstance(part, Key)
+                and part.domain.sort == INT
+                and self._matches(path.parts[:index], self._key_patterns)
+            ):
                 yield index, part
 
-    def _has(self, parts: tuple[Part, ...], patterns: Sequence[str]) -> bool:
+    def _matches(self, parts: tuple[Part, ...], patterns: Sequence[str]) -> bool:
         name = next(part.name for part in reversed(parts) if isinstance(part, Field))
         return parts in self._paths or any(fnmatchcase(name, pattern) for pattern in patterns)
 
 
-def _cells(state: RecordValue) -> dict[Path, ex.Expr]:
+def _load_cells(state: RecordValue) -> dict[Path, ex.Expr]:
     return {leaf.path: value for leaf, value in zip(leaves_of(state._domain), load(state), strict=True)}
 
 

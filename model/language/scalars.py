@@ -55,7 +55,7 @@ class Scalarlike:
     def __eq__(self, other: object) -> Truth:  # type: ignore[override]  # symbolic, as in every embedded language
         is_equal = ex.equal(*compared(self.expr, "==", lift(other, self.domain)))
         if self.expr.sort != INT:
-            return _atom(is_equal, self._fixed_with(other))
+            return _make_atom(is_equal, self._are_both_constant(other))
         # Equal codes are not enough if one side means none and the other means a number.
         for option, value in ((self, other), (other, self)):
             if isinstance(option, Scalarlike) and isinstance(option.domain, Option):
@@ -72,7 +72,7 @@ class Scalarlike:
                     else ex.conjunction((is_equal, ex.equal(value_clashes, option_clashes)))
                 )
                 break
-        return _atom(is_equal, self._fixed_with(other))
+        return _make_atom(is_equal, self._are_both_constant(other))
 
     def __ne__(self, other: object) -> Truth:  # type: ignore[override]
         return ~(self == other)
@@ -105,7 +105,7 @@ class Scalarlike:
             "write minimum(...) and maximum(...)",
         )
 
-    def _fixed_with(self, other: object) -> bool:
+    def _are_both_constant(self, other: object) -> bool:
         return self.expr.is_constant and (not isinstance(other, Scalarlike) or other.expr.is_constant)
 
     def __repr__(self) -> str:
@@ -115,7 +115,7 @@ class Scalarlike:
 _AS_NUMBER: Final = "Write where(condition, 1, 0)"
 
 
-def _if_concrete(compute: Callable[[Any, Any], Any], name: str, instead: str) -> Callable[..., Any]:
+def _constant_only_operator(compute: Callable[[Any, Any], Any], name: str, instead: str) -> Callable[..., Any]:
     """Return an operator of Python's bool that works on constant conditions, and refuses any other."""
 
     def apply(*operands: object) -> Any:
@@ -139,12 +139,12 @@ class Truth(Scalarlike):
         self.formula = formula
         self.fixed = fixed
 
-    __add__ = __radd__ = _if_concrete(operator.add, "+ of conditions", "Write count(a, b) for how many hold")
-    __mul__ = __rmul__ = _if_concrete(operator.mul, "* of conditions", _AS_NUMBER)
-    __sub__ = _if_concrete(operator.sub, "- of conditions", _AS_NUMBER)
-    __rsub__ = _if_concrete(lambda condition, other: other - condition, "- of conditions", _AS_NUMBER)
+    __add__ = __radd__ = _constant_only_operator(operator.add, "+ of conditions", "Write count(a, b) for how many hold")
+    __mul__ = __rmul__ = _constant_only_operator(operator.mul, "* of conditions", _AS_NUMBER)
+    __sub__ = _constant_only_operator(operator.sub, "- of conditions", _AS_NUMBER)
+    __rsub__ = _constant_only_operator(lambda condition, other: other - condition, "- of conditions", _AS_NUMBER)
     __lt__, __le__, __gt__, __ge__ = (
-        _if_concrete(comparison, "order of conditions", "Write implies(a, b)")
+        _constant_only_operator(comparison, "order of conditions", "Write implies(a, b)")
         for comparison in (operator.lt, operator.le, operator.gt, operator.ge)
     )
 
@@ -177,7 +177,7 @@ class Truth(Scalarlike):
         return super().__bool__()
 
 
-_EACH_VALUE: Final = "Try each value, as in first(((n == k, x // k) for k in range(1, 4)), otherwise=0)"
+_TRY_EACH_VALUE: Final = "Try each value, as in first(((n == k, x // k) for k in range(1, 4)), otherwise=0)"
 
 
 class Number(Scalarlike):
@@ -213,13 +213,13 @@ class Number(Scalarlike):
         return number(ex.maximum_of(self.expr, (-self).expr))
 
     def __floordiv__(self, other: object) -> Number:
-        return self._tabulated("//", other, int.__floordiv__)
+        return self._tabulate("//", other, int.__floordiv__)
 
     def __mod__(self, other: object) -> Number:
-        return self._tabulated("%", other, int.__mod__)
+        return self._tabulate("%", other, int.__mod__)
 
     def __pow__(self, other: object) -> Number:
-        return self._tabulated("**", other, int.__pow__)
+        return self._tabulate("**", other, int.__pow__)
 
     def __rfloordiv__(self, other: object) -> Number:
         return number(lift(other, self.domain)) // self
@@ -230,14 +230,14 @@ class Number(Scalarlike):
     def __rpow__(self, other: object) -> Number:
         return number(lift(other, self.domain)) ** self
 
-    def _tabulated(self, operator: str, other: object, compute: Callable[[int, int], int]) -> Number:
+    def _tabulate(self, operator: str, other: object, compute: Callable[[int, int], int]) -> Number:
         """Build `//`, `%` or `**`, which expressions lack, as a binary search in a table of all results."""
         right = lift(other, self.domain)
         low = self.expr.low
         high = self.expr.high
         if not right.is_constant or right.value < 1:
             problem = f"the right side of {operator} must be a positive constant"
-            raise ModelError(problem, where=here(), instead=_EACH_VALUE)
+            raise ModelError(problem, where=here(), instead=_TRY_EACH_VALUE)
         too_large = operator == "**" and max(-low, high).bit_length() * right.value > 60
         if high - low >= LARGEST_TABLE or too_large:
             problem = (
@@ -259,16 +259,20 @@ class Number(Scalarlike):
         return number(build_table(low, high))
 
     def __lt__(self, other: object) -> Truth:
-        return _atom(ex.less(*compared(self.expr, "<", lift(other, self.domain))), self._fixed_with(other))
+        return _make_atom(ex.less(*compared(self.expr, "<", lift(other, self.domain))), self._are_both_constant(other))
 
     def __gt__(self, other: object) -> Truth:
-        return _atom(ex.less(*compared(lift(other, self.domain), "<", self.expr)), self._fixed_with(other))
+        return _make_atom(ex.less(*compared(lift(other, self.domain), "<", self.expr)), self._are_both_constant(other))
 
     def __le__(self, other: object) -> Truth:
-        return _atom(ex.negate(ex.less(*compared(lift(other, self.domain), "<", self.expr))), self._fixed_with(other))
+        return _make_atom(
+            ex.negate(ex.less(*compared(lift(other, self.domain), "<", self.expr))), self._are_both_constant(other)
+        )
 
     def __ge__(self, other: object) -> Truth:
-        return _atom(ex.negate(ex.less(*compared(self.expr, "<", lift(other, self.domain)))), self._fixed_with(other))
+        return _make_atom(
+            ex.negate(ex.less(*compared(self.expr, "<", lift(other, self.domain)))), self._are_both_constant(other)
+        )
 
     def __bool__(self) -> bool:
         """An option has no truth, since its none is stored as a number."""
@@ -347,17 +351,17 @@ def as_truth(value: object) -> Truth:
 
 def both(shape: Shape, left: Truth, right: Truth) -> Truth:
     """A conjunction or disjunction of two, kept flat so that a chain of & reads as one list of parts."""
-    parts = (*_parts(shape, left.formula), *_parts(shape, right.formula))
+    parts = (*_flatten_parts(shape, left.formula), *_flatten_parts(shape, right.formula))
     junction = ex.conjunction if shape is Shape.ALL else ex.disjunction
     formula = Formula(shape, junction((left.expr, right.expr)), parts, place=here())
     return Truth(formula, left.fixed and right.fixed)
 
 
-def _parts(shape: Shape, formula: Formula) -> tuple[Formula, ...]:
+def _flatten_parts(shape: Shape, formula: Formula) -> tuple[Formula, ...]:
     return formula.parts if formula.shape is shape and not formula.bindings else (formula,)
 
 
-def _atom(expr: Expr, fixed: bool) -> Truth:
+def _make_atom(expr: Expr, fixed: bool) -> Truth:
     return Truth(Formula(Shape.ATOM, expr, place=here()), fixed)
 
 
@@ -400,7 +404,7 @@ def lift(value: object, domain: Scalar) -> Expr:
     if domain.sort == INT and isinstance(value, int) and not isinstance(value, bool):
         return ex.constant(value)
     if isinstance(value, str) and domain.sort not in (BOOL, INT):
-        return ex.constant(_code_named(value, domain), domain.sort)
+        return ex.constant(_look_up_member(value, domain), domain.sort)
     instead = "Write none, which tidegauge.model.language defines" if value is None else ""
     raise ModelError(f"{value!r} is not a value of {domain}", where=here(), instead=instead)
 
@@ -459,7 +463,7 @@ def _none_of(domain: Scalar) -> Expr:
     return ex.constant(domain.none, domain.sort)
 
 
-def _code_named(name: str, domain: Scalar) -> int:
+def _look_up_member(name: str, domain: Scalar) -> int:
     base_domain = domain.without_none
     assert isinstance(base_domain, Enum | Scalarset)
     as_json: Json = name

@@ -70,7 +70,7 @@ def slots_of(domain: Domain) -> tuple[tuple[int, int, Scalar] | None, ...]:
     """
     leaf_numbers = {leaf.path: number for number, leaf in enumerate(leaves_of(domain))}
     positions = []
-    for leaf, declared in zip(leaves_of(domain), _declared(domain), strict=True):
+    for leaf, declared in zip(leaves_of(domain), _list_declared_domains(domain), strict=True):
         parts = leaf.path.parts
         slots = [
             (Path(parts[:depth]) + Length(), part.index) for depth, part in enumerate(parts) if isinstance(part, Slot)
@@ -79,14 +79,14 @@ def slots_of(domain: Domain) -> tuple[tuple[int, int, Scalar] | None, ...]:
     return tuple(positions)
 
 
-def _declared(domain: Domain) -> list[Scalar]:
+def _list_declared_domains(domain: Domain) -> list[Scalar]:
     """List each leaf's domain as the model declares it, without the none that is added for unused slots."""
     match domain:
         case Sequence(element, capacity):
-            return [length_domain(domain), *_declared(element) * capacity]
+            return [length_domain(domain), *_list_declared_domains(element) * capacity]
         case Map(key, value):
-            return _declared(value) * key.size
+            return _list_declared_domains(value) * key.size
         case Record(fields=fields):
-            return [scalar for part in fields.values() for scalar in _declared(part)]
+            return [scalar for part in fields.values() for scalar in _list_declared_domains(part)]
         case _:
             return [leaf.domain for leaf in leaves_of(domain)]

@@ -71,7 +71,7 @@ def to_json(protocol: Protocol, state: State) -> dict[str, Json]:
 
 def from_json(protocol: Protocol, data: object) -> State:
     """The inverse of `to_json`. Raises `ValueError`, naming the variable, for anything else."""
-    return tuple(_codes(Record(**protocol.variables), data, "the state"))
+    return tuple(_encode_json(Record(**protocol.variables), data, "the state"))
 
 
 #: A state, or a record in it, as the functions that describe and draw steps see it.
@@ -98,47 +98,47 @@ def _as_namespace(tree: Any) -> Any:
     return tree
 
 
-def _codes(domain: Domain, data: object, name: str) -> Iterator[int]:
+def _encode_json(domain: Domain, data: object, name: str) -> Iterator[int]:
     match domain:
         case Messages(_kinds=kinds):
             if not isinstance(data, dict) or set(data) != set(kinds):
                 raise ValueError(f"{name} needs exactly the keys {', '.join(kinds)}")
             for kind in kinds.values():
                 path = f"{name}.{kind.name}"
-                items = _list(data[kind.name], path, leaf_count(kind.table) * kind.most)
-                yield from kind.packed([tuple(_codes(kind.record, message, path)) for message in items], path)
+                items = _require_list(data[kind.name], path, leaf_count(kind.table) * kind.most)
+                yield from kind.packed([tuple(_encode_json(kind.record, message, path)) for message in items], path)
         case Record(fields=fields):
-            yield from _object_codes(dict(fields), data, name)
+            yield from _encode_object(dict(fields), data, name)
         case Map(key, value):
-            yield from _object_codes({key.show(code): value for code in key.codes()}, data, name)
+            yield from _encode_object({key.show(code): value for code in key.codes()}, data, name)
         case Set(element):
-            present = {_code(element, item, name) for item in _list(data, name, element.size)}
+            present = {_encode_scalar(element, item, name) for item in _require_list(data, name, element.size)}
             yield from (int(code in present) for code in element.codes())
         case Sequence(capacity=capacity, slot=slot):
-            items = _list(data, name, capacity)
+            items = _require_list(data, name, capacity)
             yield len(items)
             for position, item in enumerate(items):
-                yield from _codes(slot, item, f"{name}[{position}]")
+                yield from _encode_json(slot, item, f"{name}[{position}]")
             for _ in range(capacity - len(items)):
                 yield from (leaf.domain.low for leaf in leaves(slot))
         case Scalar():
-            yield _code(domain, data, name)
+            yield _encode_scalar(domain, data, name)
 
 
-def _object_codes(parts: dict[str, Domain], data: object, name: str) -> Iterator[int]:
+def _encode_object(parts: dict[str, Domain], data: object, name: str) -> Iterator[int]:
     if not isinstance(data, dict) or set(data) != set(parts):
         raise ValueError(f"{name} needs exactly the keys {', '.join(parts)}")
     for key, part in parts.items():
-        yield from _codes(part, data[key], key if name == "the state" else f"{name}.{key}")
+        yield from _encode_json(part, data[key], key if name == "the state" else f"{name}.{key}")
 
 
-def _list(data: object, name: str, limit: int) -> list[Any]:
+def _require_list(data: object, name: str, limit: int) -> list[Any]:
     if not isinstance(data, list) or len(data) > limit:
         raise ValueError(f"{name} needs a list of at most {limit}")
     return data
 
 
-def _code(domain: Scalar, data: Any, name: str) -> int:
+def _encode_scalar(domain: Scalar, data: Any, name: str) -> int:
     try:
         return domain.code_of(data)
     except ValueError as error:
@@ -152,11 +152,11 @@ def differences(protocol: Protocol, before: State, after: State) -> tuple[Change
     """List what changed, in the order of declaration. Sequences and sets are compared whole, and other values by
     scalar.
     """
-    row_pairs = zip(_units(protocol, before, True), _units(protocol, after, True), strict=True)
+    row_pairs = zip(_list_state_rows(protocol, before, True), _list_state_rows(protocol, after, True), strict=True)
     return tuple(Change(path, beside(old, new), beside(new, old)) for (path, old), (_, new) in row_pairs if old != new)
 
 
-def _units(protocol: Protocol, state: State, only_declared: bool) -> Iterator[tuple[str, str]]:
+def _list_state_rows(protocol: Protocol, state: State, only_declared: bool) -> Iterator[tuple[str, str]]:
     """Yield a path and a text for each scalar, set, sequence and kind of message in a state."""
 
     def format_scalar(scalar: Scalar, code: int) -> str:
@@ -165,24 +165,26 @@ def _units(protocol: Protocol, state: State, only_declared: bool) -> Iterator[tu
     codes = iter(state)
     for name, domain in protocol.variables.items():
         # Decode even a hidden variable, to consume its codes.
-        rows = [*_units_of(domain, codes, name, format_scalar)]
+        rows = [*_list_value_rows(domain, codes, name, format_scalar)]
         if not (only_declared and name in protocol._hidden):
             yield from rows
 
 
-def _units_of(domain: Domain, codes: Iterator[int], path: str, form: ScalarForm) -> Iterator[tuple[str, str]]:
+def _list_value_rows(
+    domain: Domain, codes: Iterator[int], path: str, format_scalar: ScalarForm
+) -> Iterator[tuple[str, str]]:
     match domain:
         case Messages(_kinds=kinds):
-            tree = tree_of(domain, codes, form)
+            tree = tree_of(domain, codes, format_scalar)
             yield from ((f"{path}.{name}", listing(kind, tree[name])) for name, kind in kinds.items())
         case Record(fields=fields):
             for name, part in fields.items():
-                yield from _units_of(part, codes, f"{path}.{name}", form)
+                yield from _list_value_rows(part, codes, f"{path}.{name}", format_scalar)
         case Map(key, value):
             for code in key.codes():
-                yield from _units_of(value, codes, f"{path}[{key.show(code)}]", form)
+                yield from _list_value_rows(value, codes, f"{path}[{key.show(code)}]", format_scalar)
         case Set() | Sequence() | Scalar():
-            yield path, show_value(tree_of(domain, codes, form), domain)
+            yield path, show_value(tree_of(domain, codes, format_scalar), domain)
 
 
 def shown_values(protocol: Protocol, state: State) -> dict[str, Any]:
@@ -193,7 +195,7 @@ def shown_values(protocol: Protocol, state: State) -> dict[str, Any]:
 
 def show_state(protocol: Protocol, state: State, *, _declared: bool = False) -> list[tuple[str, str]]:
     """Every variable with its value, as `(path, text)`. `_declared` leaves out those that only proofs need."""
-    return [(path, str(text)) for path, text in _units(protocol, state, _declared)]
+    return [(path, str(text)) for path, text in _list_state_rows(protocol, state, _declared)]
 
 
 def drawn_as_declared(protocol: Protocol, state: State) -> tuple[Lane, ...]:
@@ -210,12 +212,12 @@ def sentence(protocol: Protocol, step: Step, before: State, after: State) -> str
 
     Without a `describe` callback, or if that fails, the description is the action's name and arguments.
     """
-    description = _own_sentence(protocol, step, before, after)
+    description = _describe_action(protocol, step, before, after)
     if not networks(protocol.variables):
         return description
     messages = traffic(protocol, step, before, after)
     if messages.fault:
-        return f"The network {messages.fault}s {_letters(messages.received)}."
+        return f"The network {messages.fault}s {_format_messages(messages.received)}."
     dropped = list((Counter(messages.removed) - Counter([*messages.received, *messages.read])).elements())
     # A send to a full list of one sender and receiver (`per_pair`) pushes the oldest message out.
     evicted = [
@@ -226,7 +228,7 @@ def sentence(protocol: Protocol, step: Step, before: State, after: State) -> str
     dropped = [message for message in dropped if message not in evicted]
     parts = {"receives": messages.received, "reads": messages.read, "discards": dropped, "sends": messages.sent}
     parts["the network loses"] = evicted
-    text = "; ".join(f"{verb} {_letters(group)}" for verb, group in parts.items() if group)
+    text = "; ".join(f"{verb} {_format_messages(group)}" for verb, group in parts.items() if group)
     if not text:
         return description
     if description.endswith("."):
@@ -234,11 +236,11 @@ def sentence(protocol: Protocol, step: Step, before: State, after: State) -> str
     return f"{description} {text}"
 
 
-def _letters(messages: list[Letter]) -> str:
+def _format_messages(messages: list[Letter]) -> str:
     return ", ".join(message_text(message.kind, shown_message(message.kind, message.codes)) for message in messages)
 
 
-def _own_sentence(protocol: Protocol, step: Step, before: State, after: State) -> str:
+def _describe_action(protocol: Protocol, step: Step, before: State, after: State) -> str:
     """Describe a step without its messages.
 
     If a user has edited a shipped action, the shipped sentence may no longer be true. It is then worded for the state
@@ -257,12 +259,12 @@ def _own_sentence(protocol: Protocol, step: Step, before: State, after: State) -
         name = call.removesuffix("()")
         return (f"{subject} runs {name}." if subject else f"{name} happens.") + edit_remarks
     try:
-        return _said(protocol, step, before, original_after, "describe", telling.text) + edit_remarks
+        return _run_callback(protocol, step, before, original_after, "describe", telling.text) + edit_remarks
     except ModelError as error:
         return f"{step_text(protocol, step)} ({telling.remark(error)}){edit_remarks}"
 
 
-def _given(protocol: Protocol, step: Step, before: State) -> dict[str, Any]:
+def _callback_arguments(protocol: Protocol, step: Step, before: State) -> dict[str, Any]:
     """Return a step's arguments as plain values, with each message whole in place of its key fields."""
     arguments = without_keys(protocol.action_named[step.action], arguments_of(protocol, step))
     for name, message in parameters(protocol, step, before).items():
@@ -270,14 +272,14 @@ def _given(protocol: Protocol, step: Step, before: State) -> dict[str, Any]:
     return arguments
 
 
-def _said(
-    protocol: Protocol, step: Step, before: State, after: State, role: str, form: Callable[[Any], Answer]
+def _run_callback(
+    protocol: Protocol, step: Step, before: State, after: State, role: str, validate: Callable[[Any], Answer]
 ) -> Answer:
     """Call the action's `describe` or `draws`, as `role` says, and validate its result."""
     action = protocol.action_named[step.action]
-    arguments = _given(protocol, step, before)
+    arguments = _callback_arguments(protocol, step, before)
     snapshots = (snapshot(protocol, before), snapshot(protocol, after))
-    return telling.answer(f"{role} of {action.name}", getattr(action, role), form, snapshots, arguments)
+    return telling.answer(f"{role} of {action.name}", getattr(action, role), validate, snapshots, arguments)
 
 
 def drawn_step(protocol: Protocol, step: Step, before: State, after: State) -> tuple[Drawn, ...]:
@@ -289,7 +291,7 @@ def drawn_step(protocol: Protocol, step: Step, before: State, after: State) -> t
     participants = (actor,) if actor else actors(protocol, step, before, after)
     if action.draws is not None:
         try:
-            elements = _said(protocol, step, before, after, "draws", telling.steps_drawn)
+            elements = _run_callback(protocol, step, before, after, "draws", telling.steps_drawn)
             if original_after == after or action.describe is None:
                 return elements
             # An edit has changed the step's effect, so the shipped drawing gives way to a note.
@@ -298,7 +300,7 @@ def drawn_step(protocol: Protocol, step: Step, before: State, after: State) -> t
             )
         except ModelError as error:
             remark = f" ({telling.remark(error)})" if original_after == after else ""
-    return (Note(participants, f"{_own_sentence(protocol, step, before, after)}{remark}"),)
+    return (Note(participants, f"{_describe_action(protocol, step, before, after)}{remark}"),)
 
 
 def want_tellable(protocol: Protocol) -> None:
@@ -322,7 +324,7 @@ def want_tellable(protocol: Protocol) -> None:
                 telling.want_callable(f"{role} of {action.name}", function, ("before", "after"), names)
                 if step := first_steps.get(action.name):
                     name = f"{role} of {action.name}"
-                    arguments = _given(protocol, step, state)
+                    arguments = _callback_arguments(protocol, step, state)
                     telling.rehearse(partial(telling.answer, name, function, telling.anything, snapshots, arguments))
 
 
@@ -343,16 +345,16 @@ def show_expr(protocol: Protocol, expr: Expr, most: int | None = None) -> str:
     A shared node is written out at each use, so the full text can be far larger than the expression.
     """
     if most is None:
-        return "".join(_pieces(protocol, expr))
+        return "".join(_emit_expr(protocol, expr))
     text = ""
-    for piece in _pieces(protocol, expr):
+    for piece in _emit_expr(protocol, expr):
         text += piece
         if len(text) > most:
             return f"{text[:most]}…"
     return text
 
 
-def _pieces(protocol: Protocol, expr: Expr) -> Iterator[str]:
+def _emit_expr(protocol: Protocol, expr: Expr) -> Iterator[str]:
     match expr.op:
         case Op.CONSTANT:
             yield _show_constant(protocol, expr)
@@ -360,19 +362,19 @@ def _pieces(protocol: Protocol, expr: Expr) -> Iterator[str]:
             yield str(protocol.cells[expr.value].path)
         case Op.NOT:
             yield "~"
-            yield from _pieces(protocol, expr.args[0])
+            yield from _emit_expr(protocol, expr.args[0])
         case Op.IF:
-            yield from _joined(protocol, "where(", expr.args, ", ")
+            yield from _emit_operands(protocol, "where(", expr.args, ", ")
         case Op.AND | Op.OR | Op.EQUAL | Op.LESS | Op.ADD | Op.SUBTRACT | Op.MULTIPLY:
-            yield from _joined(protocol, "(", expr.args, _INFIX[expr.op])
+            yield from _emit_operands(protocol, "(", expr.args, _INFIX[expr.op])
         case _:
             assert_never(expr.op)
 
 
-def _joined(protocol: Protocol, opening: str, parts: tuple[Expr, ...], separator: str) -> Iterator[str]:
+def _emit_operands(protocol: Protocol, opening: str, parts: tuple[Expr, ...], separator: str) -> Iterator[str]:
     for number, part in enumerate(parts):
         yield separator if number else opening
-        yield from _pieces(protocol, part)
+        yield from _emit_expr(protocol, part)
     yield ")"
 
 

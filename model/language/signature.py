@@ -15,7 +15,7 @@ from collections.abc import Iterator, Mapping
 from functools import lru_cache
 
 from tidegauge.model.errors import ModelError, nearest
-from tidegauge.model.language._internal.annotations import declared_by, flat_parameters
+from tidegauge.model.language._internal.annotations import declared_by, flatten_parameters
 from tidegauge.model.language._internal.source_location import definition
 from tidegauge.model.language.domains import Scalar
 from tidegauge.model.language.marks import Function
@@ -37,12 +37,12 @@ def parameters_of(function: Function, domains: Mapping[str, Scalar]) -> tuple[Pa
 
     Raise `ModelError` unless each annotation names one of `domains`, or a domain that the function can see.
     """
-    return flat_parameters(function, declared_by(function, domains, {}))
+    return flatten_parameters(function, declared_by(function, domains, {}))
 
 
 def compares_states(function: Function) -> bool:
     """Return whether the function is written `(before, after)`, as an invariant of a step is."""
-    return _further(function) == ["after"]
+    return _list_extra_parameters(function) == ["after"]
 
 
 def want_no_parameters(function: Function) -> None:
@@ -50,7 +50,7 @@ def want_no_parameters(function: Function) -> None:
     if compares_states(function):
         problem = f"{function.__name__} takes two states, which only an @invariant can"
         raise ModelError(problem, where=definition(function), instead=f"Write def {function.__name__}(state)")
-    if name := next((parameter for parameter in _further(function) if parameter != "after"), ""):
+    if name := next((parameter for parameter in _list_extra_parameters(function) if parameter != "after"), ""):
         raise ModelError(
             f"{function.__name__} has the parameter {name!r}, but a property takes only the state",
             where=definition(function),
@@ -59,7 +59,7 @@ def want_no_parameters(function: Function) -> None:
         )
 
 
-def _further(function: Function) -> list[str]:
+def _list_extra_parameters(function: Function) -> list[str]:
     """The positional parameters after the state that have no default."""
     parameters = list(inspect.signature(function).parameters.values())[1:]
     return [
@@ -75,7 +75,7 @@ def mechanisms_for(function: Function, mechanisms: Mapping[str, object]) -> dict
         getattr(layer, "__kwdefaults__", None) or {} for layer in (function, inspect.unwrap(function))
     )
     defaults = wrapped_defaults | wrapper_defaults
-    needed_names = [name for name in _asked_by_name(function) if name in mechanisms or name not in defaults]
+    needed_names = [name for name in _list_keyword_only(function) if name in mechanisms or name not in defaults]
     for name in needed_names:
         if name not in mechanisms:
             raise ModelError(
@@ -87,6 +87,6 @@ def mechanisms_for(function: Function, mechanisms: Mapping[str, object]) -> dict
 
 
 @lru_cache(maxsize=1_000)  # bounded, since a function may keep large objects alive
-def _asked_by_name(function: Function) -> tuple[str, ...]:
+def _list_keyword_only(function: Function) -> tuple[str, ...]:
     parameters = inspect.signature(function).parameters.values()
     return tuple(parameter.name for parameter in parameters if parameter.kind is inspect.Parameter.KEYWORD_ONLY)

@@ -26,7 +26,7 @@ from tidegauge.model.language import expr as ex
 from tidegauge.model.language._internal.annotations import (
     declared_by,
     flat_names,
-    flat_parameters,
+    flatten_parameters,
     messages_of,
     with_messages,
 )
@@ -36,13 +36,13 @@ from tidegauge.model.language._internal.draft import Draft, Impossible, being_st
 from tidegauge.model.language._internal.in_place import IN_PLACE
 from tidegauge.model.language._internal.meanings import INITIAL, checked_meanings
 from tidegauge.model.language._internal.message_values import network_actions
-from tidegauge.model.language._internal.messages import without_defaults
-from tidegauge.model.language._internal.restated import terms_and_lemmas
+from tidegauge.model.language._internal.messages import omit_default_arguments
+from tidegauge.model.language._internal.restated import split_terms_and_lemmas
 from tidegauge.model.language._internal.source_location import definition, returned_at
 from tidegauge.model.language._internal.step_invariants import StepInvariant
 from tidegauge.model.language._internal.typed import Struct
 from tidegauge.model.language._internal.updates import check_reliances, possible_errors, step_of, want_no_gap
-from tidegauge.model.language._internal.variables import listable, wide_kinds
+from tidegauge.model.language._internal.variables import listable, warn_of_large_kinds
 from tidegauge.model.language._margins import ACTIONS, Margins, recorded
 from tidegauge.model.language.asking import Staged
 from tidegauge.model.language.domains import Domain, Record, Scalar
@@ -86,7 +86,7 @@ MOST_INITIAL = 1_000_000
 
 
 @dataclass(frozen=True)
-class _Stage:
+class _StagingContext:
     """What every function of one protocol is staged with."""
 
     record: Record
@@ -100,7 +100,7 @@ class _Stage:
     initialised: set[int] = field(default_factory=set)
     only: Container[str] | None = None  # the steps to stage, as traces name them; by default all
 
-    def draft(self, shows_gaps: bool = False) -> Draft:
+    def new_draft(self, shows_gaps: bool = False) -> Draft:
         cells = list(self.cells)
         if self.has_after:
             cells += map(ex.shifted(self.cells, len(self.cells)).__getitem__, self.cells)
@@ -116,7 +116,7 @@ class _Stage:
             for number, leaf in enumerate(leaves_of(self.record))
         )
 
-    def blank(self, shows_gaps: bool = False) -> Draft:
+    def new_initial_draft(self, shows_gaps: bool = False) -> Draft:
         """A draft of the state in which everything has its lowest value."""
         return Draft([lowest(leaf.domain) for leaf in leaves_of(self.record)], shows_gaps)
 
@@ -156,7 +156,7 @@ def protocol(
     stage = _new_stage(variables, domains or {}, mechanisms or {}, _only)
     actions = [*actions, *network_actions(variables)]
     invariants, witnesses, progress, terminal = (list(group) for group in (invariants, witnesses, progress, terminal))
-    terms, lemmas = terms_and_lemmas(list(lemmas))
+    terms, lemmas = split_terms_and_lemmas(list(lemmas))
     _stage_actions(stage, actions)
     staged_protocol = Protocol(
         name=name,
@@ -170,16 +170,16 @@ def protocol(
         terminal=_stage_predicates(stage, terminal, "@terminal"),
         progress=_stage_progress(stage, progress, goes_on),
         goes_on=goes_on,
-        lemma_sources=_deferred(stage, lemmas),
-        reductions=_reductions(stage, list(reductions)),
+        lemma_sources=_defer_lemmas(stage, lemmas),
+        reductions=_defer_reductions(stage, list(reductions)),
         _meanings=checked_meanings(variables, meanings or {}),
-        _stagers=_stagers(stage, [*lemmas, *terminal, *actions, *invariants, *witnesses, *progress], initial),
+        _stagers=_make_restagers(stage, [*lemmas, *terminal, *actions, *invariants, *witnesses, *progress], initial),
         _initialised=frozenset(stage.initialised),
         _cautions=tuple(stage.cautions),
         _margins=stage.margins,
         _terms=terms,
     )
-    return _checked(replace(staged_protocol, _as_given=(tuple(lemmas), stage.mechanisms)))
+    return _validate(replace(staged_protocol, _as_given=(tuple(lemmas), stage.mechanisms)))
 
 
 def _new_stage(
@@ -187,15 +187,15 @@ def _new_stage(
     domains: Mapping[str, Scalar],
     mechanisms: Mapping[str, object],
     only: Container[str] | None,
-) -> _Stage:
+) -> _StagingContext:
     ex.forget()
     record = Record(**variables)
-    cautions = dict.fromkeys(wide_kinds(variables))
+    cautions = dict.fromkeys(warn_of_large_kinds(variables))
     warn(cautions)  # before the staging that they slow down
-    return _Stage(record, domains, mechanisms, Staged(cells_of(record)), cautions=cautions, only=only)
+    return _StagingContext(record, domains, mechanisms, Staged(cells_of(record)), cautions=cautions, only=only)
 
 
-def _checked(staged_protocol: Protocol) -> Protocol:
+def _validate(staged_protocol: Protocol) -> Protocol:
     staged_protocol.check()
     want_tellable(staged_protocol)
     return staged_protocol
@@ -210,15 +210,15 @@ def adding(
         return (function for function in marked if function.role in roles)
 
     staged = Staged(to.cells, list(to.actions), list(to.steps), complete=True)
-    stage = _Stage(Record(**to.variables), {}, {**to._context, **(mechanisms or {})}, staged)
+    stage = _StagingContext(Record(**to.variables), {}, {**to._context, **(mechanisms or {})}, staged)
     extended = replace(
         to,
         invariants=(*to.invariants, *_stage_predicates(stage, with_role(Role.INVARIANT), "@invariant")),
         witnesses=(*to.witnesses, *_stage_predicates(stage, with_role(Role.WITNESS), "@reachable")),
         terminal=(*to.terminal, *_stage_predicates(stage, with_role(Role.TERMINAL), "@terminal")),
         progress=(*to.progress, *_stage_progress(stage, with_role(Role.ALWAYS_REACHABLE, Role.PROGRESS), to.goes_on)),
-        lemma_sources=(*to.lemma_sources, *_deferred(stage, with_role(Role.LEMMA))),
-        _stagers={**to._stagers, **_stagers(stage, marked)},
+        lemma_sources=(*to.lemma_sources, *_defer_lemmas(stage, with_role(Role.LEMMA))),
+        _stagers={**to._stagers, **_make_restagers(stage, marked)},
         _cautions=(*to._cautions, *stage.cautions),
         _margins={**to._margins, **stage.margins},
     )
@@ -226,8 +226,8 @@ def adding(
     return extended
 
 
-def _stagers(
-    stage: _Stage, parts: Iterable[ActionFunction | PredicateFunction], initial: Function | None = None
+def _make_restagers(
+    stage: _StagingContext, parts: Iterable[ActionFunction | PredicateFunction], initial: Function | None = None
 ) -> dict[str, Callable[[], object]]:
     """Return, by name, a function that stages each part again, for tools that watch the model's code run."""
     restagers: dict[str, Callable[[], object]] = {INITIAL: partial(_stage_initial, stage, initial)} if initial else {}
@@ -241,7 +241,7 @@ def _stagers(
     return restagers
 
 
-def _marked(function: object, kind: type[Marked], mark: str) -> Marked:
+def _require_decorator(function: object, kind: type[Marked], mark: str) -> Marked:
     if isinstance(function, kind):
         return function
     undecorated = getattr(function, "function", function)
@@ -251,17 +251,17 @@ def _marked(function: object, kind: type[Marked], mark: str) -> Marked:
     )
 
 
-def _stage_actions(stage: _Stage, actions: Iterable[ActionFunction]) -> None:
+def _stage_actions(stage: _StagingContext, actions: Iterable[ActionFunction]) -> None:
     with recorded(stage.margins, ACTIONS, drafts):
         for function in actions:
-            stage.staged.add(*_stage_action(stage, _marked(function, ActionFunction, "@action")))
+            stage.staged.add(*_stage_action(stage, _require_decorator(function, ActionFunction, "@action")))
     stage.staged.complete = True
 
 
-def _stage_action(stage: _Stage, function: ActionFunction) -> tuple[Action, list[Step]]:
+def _stage_action(stage: _StagingContext, function: ActionFunction) -> tuple[Action, list[Step]]:
     name = function.function.__name__
     declared = declared_by(function.function, stage.domains, stage.record.fields)
-    parameters = flat_parameters(function.function, declared)
+    parameters = flatten_parameters(function.function, declared)
     choice_count = math.prod(parameter.domain.size for parameter in parameters)
     if choice_count > STEP_LIMIT:
         raise ModelError(
@@ -277,14 +277,14 @@ def _stage_action(stage: _Stage, function: ActionFunction) -> tuple[Action, list
         argument_texts = {
             parameter.name: parameter.domain.show(code) for parameter, code in zip(parameters, arguments, strict=True)
         }
-        labels = map("=".join, without_defaults(argument_texts, messages).items())
+        labels = map("=".join, omit_default_arguments(argument_texts, messages).items())
         if stage.only is not None and f"{name}({', '.join(labels)})" not in stage.only:
             continue
-        if _runs(stage, draft := stage.draft(), body, parameters, arguments):
+        if _run_action(stage, draft := stage.new_draft(), body, parameters, arguments):
             step = step_of(stage.record, draft, name, arguments)
-            steps.append(replace(step, fair_where=_fair_where(stage, function, parameters, arguments)))
+            steps.append(replace(step, fair_where=_stage_fair_where(stage, function, parameters, arguments)))
         if draft.reads:
-            _check_reads(stage, stage.draft(shows_gaps=True), body, parameters, arguments)
+            _check_reads(stage, stage.new_draft(shows_gaps=True), body, parameters, arguments)
         possible = possible or not draft.impossible
         assigns = assigns or bool(draft.assigned)
     if function.fairness is not None and steps and not assigns:
@@ -296,8 +296,8 @@ def _stage_action(stage: _Stage, function: ActionFunction) -> tuple[Action, list
     return Action(*fields, _messages=messages, _is_fault=function._is_fault, _by=function._by), steps
 
 
-def _fair_where(
-    stage: _Stage, marked: ActionFunction, parameters: tuple[Parameter, ...], arguments: tuple[int, ...]
+def _stage_fair_where(
+    stage: _StagingContext, marked: ActionFunction, parameters: tuple[Parameter, ...], arguments: tuple[int, ...]
 ) -> Expr:
     """The condition under which this step is expected to happen sooner or later."""
     function = marked.fair_where
@@ -312,14 +312,18 @@ def _fair_where(
         instead = f"Write def {function.__name__}({', '.join(names)})"
         raise ModelError(problem, where=definition(function), instead=instead) from error
     body = with_messages(function, declared, is_action=False)
-    return _condition(stage, body, as_given(parameters, arguments)).expr
+    return _stage_condition(stage, body, as_given(parameters, arguments)).expr
 
 
 def _check_reads(
-    stage: _Stage, draft: Draft, function: Function, parameters: tuple[Parameter, ...], arguments: tuple[int, ...]
+    stage: _StagingContext,
+    draft: Draft,
+    function: Function,
+    parameters: tuple[Parameter, ...],
+    arguments: tuple[int, ...],
 ) -> None:
     """Run an action on a draft that shows gaps. Raises `ModelError` if its guard or what it assigns depends on one."""
-    if _runs(stage, draft, function, parameters, arguments):
+    if _run_action(stage, draft, function, parameters, arguments):
         guard = [condition.expr for condition in draft.guard]
         want_no_gap(draft, [ex.conjunction(guard)], {})
         checked_values = [reliance.value for reliance in draft.reliances]
@@ -327,33 +331,37 @@ def _check_reads(
         want_no_gap(draft, [*checked_values, *(draft.cells[number] for number in draft.assigned)], facts(guard))
 
 
-def _runs(
-    stage: _Stage, draft: Draft, function: Function, parameters: tuple[Parameter, ...], arguments: tuple[int, ...]
+def _run_action(
+    stage: _StagingContext,
+    draft: Draft,
+    function: Function,
+    parameters: tuple[Parameter, ...],
+    arguments: tuple[int, ...],
 ) -> bool:
     """Run an action on a draft. Return False if this choice of arguments can never be enabled."""
     argument_values = as_given(parameters, arguments)
     try:
-        result = _call(stage, draft, function, argument_values)
+        result = _call_on_draft(stage, draft, function, argument_values)
     except Impossible:
         result = None  # the step is still kept if a model error may precede the false `require`
     if result is not None:
         raise ModelError(
             f"{function.__name__} returns {type(result).__name__}, but an action must not return a value",
-            where=returned_at(function, lambda: _call(stage, stage.draft(), function, argument_values)),
+            where=returned_at(function, lambda: _call_on_draft(stage, stage.new_draft(), function, argument_values)),
             instead="Write require(...) for a condition, and = to change the state",
         )
     return not draft.is_ruled_out  # even if the function has caught the exception that signalled it
 
 
-def _call(stage: _Stage, draft: Draft, function: Function, chosen: Iterable[object]) -> Any:
+def _call_on_draft(stage: _StagingContext, draft: Draft, function: Function, argument_values: Iterable[object]) -> Any:
     draft.mechanisms = stage.mechanisms
     draft._variables = stage.record
     state = view(stage.record, draft, 0)
     if stage.has_after:
-        chosen = [view(stage.record, draft, len(stage.cells))]
+        argument_values = [view(stage.record, draft, len(stage.cells))]
     try:
         with located(function), being_staged(draft):
-            return function(state, *chosen, **mechanisms_for(function, stage.mechanisms))
+            return function(state, *argument_values, **mechanisms_for(function, stage.mechanisms))
     finally:
         cautions = (*draft._ambiguities, *(Caution(place, IN_PLACE) for place in draft._in_place if place))
         user_cautions = [caution for caution in cautions if not caution.place.is_ours]
@@ -361,38 +369,47 @@ def _call(stage: _Stage, draft: Draft, function: Function, chosen: Iterable[obje
         warn(user_cautions)
 
 
-def _stage_predicates(stage: _Stage, functions: Iterable[PredicateFunction], mark: str) -> tuple[Predicate, ...]:
-    return tuple(_stage_predicate(stage, _marked(function, PredicateFunction, mark)) for function in functions)
-
-
-def _deferred(stage: _Stage, lemmas: Iterable[PredicateFunction]) -> tuple[Callable[[], Predicate], ...]:
-    """Return a function for each lemma that stages it on first use, once for all copies of the protocol."""
+def _stage_predicates(
+    stage: _StagingContext, functions: Iterable[PredicateFunction], mark: str
+) -> tuple[Predicate, ...]:
     return tuple(
-        cache(partial(_stage_predicate, stage, _marked(lemma, PredicateFunction, "@lemma"))) for lemma in lemmas
+        _stage_predicate(stage, _require_decorator(function, PredicateFunction, mark)) for function in functions
     )
 
 
-def _reductions(stage: _Stage, declared: Sequence[Reduction | PredicateFunction]) -> Callable[[], Declared] | None:
+def _defer_lemmas(stage: _StagingContext, lemmas: Iterable[PredicateFunction]) -> tuple[Callable[[], Predicate], ...]:
+    """Return a function for each lemma that stages it on first use, once for all copies of the protocol."""
+    return tuple(
+        cache(partial(_stage_predicate, stage, _require_decorator(lemma, PredicateFunction, "@lemma")))
+        for lemma in lemmas
+    )
+
+
+def _defer_reductions(
+    stage: _StagingContext, declared: Sequence[Reduction | PredicateFunction]
+) -> Callable[[], Declared] | None:
     marked = [entry for entry in declared if isinstance(entry, Reduction)]
     marks = "@normaliser, @late, @renaming or @lemma"
-    lemmas = [_marked(entry, PredicateFunction, marks) for entry in declared if not isinstance(entry, Reduction)]
+    lemmas = [
+        _require_decorator(entry, PredicateFunction, marks) for entry in declared if not isinstance(entry, Reduction)
+    ]
     stager = Stager(
         stage.staged.cells,
         {action.name: action for action in stage.staged.actions},
         stage.staged.steps,
         passes=lambda function: tuple(_stage_action(stage, ActionFunction(function))[1]),
-        condition=lambda function, argument_values: _condition(stage, function, argument_values).expr,
+        condition=lambda function, argument_values: _stage_condition(stage, function, argument_values).expr,
     )
-    return cache(partial(stager.staged, marked, _deferred(stage, lemmas))) if marked else None
+    return cache(partial(stager.staged, marked, _defer_lemmas(stage, lemmas))) if marked else None
 
 
-def _stage_predicate(stage: _Stage, marked: PredicateFunction) -> Predicate:
+def _stage_predicate(stage: _StagingContext, marked: PredicateFunction) -> Predicate:
     if marked.role.is_about_runs:
         problem = f"{marked.name} is marked with {marked.role.value} but listed as a state predicate"
         raise ModelError(problem, where=definition(marked.function), instead="Give it to protocol(progress=[…])")
     is_step_invariant = marked.role is Role.INVARIANT and compares_states(marked.function)
     with recorded(stage.margins, marked.name, drafts):
-        formula = _condition(replace(stage, has_after=True) if is_step_invariant else stage, marked.function)
+        formula = _stage_condition(replace(stage, has_after=True) if is_step_invariant else stage, marked.function)
     fields = marked.name, formula, definition(marked.function), inspect.getdoc(marked.function) or ""
     situations = tuple(_stage_situation(stage, situation) for situation in marked.situations)
     if is_step_invariant:
@@ -402,16 +419,16 @@ def _stage_predicate(stage: _Stage, marked: PredicateFunction) -> Predicate:
     return Predicate(*fields, situations=situations)
 
 
-def _stage_situation(stage: _Stage, marked: SituationFunction) -> Situation:
+def _stage_situation(stage: _StagingContext, marked: SituationFunction) -> Situation:
     summary = inspect.getdoc(marked.function) or marked.function.__name__
-    return Situation(_condition(stage, marked.function), definition(marked.function), summary, marked.bound)
+    return Situation(_stage_condition(stage, marked.function), definition(marked.function), summary, marked.bound)
 
 
 def _stage_progress(
-    stage: _Stage, functions: Iterable[PredicateFunction], goes_on: bool
+    stage: _StagingContext, functions: Iterable[PredicateFunction], goes_on: bool
 ) -> tuple[LivenessProperty, ...]:
     properties = tuple(
-        _stage_liveness(stage, _marked(function, PredicateFunction, "@progress")) for function in functions
+        _stage_liveness(stage, _require_decorator(function, PredicateFunction, "@progress")) for function in functions
     )
     conjuncts = (conjunct for liveness in properties for conjunct in liveness.conjuncts)
     needing_fairness = next(
@@ -427,14 +444,14 @@ def _stage_progress(
     return properties
 
 
-def _stage_liveness(stage: _Stage, marked: PredicateFunction) -> LivenessProperty:
+def _stage_liveness(stage: _StagingContext, marked: PredicateFunction) -> LivenessProperty:
     function = marked.function
     if marked.role is Role.ALWAYS_REACHABLE:
         with recorded(stage.margins, marked.name, drafts):
-            claim = Claim(Course.ALWAYS_REACHABLE, _condition(stage, function))
+            claim = Claim(Course.ALWAYS_REACHABLE, _stage_condition(stage, function))
     elif marked.role is Role.PROGRESS:
         with recorded(stage.margins, marked.name, drafts):
-            claim = _claim(stage, function)
+            claim = _stage_temporal_formula(stage, function)
     else:
         problem = f"{function.__name__} is marked with {marked.role.value} but listed as a liveness property"
         raise ModelError(problem, where=definition(function), instead="Mark it with @progress or @always_reachable")
@@ -446,12 +463,12 @@ def _stage_liveness(stage: _Stage, marked: PredicateFunction) -> LivenessPropert
     return replace(first_conjunct, further=tuple(other_conjuncts))
 
 
-def _claim(stage: _Stage, function: Function, shows_gaps: bool = False) -> Claim:
-    draft = stage.draft(shows_gaps)
-    claim = _said(stage, draft, function, ())
+def _stage_temporal_formula(stage: _StagingContext, function: Function, shows_gaps: bool = False) -> Claim:
+    draft = stage.new_draft(shows_gaps)
+    claim = _call_read_only(stage, draft, function, ())
     if not isinstance(claim, Claim):
         raise ModelError(
-            f"{function.__name__} returns {_kind(claim)}, not a temporal formula",
+            f"{function.__name__} returns {_describe_type(claim)}, not a temporal formula",
             where=definition(function),
             instead="End it with `return leads_to(…)`, `always_eventually(…)` or `eventually_always(…)`",
         )
@@ -460,22 +477,24 @@ def _claim(stage: _Stage, function: Function, shows_gaps: bool = False) -> Claim
             draft, [part.expr for conjunct in claim.conjuncts for part in (conjunct.premise, conjunct.goal) if part], {}
         )
     elif draft.reads:
-        _claim(stage, function, shows_gaps=True)
+        _stage_temporal_formula(stage, function, shows_gaps=True)
     return claim
 
 
-def _kind(value: object) -> str:
+def _describe_type(value: object) -> str:
     name = type(value).__name__
     return {"Truth": "a condition", "Number": "a number", "Member": "a member", "NoneType": "nothing"}.get(name, name)
 
 
-def _said(stage: _Stage, draft: Draft, function: Function, chosen: Iterable[object]) -> object:
+def _call_read_only(
+    stage: _StagingContext, draft: Draft, function: Function, argument_values: Iterable[object]
+) -> object:
     """Return a property's result, and refuse a function that assigns or requires anything."""
     result = None
-    if not chosen and not stage.has_after and not hasattr(function, "takes_messages"):
+    if not argument_values and not stage.has_after and not hasattr(function, "takes_messages"):
         want_no_parameters(function)
     with suppress(Impossible):
-        result = _call(stage, draft, function, chosen)
+        result = _call_on_draft(stage, draft, function, argument_values)
     if not draft._only_reads():
         raise ModelError(
             f"{function.__name__} changes or restricts the state",
@@ -485,34 +504,36 @@ def _said(stage: _Stage, draft: Draft, function: Function, chosen: Iterable[obje
     return result
 
 
-def _condition(stage: _Stage, function: Function, chosen: Iterable[object] = (), shows_gaps: bool = False) -> Formula:
-    draft = stage.draft(shows_gaps)
-    result = _said(stage, draft, function, chosen)
+def _stage_condition(
+    stage: _StagingContext, function: Function, argument_values: Iterable[object] = (), shows_gaps: bool = False
+) -> Formula:
+    draft = stage.new_draft(shows_gaps)
+    result = _call_read_only(stage, draft, function, argument_values)
     if isinstance(result, Claim):
         problem = f"{function.__name__} returns a temporal formula, not a state predicate"
         raise ModelError(problem, where=definition(function), instead="Write @progress above it")
     if not isinstance(result, Truth | bool):
         raise ModelError(
-            f"{function.__name__} returns {_kind(result)}, not a condition",
+            f"{function.__name__} returns {_describe_type(result)}, not a condition",
             where=definition(function),
             instead="End it with `return` and a condition",
         )
     formula = as_truth(result).formula
     if isinstance(result, bool):
-        place = returned_at(function, lambda: _call(stage, stage.draft(), function, chosen))
+        place = returned_at(function, lambda: _call_on_draft(stage, stage.new_draft(), function, argument_values))
         formula = replace(formula, place=place)
     if shows_gaps:
         want_no_gap(draft, [formula.expr], {})
     elif draft.reads:
-        _condition(stage, function, chosen, shows_gaps=True)
+        _stage_condition(stage, function, argument_values, shows_gaps=True)
     return formula
 
 
-def _stage_initial(stage: _Stage, function: Function | None) -> tuple[State, ...]:
+def _stage_initial(stage: _StagingContext, function: Function | None) -> tuple[State, ...]:
     if function is None:
         return (tuple(leaf.domain.low for leaf in leaves_of(stage.record)),)
     declared = declared_by(function, stage.domains, stage.record.fields)
-    parameters = flat_parameters(function, declared)
+    parameters = flatten_parameters(function, declared)
     function = with_messages(function, declared)
     choice_count = math.prod(parameter.domain.size for parameter in parameters)
     if choice_count > MOST_INITIAL:
@@ -520,17 +541,17 @@ def _stage_initial(stage: _Stage, function: Function | None) -> tuple[State, ...
         raise ModelError(problem, where=definition(function), instead="Use smaller domains, or reach them by an action")
     states: dict[State, None] = {}
     for arguments in every_choice(parameters):
-        draft = stage.blank()
-        is_possible = _runs(stage, draft, function, parameters, arguments)
+        draft = stage.new_initial_draft()
+        is_possible = _run_action(stage, draft, function, parameters, arguments)
         if draft.reads:
-            _check_reads(stage, stage.blank(shows_gaps=True), function, parameters, arguments)
+            _check_reads(stage, stage.new_initial_draft(shows_gaps=True), function, parameters, arguments)
         if is_possible:
             states[_initial_state(stage, draft)] = None
             stage.initialised.update(draft.assigned)
     return tuple(states)
 
 
-def _initial_state(stage: _Stage, draft: Draft) -> State:
+def _initial_state(stage: _StagingContext, draft: Draft) -> State:
     check_reliances(draft, {})
     leaves = leaves_of(stage.record)
     for number, clash in possible_errors(draft, leaves, {}):

@@ -90,17 +90,17 @@ def text(said: object) -> str:
 
 
 def lanes(drawn: Any) -> tuple[Lane, ...]:
-    return _all_of(drawn, lambda element: isinstance(element, Lane), "lanes")
+    return _require_list_of(drawn, lambda element: isinstance(element, Lane), "lanes")
 
 
 def steps_drawn(drawn: Any) -> tuple[Drawn, ...]:
-    return _all_of(drawn, _is_drawable, "messages and notes between participants named by strings")
+    return _require_list_of(drawn, _is_drawable, "messages and notes between participants named by strings")
 
 
-def _all_of(returned: Any, is_valid: Callable[[Any], bool], wanted: str) -> tuple[Any, ...]:
+def _require_list_of(returned: Any, is_valid: Callable[[Any], bool], description: str) -> tuple[Any, ...]:
     elements = tuple(returned) if hasattr(returned, "__iter__") else (None,)
     if not all(is_valid(element) for element in elements):
-        raise TypeError(f"gives {returned!r}, which is not a list of {wanted}")
+        raise TypeError(f"gives {returned!r}, which is not a list of {description}")
     return elements
 
 

@@ -146,8 +146,8 @@ def test_beyond_the_limit_the_oldest_entries_go_and_nothing_else(tmp_path, monke
         path.write_bytes(bytes(100_000))
     for path in (others := [*others, tmp_path / "outside" / keys[0]]):
         os.utime(path, (1, 1))
-    monkeypatch.setattr("tidegauge.checker._base.cache._MOST_BYTES", 3 * 4096)
-    monkeypatch.setattr("tidegauge.checker._base.cache._BETWEEN_TRIMS", 1)
+    monkeypatch.setattr("tidegauge.checker._base.cache._MAX_CACHE_BYTES", 3 * 4096)
+    monkeypatch.setattr("tidegauge.checker._base.cache._BYTES_BETWEEN_TRIMS", 1)
     kept.store("kind", keys[0], b"proved")
     assert [key for key in keys if kept.load("kind", key)] == keys[:3]
     assert all(path.exists() for path in others)

@@ -158,7 +158,7 @@ def test_what_is_compiled_apart_is_the_same(monkeypatch: pytest.MonkeyPatch) -> 
     source = long_source(100)
     here = compile_object(source)
     monkeypatch.setattr("tidegauge.checker._core.compile.toolchain.LONG_SOURCE", 0)
-    monkeypatch.setattr("tidegauge.checker._core.compile.toolchain._compiled", None)
+    monkeypatch.setattr("tidegauge.checker._core.compile.toolchain._compile_in_process", None)
     assert compile_object(source) == here
 
 

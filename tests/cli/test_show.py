@@ -11,7 +11,7 @@ from source_tree import ROOT
 
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec._show.calls import runs_custom_code
-from tidegauge.checker.spec._show.variables import variables_of
+from tidegauge.checker.spec._show.variables import list_variables
 from tidegauge.model.errors import ModelError
 from tidegauge.model.language import Bool, Map, Record, Scalarset, protocol
 
@@ -102,7 +102,7 @@ def test_a_custom_protocol_and_an_unknown_name():
 def test_meanings():
     variables = {"nodes": Map(Scalarset("Node", 2), Record(up=Bool(), vote=Record(cast=Bool())))}
     model = protocol("p", variables=variables, actions=[], meanings={"nodes.vote": "The\n vote."})
-    assert [(each.path, each.meaning) for each in variables_of(model)] == [
+    assert [(each.path, each.meaning) for each in list_variables(model)] == [
         ("nodes[Node].up", ""),
         ("nodes[Node].vote", "The vote."),
     ]

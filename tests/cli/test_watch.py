@@ -199,8 +199,8 @@ def test_a_file_that_is_no_result_is_not_removed(counter):
 def test_a_stopped_check_starts_again_although_its_file_is_back_unchanged(counter, monkeypatch):
     endings = [Path(counter), 2]
     monkeypatch.setattr(_watch, "_warm_up", lambda _: None)
-    monkeypatch.setattr(_watch, "_checked", lambda *_: endings.pop(0))
-    monkeypatch.setattr(_watch, "_next_save", lambda *_: pytest.fail("it waits for another save"))
+    monkeypatch.setattr(_watch, "_run_one_check", lambda *_: endings.pop(0))
+    monkeypatch.setattr(_watch, "_wait_for_save", lambda *_: pytest.fail("it waits for another save"))
     assert (tidegauge("check", counter, "--watch").code, endings) == (2, [])
 
 

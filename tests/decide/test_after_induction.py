@@ -10,9 +10,9 @@ from tidegauge.checker._base.observer import SILENT
 from tidegauge.checker._base.text import text_of
 from tidegauge.checker._commands.report.check import check_report
 from tidegauge.checker._decide.groups.bounded import BoundedCheck
-from tidegauge.checker._decide.methods.causes import failed_step
-from tidegauge.checker._decide.methods.deep import width, width_of
-from tidegauge.checker._decide.methods.induction import certified
+from tidegauge.checker._decide.methods.failed_induction import explain_failed_step
+from tidegauge.checker._decide.methods.induction import prove_with_certificate
+from tidegauge.checker._decide.methods.sampling import make_sampler, sample_states
 from tidegauge.checker._decide.plans import budgets
 from tidegauge.checker._decide.plans.bounded import BOUNDED
 from tidegauge.checker._decide.proofs.claims import for_proof
@@ -24,14 +24,14 @@ OPTIONS = Options(workers=1, method="auto", symmetry="off")
 
 
 def inquiry_of(name):
-    return BoundedCheck.of(replace(load_spec(name), expect={}), OPTIONS, OPTIONS.clock(SILENT))
+    return BoundedCheck.from_spec(replace(load_spec(name), expect={}), OPTIONS, OPTIONS.clock(SILENT))
 
 
 @pytest.mark.slow
 def test_a_search_that_is_forecast_to_be_cheap_is_finished():
     inquiry = inquiry_of("examples/multi-paxos")
     inquiry.run_plan(BOUNDED)
-    assert inquiry.searched.explored.distinct == 2_062_561 > budgets.SECOND_SEARCH.amount
+    assert inquiry.searched.explored.distinct == 2_062_561 > budgets.TRIAL_BFS.amount
     assert "learning lemmas" not in inquiry.clock.seconds
 
 
@@ -39,12 +39,12 @@ def test_a_search_that_is_forecast_to_be_cheap_is_finished():
 def test_a_width_search_whose_memory_was_freed_finds_the_same():
     def found(is_scarce):
         inquiry = inquiry_of("published/kip-279")
-        assert not ran(inquiry, (width, 50)).refuted
+        assert not ran(inquiry, (sample_states, 50)).refuted
         inquiry.clock.most_memory = 1 if is_scarce else None
         inquiry.make_room()
-        assert ("_batches" in vars(inquiry.shared(width_of))) != is_scarce
+        assert ("_batches" in vars(inquiry.shared(make_sampler))) != is_scarce
         inquiry.clock.most_memory = None
-        ran(inquiry, (width, 300_000))
+        ran(inquiry, (sample_states, 300_000))
         return inquiry.account.sliced, [each.number for each in inquiry.trace_to(inquiry.refuted[0]).steps]
 
     assert found(True) == found(False)
@@ -55,7 +55,7 @@ def test_a_width_search_whose_memory_was_freed_finds_the_same():
 def test_the_cause_is_a_custom_step_and_the_false_lemmas_are_named():
     spec, options = load_spec(ROOT / "tests/data/learning/sealed-handoff/spec.toml"), Options(workers=1)
     inquiry = for_proof(spec, options, options.clock(SILENT))
-    account = ran(inquiry, certified, failed_step).account
+    account = ran(inquiry, prove_with_certificate, explain_failed_step).account
     assert account.counterexample.step.action == "grant_claim"
     assert {*account.false_lemmas} == {"UnreadIsrsShrink", "LeadersExpectEveryMember"}
     unfinished = check(load_spec("two-phase-commit"), Options(workers=1, max_states=2))

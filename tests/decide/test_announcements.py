@@ -16,9 +16,9 @@ from tidegauge.checker._decide.command import CHECK
 from tidegauge.checker._decide.groups.all_sizes import AllSizesCheck
 from tidegauge.checker._decide.groups.announcer import Announcer
 from tidegauge.checker._decide.groups.checklist import Checklist
-from tidegauge.checker._decide.groups.other_bounds import resized
-from tidegauge.checker._decide.known import KNOWN, Known
+from tidegauge.checker._decide.groups.spec_variants import derive_spec
 from tidegauge.checker._decide.methods import known_runs
+from tidegauge.checker._decide.partial_results import PARTIAL_RESULTS, PartialResults
 from tidegauge.checker.options import DEFAULTS
 from tidegauge.checker.spec import load_spec
 from tidegauge.model._internal.switches import switched
@@ -49,7 +49,7 @@ def test_a_terminal_has_a_row_for_each_property():
     shown = ProgressLine()
     Checklist(shown, "first", "second")
     announcer = Announcer(shown, ["Safe", "Recoverability"], tries_all_sizes=False)
-    announcer.tell([InvariantOutcome("Safe", Verdict.HOLDS, method=PROOF, _bounds=(("records", 3),))])
+    announcer.report_new_verdicts([InvariantOutcome("Safe", Verdict.HOLDS, method=PROOF, _bounds=(("records", 3),))])
     assert shown.lines(80)[1:] == ["  … first", "  Safe            proved within bounds", "  Recoverability  open"]
 
 
@@ -58,7 +58,7 @@ def test_a_violation_is_said_before_it_is_shortened(monkeypatch):
         sys.stderr.write("shortening")
         return trace
 
-    monkeypatch.setattr(known_runs, "without_needless_steps", shortened)
+    monkeypatch.setattr(known_runs, "drop_needless_steps", shortened)
     ended = tidegauge("check", str(project("", LOSES)), "--no-cache", "--workers=1")
     before, after = ended.err.split("shortening", maxsplit=1)
     assert [result for result, _ in said(before)] == ["Durability is violated within bounds"]
@@ -72,8 +72,8 @@ def test_a_loss_in_another_cluster_is_not_announced(bounds, lines, capsys):
     shown = ProgressLine()
     check = AllSizesCheck(replace(spec, invariants=names), names, DEFAULTS, DEFAULTS.clock(shown), CHECK)
     check.is_announced = True
-    with switched(KNOWN, Known(announcer=Announcer(shown, names, tries_all_sizes=True))):
-        assert ran(check.bounded(resized(spec, bounds, names)), known_runs.known_runs).refuted
+    with switched(PARTIAL_RESULTS, PartialResults(announcer=Announcer(shown, names, tries_all_sizes=True))):
+        assert ran(check.new_subcheck(derive_spec(spec, bounds, names)), known_runs.replay_known_runs).refuted
     assert len(said(capsys.readouterr().err)) == lines
 
 

@@ -11,7 +11,7 @@ from tiny_protocols import cases, distances, never_refute, source, tiny
 from tidegauge import check as check_from_python
 from tidegauge.checker._base.verdict import Stopped, Verdict
 from tidegauge.checker._commands.analysis.shrink import shrink
-from tidegauge.checker._commands.suite.stretch import raised
+from tidegauge.checker._commands.suite.stretch import list_raised_bounds
 from tidegauge.checker._core.prove import rounds as _rounds
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check, check_protocol
@@ -289,7 +289,7 @@ def test_stretch_says_what_became_of_each_verdict(more, limit, result, code):
     ],
 )
 def test_stretch_raises_each_bound_of_kafka_with_those_that_limit_it(bounds, records, crashes, alone):
-    assert [changes for _, changes in raised(load_spec("policies/truncation").changed(bounds))] == [
+    assert [changes for _, changes in list_raised_bounds(load_spec("policies/truncation").changed(bounds))] == [
         {"epochs": 4},
         {"records": 3, **records},
         {"crashes": 2, **crashes},

@@ -12,7 +12,7 @@ from tidegauge.checker import run
 from tidegauge.checker._base.limits import LimitReached
 from tidegauge.checker._base.verdict import Stopped, Verdict
 from tidegauge.checker._core.prove import rounds
-from tidegauge.checker._decide.methods import actions, induction, known_runs, searches
+from tidegauge.checker._decide.methods import action_coverage, induction, known_runs, searches
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check_protocol
 from tidegauge.checker.spec import load_spec
@@ -86,15 +86,15 @@ def test_liveness_needs_every_state(name, verdict):
 
 
 def test_only_a_limit_on_the_search_is_harmless_once_all_is_found(monkeypatch):
-    searched = searches._searched
+    searched = searches._search_and_collect
 
     def ending(stopped):
         def changed(*arguments):
             counted, found = searched(*arguments)
-            counts = replace(counted.counts, explored=replace(counted.counts.explored, stopped=stopped))
-            return replace(counted, counts=counts), found
+            counts = replace(counted.statistics, explored=replace(counted.statistics.explored, stopped=stopped))
+            return replace(counted, statistics=counts), found
 
-        monkeypatch.setattr(searches, "_searched", changed)
+        monkeypatch.setattr(searches, "_search_and_collect", changed)
         return check_protocol(selected("Near"), AUTO).explored.stopped
 
     settled = {each.value for each in Stopped if ending(each) is Stopped.SETTLED}
@@ -125,7 +125,7 @@ def test_an_interruption_keeps_only_what_is_proved(phase, stopped, monkeypatch):
     ],
 )
 def test_stored_runs_spare_the_search_only_if_they_reach_all_that_is_left(steps, names, is_searched, monkeypatch):
-    monkeypatch.setattr(known_runs, "stored_runs", lambda: [steps])
+    monkeypatch.setattr(known_runs, "load_shipped_runs", lambda: [steps])
     outcome, lengths = check_protocol(selected(*names), AUTO), distances(tiny(MODEL))
     assert bool(outcome.explored.distinct) is is_searched
     assert outcome.witnesses == {name: lengths.get(name) for name in outcome.witnesses}
@@ -140,8 +140,8 @@ def test_a_model_error_is_not_hidden_by_a_reached_witness():
 
 
 def test_a_cached_proof_counts_only_for_its_own_goals(monkeypatch):
-    receipt = object.__new__(induction.Receipt)
-    receipt._names, receipt._in_domains = {"Late", "Other"}, True
+    receipt = object.__new__(induction.CachedProof)
+    receipt._proved_names, receipt._in_domains = {"Late", "Other"}, True
     monkeypatch.setattr(induction, "recall", lambda *_: receipt)
     assert [(each.method, each.steps) for each in check_protocol(selected("Late"), AUTO).invariants] == [
         ("search", None),
@@ -153,7 +153,7 @@ def test_a_cached_proof_counts_only_for_its_own_goals(monkeypatch):
 def test_an_action_is_proved_never_enabled_only_if_each_of_its_steps_is(live, monkeypatch):
     """`n` stops at 8, so only the step with `k == live` can run, and only the learner gets that far."""
     with_budgets(monkeypatch, BRIEFLY=0)
-    monkeypatch.setattr(actions, "MOST_STATES", 3)
+    monkeypatch.setattr(action_coverage, "MAX_BFS_STATES", 3)
     with_budgets(monkeypatch, SHORT=3)
     text = MODEL + f"action rare(k: Range(0, 2)): s.n == where(k == {live}, 8, 9) -> s.y = True\n"
     Path("own.py").write_text(source(text))

@@ -19,7 +19,7 @@ from tidegauge.checker._core.results.account import LAST
 from tidegauge.checker._decide.check import decided
 from tidegauge.checker._decide.command import CHECK, EXACT, GATE
 from tidegauge.checker._decide.outcome.thresholds import out_of_reach
-from tidegauge.checker._heuristics.recovery.engine import Engine
+from tidegauge.checker._heuristics.recovery.engine import RecoveryEngine
 from tidegauge.checker.options import DEFAULTS
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.language import staging
@@ -141,7 +141,7 @@ def test_a_stall_ends_only_check_before_lemmas_are_learned(command, expected):
 @pytest.mark.slow
 @pytest.mark.thorough
 def test_no_plan_is_sought_if_none_could_be_accepted(monkeypatch):
-    monkeypatch.delattr(Engine, "sketch")
+    monkeypatch.delattr(RecoveryEngine, "find_proof")
     marks = f"pass{NEXT}if state.next_epoch == epochs: own.flag = True"
     outcome = checked(*FLAG, *after("state.requests[epoch].isr = set()", marks))
     assert verdicts(outcome) == [HOLDS, HOLDS, OPEN]

@@ -13,7 +13,7 @@ from tidegauge.checker._base.observer import SILENT
 from tidegauge.checker._base.processes import WorkResult
 from tidegauge.checker._decide.check import decided
 from tidegauge.checker._decide.command import GATE
-from tidegauge.checker._decide.methods import actions
+from tidegauge.checker._decide.methods import action_coverage
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
@@ -68,7 +68,7 @@ def gated(*arguments):
 def test_only_what_is_shown_is_called_never_enabled(monkeypatch, text, idle, unseen):
     with_budgets(monkeypatch, IDLE_LESSON=0)
     with_budgets(monkeypatch, BRIEFLY=100)
-    monkeypatch.setattr(actions, "MOST_STATES", 5000)
+    monkeypatch.setattr(action_coverage, "MAX_BFS_STATES", 5000)
     outcome = check(load_spec(written(text)))
     assert (outcome.invariants[0].method, outcome.never_enabled, outcome._unseen) == ("proof", idle, unseen)
 
@@ -76,7 +76,7 @@ def test_only_what_is_shown_is_called_never_enabled(monkeypatch, text, idle, uns
 def test_a_stored_proof_about_one_action_is_not_taken_for_another(monkeypatch):
     with_budgets(monkeypatch, IDLE_LESSON=0)
     with_budgets(monkeypatch, BRIEFLY=100)
-    monkeypatch.setattr(actions, "MOST_STATES", 5000)
+    monkeypatch.setattr(action_coverage, "MAX_BFS_STATES", 5000)
     found = [check(load_spec(written(LARGE + DEAD + DEEP, [excused]))).never_enabled for excused in ("dead", "deep")]
     assert found == [(), ("dead",)]
 

@@ -61,8 +61,8 @@ def test_each_phase_ends_with_a_report_and_valid_json(case, monkeypatch, tmp_pat
     edits, code, wanted = CHECKS[case]
     project("", edits)
     own_cache(tmp_path, monkeypatch)
-    monkeypatch.setattr(known_runs, "stored_runs", lambda: ())
-    for method in (known_runs.mined_losses, recovery.mined_stalls):
+    monkeypatch.setattr(known_runs, "load_shipped_runs", lambda: ())
+    for method in (known_runs.replay_mutant_violations, recovery.replay_mutant_stuck_runs):
         instead_of(monkeypatch, method, lambda *_: ())
     codes = {}
     for phase, ended in interrupted_runs(monkeypatch):

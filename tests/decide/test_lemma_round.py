@@ -11,11 +11,11 @@ from command_line import tidegauge
 from source_tree import ROOT
 from typed_edits import COMMITS, action, field, net, project, redesign
 
-from tidegauge.checker._core.prove.all_sizes.finite import Finite
+from tidegauge.checker._core.prove.all_sizes.finite import EncodingPair
 from tidegauge.checker._core.prove.all_sizes.system import System
 from tidegauge.checker._core.prove.induction import prove_inductive
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec._internal.symbolic import for_induction, symbolic_form
+from tidegauge.checker.spec._internal.symbolic import protocol_for_induction, symbolic_form
 from tidegauge.checker.spec.proof import CLUSTER
 from tidegauge.model.errors import ModelError
 from tidegauge.model.kafka._proofs.lemmas.restated import TERMS
@@ -141,7 +141,7 @@ def test_a_term_changes_lemmas_and_nothing_else(name):
 
 def test_staging_some_actions_keeps_the_terms_and_lemmas():
     spec = load_spec(project("", listing(term("counts", False) + lemma("idle", "state.next_record == 0")), TINY))
-    whole, part = spec.full_protocol(), for_induction(spec, ["write"])
+    whole, part = spec.full_protocol(), protocol_for_induction(spec, ["write"])
     assert part.invariant_names == whole.invariant_names
     assert {each.expr for each in part.lemmas} == {each.expr for each in whole.lemmas}
 
@@ -169,9 +169,11 @@ def test_terms_that_read_at_their_epoch_or_offset_leave_every_lemma_a_form_for_a
     reads = AS_IN_THE_MANUAL | {"counts": f"offset < len({log}) and {log}[offset].epoch >= 0"}
     spec = load_spec(project("", listing("".join(map(term, reads, reads.values()))), TINY))
     system, whole = System(symbolic_form(spec, CLUSTER)[0]), spec.full_protocol()
-    finite, marked = Finite(system, whole, spec.all_bounds()), {each.name: each for each in system.form.functions}
+    finite, marked = EncodingPair(system, whole, spec.all_bounds()), {each.name: each for each in system.form.functions}
     for each in whole.lemmas:  # raises unless both stagings agree
-        finite.audit_claim(each.name, each.place, system.holds(system.form.predicate(marked[each.name])), each.expr)
+        finite.require_same_claim(
+            each.name, each.place, system.formula_of(system.form.predicate(marked[each.name])), each.expr
+        )
     assert "SuccessorsGetEveryCommit" in {each.name for each in whole.lemmas}
 
 

@@ -16,8 +16,8 @@ from tidegauge.checker._base.limits import LimitReached
 from tidegauge.checker._base.observer import SILENT
 from tidegauge.checker._base.verdict import Stopped, Verdict
 from tidegauge.checker._commands.suite.unchanged import keep, recalled
-from tidegauge.checker._core.evidence.verdict import Inductive
-from tidegauge.checker._core.prove.all_sizes.solver import Context
+from tidegauge.checker._core.evidence.verdict import InductiveProof
+from tidegauge.checker._core.prove.all_sizes.solver import SolverContext
 from tidegauge.checker._core.prove.suggestion import Suggestion
 from tidegauge.checker._core.restrictions.design import design_of
 from tidegauge.checker._core.results.outcome import InvariantOutcome, unfinished
@@ -26,21 +26,21 @@ from tidegauge.checker._decide.check import decided
 from tidegauge.checker._decide.command import CHECK, GATE
 from tidegauge.checker._decide.groups.bounded import BoundedCheck
 from tidegauge.checker._decide.groups.machine import MachineCheck
-from tidegauge.checker._decide.methods.causes import failed_step
-from tidegauge.checker._decide.methods.findings.stalls import stall_above_the_edit
-from tidegauge.checker._decide.methods.induction import induction
-from tidegauge.checker._decide.methods.sizes import attempt
-from tidegauge.checker._decide.methods.sizes.attempt import attempt_at
-from tidegauge.checker._decide.methods.sizes.clusters import any_cluster_induction
-from tidegauge.checker._decide.outcome.sizes import _bounded_outcome
-from tidegauge.checker._decide.plans.larger_bounds import NARROW_SEARCH
-from tidegauge.checker._decide.plans.machine import has_aids
-from tidegauge.checker._decide.plans.recovery import STALL_SEARCH
+from tidegauge.checker._decide.methods.failed_induction import explain_failed_step
+from tidegauge.checker._decide.methods.findings.stuck_states import find_stuck_at_larger_bounds
+from tidegauge.checker._decide.methods.induction import prove_by_induction
+from tidegauge.checker._decide.methods.sizes import proof_setup
+from tidegauge.checker._decide.methods.sizes.clusters import prove_for_any_cluster
+from tidegauge.checker._decide.methods.sizes.proof_setup import start_proof
+from tidegauge.checker._decide.outcome.sizes import _build_bounded_outcome
+from tidegauge.checker._decide.plans.larger_bounds import SEARCH_NARROW_BOUNDS
+from tidegauge.checker._decide.plans.machine import has_auxiliaries
+from tidegauge.checker._decide.plans.recovery_plans import STUCK_STATE_SEARCH
 from tidegauge.checker._kafka.machine import symbolic
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec._internal.choice import traits_of
-from tidegauge.checker.spec._internal.symbolic import for_induction, symbolic_form
+from tidegauge.checker.spec._internal.symbolic import protocol_for_induction, symbolic_form
 from tidegauge.model._internal.seen import snapshot
 from tidegauge.model.errors import ModelError, ModelFault
 
@@ -67,8 +67,8 @@ def gate(spec):
 
 def machine_check(edit=()):
     spec, options = load_spec(project("", edit, SAFETY)), Options(method="quick", workers=1)
-    own = BoundedCheck.of(spec, options, clock := options.clock(SILENT), CHECK)
-    return MachineCheck(spec, spec.invariants, options, clock, CHECK, own=own)
+    own = BoundedCheck.from_spec(spec, options, clock := options.clock(SILENT), CHECK)
+    return MachineCheck(spec, spec.invariants, options, clock, CHECK, base_check=own)
 
 
 @pytest.mark.slow
@@ -116,25 +116,27 @@ def test_the_bare_protocol_has_the_same_steps_and_claims():
         return protocol.initial, steps, sorted((e.name, repr(e.expr)) for e in (*protocol.lemmas, *protocol.invariants))
 
     spec = load_spec(project("", redesign("right-joinable-with-lemma"), SAFETY))._resized(TINY)
-    assert repr(parts(for_induction(spec))) == repr(parts(spec.full_protocol()))
+    assert repr(parts(protocol_for_induction(spec))) == repr(parts(spec.full_protocol()))
 
 
 def audited(spec):
     options = Options(workers=1)
-    return attempt_at(spec._resized(TINY), LIFTED, options, options.clock(SILENT), Context())
+    return start_proof(spec._resized(TINY), LIFTED, options, options.clock(SILENT), SolverContext())
 
 
 @pytest.mark.parametrize("kind", ["typed", pytest.param("released", marks=pytest.mark.slow)])
 def test_both_stagings_derive_the_same_history(kind, monkeypatch):
-    monkeypatch.setattr(attempt, "unreached", lambda *_: set())  # or no unedited action would be audited
+    monkeypatch.setattr(
+        proof_setup, "find_unedited_actions", lambda *_: set()
+    )  # or no unedited action would be audited
     project("", spec=SAFETY) if kind == "typed" else machine_edits.project(spec=SAFETY)
     assert {"Durability", "Agreement"} <= {*audited(load_spec(FILE)).small[0].names}
 
 
 @pytest.mark.slow
 def test_the_audit_notices_if_they_do_not(monkeypatch):
-    monkeypatch.setattr(symbolic, "noting_visible", lambda action, _: action)
-    monkeypatch.setattr(attempt, "unreached", lambda *_: set())
+    monkeypatch.setattr(symbolic, "add_visible_updates", lambda action, _: action)
+    monkeypatch.setattr(proof_setup, "find_unedited_actions", lambda *_: set())
     with pytest.raises(ModelError):
         audited(load_spec(project("", spec=SAFETY)))
 
@@ -216,7 +218,7 @@ def test_a_threshold_counts_if_a_step_fails_for_all_sizes():
 def test_a_leader_that_stops_writing_at_a_full_log_is_stuck(top):
     spec = load_spec(project("", after(WRITES, "require(len(own.log) < 3)"), top))
     options = Options(workers=1)
-    found = stall_above_the_edit(spec, options, options.clock(SILENT), STALL_SEARCH)
+    found = find_stuck_at_larger_bounds(spec, options, options.clock(SILENT), STUCK_STATE_SEARCH)
     assert ([each.action for each in found.trace.steps].count("write"), dict(found.trace.bounds)["log_size"]) == (3, 5)
 
 
@@ -230,7 +232,7 @@ def test_a_third_restart_is_sampled_unless_the_spec_limits_crashes(top, is_stuck
         *after(counted[0], "state.quorum.strikes += 1"),
     )
     spec, options = load_spec(project("", (*edit, *counted), top)), Options(workers=1)
-    found = stall_above_the_edit(spec, options, options.clock(SILENT), STALL_SEARCH)
+    found = find_stuck_at_larger_bounds(spec, options, options.clock(SILENT), STUCK_STATE_SEARCH)
     assert bool(found) == is_stuck
     assert not found or dict(found.trace.bounds).items() >= {"crashes": 4, "losses": 4}.items()
 
@@ -281,9 +283,9 @@ def test_the_line_that_hides_a_number(name):
 )
 def test_a_bounded_proof_counts_only_above_every_number_whichever_row_made_it(edit, counts):
     sized = machine_check(edit)
-    sized.wider = wider = sized.bounded(sized.searched_at(sized.table.at_least(4)))
-    wider.add(Inductive(wider.scope, wider.protocol.invariants, in_domains=True))
-    assert sized.is_widened == counts
+    sized.wider = wider = sized.bounded(sized.search_spec_at(sized.table.at_least(4)))
+    wider.add(InductiveProof(wider.scope, wider.protocol.invariants, in_domains=True))
+    assert sized.has_fallback_proof == counts
 
 
 @pytest.mark.slow
@@ -311,14 +313,14 @@ def test_a_hidden_number_does_not_pass(name):
 @pytest.mark.thorough
 def test_flushing_is_proved_by_other_readings_alone():
     own = machine_check(redesign("flush-before-ack-fix")).own
-    assert not ran(own, induction).unproved
+    assert not ran(own, prove_by_induction).unproved
 
 
 @pytest.mark.slow
 def test_a_failed_proof_says_what_to_write():
     own = machine_check(redesign("majority-tails-fix")).own
     own.needs_proof = True
-    lines = ran(own, induction, failed_step).account.to_write
+    lines = ran(own, prove_by_induction, explain_failed_step).account.to_write
     false = [line.split()[1].rstrip(".") for line in lines if line.startswith("False:")]
     assert false == [*own.account.false_lemmas] != []
     assert own.account.counterexample.step.action in own.whole.action_named
@@ -330,7 +332,7 @@ def test_a_limit_after_the_bounded_proof_is_no_pass(monkeypatch):
     def ended(*_):
         raise LimitReached(Stopped.TIME_LIMIT)
 
-    instead_of(monkeypatch, any_cluster_induction, ended)
+    instead_of(monkeypatch, prove_for_any_cluster, ended)
     project("", spec=SAFETY)
     code, result = check()
     assert (code, result["invariants"]["Durability"]["scope"]["log_size"]) == (3, 3)
@@ -355,9 +357,9 @@ def test_a_gate_reuses_no_result_for_one_size():
 def test_a_number_that_meets_only_a_counter_is_not_exercised():
     counts = after("state.next_record += 1", "own.waiting = min(own.waiting + 1, 20)")
     sized = machine_check((*field("Broker", "waiting: Annotated[int, Range(0, 20)]"), *counts))
-    sized.own.add(Inductive(sized.own.scope, sized.own.protocol.invariants, in_domains=True))
+    sized.own.add(InductiveProof(sized.own.scope, sized.own.protocol.invariants, in_domains=True))
     sized.own.command = replace(sized.own.command, tests_vacuity=False)
-    assert all(each.unexercised for each in _bounded_outcome(sized).invariants)
+    assert all(each.unexercised for each in _build_bounded_outcome(sized).invariants)
 
 
 LIVE = (InvariantOutcome("Led", Verdict.HOLDS, is_about_runs=True),)
@@ -378,16 +380,16 @@ def test_liveness_leaves_larger_sizes_on(case, monkeypatch):
     larger, lists, verdict = AT_LARGER_SIZES[case]
     spec, options = load_spec(project("", IS_LED, lists)).changed(invariants=["Durability", "Led"]), Options()
     sized = replace(at_first_bounds(larger), invariants=at_first_bounds(larger).invariants[:1])
-    monkeypatch.setattr(answer, "at_own_bounds", lambda *_: at_first_bounds(Verdict.HOLDS))
-    monkeypatch.setattr(answer, "_of_a_machine", lambda *_: sized)
+    monkeypatch.setattr(answer, "check_at_stated_bounds", lambda *_: at_first_bounds(Verdict.HOLDS))
+    monkeypatch.setattr(answer, "_check_machine", lambda *_: sized)
     outcome = decided(spec, options, SILENT, replace(GATE, tests_vacuity=False))
     assert (outcome.verdict, [each.name for each in outcome.invariants]) == (verdict, ["Durability", "Led"])
 
 
 def stored_with_liveness(monkeypatch, larger):
     spec = load_spec(project("", IS_LED, "")).changed(invariants=["Durability", "Led"])
-    monkeypatch.setattr(answer, "at_own_bounds", lambda *_: at_first_bounds(Verdict.HOLDS))
-    monkeypatch.setattr(answer, "_of_a_machine", larger)
+    monkeypatch.setattr(answer, "check_at_stated_bounds", lambda *_: at_first_bounds(Verdict.HOLDS))
+    monkeypatch.setattr(answer, "_check_machine", larger)
     return decided(spec, Options(), SILENT, replace(GATE, tests_vacuity=False))
 
 
@@ -435,7 +437,7 @@ def test_a_wrong_design_is_violated(name):
 @pytest.mark.slow
 def test_a_search_at_narrow_sizes_finds_a_flag_that_goes_stale_at_the_fourth_record():
     stale = "offset + 1\n    own.joinable = set()", "offset + 1\n    if offset < 3:\n        own.joinable = set()"
-    sized = machine_check((*redesign("right-joinable"), *stale)).run_plan([NARROW_SEARCH])
+    sized = machine_check((*redesign("right-joinable"), *stale)).run_plan([SEARCH_NARROW_BOUNDS])
     assert [(each.name, each.steps) for each in sized.verdicts if each.trace] == [("Durability", 25)]
 
 
@@ -492,7 +494,7 @@ def test_a_right_design_passes_the_strict_gate(name):
 def test_learned_lemmas_are_not_tried_for_all_sizes_beside_a_large_number(guard, is_tried):
     machine = machine_check(after(JOINS, f"require({guard})"))
     machine.own.note(learned=1, suggestion=Suggestion("", "@lemma\ndef lemma_1(state):\n    return True"))
-    assert has_aids(machine) == is_tried
+    assert has_auxiliaries(machine) == is_tried
 
 
 @pytest.mark.slow

@@ -15,9 +15,9 @@ from tidegauge.checker._core.trace.compact import run_of
 from tidegauge.checker._decide.check import decided
 from tidegauge.checker._decide.command import CHECK
 from tidegauge.checker._decide.groups.bounded import BoundedCheck
-from tidegauge.checker._decide.groups.recovery import RecoveryCheck
+from tidegauge.checker._decide.groups.recovery_check import RecoveryCheck
 from tidegauge.checker._decide.methods import known_runs, recovery, replayer
-from tidegauge.checker._kafka.machine.variant import MAIN
+from tidegauge.checker._kafka.machine.variant import MAIN_INVARIANTS
 from tidegauge.checker.options import QUICK, Options
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.language.evaluate import step_text
@@ -33,16 +33,16 @@ CRASH = "lose_power(replica=B, kept=0)"
 
 
 def safety_check(spec):
-    return BoundedCheck.of(replace(spec, invariants=MAIN), OPTIONS, OPTIONS.clock(SILENT))
+    return BoundedCheck.from_spec(replace(spec, invariants=MAIN_INVARIANTS), OPTIONS, OPTIONS.clock(SILENT))
 
 
 def loss_in(spec):
-    check = ran(safety_check(spec), lambda each: known_runs.mined_losses(each, []))
+    check = ran(safety_check(spec), lambda each: known_runs.replay_mutant_violations(each, []))
     return next(map(check.trace_to, check.refuted), None)
 
 
 def stall_in(spec):
-    return ran(RecoveryCheck(spec, OPTIONS, OPTIONS.clock(SILENT)), recovery.mined_stalls).result().trace
+    return ran(RecoveryCheck(spec, OPTIONS, OPTIONS.clock(SILENT)), recovery.replay_mutant_stuck_runs).result().trace
 
 
 def checked(edits):
@@ -74,7 +74,7 @@ def test_a_damaged_file_has_no_runs(text, tmp_path):
     file = tmp_path / "runs.json"
     file.write_text(text, encoding="utf-8")
     check = SimpleNamespace(spec=SimpleNamespace(_is_hopeful=True), edits=SimpleNamespace(mined=file))
-    assert known_runs.mined(check, "losses") == []
+    assert known_runs.load_mutant_runs(check, "losses") == []
 
 
 def test_a_spec_that_expects_a_violation_replays_none():
@@ -91,7 +91,7 @@ def test_a_replay_finds_a_stall_once_the_invariants_are_proved():
 
 def test_a_stall_has_no_needless_step(monkeypatch):
     padded = ("fetch_nothing(follower=B, leader=A)", "unknown()", CRASH, "fetch_nothing(follower=C, leader=A)")
-    monkeypatch.setattr(recovery, "mined", lambda *_: [padded])
+    monkeypatch.setattr(recovery, "load_mutant_runs", lambda *_: [padded])
     assert run_of(stall_in(load_spec(project("small", NEVER_JOINS)))) == (CRASH,)
 
 
@@ -103,8 +103,8 @@ def test_a_state_that_only_looks_stuck_is_no_counterexample(monkeypatch):
 def test_a_shorter_trace_of_another_invariant_is_reported_beside_the_replayed_one(monkeypatch):
     """A's record is lost in three steps. A fencing takes one, and is on no replayed run."""
     run = ("write(leader=A)", "advance_high_watermark(leader=A)", "lose_power(replica=A, kept=0)")
-    monkeypatch.setattr(known_runs, "mined", lambda *_: [run])
-    monkeypatch.setattr(known_runs, "stored_runs", tuple)
+    monkeypatch.setattr(known_runs, "load_mutant_runs", lambda *_: [run])
+    monkeypatch.setattr(known_runs, "load_shipped_runs", tuple)
     calm = "\n@invariant\ndef calm(state: State) -> bool:\n    return not state.quorum.fenced\n\n\nactions = ["
     outcome = checked(
         (COMMITS, "pass", "\nactions = [", calm, "durability, agreement]", "durability, agreement, calm]")
@@ -115,8 +115,8 @@ def test_a_shorter_trace_of_another_invariant_is_reported_beside_the_replayed_on
 def test_a_shorter_trace_replaces_the_replayed_one(monkeypatch):
     padded = ("write(leader=A)", "advance_high_watermark(leader=A)", "fence_leader_and_elect(replica=A, successor=B)")
     padded += ("follow(follower=C, leader=B, epoch=1)", "become_leader(leader=B, epoch=1)")
-    monkeypatch.setattr(known_runs, "mined", lambda *_: [padded])
-    monkeypatch.setattr(known_runs, "stored_runs", tuple)
+    monkeypatch.setattr(known_runs, "load_mutant_runs", lambda *_: [padded])
+    monkeypatch.setattr(known_runs, "load_shipped_runs", tuple)
     outcome = checked((COMMITS, "pass"))
     assert outcome.invariants[0].steps == 3
     assert not outcome._account.replayed

@@ -7,8 +7,8 @@ from pathlib import Path
 import pytest
 from command_line import tidegauge
 
-from tidegauge.checker._core.trace.compact import run_of, step_named
-from tidegauge.checker._decide.analyses.scenarios import scenario_results
+from tidegauge.checker._core.trace.compact import parse_step, run_of
+from tidegauge.checker._decide.analyses.scenarios import run_scenarios
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
@@ -61,7 +61,7 @@ def relay(text=""):
 )
 def test_each_value_stays_with_its_name(text, printed):
     protocol = load_spec(relay()).protocol()
-    assert step_text(protocol, step_named(protocol, text)) == printed
+    assert step_text(protocol, parse_step(protocol, text)) == printed
 
 
 @pytest.mark.parametrize(
@@ -70,18 +70,18 @@ def test_each_value_stays_with_its_name(text, printed):
 )
 def test_a_missing_or_further_argument_is_an_error(text):
     with pytest.raises(UsageError):
-        step_named(load_spec(relay()).protocol(), text)
+        parse_step(load_spec(relay()).protocol(), text)
 
 
 def test_a_suggestion_does_not_swap_the_values():
     with pytest.raises(UsageError) as raised:
-        step_named(load_spec(relay()).protocol(), "hand(giver=A, too=B)")
+        parse_step(load_spec(relay()).protocol(), "hand(giver=A, too=B)")
     assert "giver=A" in raised.value.instead
 
 
 @pytest.mark.parametrize(("refused", "fails"), [("hand(giver=A, to=C)", False), ("hand(giver=C, to=A)", True)])
 def test_a_scenario(refused, fails):
-    (result,) = scenario_results(load_spec(relay(f'[scenarios.s]\nsteps = ["{RUN[0]}"]\nrefused = ["{refused}"]')))
+    (result,) = run_scenarios(load_spec(relay(f'[scenarios.s]\nsteps = ["{RUN[0]}"]\nrefused = ["{refused}"]')))
     assert bool(result.failure) is fails
 
 

@@ -16,9 +16,9 @@ from tidegauge.checker._base.verdict import Verdict
 from tidegauge.checker._commands.suite.gate import load_all, run_gate
 from tidegauge.checker._decide import background
 from tidegauge.checker._decide.groups.bounded import BoundedCheck
-from tidegauge.checker._decide.methods import deep
-from tidegauge.checker._decide.methods.recovery import stored_proof
-from tidegauge.checker._decide.methods.searches import first_look, full_search
+from tidegauge.checker._decide.methods import sampling
+from tidegauge.checker._decide.methods.recovery import verify_cached_proof
+from tidegauge.checker._decide.methods.searches import search_all_states, search_large_model
 from tidegauge.checker._decide.plans import conditions
 from tidegauge.checker.options import DEFAULTS
 from tidegauge.checker.run import check
@@ -43,7 +43,7 @@ DESIGNS = [(3, "s.n < 4"), (3, "s.n < 2"), (7, "s.n < 4"), (7, "s.n < 8")]
 
 @pytest.mark.parametrize(("limit", "lemma"), DESIGNS)
 def test_an_expected_proof_comes_before_any_search(limit, lemma, monkeypatch):
-    monkeypatch.setattr(conditions, "TINY", 0)
+    monkeypatch.setattr(conditions, "TINY_MODEL_SIZE", 0)
     spec = load_spec(Path(design(limit, lemma)))
     for cache in (True, True, False):
         outcome = check(spec, replace(DEFAULTS, method="quick", cache=cache))
@@ -54,7 +54,7 @@ def test_an_expected_proof_comes_before_any_search(limit, lemma, monkeypatch):
 @pytest.mark.parametrize(("limit", "lemma"), DESIGNS)
 def test_certify_turns_to_the_bug_of_a_huge_design_at_the_first_failure(limit, lemma, monkeypatch):
     usual = tidegauge("certify", design(limit, lemma), "--workers=1")
-    monkeypatch.setattr(deep, "HUGE", 0)
+    monkeypatch.setattr(sampling, "HUGE_MODEL_SIZE", 0)
     ended = tidegauge("certify", "own.toml", "--workers=1", "--json=-")
     schema("result").validate(document := json.loads(ended.out))
     assert (ended.code, bool(document["lemmas"])) == (usual.code, limit == 3)
@@ -70,9 +70,9 @@ def test_a_property_on_request_is_staged_once():
 def test_only_a_first_look_that_finds_nothing_is_not_repeated(tmp_path, monkeypatch):
     def look(states):
         options = replace(DEFAULTS, max_states=states)
-        inquiry = BoundedCheck.of(spec, options, options.clock(SILENT))
-        ran(inquiry, (first_look, 1_000))
-        return bool(inquiry.searched), bool(inquiry.refuted)
+        inquiry = BoundedCheck.from_spec(spec, options, options.clock(SILENT))
+        ran(inquiry, (search_large_model, 1_000))
+        return bool(inquiry.final_search), bool(inquiry.violated_invariants)
 
     monkeypatch.setenv("TIDEGAUGE_CACHE_DIR", str(tmp_path / "cache"))
     spec = load_spec(Path(design(9, "s.n < 4")))
@@ -88,7 +88,7 @@ def test_liveness_is_searched_once_for_each_policy(monkeypatch):
 
     right = verdict("rewritten.py")
     assert (right[0], verdict("asks_forever.py")[0]) == (0, 1)
-    instead_of(monkeypatch, full_search, None)
+    instead_of(monkeypatch, search_all_states, None)
     assert verdict("rewritten.py") == right
 
 
@@ -100,7 +100,7 @@ def test_a_second_worker_proves_recovery_with_the_same_result(monkeypatch):
     alone = check(spec, replace(DEFAULTS, cache=False)).invariants
     monkeypatch.setattr(background, "processes_for", int)
     monkeypatch.setattr(background, "has_room_for_workers", lambda: True)
-    instead_of(monkeypatch, stored_proof, None)
+    instead_of(monkeypatch, verify_cached_proof, None)
     assert check(spec, replace(DEFAULTS, cache=False, workers=2)).invariants == alone
 
 

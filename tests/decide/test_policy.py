@@ -16,11 +16,11 @@ from tidegauge.checker._commands.report.list_specs import list_report
 from tidegauge.checker._core.prove.induction import prove_inductive
 from tidegauge.checker._decide.command import CHECK
 from tidegauge.checker._decide.groups.all_sizes import AllSizesCheck
-from tidegauge.checker._decide.methods.known_runs import stored_witnesses
-from tidegauge.checker._decide.outcome.bounded import outcome_of
-from tidegauge.checker._decide.proofs.request import requested
+from tidegauge.checker._decide.methods.known_runs import find_witness_traces
+from tidegauge.checker._decide.outcome.bounded import build_bounded_outcome
+from tidegauge.checker._decide.proofs.request import choose_proof
 from tidegauge.checker._kafka.overview.entries import STRONG, pinned_entries
-from tidegauge.checker._kafka.policy import POLICIES, other_meaning, policy_spec
+from tidegauge.checker._kafka.policy import POLICIES, policy_spec, warn_of_ambiguous_name
 from tidegauge.checker._kafka.spec.bounds_table import LIVENESS, KafkaBounds
 from tidegauge.checker.options import DEFAULTS
 from tidegauge.checker.spec import load_examples, load_shipped, load_spec
@@ -82,8 +82,8 @@ def test_the_long_verdicts(policy, code):
 @pytest.mark.thorough
 def test_without_the_proof_for_all_sizes_the_result_is_inconclusive(monkeypatch):
     failing = SimpleNamespace(failed_steps=lambda: ["truncate()"], certificate=None)
-    monkeypatch.setattr("tidegauge.checker._decide.methods.sizes.attempt.attempt_at", lambda *_: failing)
-    monkeypatch.setattr(KafkaBounds, "growing", lambda _: [KafkaBounds.SMALL])
+    monkeypatch.setattr("tidegauge.checker._decide.methods.sizes.proof_setup.start_proof", lambda *_: failing)
+    monkeypatch.setattr(KafkaBounds, "growing_bounds", lambda _: [KafkaBounds.SMALL])
     code, found = checked("rewritten.py", "--invariant", "Durability")
     assert (code, found["Durability"]["verdict"]) == (3, "inconclusive")
     assert found["Durability"]["holds_within"]["log_size"] == 3
@@ -104,7 +104,7 @@ def test_induction_chooses_larger_bounds_if_only_the_cluster_is_given(policy, bo
 @pytest.mark.parametrize(("bounds", "is_sizeless"), [({}, True), ({"replicas": 2}, True), ({"epochs": 3}, False)])
 def test_certify_respects_the_method(bounds, is_sizeless):
     Path("spec.toml").write_text('extends = "strong/policy-kip-279"\nmethod = "all-sizes"\nbounds.crashes = 1')
-    _, prove = requested(load_spec("spec.toml"), False, bounds)
+    _, prove = choose_proof(load_spec("spec.toml"), False, bounds)
     assert getattr(prove, "keywords", {}).get("kept") == ({"crashes", *bounds} if is_sizeless else None)
 
 
@@ -124,17 +124,19 @@ def test_certify_proves_the_invariants_and_names_what_it_leaves_out():
 
 def test_a_witness_keeps_the_bounds_that_the_checker_chose():
     question = AllSizesCheck(policy_spec("rewritten.py"), ["Agreement"], DEFAULTS, DEFAULTS.clock(SILENT), CHECK)
-    spec = question.at(KafkaBounds.SMALL)
-    inquiry = question.bounded(spec)
-    ran(inquiry, stored_witnesses)
-    assert {each.bounds for each in outcome_of(inquiry, "auto").reached} == {tuple(spec.used_bounds().items())}
+    spec = question.spec_at(KafkaBounds.SMALL)
+    inquiry = question.new_subcheck(spec)
+    ran(inquiry, find_witness_traces)
+    assert {each.bounds for each in build_bounded_outcome(inquiry, "auto").reached} == {
+        tuple(spec.used_bounds().items())
+    }
 
 
 def test_a_threshold_is_taken_from_the_staged_code():
     Path("sum.py").write_text(Path("stalls_far_ahead.py").read_text().replace("> 3", "> 2 + 1"))
     specs = map(policy_spec, ("rewritten.py", "stalls_far_ahead.py", "sum.py"))
     questions = (AllSizesCheck(each, (), DEFAULTS, DEFAULTS.clock(SILENT), CHECK) for each in specs)
-    assert [each.largest_number > 2 for each in questions] == [False, True, True]
+    assert [each.largest_constant > 2 for each in questions] == [False, True, True]
 
 
 @pytest.mark.slow
@@ -208,7 +210,7 @@ def test_a_spec_that_cannot_have_all_sizes_is_refused_at_its_line(base, more, li
     ],
 )
 def test_a_short_name_points_to_its_other_meaning(name, meant):
-    assert other_meaning(name, load_spec(name)).partition("tidegauge check ")[2] == meant
+    assert warn_of_ambiguous_name(name, load_spec(name)).partition("tidegauge check ")[2] == meant
 
 
 def test_unreleased_fixes_are_known_from_the_rules():

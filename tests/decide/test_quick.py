@@ -17,8 +17,8 @@ from tidegauge.checker._base.verdict import Stopped, Verdict
 from tidegauge.checker._core.results.mutants import mutants_of
 from tidegauge.checker._core.trace import replay
 from tidegauge.checker._decide.groups import bounded as bounded_check
-from tidegauge.checker._decide.methods import deep, induction
-from tidegauge.checker._decide.methods.known_runs import known_runs
+from tidegauge.checker._decide.methods import induction, sampling
+from tidegauge.checker._decide.methods.known_runs import replay_known_runs
 from tidegauge.checker._decide.methods.learning import LemmaLearning
 from tidegauge.checker._decide.methods.replayer import Replayer
 from tidegauge.checker._decide.plans import budgets, conditions
@@ -49,18 +49,18 @@ def _sampled_at_once(monkeypatch):
     with_budgets(monkeypatch, SHORT=5)
     with_budgets(monkeypatch, SECOND_SEARCH=10)
     with_budgets(monkeypatch, MOST_AFFORDABLE=0)
-    monkeypatch.setattr(conditions, "WORTH_COMPILING", 1)
+    monkeypatch.setattr(conditions, "MIN_SAMPLES_TO_COMPILE", 1)
     monkeypatch.setattr(LemmaLearning, "goals", [])
 
 
 @pytest.fixture
 def _no_proof(monkeypatch):
-    monkeypatch.setattr(induction, "_stored_or_proved", None)
+    monkeypatch.setattr(induction, "_run_shared_attempt", None)
 
 
 @pytest.fixture
 def _no_known_runs(monkeypatch):
-    instead_of(monkeypatch, known_runs, lambda _: ())
+    instead_of(monkeypatch, replay_known_runs, lambda _: ())
 
 
 def written(text, more=""):
@@ -291,8 +291,8 @@ def test_with_every_operation_the_loss_that_a_fix_prevents_is_found(released, wi
 
 
 def test_a_huge_model_gets_a_breadth_first_search_only_for_a_shallow_counterexample(monkeypatch):
-    monkeypatch.setattr(deep, "HUGE", 0)
-    monkeypatch.setattr(conditions, "WORTH_COMPILING", 0)
+    monkeypatch.setattr(sampling, "HUGE_MODEL_SIZE", 0)
+    monkeypatch.setattr(conditions, "MIN_SAMPLES_TO_COMPILE", 0)
     outcomes = [check_protocol(tiny(GRID + f"invariant low: s.n < {top}\n"), QUICK) for top in (3, 7, 9)]
     found = [(each.invariants[0].steps, each.invariants[0].method) for each in outcomes]
     assert found == [(3, "search"), (7, "quick"), (None, "proof")]

@@ -14,7 +14,7 @@ from typed_edits import project
 from tidegauge import check
 from tidegauge.checker import run
 from tidegauge.checker._commands.suite.unchanged import keep, recalled, result_of
-from tidegauge.checker._decide.analyses.scenarios import scenario_results
+from tidegauge.checker._decide.analyses.scenarios import run_scenarios
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
 from tidegauge.model._internal.seen import snapshot
@@ -92,12 +92,12 @@ RUNS = {
 
 @pytest.mark.parametrize(("text", "line", "steps"), RUNS.values(), ids=RUNS)
 def test_a_scenario_fails_at_its_line(text, line, steps):
-    (result,) = scenario_results(load_spec(counter(text)))
+    (result,) = run_scenarios(load_spec(counter(text)))
     assert (result.place.line if result.failure else None, len(result.trace.steps)) == (line, steps)
 
 
 def test_a_failure_shows_the_condition_without_its_comments():
-    (result,) = scenario_results(load_spec(counter('then = "state.n == 0 # at first\\nand state.n == 1"')))
+    (result,) = run_scenarios(load_spec(counter('then = "state.n == 0 # at first\\nand state.n == 1"')))
     assert "state.n == 0 and state.n == 1" in " ".join(result.failure.split())
 
 
@@ -122,7 +122,7 @@ WRONG = {
 @pytest.mark.parametrize(("text", "line"), WRONG.values(), ids=WRONG)
 def test_a_wrong_scenario_is_an_error_with_its_line(text, line):
     with pytest.raises(SpecError) as raised:
-        scenario_results(load_spec(counter(text)))
+        run_scenarios(load_spec(counter(text)))
     assert (raised.value.where.file, raised.value.where.line) == ("counter.toml", line)
 
 
@@ -177,7 +177,7 @@ def test_scenarios_belong_to_the_model_of_their_file():
     Path("mine/other.toml").write_text('extends = "machine.toml"\nbounds.records = 2\n', encoding="utf-8")
     same = load_spec("mine/same.toml")
     specs = (same, load_spec("mine/other.toml"), same.changed(bounds={"records": 2}))
-    assert [len(scenario_results(each)) for each in specs] == [1, 0, 0]
+    assert [len(run_scenarios(each)) for each in specs] == [1, 0, 0]
 
 
 def test_a_machine_stores_visible_and_never_shows_it():
@@ -249,5 +249,5 @@ def test_a_missing_value_does_not_make_then_true(then):
         "", spec=f'bounds = {{ replicas = 2, epochs = 2 }}\n[scenarios.s]\nsteps = ["write(leader=A)"]\nthen = "{then}"'
     )
     with pytest.raises(SpecError) as refusal:
-        scenario_results(load_spec("mine/machine.py"))
+        run_scenarios(load_spec("mine/machine.py"))
     assert refusal.value.where.source().startswith("then")

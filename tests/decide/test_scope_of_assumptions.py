@@ -11,15 +11,15 @@ from typed_edits import CRASHES, JOINS, WRITES, after, field, project, redesign
 
 from tidegauge.checker._base.observer import SILENT
 from tidegauge.checker._base.verdict import Stopped, Verdict
-from tidegauge.checker._core.prove.all_sizes.finite import Finite
+from tidegauge.checker._core.prove.all_sizes.finite import EncodingPair
 from tidegauge.checker._core.prove.all_sizes.system import System
-from tidegauge.checker._core.restrictions.design import findings_of
+from tidegauge.checker._core.restrictions.design import collect_findings
 from tidegauge.checker._core.results.outcome import InvariantOutcome, unfinished
 from tidegauge.checker._decide.command import CHECK
 from tidegauge.checker._decide.groups.bounded import BoundedCheck
 from tidegauge.checker._decide.groups.machine import MachineCheck
-from tidegauge.checker._decide.methods.sizes.assumptions import Comparison
-from tidegauge.checker._decide.methods.sizes.reach import unreached
+from tidegauge.checker._decide.methods.sizes.assumptions import AssumptionCheck
+from tidegauge.checker._decide.methods.sizes.unedited_actions import find_unedited_actions
 from tidegauge.checker._decide.plans.conclusion import FINDINGS
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
@@ -44,12 +44,14 @@ def writes_if(condition):
 def comparison(edits, in_any_cluster=True):
     spec = load_spec(project("", edits, "progress = []"))
     clock = OPTIONS.clock(SILENT)
-    check = MachineCheck(spec, spec.invariants, OPTIONS, clock, CHECK, own=BoundedCheck.of(spec, OPTIONS, clock))
+    check = MachineCheck(
+        spec, spec.invariants, OPTIONS, clock, CHECK, base_check=BoundedCheck.from_spec(spec, OPTIONS, clock)
+    )
     if in_any_cluster:
         spec = replace(spec, protocol_source=check.edits.in_any_cluster())
-    system = System(symbolic_form(spec, check.fixed)[0])
-    finite = Finite(system, spec.full_protocol(), spec.all_bounds())
-    return Comparison(check, finite, unreached(spec, system, check.fixed))
+    system = System(symbolic_form(spec, check.fixed_bounds)[0])
+    finite = EncodingPair(system, spec.full_protocol(), spec.all_bounds())
+    return AssumptionCheck(check, finite, find_unedited_actions(spec, system, check.fixed_bounds))
 
 
 def reads_follower_if(condition):
@@ -101,7 +103,7 @@ QUICKEST = (
 @pytest.mark.parametrize("case", [pytest.param(name, marks=slow_unless(name in QUICKEST)) for name in ELSEWHERE])
 def test_what_is_assumed_only_in_another_cluster_is_named(case):
     edits, names = ELSEWHERE[case]
-    reason = comparison(edits).in_other_clusters()
+    reason = comparison(edits).find_cluster_assumption()
     assert [each for each in names if each not in reason] == []
 
 
@@ -144,18 +146,18 @@ def test_a_verdict_for_all_sizes_warns_of_such_a_guard():
 
 
 def test_a_restriction_of_every_cluster_is_no_reason():
-    assert comparison(after(ASSUMES, f"require({SPARES_LEADERS})")).in_other_clusters() == ""
+    assert comparison(after(ASSUMES, f"require({SPARES_LEADERS})")).find_cluster_assumption() == ""
 
 
 @pytest.mark.slow
 def test_a_design_that_survives_a_crash_at_min_isr_1_assumes_no_more_there():
-    assert comparison(redesign("flush-before-ack-fix")).in_other_clusters() == ""
+    assert comparison(redesign("flush-before-ack-fix")).find_cluster_assumption() == ""
 
 
 @pytest.mark.slow
 def test_a_crash_that_loses_nothing_at_min_isr_1_is_named():
     spares = after("require(kept >= own.flushed)", "if len(own.isr & {replica}) >= min_insync: kept = len(own.log)")
-    assert "lose_power" in comparison((*redesign("flush-before-ack-fix"), *spares)).in_other_clusters()
+    assert "lose_power" in comparison((*redesign("flush-before-ack-fix"), *spares)).find_cluster_assumption()
 
 
 @pytest.mark.slow
@@ -192,5 +194,5 @@ def test_a_restriction_beyond_them_is_none():
 def test_a_verdict_for_all_sizes_states_the_assumption_of_long_logs():
     guard = ASSUMES.replace("min_insync", "(min_insync if len(own.log) < 4 else 1)")
     spec = load_spec(project("", (ASSUMES, guard)))
-    assert "min.insync.replicas" in findings_of(spec).text(CaveatKind.ASSUMES)
-    assert "min.insync.replicas" not in findings_of(spec, any_size=["log_size"]).text(CaveatKind.ASSUMES)
+    assert "min.insync.replicas" in collect_findings(spec).text(CaveatKind.ASSUMES)
+    assert "min.insync.replicas" not in collect_findings(spec, any_size=["log_size"]).text(CaveatKind.ASSUMES)

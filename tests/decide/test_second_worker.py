@@ -18,13 +18,13 @@ from tidegauge.checker._base.observer import SILENT
 from tidegauge.checker._base.verdict import Verdict
 from tidegauge.checker._commands.suite import gate
 from tidegauge.checker._commands.suite.judgement import SpecResult
-from tidegauge.checker._core.prove.all_sizes.finite import Finite
+from tidegauge.checker._core.prove.all_sizes.finite import EncodingPair
 from tidegauge.checker._decide import background
-from tidegauge.checker._decide.methods.findings.stalls import stall_in
-from tidegauge.checker._decide.methods.recovery import stored_proof
-from tidegauge.checker._decide.plans.recovery import STALL_SEARCH
-from tidegauge.checker._heuristics.recovery.engine import Engine
-from tidegauge.checker._heuristics.recovery.stalls import Stalls
+from tidegauge.checker._decide.methods.findings.stuck_states import find_stuck_state
+from tidegauge.checker._decide.methods.recovery import verify_cached_proof
+from tidegauge.checker._decide.plans.recovery_plans import STUCK_STATE_SEARCH
+from tidegauge.checker._heuristics.recovery.engine import RecoveryEngine
+from tidegauge.checker._heuristics.recovery.stuck_states import StuckStateFinder
 from tidegauge.checker.options import DEFAULTS
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
@@ -83,7 +83,7 @@ def own(text):
 def test_the_specs_that_should_hold_share_the_cores_of_a_gate(kinds, options, free, expected, machine):
     machine(free)
     specs = {"h": load_spec("published/kip-320"), "v": load_spec("published/truncate-to-high-watermark")}
-    pieces = gate._with_workers([specs[each] for each in kinds], replace(DEFAULTS, **options))
+    pieces = gate._assign_workers([specs[each] for each in kinds], replace(DEFAULTS, **options))
     assert [each.workers for _, each in pieces] == expected
 
 
@@ -102,7 +102,7 @@ def test_it_starts_only_where_it_costs_nothing(name, options, free, starts, mach
     machine(free)
     begun = []
     monkeypatch.setattr(processes.Team, "begin", lambda _team, _number, piece: begun.append(piece[1].workers))
-    with background.background_worker(print, load_spec(f"published/{name}"), options, helps=True):
+    with background.background_worker(print, load_spec(f"published/{name}"), options, is_useful=True):
         assert begun == [1] * starts
 
 
@@ -122,8 +122,8 @@ def test_after_a_rehearsal_nothing_is_audited_or_looked_for_again(monkeypatch):
     shutil.copy(POLICIES / "rewritten.py", "policy.py")
     spec = own('extends = "strong/policy-kip-279"\nmethod = "all-sizes"\nfeatures = { truncation = "policy.py" }')
     background.warm_cache(spec, DEFAULTS)
-    monkeypatch.delattr(Finite, "_agrees")
-    monkeypatch.delattr(Engine, "stall")
+    monkeypatch.delattr(EncodingPair, "_are_equivalent")
+    monkeypatch.delattr(RecoveryEngine, "find_stuck_state")
     assert tidegauge("check", "--policy=policy.py", "--workers=1").code == 0
 
 
@@ -141,8 +141,8 @@ def test_a_proof_does_not_repeat_a_fruitless_look(monkeypatch):
     spec = own(RECOVERS)
     expected = check(spec, replace(DEFAULTS, cache=False)).invariants
     unasked = spec.changed(invariants=["Agreement"])  # only such a spec gets a look
-    assert stall_in(unasked, DEFAULTS, DEFAULTS.clock(SILENT), STALL_SEARCH) is None
-    monkeypatch.setattr(Stalls, "_runs", lambda *_: map(pytest.fail, ["searched again"]))
+    assert find_stuck_state(unasked, DEFAULTS, DEFAULTS.clock(SILENT), STUCK_STATE_SEARCH) is None
+    monkeypatch.setattr(StuckStateFinder, "_find_stuck_paths", lambda *_: map(pytest.fail, ["searched again"]))
     assert check(spec, DEFAULTS).invariants == expected
 
 
@@ -154,7 +154,7 @@ def test_its_failed_proof_is_not_repeated_nor_is_a_warning(monkeypatch, capfd):
     alone = check(spec, replace(DEFAULTS, cache=False))
     warned_lines.clear()
     capfd.readouterr()
-    instead_of(monkeypatch, stored_proof, None)
+    instead_of(monkeypatch, verify_cached_proof, None)
     shared = check(spec, TWO)
     assert (shared.verdict, shared.reasons) == (Verdict.INCONCLUSIVE, alone.reasons)
     assert ([each.line for each in warned_lines], capfd.readouterr().err) == ([6], "")
@@ -163,7 +163,9 @@ def test_its_failed_proof_is_not_repeated_nor_is_a_warning(monkeypatch, capfd):
 def test_the_proofs_of_a_gate_keep_its_limit_on_processes(monkeypatch):
     limits, spec = [], load_spec("two-phase-commit")
     monkeypatch.setattr(gate, "side_by_side", lambda *given: limits.append(given[5]))
-    gate._with_proofs([SpecResult("own", "own.toml", (), spec=spec)], replace(DEFAULTS, processes=1), SILENT, bool)
+    gate._add_proof_findings(
+        [SpecResult("own", "own.toml", (), spec=spec)], replace(DEFAULTS, processes=1), SILENT, bool
+    )
     assert limits == [1]
 
 

@@ -16,11 +16,11 @@ from tidegauge.checker._decide.groups.bounded import BoundedCheck
 from tidegauge.checker._decide.groups.machine import MachineCheck
 from tidegauge.checker._decide.groups.rows import Row
 from tidegauge.checker._decide.methods import guessing, induction, learning, searches
-from tidegauge.checker._decide.methods.ruled_out import smaller_search
-from tidegauge.checker._decide.methods.sizes import elsewhere
-from tidegauge.checker._decide.outcome.bounded import outcome_of
+from tidegauge.checker._decide.methods.ruled_out import rule_out_smaller_bounds
+from tidegauge.checker._decide.methods.sizes import subchecks
+from tidegauge.checker._decide.outcome.bounded import build_bounded_outcome
 from tidegauge.checker._decide.plans import budgets
-from tidegauge.checker._decide.plans.larger_bounds import long_runs, one_larger
+from tidegauge.checker._decide.plans.larger_bounds import specs_for_long_runs, specs_with_one_larger_bound
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
 
@@ -33,10 +33,10 @@ NOTHING = action("idle(replica: Replica)", "require(own.up, len(own.log) > 1)")
 
 
 def after_smaller_searches(edit, monkeypatch, states=20_000):
-    monkeypatch.setattr(BoundedCheck, "is_large", True)
-    check = BoundedCheck.of(load_spec(project("", edit, TWO)), OPTIONS, OPTIONS.clock(SILENT))
-    search = Row("search", searches.trial_search, budget=budgets.Fixed(states))
-    return outcome_of(check.run_plan([Row("smaller", smaller_search, plan=[search])]), "quick")
+    monkeypatch.setattr(BoundedCheck, "exceeds_short_search", True)
+    check = BoundedCheck.from_spec(load_spec(project("", edit, TWO)), OPTIONS, OPTIONS.clock(SILENT))
+    search = Row("search", searches.try_remainder, budget=budgets.FixedBudget(states))
+    return build_bounded_outcome(check.run_plan([Row("smaller", rule_out_smaller_bounds, plan=[search])]), "quick")
 
 
 def test_a_complete_search_at_smaller_bounds_is_no_verdict_but_can_be_gated(monkeypatch):
@@ -64,9 +64,9 @@ def test_a_loss_at_smaller_bounds_is_replayed_at_the_specs_own(monkeypatch):
 
 def test_few_sizes_are_searched_and_one_is_above_the_edits_number():
     spec = load_spec(project("", action("idle(replica: Replica)", "require(len(own.log) == 4)"), TWO))
-    own = BoundedCheck.of(spec, OPTIONS, clock := OPTIONS.clock(SILENT))
-    check = MachineCheck(spec, spec.invariants, OPTIONS, clock, CHECK, own=own)
-    sizes = [each.all_bounds() for each in (*long_runs(check), *one_larger(check))]
+    own = BoundedCheck.from_spec(spec, OPTIONS, clock := OPTIONS.clock(SILENT))
+    check = MachineCheck(spec, spec.invariants, OPTIONS, clock, CHECK, base_check=own)
+    sizes = [each.all_bounds() for each in (*specs_for_long_runs(check), *specs_with_one_larger_bound(check))]
     assert len(sizes) == 5
     assert min(sizes[0][name] for name in ("log_size", "records", "epochs", "crashes")) > 4
 
@@ -78,17 +78,17 @@ def events(monkeypatch):
 
     def lesson(check, work):
         found.append(work)
-        return induction.induction(check) if work >= 60_000 else ()
+        return induction.prove_by_induction(check) if work >= 60_000 else ()
 
     def noted(check, spec, plan):
-        if spec.all_bounds() == next(long_runs(check)).all_bounds():
+        if spec.all_bounds() == next(specs_for_long_runs(check)).all_bounds():
             found.append("larger")
-        return elsewhere.sample_with_fewest(check, spec, plan)
+        return subchecks.sample_fewest_replicas(check, spec, plan)
 
-    instead_of(monkeypatch, learning.learning, lesson)
-    instead_of(monkeypatch, elsewhere.sample_with_fewest, noted)
-    monkeypatch.setattr(MachineCheck, "is_written", False)
-    for method in (induction.expected_proof, induction.induction, guessing.guessing_with_history):
+    instead_of(monkeypatch, learning.learn_lemmas, lesson)
+    instead_of(monkeypatch, subchecks.sample_fewest_replicas, noted)
+    monkeypatch.setattr(MachineCheck, "written_lemmas_suffice", False)
+    for method in (induction.prove_optimistically, induction.prove_by_induction, guessing.guess_with_history):
         instead_of(monkeypatch, method, lambda *_: ())
     with_budgets(monkeypatch, SHORT_TURN=1_000, LONG_TURN=1_000, SECOND_SEARCH=1_000, MOST_AFFORDABLE=0)
     return found
@@ -107,7 +107,7 @@ def test_a_loss_at_a_narrow_size_is_found_before_any_lesson(events):
 
 @pytest.mark.slow
 def test_a_loss_at_larger_bounds_is_found_before_the_longest_lessons(events, monkeypatch):
-    instead_of(monkeypatch, elsewhere.sample_aside, lambda *_: ())
+    instead_of(monkeypatch, subchecks.search_for_violation, lambda *_: ())
     code, result = checked((COMMITS, f"require(offset > 2 or {COMMITS[8:]}"))
     assert (code, events) == (1, [6_000, 20_000, "larger"])
     assert result["bounds"]["log_size"] > 3
@@ -122,7 +122,7 @@ def test_larger_bounds_are_searched_only_once(events):
 @pytest.mark.slow
 @pytest.mark.thorough
 def test_a_model_error_at_larger_bounds_leaves_the_first_ones_their_proof(events, monkeypatch):
-    instead_of(monkeypatch, searches.trial_search, lambda *_: ())  # so that the error has no trace
+    instead_of(monkeypatch, searches.try_remainder, lambda *_: ())  # so that the error has no trace
     looks = action("look(replica: Replica)", "own.seen = len(own.log)")
     code, result = checked((*field("Broker", "seen: Annotated[int, Range(0, 3)]"), *looks))
     assert events[2:4] == ["larger", 60_000]
@@ -145,8 +145,8 @@ def test_recovery_is_decided_before_larger_bounds_and_the_exit_code_waits(monkey
     def ended(*_):
         raise LimitReached(Stopped.TIME_LIMIT)
 
-    monkeypatch.setattr(MachineCheck, "is_written", False)
-    instead_of(monkeypatch, elsewhere.sample_with_fewest, ended)
+    monkeypatch.setattr(MachineCheck, "written_lemmas_suffice", False)
+    instead_of(monkeypatch, subchecks.sample_fewest_replicas, ended)
     project("", spec="bounds = { replicas = 2, crashes = 0 }")
     ended = tidegauge("check", FILE, "--workers=1", "--json=-")
     verdicts = {name: each["verdict"] for name, each in json.loads(ended.out)["invariants"].items()}

@@ -16,10 +16,10 @@ from tidegauge.checker._base.verdict import Stopped
 from tidegauge.checker._core.results.certify import diagnosis
 from tidegauge.checker._decide.check import decided
 from tidegauge.checker._decide.command import GATE
-from tidegauge.checker._decide.methods import actions, known_runs, learning, searches
+from tidegauge.checker._decide.methods import action_coverage, known_runs, learning, searches
 from tidegauge.checker._decide.plans import budgets
 from tidegauge.checker._heuristics.learn.learner import Learner
-from tidegauge.checker._heuristics.learn.lemmas import learned
+from tidegauge.checker._heuristics.learn.lemmas import pack_lemmas
 from tidegauge.checker.options import DEFAULTS
 from tidegauge.checker.spec import load_spec
 
@@ -100,8 +100,8 @@ def test_after_an_edit_the_earlier_lemmas_are_guesses_and_no_more(monkeypatch):
 @pytest.mark.parametrize("lemma", ["s.sent <= s.end", "s.end < 9", "s.end > 9 + s.sent - s.acked"])
 def test_false_lemmas_from_the_learner_and_the_store_prove_nothing(command, lemma, monkeypatch):
     model = tiny(f"{PAD}{WRONG}lemma planted: {lemma}\nlemma true_at_first: s.sent <= s.end")
-    planted = learned(model, [[each.expr] for each in model.lemmas])
-    monkeypatch.setattr("tidegauge.checker._heuristics.width.search.Width.advance", lambda *_, **__: None)
+    planted = pack_lemmas(model, [[each.expr] for each in model.lemmas])
+    monkeypatch.setattr("tidegauge.checker._heuristics.width.search.WidthSearch.advance", lambda *_, **__: None)
     monkeypatch.setattr(Learner, "advance", lambda *_: planted)
     monkeypatch.setattr(learning, "recall", lambda *_: planted.stored)
     ended, document = reported(command, written(PAD + WRONG), FEW)
@@ -111,13 +111,13 @@ def test_false_lemmas_from_the_learner_and_the_store_prove_nothing(command, lemm
 def test_learned_lemmas_do_not_hide_a_model_error(monkeypatch):
     text = PAD + RIGHT + "action over: s.acked == 9 -> s.end = s.end + 1\n"
     model = tiny(text + "lemma planted: s.sent <= s.end")
-    monkeypatch.setattr("tidegauge.checker._heuristics.width.search.Width.advance", lambda *_, **__: None)
-    monkeypatch.setattr(Learner, "advance", lambda *_: learned(model, [[model.lemmas[0].expr]]))
+    monkeypatch.setattr("tidegauge.checker._heuristics.width.search.WidthSearch.advance", lambda *_, **__: None)
+    monkeypatch.setattr(Learner, "advance", lambda *_: pack_lemmas(model, [[model.lemmas[0].expr]]))
     assert [tidegauge(each, written(text), FEW).code for each in ("check", "certify")] == [3, 3]
 
 
 def test_a_sample_of_the_learner_becomes_a_counterexample(monkeypatch):
-    monkeypatch.setattr("tidegauge.checker._heuristics.width.search.Width.advance", lambda *_, **__: None)
+    monkeypatch.setattr("tidegauge.checker._heuristics.width.search.WidthSearch.advance", lambda *_, **__: None)
     ended, document = reported("check", written(PAD + WRONG), "--method=quick", FEW)
     assert (ended.code, document["invariants"]["Safe"]["steps"]) == (1, 12)
 
@@ -148,7 +148,7 @@ def test_the_failed_step_is_shown_before_the_long_work_and_after_ctrl_c(monkeypa
     def interrupt(*_):
         raise KeyboardInterrupt
 
-    instead_of(monkeypatch, searches.trial_search, interrupt)
+    instead_of(monkeypatch, searches.try_remainder, interrupt)
     ended, document = reported("check", written(PAD + RIGHT))
     assert (ended.code, "ack()" in ended.err, "ack()" in document["induction_failure"]) == (3, True, True)
 
@@ -209,7 +209,7 @@ def test_certify_learns_despite_an_outdated_expectation():
 @pytest.mark.parametrize("declared", [[], ["dead"]])
 def test_a_learned_proof_still_decides_a_dead_action(guard, declared, monkeypatch):
     with_budgets(monkeypatch, IDLE_LESSON=0, SECOND_SEARCH=101, BRIEFLY=101)
-    monkeypatch.setattr(actions, "MOST_STATES", 101)
+    monkeypatch.setattr(action_coverage, "MAX_BFS_STATES", 101)
     more = f"var even: Range(0, 3)\naction two: s.even < 2 -> s.even = s.even + 2\naction dead: {guard} -> s.even = 0"
     outcome = decided(load_spec(written(RIGHT + more, f"never_enabled = {declared}")), DEFAULTS, SILENT, GATE)
     assert (outcome.never_enabled, outcome._unseen, outcome._account.learned > 0) == (("dead",), (), True)
@@ -221,7 +221,9 @@ def test_a_learned_proof_still_decides_a_dead_action(guard, declared, monkeypatc
 @pytest.mark.parametrize("command", ["check", "certify"])
 @pytest.mark.parametrize("lemma", ["", "lemma l: s.sent <= s.end\n"], ids=["learned", "written"])
 def test_learning_decides_an_action_that_no_search_reaches(lemma, command, even, dead, monkeypatch):
-    monkeypatch.setattr(actions, "_sought", lambda check, *_: [check.ran(["grow", "write", "send", "ack", "two"])])
+    monkeypatch.setattr(
+        action_coverage, "_cover_by_search", lambda check, *_: [check.ran(["grow", "write", "send", "ack", "two"])]
+    )
     more = "var even: Range(0, 3)\naction two: s.even < 2, s.acked == 9 -> s.even = s.even + 2\n"
     spec = written(f"{PAD}{RIGHT}{lemma}{more}action rare: s.even == {even} -> s.even = 0")
     for _ in range(2):
@@ -229,12 +231,14 @@ def test_learning_decides_an_action_that_no_search_reaches(lemma, command, even,
         assert (ended.code, document.get("never_enabled", []), "not seen" in ended.unwrapped) == (0, dead, False)
         monkeypatch.setattr(Learner, "advance", None)
         if lemma and not dead:  # then no stored lemma is to be confirmed
-            monkeypatch.setattr(learning.Proof, "failed", None)
+            monkeypatch.setattr(learning.InductionAttempt, "ensure_certificate", None)
 
 
 def test_a_strict_gate_is_inconclusive_if_learning_leaves_an_action_open(monkeypatch):
     with_budgets(monkeypatch, IDLE_LESSON=0)
-    monkeypatch.setattr(actions, "_sought", lambda check, *_: [check.ran(["grow", "write", "send", "ack", "two"])])
+    monkeypatch.setattr(
+        action_coverage, "_cover_by_search", lambda check, *_: [check.ran(["grow", "write", "send", "ack", "two"])]
+    )
     monkeypatch.setattr("tidegauge.checker._commands.suite.gate.side_by_side", in_this_process)
     more = (
         "var even: Range(0, 3)\naction two: s.even < 2 -> s.even = s.even + 2\naction dead: s.even == 3 -> s.even = 0"
@@ -244,7 +248,7 @@ def test_a_strict_gate_is_inconclusive_if_learning_leaves_an_action_open(monkeyp
 
 def test_a_search_decides_it_cold_and_warm_beside_an_expected_violation(monkeypatch):
     with_budgets(monkeypatch, IDLE_LESSON=0, SECOND_SEARCH=400, MOST_AFFORDABLE=9)
-    monkeypatch.setattr(actions, "MOST_STATES", 9)
+    monkeypatch.setattr(action_coverage, "MAX_BFS_STATES", 9)
     more = "var e: Range(0, 7)\naction two: s.e < 6 -> s.e = s.e + 2\naction dead: s.e == 7 -> s.e = 0\n"
     path = Path(written(f"{RIGHT}{more}invariant low: s.end < 8", "expect.Low.violated = 8"))
     path.write_text(path.read_text().replace('["Safe"]', '["Safe", "Low"]'))
@@ -259,7 +263,7 @@ RUN = [*["write()"] * 9, "send()", "cut()", "ack()"]
 @pytest.mark.parametrize("is_listed", [True, False])
 def test_a_known_run_is_replayed_first_after_a_change(is_listed, monkeypatch):
     listed = ["gone()", "grow(k=1)", *RUN]
-    monkeypatch.setattr(known_runs, "stored_runs", lambda: () if is_listed else (RUN,))
+    monkeypatch.setattr(known_runs, "load_shipped_runs", lambda: () if is_listed else (RUN,))
     spec = written(PAD + WRONG, f"expect.Safe.violated_by = {listed}" * is_listed)
     ended, document = reported("check", spec, "--set=top=2", "--method=quick")
     found = document["invariants"]["Safe"]

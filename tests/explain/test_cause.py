@@ -15,7 +15,7 @@ from tidegauge.checker._core.trace import WALK, replay
 from tidegauge.checker._core.trace.trace_file import load
 from tidegauge.checker._explain.cause import cause_of
 from tidegauge.checker._explain.frames import lost_records, timeline_of_stored
-from tidegauge.checker._explain.other_rules import Replay
+from tidegauge.checker._explain.other_rules import CrossReplay
 from tidegauge.checker.spec import Known, load_spec
 from tidegauge.model.kafka._bugs.fixes import FAULTS, FIXES
 from tidegauge.model.language import Bool, Range, action, invariant, lemma, protocol, require
@@ -185,7 +185,7 @@ def test_gate_prints_the_cause_of_a_failure_and_seeks_none_otherwise(monkeypatch
     Path("examples/fails.toml").write_text(f'{text}[expect]\nGrantsInOrder = "holds"\n')
     ended = tidegauge("gate", "examples/fails.toml", "--workers", "1")
     assert (ended.code, "◆" in ended.out) == (1, True)
-    monkeypatch.setattr(Replay, "__init__", None)
+    monkeypatch.setattr(CrossReplay, "__init__", None)
     assert tidegauge("gate", "examples/lock-service-unfenced", "--workers", "1", "--json", "r.json").code == 0
 
 

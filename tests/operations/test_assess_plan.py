@@ -13,7 +13,7 @@ from source_tree import ROOT
 from tidegauge.checker._operations.assess.assessment import assess
 from tidegauge.checker._operations.assess.groups import Group
 from tidegauge.checker._operations.assess.report import assess_document, assess_pages, assess_report
-from tidegauge.checker._operations.assess.report_plan import Step, plan, shortened
+from tidegauge.checker._operations.assess.report_plan import PlanStep, build_advice_plan, shorten_plan
 from tidegauge.model.kafka._bugs import LOG_SIGNS
 from tidegauge.model.kafka.releases import release
 
@@ -88,24 +88,24 @@ def test_the_short_report_omits_no_danger(name, quick, assessed):
 
 
 def test_lines_that_no_change_fits_go_to_precautions():
-    precautions = [Step("avoid", f"Avoid {number}.") for number in range(4)]
-    long, last = Step("change", "word " * 60), [Step("keep", "Keep."), Step("watch", "Watch.")]
-    first = Step("change", "other " * 60)
-    assert shortened([first, *precautions, long, *last]) == [first, *precautions[:3], *last]
+    precautions = [PlanStep("avoid", f"Avoid {number}.") for number in range(4)]
+    long, last = PlanStep("change", "word " * 60), [PlanStep("keep", "Keep."), PlanStep("watch", "Watch.")]
+    first = PlanStep("change", "other " * 60)
+    assert shorten_plan([first, *precautions, long, *last]) == [first, *precautions[:3], *last]
 
 
 def test_the_plan_is_ranked_by_the_failures_that_a_loss_takes(assessed):
-    steps = plan(assessed(USUAL, replace(USUAL, acks="1")))
+    steps = build_advice_plan(assessed(USUAL, replace(USUAL, acks="1")))
     place = {name: at for at, step in reversed(list(enumerate(steps))) for name in step.against}
     order = ["elections", "cancelled-reassignment", "power-loss-and-stop", "disabled-elr", "trimmed-epoch"]
     assert sorted(order, key=place.get) == order
     assert ("acks=all in group 2" in steps[0].text, "acks" in steps[-2].text) == (True, False)
-    assert [each.kind for each in shortened(steps)[-2:]] == ["keep", "watch"]
+    assert [each.kind for each in shorten_plan(steps)[-2:]] == ["keep", "watch"]
 
 
 def test_precautions_for_elr_are_given_only_with_it(assessed):
     def avoided(settings):
-        return {step.against[0] for step in plan(assessed(settings, quick=True)) if step.kind == "avoid"}
+        return {step.against[0] for step in build_advice_plan(assessed(settings, quick=True)) if step.kind == "avoid"}
 
     assert avoided(USUAL) == {bug.name for bug in KAFKA.bugs if bug.mitigation}
     assert avoided(replace(USUAL, elr=False)) == {b.name for b in KAFKA.bugs if b.mitigation and not b.needs_elr}
@@ -113,13 +113,13 @@ def test_precautions_for_elr_are_given_only_with_it(assessed):
 
 def test_min_isr_is_never_offered_at_the_replication_factor_without_its_cost(assessed):
     found = assessed(USUAL)
-    assert not any("min.insync.replicas=3" in step.text for step in plan(found))
+    assert not any("min.insync.replicas=3" in step.text for step in build_advice_plan(found))
     (offer,) = re.findall(r"min\.insync\.replicas=3[^:]*", " ".join(" ".join(short(found)).split()))
     assert "stops writes" in offer
 
 
 def test_a_setting_is_not_both_changed_and_kept(assessed):
-    *steps, kept, _ = plan(assessed(replace(USUAL, replicas=4, flushes=True, acks="0")))
+    *steps, kept, _ = build_advice_plan(assessed(replace(USUAL, replicas=4, flushes=True, acks="0")))
     assert ("acks=all" in steps[0].text, "acks" in kept.text, "flush.messages=1" in kept.text) == (True, False, True)
 
 
@@ -127,9 +127,9 @@ def test_the_page_and_the_details_have_the_whole_plan(assessed, monkeypatch):
     monkeypatch.setattr("tidegauge.checker._operations.assess.report.page", lambda *_: "")
     monkeypatch.setattr("tidegauge.checker._operations.assess.report.StoredTrace", lambda *_: None)
     found = assessed(USUAL)
-    steps = plan(found)
+    steps = build_advice_plan(found)
     details = "\n".join(each.text for each in assess_report(found, {}, 400))
-    assert len(shortened(steps)) < len(steps) == assess_pages(found)["index.html"].count("<li>")
+    assert len(shorten_plan(steps)) < len(steps) == assess_pages(found)["index.html"].count("<li>")
     assert all(step.text[:-1] in details for step in steps)
 
 
@@ -150,5 +150,5 @@ def test_details_are_printed_only_with_verbose():
 
 @pytest.mark.parametrize("replicas", [3, 4])
 def test_the_plan_names_one_min_isr_for_a_group(replicas, assessed):
-    text = " ".join(step.text for step in plan(assessed(replace(USUAL, replicas=replicas, min_isr=1))))
+    text = " ".join(step.text for step in build_advice_plan(assessed(replace(USUAL, replicas=replicas, min_isr=1))))
     assert (set(re.findall(r"min\.insync\.replicas=(\d)", text)), "flush.messages=1" in text) == ({"2"}, True)

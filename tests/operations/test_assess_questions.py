@@ -12,7 +12,7 @@ from operator_files import USUAL
 from tidegauge.checker._base.observer import SILENT
 from tidegauge.checker._base.verdict import Verdict
 from tidegauge.checker._operations.assess.assessment import assess
-from tidegauge.checker._operations.assess.decide import Decider, _includes
+from tidegauge.checker._operations.assess.decide import Decider, _has_all_runs_of
 from tidegauge.checker._operations.assess.groups import Group
 from tidegauge.checker._operations.assess.report import assess_document, assess_report
 from tidegauge.checker._operations.assess.report_words import sections
@@ -33,7 +33,7 @@ def spec(name, settings=USUAL):
 
 def test_a_proof_covers_only_scenarios_with_fewer_failures_and_operations():
     covered = {
-        wide: {name for name in SCENARIOS if name != wide and _includes(spec(wide), spec(name))} - {"elections"}
+        wide: {name for name in SCENARIOS if name != wide and _has_all_runs_of(spec(wide), spec(name))} - {"elections"}
         for wide in (*SCENARIOS, "combined")
     }
     assert {name: others for name, others in covered.items() if others} == {
@@ -49,9 +49,9 @@ def test_a_proof_covers_no_other_settings_and_no_bug():
     changes = [{"acks": "1"}, {"elr": False}, {"unclean": True}, {"min_isr": 1}, {"replicas": 2}]
     others = [spec("elections", replace(USUAL, **each)) for each in changes]
     others += [spec_for(KAFKA, USUAL, elections, RE_ELECTION), released_spec(KAFKA, USUAL, elections)]
-    assert _includes(wide, spec("elections"))
-    assert not any(_includes(wide, each) for each in others)
-    assert not _includes(spec("power-loss", replace(USUAL, flushes=True)), spec("power-loss"))
+    assert _has_all_runs_of(wide, spec("elections"))
+    assert not any(_has_all_runs_of(wide, each) for each in others)
+    assert not _has_all_runs_of(spec("power-loss", replace(USUAL, flushes=True)), spec("power-loss"))
 
 
 @pytest.mark.slow
@@ -70,7 +70,7 @@ def test_a_proof_covers_no_other_settings_and_no_bug():
 @pytest.mark.sampled(1)
 def test_the_covering_model_follows_random_walks_of_the_covered_one(wide, narrow, replicas, elr):
     settings = replace(USUAL, replicas=replicas, flushes=True, elr=elr)
-    assert _includes(spec(wide, settings), spec(narrow, settings))
+    assert _has_all_runs_of(spec(wide, settings), spec(narrow, settings))
     large, small = (spec(name, settings).full_protocol() for name in (wide, narrow))
     twins = {step_text(large, step): step for step in large.steps}
     places = {str(cell.path): place for place, cell in enumerate(large.cells)}
@@ -90,8 +90,8 @@ def test_the_covering_model_follows_random_walks_of_the_covered_one(wide, narrow
 
 def test_a_search_that_reached_its_limit_is_not_repeated(monkeypatch):
     searched = []
-    monkeypatch.setattr(Decider, "_replayed", lambda *_: None)
-    monkeypatch.setattr(Decider, "_checked", lambda _decider, spec, *_: searched.append(spec.bounds.records))
+    monkeypatch.setattr(Decider, "_try_replay", lambda *_: None)
+    monkeypatch.setattr(Decider, "_run_full_check", lambda _decider, spec, *_: searched.append(spec.bounds.records))
     answer = Decider(DEFAULTS, SILENT).decide(released_spec(KAFKA, replace(USUAL, replicas=2), SCENARIOS["elections"]))
     assert (answer.verdict, searched) == (Verdict.INCONCLUSIVE, [2, 1])
 

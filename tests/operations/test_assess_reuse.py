@@ -61,7 +61,7 @@ def test_an_inconclusive_answer_is_not_kept(monkeypatch):
         return None
 
     with monkeypatch.context() as patch:
-        patch.setattr(Decider, "_settled", _settled)
+        patch.setattr(Decider, "_try_all_methods", _settled)
         assert assessed()[1]["verdict"] == "inconclusive"
     assert assessed()[1]["verdict"] == "violated"
 
@@ -75,7 +75,7 @@ def test_a_replay_on_some_of_the_steps_finds_the_loss_of_the_whole_protocol(scen
         patch.delattr(Spec, "full_protocol")
         found = decider.decide(spec)
     assert (found.verdict, found.trace) == (Verdict.VIOLATED, None)
-    assert found._whole_trace().states == whole.trace.states
+    assert found._build_trace().states == whole.trace.states
 
 
 def test_staging_for_a_proof_keeps_to_the_limits(monkeypatch):

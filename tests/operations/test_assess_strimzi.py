@@ -188,7 +188,7 @@ def test_the_size_is_limited(monkeypatch):
 @pytest.mark.parametrize(("as_kubectl", "z"), [(False, "d"), (True, "b")])
 def test_merge_keys_as_compose_and_kubectl_apply_them(as_kubectl, z):
     text = "a: &a {x: a, y: a}\nb: &b {<<: *a, y: b, z: b}\nc: &c {x: c, w: c}\nd: {z: d, <<: [*b, *c]}\n"
-    (tree,) = yaml_tree.documents(text, "file", as_kubectl=as_kubectl)
+    (tree,) = yaml_tree.parse_documents(text, "file", as_kubectl=as_kubectl)
     assert {key: tree["d"][key].text for key in tree["d"].mapping()} == {"x": "a", "y": "b", "z": z, "w": "c"}
 
 

@@ -81,7 +81,7 @@ DOORS: dict[str, tuple[str, ...]] = {
         "checker._core.explore.*",
         "checker._core.progress.*",
         "checker._heuristics.learn.*",
-        "checker._heuristics.recovery.benign",
+        "checker._heuristics.recovery.fault_free",
     ),
     "psutil": ("checker._base.limits", "checker._base.child"),
     "pydot": ("checker._commands.export.graph",),

@@ -18,7 +18,7 @@ from slow import slow_unless
 from source_tree import ROOT
 
 from tidegauge.checker._base.cache import DIRECTORY_VARIABLE
-from tidegauge.checker.spec._show.variables import variables_of
+from tidegauge.checker.spec._show.variables import list_variables
 from tidegauge.model.kafka.protocol import assemble
 
 DOCS: Final = ROOT / "docs"
@@ -129,5 +129,5 @@ def leads_somewhere(path: Path, target: str) -> bool:
 def test_every_shipped_variable_has_a_meaning_for_show() -> None:
     for _, variant in doc_tables.variants():
         model = assemble(variant, doc_tables.SMALLEST)  # staging would take far longer
-        found = variables_of(SimpleNamespace(variables=model.state(), _meanings=model._meanings))
+        found = list_variables(SimpleNamespace(variables=model.state(), _meanings=model._meanings))
         assert [each.path for each in found if not each.meaning] == []

@@ -9,7 +9,7 @@ import pytest
 from command_line import tidegauge
 from source_tree import ROOT
 
-from tidegauge.checker._kafka.machine.lines import Lines
+from tidegauge.checker._kafka.machine.source_diff import SourceDiff
 from tidegauge.checker._kafka.machine.stamps import UNSTAMPED
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import SourceLocation
@@ -51,7 +51,7 @@ def test_a_typed_project_keeps_its_content_hashes(name, bounds, expected):
 @pytest.mark.parametrize("copy", [COPY, TYPED / "machine/small/machine.py", TYPED / "machine/late/machine.py"])
 def test_no_line_of_a_released_copy_counts_as_edited(copy):
     text = copy.read_text(encoding="utf-8")
-    lines = Lines(copy, ast.parse(text))
+    lines = SourceDiff(copy, ast.parse(text))
     assert [at for at in range(text.count("\n") + 1) if lines.is_edited(SourceLocation(str(copy), at))] == []
 
 

@@ -9,7 +9,7 @@ import pytest
 from command_line import tidegauge
 
 from tidegauge.checker._commands import library
-from tidegauge.checker._commands.tla.export import exported
+from tidegauge.checker._commands.tla.export import export_tla
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec._internal.choice import traits_of
@@ -115,7 +115,7 @@ def test_a_source_that_a_program_changed_reports_the_rules_of_its_protocol():
     assert source.document()["features"].items() >= NO_LATE_FETCHES.items()
     changed = replace(spec, protocol_source=source)
     assert weakened_text(changed)
-    files, left_out = exported(changed)
+    files, left_out = export_tla(changed)
     assert "LateFetchArrives" not in files.module
     assert "ControllerAcceptsLateCopy" in files.module
     assert traits_of(source).merged_steps()[0] in left_out[-1]

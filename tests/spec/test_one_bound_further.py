@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 from shipped import KAFKA_SPECS
 
-from tidegauge.checker._commands.suite.stretch import raised
+from tidegauge.checker._commands.suite.stretch import list_raised_bounds
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
@@ -29,7 +29,7 @@ def clauses(spec):
 
 def claim(spec, clause):
     invariant, steps, bounds = re.fullmatch(r"(\w+) is violated in (\d+) steps with (.+)", clause).groups()
-    return invariant, int(steps), {in_words(changes): changes for _, changes in raised(spec)}[bounds]
+    return invariant, int(steps), {in_words(changes): changes for _, changes in list_raised_bounds(spec)}[bounds]
 
 
 CLAUSES = [(name, clause) for name, spec in SPECS.items() for clause in clauses(spec)]

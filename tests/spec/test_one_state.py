@@ -10,9 +10,9 @@ from symbolic_values import Meaning
 from typed_edits import project
 
 from tidegauge.checker._commands.web.explorer import Explorer, Walk
-from tidegauge.checker._core.trace.compact import step_named
+from tidegauge.checker._core.trace.compact import parse_step
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec._internal.one_state import formula_in
+from tidegauge.checker.spec._internal.one_state import stage_for_state
 from tidegauge.checker.spec.query import REACH, Query
 from tidegauge.checker.spec.toml_file import load_document
 from tidegauge.model._internal.seen import warned_lines
@@ -63,9 +63,9 @@ def test_it_has_pythons_value_or_raises_where_python_does(text):
             expected = eval(text, {"state": state})
         except (LookupError, TypeError, ValueError):
             with pytest.raises(UsageError):
-                formula_in(cells, spec, text, "then")
+                stage_for_state(cells, spec, text, "then")
         else:
-            assert evaluate(formula_in(cells, spec, text, "then").expr, cells) == expected, vars(state)
+            assert evaluate(stage_for_state(cells, spec, text, "then").expr, cells) == expected, vars(state)
 
 
 @pytest.fixture
@@ -73,7 +73,7 @@ def value():
     """Evaluates a text after A has written a record, which B lacks."""
     spec = load_spec(project("", spec=TINY))
     explorer = Explorer(spec, spec.protocol())
-    walk = Walk(0, (step_named(explorer.protocol, "write(leader=A)").number,))
+    walk = Walk(0, (parse_step(explorer.protocol, "write(leader=A)").number,))
     return lambda text: explorer.value(walk, text)
 
 
@@ -150,10 +150,10 @@ def test_a_function_of_a_machine_hides_no_name_that_a_query_had():
 
 
 def test_the_explorer_calls_a_project_by_its_folder():
-    from tidegauge.checker._commands.web.server import _page
+    from tidegauge.checker._commands.web.server import _render_page
 
     spec = load_spec(project("", spec=TINY))
-    assert "<h1>mine</h1>" in _page(Explorer(spec, spec.protocol()), Walk())
+    assert "<h1>mine</h1>" in _render_page(Explorer(spec, spec.protocol()), Walk())
 
 
 def test_simulate_calls_a_project_by_its_folder():

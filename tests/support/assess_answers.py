@@ -28,5 +28,5 @@ def stand_in(monkeypatch):
         safe.append(spec)
         return Answer(Verdict.HOLDS, spec, "proof")
 
-    monkeypatch.setattr(Decider, "_worked_out", worked_out)
+    monkeypatch.setattr(Decider, "_run_within_limits", worked_out)
     return safe

@@ -9,7 +9,7 @@ from tidegauge.checker._core.explore.disk.marks import Mark
 from tidegauge.checker._core.explore.origin import origin
 from tidegauge.checker._core.explore.origin.spec_origin import origin_of
 from tidegauge.checker._core.results.exercise import with_situations
-from tidegauge.checker._core.search import _identity
+from tidegauge.checker._core.search import _build_checkpoint_identity
 from tidegauge.model.errors import UsageError
 
 
@@ -17,14 +17,17 @@ def identity_of(spec):
     """That of an unreduced search without symmetry."""
     protocol = spec.window().protocol()
     watched = with_situations(protocol)
-    return {**_identity(watched, None), **origin.recorded(origin_of(spec, protocol, watched), watched, None)}
+    return {
+        **_build_checkpoint_identity(watched, None),
+        **origin.recorded(origin_of(spec, protocol, watched), watched, None),
+    }
 
 
 def write_released(folder, identity, steps):
     """As the releases before 0.3.0 write one, without an origin."""
     folder.mkdir()
     (folder / "identity").write_text(json.dumps({key: each for key, each in identity.items() if key != "origin"}))
-    (folder / "marks").write_bytes(checkpoint._line(Mark((0,), 0, 1, 1, 1, (1,), (0,) * steps, ())))
+    (folder / "marks").write_bytes(checkpoint._format_mark_line(Mark((0,), 0, 1, 1, 1, (1,), (0,) * steps, ())))
 
 
 def blamed(folder, identity):

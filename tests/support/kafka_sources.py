@@ -36,7 +36,7 @@ def source(module: str, name: str) -> str:
 def fetched(artifact: str) -> Path:
     """A jar from Maven's repository: group, name, version, and then perhaps its type and classifier."""
     try:
-        return sources.fetched(jars(), artifact)
+        return sources.fetch_artifact(jars(), artifact)
     except MissingError as error:
         pytest.skip(str(error))
 

@@ -35,7 +35,7 @@ def regression_tests(fix):
 
 def compile_tests(classes, fixes, jars):
     """The test classes that the fixes edit, compiled against the release."""
-    texts = patches.edited(fixes, functools.partial(sources.read, jars))
+    texts = patches.apply_fixes(fixes, functools.partial(sources.read, jars))
     sources.compile_into(classes, {file: texts[file] for file in texts if "/src/test/" in file}, jars, libraries(jars))
     return classes
 

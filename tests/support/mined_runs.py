@@ -18,18 +18,18 @@ from machine_mutants import mutations
 
 from tidegauge.checker._base.limits import room_for_depth
 from tidegauge.checker._base.observer import SILENT
-from tidegauge.checker._core.prove.answers import Unproved
+from tidegauge.checker._core.prove.answers import RecoveryNotProved
 from tidegauge.checker._core.search import compiled
 from tidegauge.checker._core.trace.compact import run_of
-from tidegauge.checker._decide.methods.replayer import Replayer, StallProbe, without_needless_steps
-from tidegauge.checker._heuristics.recovery.engine import Engine
-from tidegauge.checker._heuristics.width.search import Width
-from tidegauge.checker._kafka.machine.lines import FUNCTION
-from tidegauge.checker._kafka.machine.original import POLICY
-from tidegauge.checker._kafka.machine.source import BOUNDS
-from tidegauge.checker._kafka.machine.staging import in_part
+from tidegauge.checker._decide.methods.replayer import Replayer, StuckRunFinder, drop_needless_steps
+from tidegauge.checker._heuristics.recovery.engine import RecoveryEngine
+from tidegauge.checker._heuristics.width.search import WidthSearch
+from tidegauge.checker._kafka.machine.original import MACHINE_POLICY
+from tidegauge.checker._kafka.machine.source import DEFAULT_MACHINE_BOUNDS
+from tidegauge.checker._kafka.machine.source_diff import MACHINE_FUNCTION
+from tidegauge.checker._kafka.machine.staging import stage_only_actions
 from tidegauge.checker._kafka.machine.stamps import MESSAGES, SMALL
-from tidegauge.checker._kafka.machine.variant import MAIN
+from tidegauge.checker._kafka.machine.variant import MAIN_INVARIANTS
 from tidegauge.checker._kafka.machine.visible import with_visible
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
@@ -65,8 +65,12 @@ class Machine:
         self.text = original.path.read_text(encoding="utf-8")
         (copy := self.folder / original.path.name).write_text(self.text, encoding="utf-8")
         spec = load_spec(copy)
-        self.file = traits_of(spec.protocol_source).edits().mined
-        safe = replace(spec, invariants=tuple(MAIN), reachable=()).full_protocol().selecting(MAIN, ())
+        self.file = traits_of(spec.protocol_source).edits().mutant_runs_file
+        safe = (
+            replace(spec, invariants=tuple(MAIN_INVARIANTS), reachable=())
+            .full_protocol()
+            .selecting(MAIN_INVARIANTS, ())
+        )
         self.protocol = replace(safe, initial=safe.initial[:1])
         self.recovery = recovery_of(replace(spec, invariants=(RECOVERABILITY,)).protocol())
 
@@ -87,8 +91,10 @@ class Machine:
     def _steps(self, mutation, path):
         """Those that the mutation changes. Steps that the original can never take are left out."""
         path.write_text(mutation.source, encoding="utf-8")
-        stage = run(path, written_in_language("machine", ""), ast.parse(mutation.source))[FUNCTION]
-        part = in_part(partial(stage, policy=load_policy(POLICY), **BOUNDS), mutation.actions)
+        stage = run(path, written_in_language("machine", ""), ast.parse(mutation.source))[MACHINE_FUNCTION]
+        part = stage_only_actions(
+            partial(stage, policy=load_policy(MACHINE_POLICY), **DEFAULT_MACHINE_BOUNDS), mutation.actions
+        )
         staged = {(each.action, each.arguments): each for each in with_visible(part, self.protocol, True).steps}
         changed = []
         for usual in self.protocol.steps:
@@ -124,21 +130,21 @@ class Mutant:
 
     def loss_along(self, runs):
         """The run that a check would report after replaying these, or None."""
-        trace = next(Replayer(self.protocol).traces(runs, self.protocol.invariants, skips=True), None)
-        return run_of(without_needless_steps(trace)) if trace else None
+        trace = next(Replayer(self.protocol).find_traces(runs, self.protocol.invariants, skip_disabled=True), None)
+        return run_of(drop_needless_steps(trace)) if trace else None
 
     def stall_along(self, runs):
         """Likewise for a stuck state."""
         try:
-            end = StallProbe(self.recovering).first(sorted(runs, key=len))
+            end = StuckRunFinder(self.recovering).find_stuck_run(sorted(runs, key=len))
         except ModelFault:
             return None
         return tuple(step_text(self.protocol, step) for step in end.steps) if end else None
 
     def searched_stall(self):
         try:
-            trace = Engine(self.recovering, OPTIONS, CLOCK).stall(2)
-        except (Unproved, ModelFault):
+            trace = RecoveryEngine(self.recovering, OPTIONS, CLOCK).find_stuck_state(2)
+        except (RecoveryNotProved, ModelFault):
             return None
         return self.stall_along([run_of(trace)]) if trace else None
 
@@ -169,13 +175,13 @@ class Batch:
         protocol = together(machine, mutants)
         vars(protocol)["lemmas"] = machine.protocol.lemmas  # so that they are staged only once
         self._prepared = compiled(protocol, None, OPTIONS, CLOCK)
-        self._plan = Width(self._prepared, OPTIONS, CLOCK)._plan
+        self._plan = WidthSearch(self._prepared, OPTIONS, CLOCK)._base_settings
 
     def searched_loss(self, mutant, states, seed=0):
-        search = Width(self._prepared, OPTIONS, CLOCK)
-        search._plan = replace(self._plan, initial=[self._plan.initial[self.mutants.index(mutant)]], seed=seed)
-        trace = search.advance(states, MAIN)
-        return mutant.loss_along([run_of(search.shrunk(trace))]) if trace else None
+        search = WidthSearch(self._prepared, OPTIONS, CLOCK)
+        search._base_settings = replace(self._plan, initial=[self._plan.initial[self.mutants.index(mutant)]], seed=seed)
+        trace = search.advance(states, MAIN_INVARIANTS)
+        return mutant.loss_along([run_of(search.shrink_trace(trace))]) if trace else None
 
 
 class Miner:

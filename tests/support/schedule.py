@@ -13,7 +13,9 @@ from tidegauge.checker._decide.plans import budgets
 def ran(check, *methods):
     """Each is a function of the check, or a pair of one and its budget."""
     pairs = (each if isinstance(each, tuple) else (each, None) for each in methods)
-    return check.run_plan([Row("test", method, budget=budget and budgets.Fixed(budget)) for method, budget in pairs])
+    return check.run_plan(
+        [Row("test", method, budget=budget and budgets.FixedBudget(budget)) for method, budget in pairs]
+    )
 
 
 def with_budgets(monkeypatch, **amounts):
@@ -23,12 +25,12 @@ def with_budgets(monkeypatch, **amounts):
 
 def instead_of(monkeypatch, method, other):
     """In every plan."""
-    calls = Group._calls
+    calls = Group._call_method
 
     def changed(check, row, arguments):
         return calls(check, replace(row, method=other) if row.method is method else row, arguments)
 
-    monkeypatch.setattr(Group, "_calls", changed)
+    monkeypatch.setattr(Group, "_call_method", changed)
 
 
 def conclusion(spec, options):

@@ -5,7 +5,7 @@ from unittest import mock
 
 from tiny_protocols import distances, source
 
-from tidegauge.checker._core.prove.all_sizes.finite import Finite
+from tidegauge.checker._core.prove.all_sizes.finite import EncodingPair
 from tidegauge.checker._core.prove.all_sizes.system import System
 from tidegauge.checker._decide.proofs import all_sizes as all_sizes
 from tidegauge.checker.options import Options
@@ -57,10 +57,10 @@ def searched(text, size):
 def audited(text, size, theirs=None):
     """Compares the symbolic staging of a text with the ordinary one of the same, or of another."""
     form, ordinary = staged(text), staged(theirs or text, size)
-    finite = Finite(System(form), ordinary, {"log_size": size})
-    finite.audit()
+    finite = EncodingPair(System(form), ordinary, {"log_size": size})
+    finite.require_same_steps()
     for ours, each in zip(form.functions, ordinary.invariants, strict=False):
-        finite.audit_claim(each.name, None, finite.system.holds(form.predicate(ours)), each.expr)
+        finite.require_same_claim(each.name, None, finite.system.formula_of(form.predicate(ours)), each.expr)
     return finite
 
 
@@ -74,6 +74,6 @@ def certified(text, symbolic=None, diagnose=False, **options):
     selected = f"invariants = {names}\n" + 'progress = ["Live"]' * ("always_reachable live" in text)
     spec.write_text(f'title = "t"\nprotocol = "{file}:tiny"\n{selected}\n', encoding="utf-8")
     with mock.patch(
-        "tidegauge.checker._decide.methods.sizes.attempt.symbolic_form", return_value=(form, {"log_size": 1})
+        "tidegauge.checker._decide.methods.sizes.proof_setup.symbolic_form", return_value=(form, {"log_size": 1})
     ):
         return all_sizes.certify_all_sizes(load_spec(spec), Options(**{"cache": False} | options), diagnose=diagnose)

@@ -6,9 +6,9 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 
 from tidegauge.checker._base.observer import SILENT
-from tidegauge.checker._decide.groups.recovery import RecoveryCheck
-from tidegauge.checker._decide.methods.recovery import stuck_state
-from tidegauge.checker._heuristics.recovery.sketch import Sketch
+from tidegauge.checker._decide.groups.recovery_check import RecoveryCheck
+from tidegauge.checker._decide.methods.recovery import sample_for_stuck_state
+from tidegauge.checker._heuristics.recovery.candidate_proof import CandidateProof
 from tidegauge.checker._kafka.machine.stamps import STAMPED
 from tidegauge.checker.options import DEFAULTS
 from tidegauge.checker.spec import load_spec
@@ -22,8 +22,8 @@ def recovery_check(original, folder):
 
 
 def planned(check):
-    assert not list(stuck_state(check))
-    return check.engine.sketch(check.lemmas, Sketch())
+    assert not list(sample_for_stuck_state(check))
+    return check.engine.sketch(check.lemmas, CandidateProof())
 
 
 def text_of(sketch):

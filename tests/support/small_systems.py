@@ -312,6 +312,6 @@ def keyed() -> System:
 def state_with_hash(hashed: int) -> State:
     """The state of one word that has a hash: the hash function backwards."""
     modulus = 2**64
-    mixed = hashed * pow(int(kernels._LAST), -1, modulus) % modulus
+    mixed = hashed * pow(int(kernels._FINAL_FACTOR), -1, modulus) % modulus
     mixed ^= mixed >> 32
-    return (mixed * pow(int(kernels._MIX), -1, modulus) % modulus ^ int(kernels._SEED),)
+    return (mixed * pow(int(kernels._HASH_FACTOR), -1, modulus) % modulus ^ int(kernels._HASH_SEED),)

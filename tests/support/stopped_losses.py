@@ -13,7 +13,7 @@ from forced_losses import UNUSED, pack
 from source_tree import ROOT
 
 from tidegauge.checker._operations.disk.batches import batches
-from tidegauge.checker._operations.lab.run import running
+from tidegauge.checker._operations.lab.run import open_cluster
 from tidegauge.checker._operations.lab.scenarios import ABANDONED_FUTURE_LOG, DISABLED_ELR, scenario_plan
 from tidegauge.checker._operations.lab.settings import TOPIC
 
@@ -28,7 +28,7 @@ STAGES = {
 def lead_into_loss(name, folder):
     """Takes every step but the last, which starts broker 2. Returns the acknowledged records."""
     plan = STAGES[name]
-    with running(plan, folder) as run:
+    with open_cluster(plan, folder) as run:
         for operation in (*plan.setup, *(each for move in plan.moves[:-1] for each in move.operations)):
             operation(run)
         return run.acknowledged()
@@ -37,7 +37,7 @@ def lead_into_loss(name, folder):
 def cluster(name, folder):
     """The nodes of that stage, not started yet, with no relay and Kafka's default timeouts."""
     plan = STAGES[name]
-    return running(replace(plan, settings=replace(plan.settings, _has_relay=False)), folder)
+    return open_cluster(replace(plan, settings=replace(plan.settings, _has_relay=False)), folder)
 
 
 def lose_tail(directory):

@@ -144,4 +144,4 @@ def never_refute(monkeypatch):
     solve, confirm = pysolvers.cadical195_solve_lim, pysolvers.minisat22_solve_lim
     monkeypatch.setattr(pysolvers, "minisat22_solve_lim", lambda *given: False if confirm(*given) is False else None)
     monkeypatch.setattr(pysolvers, "cadical195_solve_lim", lambda *arguments: min(0, solve(*arguments)))
-    monkeypatch.setattr("tidegauge.checker._core.prove.sat._SLICE", 10**9)
+    monkeypatch.setattr("tidegauge.checker._core.prove.sat._CONFLICTS_PER_SLICE", 10**9)

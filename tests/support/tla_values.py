@@ -5,7 +5,7 @@ from functools import cache
 
 from symbolic_values import Meaning
 
-from tidegauge.checker._commands.tla.helpers import CALL, EXCEPT, OLD, remade
+from tidegauge.checker._commands.tla.helpers import CALL, EXCEPT, OLD, rebuild_term
 from tidegauge.checker._commands.tla.module import Module
 from tidegauge.checker.spec._internal.symbolic import symbolic_form
 from tidegauge.model.language._symbolic import Action, Case, Op
@@ -59,7 +59,7 @@ def walk_together(spec, steps):
     start, actions, invariants, bodies = module.rewritten
 
     def lowered(action, cases):
-        variables = tuple(remade(variable_of(each)) for each in action.parameters)
+        variables = tuple(rebuild_term(variable_of(each)) for each in action.parameters)
         return Action("", "", None, action.parameters, [Case(variables, *each, ()) for each in cases])
 
     starts = list(Meaning(bounds).successors(module.start))
@@ -68,7 +68,7 @@ def walk_together(spec, steps):
     for _ in range(steps):
         meaning, strict, choices = Meaning(bounds, state), Strict(bounds, state, bodies), []
         for invariant, term in zip(module.invariants, invariants, strict=True):
-            if invariant.name not in module.of_steps:
+            if invariant.name not in module.step_invariants:
                 assert strict(term) == meaning(invariant.term), invariant.name
         for action, cases in zip(module.actions, actions, strict=True):
             theirs, ours = list(meaning.successors(action)), list(strict.successors(lowered(action, cases)))

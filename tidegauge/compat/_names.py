@@ -115,7 +115,7 @@ RENAMED: Final[dict[str, str]] = {
     "checker._operations.assess.replay:run_of": "checker._core.trace.compact:run_of",
     **_each("checker.run:*", "compat._run:*", "Opening Remainder replayed_runs with_proved"),
     **_each("checker.certify.run:*", "compat._run:*", "LemmaSearch diagnosed updated"),
-    **_each("checker.run:*", "checker._decide.choice:*", "needing_search require_compatible"),
+    **_each("checker.run:*", "checker._decide.choose_plan:*", "needing_search require_compatible"),
     "checker.run:LAST_SEARCH": "compat._run:LAST_SEARCH",
     "checker.run:NOBODY": "checker.observer:SILENT",
     "checker.run:Watch": "checker.observer:Observer",

@@ -91,12 +91,12 @@ class Difference:
     def verdicts(self) -> dict[str, Pair]:
         """The verdicts on each invariant that either of them checks: `holds`, `violated in 3 steps`, `inconclusive`."""
         first, second = (
-            {invariant.name: _verdict(invariant) for invariant in row.outcome.invariants} for row in self.rows
+            {invariant.name: _describe_verdict(invariant) for invariant in row.outcome.invariants} for row in self.rows
         )
         return {name: (first.get(name), second.get(name)) for name in dict.fromkeys((*first, *second))}
 
     @property
-    def _disagrees(self) -> bool:
+    def _has_different_verdicts(self) -> bool:
         """Whether an invariant that both check has two verdicts, or counterexamples of different lengths."""
         first, second = (
             {invariant.name: (invariant.verdict, invariant.steps) for invariant in row.outcome.invariants}
@@ -107,13 +107,13 @@ class Difference:
     @property
     def exit_code(self) -> ExitCode:
         """Failure if the two behave differently, inconclusive if that could not be determined."""
-        if self._disagrees or any(way.found or way.unmatched for way in self.ways):
+        if self._has_different_verdicts or any(way.found or way.unmatched for way in self.ways):
             return ExitCode.FAILED
         is_undecided = any(row.outcome.reasons for row in self.rows) or any(way.stopped for way in self.ways)
         return ExitCode.INCONCLUSIVE if is_undecided or self.incomparable else ExitCode.PASSED
 
 
-def _verdict(invariant: InvariantOutcome) -> str:
+def _describe_verdict(invariant: InvariantOutcome) -> str:
     if invariant.steps is None:
         return invariant.verdict.value
     return f"{invariant.verdict.value} in {steps_text(invariant.steps)}"
@@ -129,35 +129,41 @@ def diff(first: Spec, second: Spec, options: Options = DEFAULTS, observer: Obser
     exclusive_actions = [
         tuple(name for name in action_names[side] if name not in action_names[1 - side]) for side in (0, 1)
     ]
-    difference = Difference((rows[0], rows[1]), _settings(first, second), (exclusive_actions[0], exclusive_actions[1]))
+    difference = Difference(
+        (rows[0], rows[1]), _find_differing_settings(first, second), (exclusive_actions[0], exclusive_actions[1])
+    )
     try:
-        return _side_by_side(difference, Product(*protocols), options, observer)
+        return _search_both_directions(difference, Product(*protocols), options, observer)
     except UsageError as error:
         return replace(difference, incomparable=error.what)
 
 
-def _settings(first: Spec, second: Spec) -> dict[str, Pair]:
+def _find_differing_settings(first: Spec, second: Spec) -> dict[str, Pair]:
     """Features and bounds in which the two differ, whether a spec changes them or its variant has them so."""
-    settings = [_settings_of(spec) for spec in (first, second)]
+    settings = [_collect_settings(spec) for spec in (first, second)]
     names = dict.fromkeys((*settings[0], *settings[1]))
     pairs = {name: (settings[0].get(name), settings[1].get(name)) for name in names}
     return {name: pair for name, pair in pairs.items() if pair[0] != pair[1]}
 
 
-def _settings_of(spec: Spec) -> dict[str, str | int]:
+def _collect_settings(spec: Spec) -> dict[str, str | int]:
     protocol = spec.model_document().get(PROTOCOL, "Kafka's")
     files = ", ".join(spec.model_document().get(MECHANISMS, ["none"]))
     return {PROTOCOL: protocol, MECHANISMS: files, **spec.all_features(), **spec.used_bounds()}
 
 
-def _side_by_side(difference: Difference, product: Product, options: Options, observer: Observer) -> Difference:
+def _search_both_directions(
+    difference: Difference, product: Product, options: Options, observer: Observer
+) -> Difference:
     observer.spec("both, side by side")
     prepared = prepare(product.protocol, replace(options, symmetry="off"), observer)
-    ways = [_way(product, prepared, side, options, observer) for side in (0, 1)]
+    ways = [_search_one_direction(product, prepared, side, options, observer) for side in (0, 1)]
     return replace(difference, ways=(ways[0], ways[1]), left_out=product.left_out)
 
 
-def _way(product: Product, prepared: Prepared, side: int, options: Options, observer: Observer) -> OneWay:
+def _search_one_direction(
+    product: Product, prepared: Prepared, side: int, options: Options, observer: Observer
+) -> OneWay:
     """The shortest trace that the first (0) or the second (1) protocol allows and the other forbids."""
     observer.phase("searching")
     same_effect = product.protocol.invariants[0]
@@ -175,29 +181,29 @@ def _way(product: Product, prepared: Prepared, side: int, options: Options, obse
     for predicate in goals:  # a differing effect is seen after its step, a missing step before it
         trace = search.trace_to(predicate)
         if trace is not None:
-            return OneWay(_forbidden(product, side, trace), unmatched, explored.distinct)
+            return OneWay(_explain_forbidden_trace(product, side, trace), unmatched, explored.distinct)
     return OneWay(None, unmatched, explored.distinct, explored.stopped)
 
 
-def _forbidden(product: Product, side: int, pair: Trace) -> Forbidden:
+def _explain_forbidden_trace(product: Product, side: int, product_trace: Trace) -> Forbidden:
     """Turn a trace of the product into a trace of the protocol that allows it, and say why the other forbids it."""
-    labels = [product.labels[step.number] for step in pair.steps]
-    last_state = pair.states[-1]
-    disagreements = tuple(_disagreements(product, side, last_state))
+    labels = [product.labels[step.number] for step in product_trace.steps]
+    last_state = product_trace.states[-1]
+    disagreements = tuple(_list_disagreements(product, side, last_state))
     if disagreements:
-        return Forbidden(_replayed(product, side, pair.states[0], labels), disagreements=disagreements)
+        return Forbidden(_replay_on_side(product, side, product_trace.states[0], labels), disagreements=disagreements)
     label = product.difference(last_state, side)
     assert label is not None
-    trace = _replayed(product, side, pair.states[0], [*labels, label])
+    trace = _replay_on_side(product, side, product_trace.states[0], [*labels, label])
     step = product.steps[1 - side].get(label)
     if step is None:
         return Forbidden(trace)
     halves = product.halves(last_state)
     forbidding_protocol, state = (product.first, halves.first) if side else (product.second, halves.second)
-    return Forbidden(trace, _obstacles(forbidding_protocol, step, state))
+    return Forbidden(trace, _find_false_guards(forbidding_protocol, step, state))
 
 
-def _replayed(product: Product, side: int, start: State, labels: Sequence[Label]) -> Trace:
+def _replay_on_side(product: Product, side: int, start: State, labels: Sequence[Label]) -> Trace:
     protocol = (product.first, product.second)[side]
     halves = product.halves(start)
     steps = [product.steps[side][label] for label in labels]
@@ -205,13 +211,13 @@ def _replayed(product: Product, side: int, start: State, labels: Sequence[Label]
     return replay(protocol, placeholder_predicate, halves.second if side else halves.first, steps)
 
 
-def _obstacles(protocol: Protocol, step: Step, state: State) -> tuple[Obstacle, ...]:
+def _find_false_guards(protocol: Protocol, step: Step, state: State) -> tuple[Obstacle, ...]:
     assert not enabled(step, state)
     false_conditions = (condition for condition in step.guard if not evaluate(condition.expr, state))
     return tuple(Obstacle(show_expr(protocol, condition.expr), condition.place) for condition in false_conditions)
 
 
-def _disagreements(product: Product, side: int, state: State) -> list[Disagreement]:
+def _list_disagreements(product: Product, side: int, state: State) -> list[Disagreement]:
     disagreements = []
     for cell, first_code, second_code in product.disagreements(state):
         value_texts = (

@@ -45,16 +45,16 @@ class Equivalent:
     def matches(self, mutant: Mutant) -> bool:
         if mutant.action not in self.actions or mutant.change is not self.change:
             return False
-        is_quoted = mutant.source == self.source and self._quotes((mutant.source, mutant.function, mutant.part))
-        return is_quoted or any(self._quotes(line) for lines in _earlier_lines(mutant) for line in lines)
+        is_quoted = mutant.source == self.source and self._matches_line((mutant.source, mutant.function, mutant.part))
+        return is_quoted or any(self._matches_line(line) for lines in _find_released_lines(mutant) for line in lines)
 
-    def _covers_a_part_of(self, mutant: Mutant) -> bool:
+    def _matches_in_part(self, mutant: Mutant) -> bool:
         """Whether the mutant was several mutants in an earlier release, of which this entry names only some. A spec
         may then catch the mutant although the entry is right.
         """
-        return any({*map(self._quotes, lines)} == {True, False} for lines in _earlier_lines(mutant))
+        return any({*map(self._matches_line, lines)} == {True, False} for lines in _find_released_lines(mutant))
 
-    def _quotes(self, line: Sequence[object]) -> bool:
+    def _matches_line(self, line: Sequence[object]) -> bool:
         source, function, part = line
         return source == self.source and self.part in (None, part) and self.function in ("", function)
 
@@ -75,52 +75,52 @@ def load_equivalents(path: Path) -> tuple[Equivalent, ...]:
     entries = root_table.values.get(ENTRY)
     if not isinstance(entries, list):
         raise root_table.error(f"{ENTRY} is {shown(entries)}", ENTRY, instead=f"Write [[{ENTRY}]]")
-    return tuple(entry for index in range(len(entries)) for entry in _of_each_line(root_table, index))
+    return tuple(entry for index in range(len(entries)) for entry in _parse_entry(root_table, index))
 
 
-def _of_each_line(top: Table, index: int) -> Iterator[Equivalent]:
+def _parse_entry(root_table: Table, index: int) -> Iterator[Equivalent]:
     """Yield an `Equivalent` for each source line of an entry, so that each line can be reported as outdated."""
-    values = top.values[ENTRY][index]
+    values = root_table.values[ENTRY][index]
     if not isinstance(values, dict):
-        raise top.error(f"an entry is {shown(values)}", ENTRY, index, instead=f"Write [[{ENTRY}]]")
-    table = Table(top.document, (ENTRY, index), values)
+        raise root_table.error(f"an entry is {shown(values)}", ENTRY, index, instead=f"Write [[{ENTRY}]]")
+    table = Table(root_table.document, (ENTRY, index), values)
     table.want_only(_KEYS)
     change = table.text("change")
     if change not in _CHANGES:
         raise table.error(f"there is no change {shown(change)}", "change", instead=nearest(change, _CHANGES))
-    actions = _one_or_more(table, "action", "an action", "names of actions")
-    for source in _one_or_more(table, "source", "a source", "lines of the model"):
+    actions = _read_strings(table, "action", "an action", "names of actions")
+    for source in _read_strings(table, "source", "a source", "lines of the model"):
         yield Equivalent(
             actions=actions,
             change=_CHANGES[change],
             source=source,
             function=table.text("function", ""),
             part=table.count("part", 1),
-            why=" ".join(_text(table, "why").split()),
-            place=top.document.place(ENTRY, index),
+            why=" ".join(_read_required_text(table, "why").split()),
+            place=root_table.document.place(ENTRY, index),
         )
 
 
-def _one_or_more(table: Table, key: str, singular_noun: str, more: str) -> tuple[str, ...]:
+def _read_strings(table: Table, key: str, singular_noun: str, plural_noun: str) -> tuple[str, ...]:
     """Read a string or a list of strings. The two nouns are for error messages."""
     values = table.values.get(key)
     if not isinstance(values, list):
         return (table.text(key),)
     if not values:
-        raise table.error(f"{key} is an empty list", key, instead=f"Give {more}")
+        raise table.error(f"{key} is an empty list", key, instead=f"Give {plural_noun}")
     for index, value in enumerate(values):
         if not isinstance(value, str) or not value:
-            raise table.error(f"{singular_noun} is {shown(value)}", key, index, instead=f"Give {more}")
+            raise table.error(f"{singular_noun} is {shown(value)}", key, index, instead=f"Give {plural_noun}")
     return tuple(values)
 
 
-def _text(table: Table, key: str) -> str:
+def _read_required_text(table: Table, key: str) -> str:
     """A text that must be there, of one line or several."""
     text = table.text(key, "", lines=True)
     return text if text.strip() else table.text(key)
 
 
-def _earlier_lines(mutant: Mutant) -> list[list[Sequence[object]]]:
+def _find_released_lines(mutant: Mutant) -> list[list[Sequence[object]]]:
     """Return the mutant's (source, function, part) in earlier releases, which users' files may still quote."""
     from tidegauge.compat._equivalents import earlier_lines
 

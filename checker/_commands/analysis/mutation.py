@@ -52,34 +52,38 @@ def run_mutants(
     interrupted = False
     try:
         for spec, protocol in protocols:
-            for result in _results(spec, protocol, results, broken, options, observer):
+            for result in _test_mutants_of_spec(spec, protocol, results, broken, options, observer):
                 results[result.mutant] = result
     except _Interrupted:
         interrupted = True
-        results = {mutant: result if result.is_killed else _undecided(result) for mutant, result in results.items()}
+        results = {
+            mutant: result if result.is_killed else _mark_interrupted(result) for mutant, result in results.items()
+        }
     names = tuple(spec.name for spec in specs)
     assumptions = ((spec.name, assumption_of(spec)) for spec in specs)
     assumes = {name: assumption for name, assumption in assumptions if assumption}
     report = MutationReport(names, (*results.values(),), was_interrupted=interrupted, broken=broken, _assumes=assumes)
-    return _explained(report, known, everything)
+    return _attach_explanations(report, known, everything)
 
 
-def _undecided(result: MutantResult) -> MutantResult:
+def _mark_interrupted(result: MutantResult) -> MutantResult:
     return replace(result, status=MutantStatus.UNDECIDED, how=Stopped.INTERRUPTED.text)
 
 
-def _explained(report: MutationReport, known: Sequence[Equivalent], everything: bool) -> MutationReport:
+def _attach_explanations(
+    report: MutationReport, equivalents: Sequence[Equivalent], has_all_mutants: bool
+) -> MutationReport:
     """Give each mutant its entry from the list of equivalents, and report the entries that no mutant uses."""
     results = []
     used_entries = set()
     for result in report.results:
-        entries = [entry for entry in known if entry.matches(result.mutant)]
-        used_entries |= {*entries[:1], *(entry for entry in entries if entry._covers_a_part_of(result.mutant))}
+        entries = [entry for entry in equivalents if entry.matches(result.mutant)]
+        used_entries |= {*entries[:1], *(entry for entry in entries if entry._matches_in_part(result.mutant))}
         applicable_entries = (
-            entry for entry in entries if not (result.is_killed and entry._covers_a_part_of(result.mutant))
+            entry for entry in entries if not (result.is_killed and entry._matches_in_part(result.mutant))
         )
         results.append(replace(result, equivalent=next(applicable_entries, None)))
-    stale = tuple(entry for entry in known if everything and entry not in used_entries)
+    stale = tuple(entry for entry in equivalents if has_all_mutants and entry not in used_entries)
     return replace(report, results=tuple(results), stale=stale)
 
 
@@ -87,18 +91,18 @@ def _explained(report: MutationReport, known: Sequence[Equivalent], everything: 
 
 
 @dataclass(frozen=True, slots=True)
-class _Standard:
+class _Baseline:
     """The results of a spec on the unchanged model, with which each mutant is compared."""
 
     spec: Spec
-    holding: tuple[Predicate, ...]
-    reached: tuple[Predicate, ...]
-    taken: frozenset[str]
+    holding_invariants: tuple[Predicate, ...]
+    reached_witnesses: tuple[Predicate, ...]
+    taken_actions: frozenset[str]
     # distinct and generated states
     counts: tuple[int, int]
 
 
-def _results(
+def _test_mutants_of_spec(
     spec: Spec,
     protocol: Protocol,
     results: dict[Mutant, MutantResult],
@@ -116,24 +120,28 @@ def _results(
     schema = mutant_schema(protocol, mutants)
     prepared = prepare(schema, options, observer)
     observer.phase("searching the model itself")
-    baseline = _standard(spec, _searched(prepared, 0, 0, options, observer))
-    violated_names = tuple(invariant.name for invariant in schema.invariants if invariant not in baseline.holding)
+    baseline = _build_baseline(spec, _search_mutant(prepared, 0, 0, options, observer))
+    violated_names = tuple(
+        invariant.name for invariant in schema.invariants if invariant not in baseline.holding_invariants
+    )
     if violated_names:
         broken[spec.name] = violated_names
-    stop_mask = sum(1 << number for number, invariant in enumerate(schema.invariants) if invariant in baseline.holding)
+    stop_mask = sum(
+        1 << number for number, invariant in enumerate(schema.invariants) if invariant in baseline.holding_invariants
+    )
     for number, mutant in enumerate(mutants, start=1):
         observer.phase(f"mutant {number} of {len(mutants)}")
-        yield _result(results[mutant], baseline, _searched(prepared, number, stop_mask, options, observer))
+        yield _judge_mutant(results[mutant], baseline, _search_mutant(prepared, number, stop_mask, options, observer))
 
 
-def _searched(prepared: Prepared, number: int, stop_mask: int, options: Options, observer: Observer) -> Search:
+def _search_mutant(prepared: Prepared, number: int, stop_mask: int, options: Options, observer: Observer) -> Search:
     search = prepared.search(options, observer, initial_states_of(prepared.protocol, number), stop_mask)
     if search.exploration.stopped is Stopped.INTERRUPTED:
         raise _Interrupted
     return search
 
 
-def _standard(spec: Spec, search: Search) -> _Standard:
+def _build_baseline(spec: Spec, search: Search) -> _Baseline:
     exploration = search.exploration
     protocol = search.protocol
     if not exploration.complete:
@@ -145,16 +153,18 @@ def _standard(spec: Spec, search: Search) -> _Standard:
         if expected.steps is None and name in violated_names:
             raise UsageError(f"{spec.name} expects that {name} holds, and it does not", instead=f"Run {checking(spec)}")
     reached = tuple(predicate for predicate in protocol.witnesses if search.steps_to(predicate) is not None)
-    return _Standard(spec, holding, reached, frozenset(_taken(search)), (exploration.distinct, exploration.generated))
+    return _Baseline(
+        spec, holding, reached, frozenset(_list_taken_actions(search)), (exploration.distinct, exploration.generated)
+    )
 
 
-def _taken(search: Search) -> set[str]:
+def _list_taken_actions(search: Search) -> set[str]:
     steps = zip(search.protocol.steps, search.exploration.steps_taken, strict=True)
     return {step.action for step, count in steps if count}
 
 
-def _result(result: MutantResult, baseline: _Standard, search: Search) -> MutantResult:
-    kill_reason = _how_killed(baseline, search)
+def _judge_mutant(result: MutantResult, baseline: _Baseline, search: Search) -> MutantResult:
+    kill_reason = _find_kill_reason(baseline, search)
     if kill_reason is not None:
         return MutantResult(result.mutant, MutantStatus.KILLED, baseline.spec.name, kill_reason)
     exploration = search.exploration
@@ -165,20 +175,22 @@ def _result(result: MutantResult, baseline: _Standard, search: Search) -> Mutant
     return MutantResult(result.mutant, MutantStatus.UNDECIDED, baseline.spec.name, stop_reason)
 
 
-def _how_killed(baseline: _Standard, search: Search) -> str | None:
+def _find_kill_reason(baseline: _Baseline, search: Search) -> str | None:
     """How a spec notices that its protocol was changed, in words; none if it does not."""
     model_error = search.fault()
     if model_error is not None:
         return f"{model_error.assignment}, outside its domain"
-    trace_lengths = [(search.steps_to(predicate), predicate.name) for predicate in baseline.holding]
+    trace_lengths = [(search.steps_to(predicate), predicate.name) for predicate in baseline.holding_invariants]
     shortest = min(((steps, name) for steps, name in trace_lengths if steps is not None), default=None)
     if shortest is not None:
         steps, name = shortest
         return f"{name} is violated in {steps_text(steps)}"
     if not search.exploration.complete:
         return None
-    missed_witnesses = [predicate.name for predicate in baseline.reached if search.steps_to(predicate) is None]
+    missed_witnesses = [
+        predicate.name for predicate in baseline.reached_witnesses if search.steps_to(predicate) is None
+    ]
     if missed_witnesses:
         return f"{missed_witnesses[0]} is not reached"
-    dead_actions = sorted(baseline.taken - _taken(search))
+    dead_actions = sorted(baseline.taken_actions - _list_taken_actions(search))
     return f"{dead_actions[0]} is never enabled" if dead_actions else None

@@ -49,7 +49,7 @@ class Product:
     @cached_property
     def steps(self) -> tuple[dict[Label, Step], dict[Label, Step]]:
         """The steps of each protocol by label."""
-        return _by_label(self.first), _by_label(self.second)
+        return _index_steps_by_label(self.first), _index_steps_by_label(self.second)
 
     @cached_property
     def shared(self) -> dict[int, int]:
@@ -59,8 +59,8 @@ class Product:
         left_out = set(self.left_out)
         return {
             first_cell: second_cell
-            for first_cell, second_cell in self._common
-            if _field(self.first.cells[first_cell]) not in left_out
+            for first_cell, second_cell in self._common_cells
+            if _name_field(self.first.cells[first_cell]) not in left_out
         }
 
     @cached_property
@@ -69,8 +69,8 @@ class Product:
         differing_fields = (
             tuple(
                 dict.fromkeys(
-                    _field(self.first.cells[first_cell])
-                    for first_cell, second_cell in self._common
+                    _name_field(self.first.cells[first_cell])
+                    for first_cell, second_cell in self._common_cells
                     if first_state[first_cell] != second_state[second_cell]
                 )
             )
@@ -81,16 +81,16 @@ class Product:
 
     def unmatched(self, which: int) -> int:
         """How many initial states one of the two (0, 1) has and the other has not."""
-        matched = {pair[which] for pair in self._starts()}
+        matched = {pair[which] for pair in self._pair_initial_states()}
         return len(set((self.first, self.second)[which].initial) - matched)
 
     @cached_property
-    def _common(self) -> tuple[tuple[int, int], ...]:
+    def _common_cells(self) -> tuple[tuple[int, int], ...]:
         second_cells = {str(cell.path): cell for cell in self.second.cells}
         return tuple(
             (cell.number, second_cells[str(cell.path)].number)
             for cell in self.first.cells
-            if str(cell.path) in second_cells and _mean_the_same(cell.domain, second_cells[str(cell.path)].domain)
+            if str(cell.path) in second_cells and _has_same_encoding(cell.domain, second_cells[str(cell.path)].domain)
         )
 
     @cached_property
@@ -106,10 +106,18 @@ class Product:
                 APART: Bool(),
             },
             actions=tuple(Action(str(number), (), True, None, "") for number in range(len(common_labels))),
-            steps=tuple(self._step(number, first[label], second[label]) for number, label in enumerate(common_labels)),
-            invariants=(self._same_effect(), self._allows("second_allows", 0), self._allows("first_allows", 1)),
+            steps=tuple(
+                self._combine_steps(number, first[label], second[label]) for number, label in enumerate(common_labels)
+            ),
+            invariants=(
+                self._build_same_effect(),
+                self._build_allows("second_allows", 0),
+                self._build_allows("first_allows", 1),
+            ),
             witnesses=(),
-            initial=tuple((*first_state, *second_state, 0) for first_state, second_state in self._starts()),
+            initial=tuple(
+                (*first_state, *second_state, 0) for first_state, second_state in self._pair_initial_states()
+            ),
         )
 
     @property
@@ -144,14 +152,14 @@ class Product:
 
     # Making the pair
 
-    def _starts(self) -> Iterator[tuple[State, State]]:
+    def _pair_initial_states(self) -> Iterator[tuple[State, State]]:
         """Pairs of initial states that agree. Raises `UsageError` if one agrees with several: it would have to go with
         all of them at once."""
         pairs = [
             (first_state, second_state)
             for first_state in self.first.initial
             for second_state in self.second.initial
-            if self._agree(first_state, second_state)
+            if self._has_equal_shared_cells(first_state, second_state)
         ]
         if any(len({pair[which] for pair in pairs}) < len(pairs) for which in (0, 1)):
             raise UsageError(
@@ -159,71 +167,73 @@ class Product:
             )
         return iter(pairs)
 
-    def _agree(self, first_state: State, second_state: State) -> bool:
+    def _has_equal_shared_cells(self, first_state: State, second_state: State) -> bool:
         return all(
             first_state[first_cell] == second_state[second_cell] for first_cell, second_cell in self.shared.items()
         )
 
     @property
-    def _apart(self) -> Expr:
+    def _apart_flag(self) -> Expr:
         return ex.read(len(self.first.cells) + len(self.second.cells), BOOL, 0, 1)
 
     @cached_property
-    def _moved(self) -> Mapping[Expr, Expr]:
+    def _shifted_expressions(self) -> Mapping[Expr, Expr]:
         """The second protocol's expressions, renumbered because its cells follow those of the first."""
         parts = (part for step in self.second.steps for part in step.expressions())
         reads = (cell.read() for cell in self.second.cells)
         return ex.shifted((*parts, *reads), len(self.first.cells))
 
-    def _step(self, number: int, first_step: Step, second_step: Step) -> Step:
+    def _combine_steps(self, number: int, first_step: Step, second_step: Step) -> Step:
         size = len(self.first.cells)
-        second_guard = [Condition(self._moved[condition.expr], condition.place) for condition in second_step.guard]
+        second_guard = [
+            Condition(self._shifted_expressions[condition.expr], condition.place) for condition in second_step.guard
+        ]
         updates = [
-            Update(update.cell + size, self._moved[update.value], update.place, update.proved)
+            Update(update.cell + size, self._shifted_expressions[update.value], update.place, update.proved)
             for update in second_step.updates
         ]
-        differs = self._differs(first_step, second_step)
+        differs = self._build_disagreement(first_step, second_step)
         flag_updates = []
         if differs is not ex.FALSE:
-            flag_updates.append(Update(self._apart.value, differs, None, proved=True))
-        not_apart = Condition(ex.negate(self._apart), None)
+            flag_updates.append(Update(self._apart_flag.value, differs, None, proved=True))
+        not_apart = Condition(ex.negate(self._apart_flag), None)
         guard = (not_apart, *first_step.guard, *second_guard)
         return Step(number, str(number), (), guard, (*first_step.updates, *updates, *flag_updates))
 
-    def _differs(self, first_step: Step, second_step: Step) -> Expr:
+    def _build_disagreement(self, first_step: Step, second_step: Step) -> Expr:
         """Whether the two steps leave a shared cell with two values."""
         first_updates = {update.cell: update.value for update in first_step.updates}
-        second_updates = {update.cell: self._moved[update.value] for update in second_step.updates}
+        second_updates = {update.cell: self._shifted_expressions[update.value] for update in second_step.updates}
         pairs = [
             (
                 first_updates.get(first_cell, self.first.cells[first_cell].read()),
-                second_updates.get(second_cell, self._moved[self.second.cells[second_cell].read()]),
+                second_updates.get(second_cell, self._shifted_expressions[self.second.cells[second_cell].read()]),
             )
             for first_cell, second_cell in self.shared.items()
             if first_cell in first_updates or second_cell in second_updates
         ]
         return ex.disjunction(ex.negate(ex.equal(first_value, second_value)) for first_value, second_value in pairs)
 
-    def _same_effect(self) -> Predicate:
-        return _predicate("same_effect", ex.negate(self._apart))
+    def _build_same_effect(self) -> Predicate:
+        return _make_predicate("same_effect", ex.negate(self._apart_flag))
 
-    def _allows(self, name: str, which: int) -> Predicate:
+    def _build_allows(self, name: str, which: int) -> Predicate:
         """Every step that one of the two (0, 1) can take can be taken by the other, as long as they are together."""
         allowed_steps = self.steps[which]
         other_steps = self.steps[1 - which]
         parts = []
         for label, step in allowed_steps.items():
-            guard = self._guard(step, which)
-            other_guard = self._guard(other_steps[label], 1 - which) if label in other_steps else ex.FALSE
-            parts.append(ex.disjunction((self._apart, ex.negate(guard), other_guard)))
-        return _predicate(name, ex.conjunction(parts))
+            guard = self._build_guard(step, which)
+            other_guard = self._build_guard(other_steps[label], 1 - which) if label in other_steps else ex.FALSE
+            parts.append(ex.disjunction((self._apart_flag, ex.negate(guard), other_guard)))
+        return _make_predicate(name, ex.conjunction(parts))
 
-    def _guard(self, step: Step, which: int) -> Expr:
+    def _build_guard(self, step: Step, which: int) -> Expr:
         parts = [condition.expr for condition in step.guard]
-        return ex.conjunction(self._moved[part] if which else part for part in parts)
+        return ex.conjunction(self._shifted_expressions[part] if which else part for part in parts)
 
 
-def _by_label(protocol: Protocol) -> dict[Label, Step]:
+def _index_steps_by_label(protocol: Protocol) -> dict[Label, Step]:
     return {label_of(protocol, step): step for step in protocol.steps}
 
 
@@ -236,16 +246,18 @@ def label_of(protocol: Protocol, step: Step) -> Label:
     return step.action, tuple((name, tuple(value) if isinstance(value, list) else value) for name, value in arguments)
 
 
-def _field(cell: Cell) -> str:
+def _name_field(cell: Cell) -> str:
     """Return a cell's path without its keys, so that the same field of all replicas has one name."""
     return ".".join(part.name if isinstance(part, Field) else type(part).__name__ for part in cell.path.parts)
 
 
-def _mean_the_same(first_domain: Scalar, other: Scalar) -> bool:
+def _has_same_encoding(first_domain: Scalar, second_domain: Scalar) -> bool:
     """Whether equal codes are equal values."""
-    codes = set(first_domain.codes()) & set(other.codes())
-    return first_domain.sort == other.sort and all(first_domain.to_json(code) == other.to_json(code) for code in codes)
+    codes = set(first_domain.codes()) & set(second_domain.codes())
+    return first_domain.sort == second_domain.sort and all(
+        first_domain.to_json(code) == second_domain.to_json(code) for code in codes
+    )
 
 
-def _predicate(name: str, expr: Expr) -> Predicate:
+def _make_predicate(name: str, expr: Expr) -> Predicate:
     return Predicate(name, Formula(Shape.ATOM, expr), None, "")

@@ -54,64 +54,74 @@ def all_shortest(
     depth = first_level(search, invariant)
     observer.phase("walking back")
     advice = "Export one trace" if up_to_renaming else "Draw fewer with --up-to-renaming"
-    builder = _Drawn(protocol, most, advice, lambda state: search.packed_representative(search.packing.pack(state)))
-    final_states = builder.draw(kept_levels(prepared, search))
+    builder = _GraphBuilder(
+        protocol, most, advice, lambda state: search.packed_representative(search.packing.pack(state))
+    )
+    final_states = builder.add_levels(kept_levels(prepared, search))
     if up_to_renaming:
-        builder.keep_ways_to(_one_of_each(final_states, trace.states[-1], builder.representative))
+        builder.keep_paths_to(_pick_one_per_orbit(final_states, trace.states[-1], builder.representative))
     builder.number_steps_of(trace)
-    return builder.graph(_title(invariant, about, depth - 1, up_to_renaming))
+    return builder.build_graph(_format_title(invariant, about, depth - 1, up_to_renaming))
 
 
-def _title(invariant: str, about: str, steps: int, up_to_renaming: bool) -> str:
+def _format_title(invariant: str, about: str, steps: int, up_to_renaming: bool) -> str:
     names = " up to renaming" if up_to_renaming else ""
     return f"All shortest counterexamples of {invariant} in {about}{names}: {steps_text(steps)}."
 
 
-def _one_of_each(ends: list[State], preferred: State, representative: Callable[[State], Words]) -> list[State]:
-    state_by_orbit = {representative(state): state for state in reversed(ends)}
-    if preferred in ends:
+def _pick_one_per_orbit(
+    final_states: list[State], preferred: State, representative: Callable[[State], Words]
+) -> list[State]:
+    state_by_orbit = {representative(state): state for state in reversed(final_states)}
+    if preferred in final_states:
         state_by_orbit[representative(preferred)] = preferred
     return list(state_by_orbit.values())
 
 
 @dataclass(slots=True)
-class _Drawn:
+class _GraphBuilder:
     """Real states and steps, met going forwards over levels of representatives."""
 
     protocol: Protocol
-    most: int
-    instead: str
+    max_states: int
+    advice_if_too_large: str
     representative: Callable[[State], Words]
-    numbers: dict[State, int] = field(default_factory=dict)
+    node_numbers: dict[State, int] = field(default_factory=dict)
     edges: list[Edge] = field(default_factory=list)
 
-    def draw(self, kept: list[set[Words]]) -> list[State]:
+    def add_levels(self, relevant_levels: list[set[Words]]) -> list[State]:
         """Add the paths through the representatives that lead to a violation, and return their final states."""
-        level = [state for state in dict.fromkeys(self.protocol.initial) if self.representative(state) in kept[0]]
+        level = [
+            state for state in dict.fromkeys(self.protocol.initial) if self.representative(state) in relevant_levels[0]
+        ]
         for state in level:
-            self._number(state)
-        for next_level in kept[1:]:
-            level = list(dict.fromkeys(successor for state in level for successor in self._steps(state, next_level)))
+            self._add_node(state)
+        for next_level in relevant_levels[1:]:
+            level = list(
+                dict.fromkeys(successor for state in level for successor in self._add_edges_from(state, next_level))
+            )
         if not level:
             raise InternalError("the evaluator finds no counterexample where the search found one")
         return level
 
-    def _steps(self, state: State, next_level: set[Words]) -> Iterator[State]:
+    def _add_edges_from(self, state: State, next_level: set[Words]) -> Iterator[State]:
         for step, successor in successors(self.protocol, state):
             if self.representative(successor) in next_level:
-                self.edges.append(Edge(self.numbers[state], self._number(successor), step))
+                self.edges.append(Edge(self.node_numbers[state], self._add_node(successor), step))
                 yield successor
 
-    def _number(self, state: State) -> int:
-        if state not in self.numbers:
-            if len(self.numbers) == self.most:
-                raise too_large(f"all shortest counterexamples have more than {self.most:,} states", self.instead)
-            self.numbers[state] = len(self.numbers)
-        return self.numbers[state]
+    def _add_node(self, state: State) -> int:
+        if state not in self.node_numbers:
+            if len(self.node_numbers) == self.max_states:
+                raise too_large(
+                    f"all shortest counterexamples have more than {self.max_states:,} states", self.advice_if_too_large
+                )
+            self.node_numbers[state] = len(self.node_numbers)
+        return self.node_numbers[state]
 
-    def keep_ways_to(self, ends: list[State]) -> None:
+    def keep_paths_to(self, final_states: list[State]) -> None:
         """Forget what does not lead to one of these states."""
-        ancestors = {self.numbers[state] for state in ends}
+        ancestors = {self.node_numbers[state] for state in final_states}
         for edge in reversed(self.edges):  # edges are ordered by level, so one backward pass is enough
             if edge.target in ancestors:
                 ancestors.add(edge.source)
@@ -121,18 +131,20 @@ class _Drawn:
             for edge in self.edges
             if edge.target in ancestors
         ]
-        self.numbers = {state: new_numbers[number] for state, number in self.numbers.items() if number in ancestors}
+        self.node_numbers = {
+            state: new_numbers[number] for state, number in self.node_numbers.items() if number in ancestors
+        }
 
     def number_steps_of(self, trace: Trace) -> None:
         """Number the steps of the reported trace, so that it can be found among the others."""
         numbers = {
-            (self.numbers.get(state), step.number): position
+            (self.node_numbers.get(state), step.number): position
             for position, (state, step) in enumerate(zip(trace.states, trace.steps, strict=False), start=1)
         }
         self.edges = [replace(edge, number=numbers.get((edge.source, edge.step.number))) for edge in self.edges]
 
-    def graph(self, title: str) -> StateGraph:
+    def build_graph(self, title: str) -> StateGraph:
         invariants = self.protocol.invariants
         initial = self.protocol.initial
-        nodes = (node_of(self.protocol, state, invariants, None, state in initial) for state in self.numbers)
+        nodes = (node_of(self.protocol, state, invariants, None, state in initial) for state in self.node_numbers)
         return StateGraph(self.protocol, title, tuple(nodes), tuple(self.edges))

@@ -49,7 +49,7 @@ class _Undecided(UsageError):
 
 
 @dataclass(slots=True)
-class _Shrinking:
+class _Shrinker:
     spec: Spec
     violated: dict[str, int]
     options: Options
@@ -57,22 +57,22 @@ class _Shrinking:
     restored: list[Change] = field(default_factory=list)
     checked: int = 0
     undecided: dict[Change, None] = field(default_factory=dict)
-    refuted: set[ProtocolSource] = field(default_factory=set)
+    rejected_sources: set[ProtocolSource] = field(default_factory=set)
 
     def run(self) -> None:
         """Start again after each accepted change, since it may make a rejected change possible."""
-        while any(self._accepts(change, spec) for change, spec in self._candidates()):
+        while any(self._try_candidate(change, spec) for change, spec in self._generate_candidates()):
             pass
 
-    def _candidates(self) -> Iterator[tuple[Change, Spec]]:
+    def _generate_candidates(self) -> Iterator[tuple[Change, Spec]]:
         """Rules first: with safer ones there is less to explore."""
         for name, rule in self.spec.features.items():
-            yield from self._changed(Change(name, rule, self.spec.safe_features()[name]))
+            yield from self._apply_change(Change(name, rule, self.spec.safe_features()[name]))
         for name, value in self.spec.used_bounds().items():
             for lower in range(value):
-                yield from self._changed(Change(name, value, lower))
+                yield from self._apply_change(Change(name, value, lower))
 
-    def _changed(self, change: Change) -> Iterator[tuple[Change, Spec]]:
+    def _apply_change(self, change: Change) -> Iterator[tuple[Change, Spec]]:
         """The spec with one change, unless that is impossible."""
         try:
             if isinstance(change.after, str):
@@ -82,15 +82,15 @@ class _Shrinking:
         except (UsageError, ModelError):  # rules that do not go together, a bound of 0
             return
 
-    def _accepts(self, change: Change, candidate: Spec) -> bool:
+    def _try_candidate(self, change: Change, candidate: Spec) -> bool:
         key = candidate.protocol_source
-        if key in self.refuted:
+        if key in self.rejected_sources:
             return False
         self.observer.spec(f"{change.name} = {change.after}")
         self.checked += 1
-        violated, conclusive = _violated(candidate, tuple(self.violated), self.options, self.observer)
+        violated, conclusive = _check_candidate(candidate, tuple(self.violated), self.options, self.observer)
         if violated is None:
-            self.refuted.add(key)
+            self.rejected_sources.add(key)
             if not conclusive:
                 self.undecided[change] = None
             return False
@@ -113,9 +113,9 @@ def shrink(
     start = replace(spec.changed(invariants=tuple(invariants) or None).relative_to_safe(), reachable=(), sweep={})
     start = replace(start, expect={})  # a listed run need not be a shortest one
     observer.spec(spec.name)
-    violated = _first(start, invariants, options, observer)
+    violated = _find_initial_violations(start, invariants, options, observer)
     start = start.changed(invariants=tuple(violated))
-    shrinker = _Shrinking(start, violated, options, observer)
+    shrinker = _Shrinker(start, violated, options, observer)
     shrinker.run()
     old_bounds = start.used_bounds()
     new_bounds = shrinker.spec.used_bounds()
@@ -124,26 +124,30 @@ def shrink(
         for name in new_bounds
         if name in old_bounds and old_bounds[name] != new_bounds[name]
     )
-    undecided = tuple(change for change in shrinker.undecided if change.before in _now(shrinker.spec, change.name))
+    undecided = tuple(
+        change for change in shrinker.undecided if change.before in _get_current_values(shrinker.spec, change.name)
+    )
     return Shrunk(
         spec, shrinker.spec, shrinker.violated, tuple(shrinker.restored), lowered, shrinker.checked, undecided
     )
 
 
-def _now(spec: Spec, name: str) -> tuple[str | int | None, ...]:
+def _get_current_values(spec: Spec, name: str) -> tuple[str | int | None, ...]:
     return spec.all_features().get(name), spec.used_bounds().get(name)
 
 
-def _first(spec: Spec, wanted: Sequence[str], options: Options, observer: Observer) -> dict[str, int]:
+def _find_initial_violations(
+    spec: Spec, requested_names: Sequence[str], options: Options, observer: Observer
+) -> dict[str, int]:
     """What the spec violates to begin with, and in how many steps."""
     outcome = check(spec, options, observer)
     if outcome.was_interrupted:
         raise KeyboardInterrupt
     violated = {invariant.name: invariant.steps for invariant in outcome.invariants if invariant.steps is not None}
-    unviolated_names = [name for name in (wanted or spec.invariants) if name not in violated]
-    if not violated or (wanted and unviolated_names):
+    unviolated_names = [name for name in (requested_names or spec.invariants) if name not in violated]
+    if not violated or (requested_names and unviolated_names):
         holding = [invariant.name for invariant in outcome.invariants if invariant.verdict is Verdict.HOLDS]
-        if holding and (wanted or len(holding) == len(unviolated_names)):
+        if holding and (requested_names or len(holding) == len(unviolated_names)):
             raise UsageError(f"{holding[0]} is not violated in {spec.name}, so there is nothing to shrink")
         why = " ".join(reason.text for reason in outcome.reasons).rstrip(".")
         raise _Undecided(
@@ -152,7 +156,7 @@ def _first(spec: Spec, wanted: Sequence[str], options: Options, observer: Observ
     return violated
 
 
-def _violated(
+def _check_candidate(
     spec: Spec, invariants: tuple[str, ...], options: Options, observer: Observer
 ) -> tuple[dict[str, int] | None, bool]:
     """Return the counterexamples' lengths, or None unless all invariants are violated, and whether that is certain."""

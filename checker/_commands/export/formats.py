@@ -48,80 +48,80 @@ class Format:
     honours: tuple[str, ...] = ()
 
 
-def _title(stored: StoredTrace) -> str:
+def _format_title(stored: StoredTrace) -> str:
     return heading([stored.trace], stored.spec.name)
 
 
-def _graph_of(stored: StoredTrace, options: ExportOptions) -> StateGraph:
+def _build_graph(stored: StoredTrace, options: ExportOptions) -> StateGraph:
     from tidegauge.checker._commands.export.state_graph import of_trace
 
-    return options.shortest or of_trace(stored.trace, _title(stored), options.choices, messages=options.messages)
+    return options.shortest or of_trace(stored.trace, _format_title(stored), options.choices, messages=options.messages)
 
 
-def _dot(stored: StoredTrace, options: ExportOptions) -> str:
+def _write_dot(stored: StoredTrace, options: ExportOptions) -> str:
     from tidegauge.checker._commands.export.graph import dot
 
-    return dot(_graph_of(stored, options))
+    return dot(_build_graph(stored, options))
 
 
-def _graphml(stored: StoredTrace, options: ExportOptions) -> str:
+def _write_graphml(stored: StoredTrace, options: ExportOptions) -> str:
     from tidegauge.checker._commands.export.graph import graphml
 
-    return graphml(_graph_of(stored, options))
+    return graphml(_build_graph(stored, options))
 
 
-def _mermaid(stored: StoredTrace, _options: ExportOptions) -> str:
+def _write_mermaid(stored: StoredTrace, _options: ExportOptions) -> str:
     from tidegauge.checker._commands.export.mermaid import mermaid
 
-    return mermaid(stored.trace, _title(stored))
+    return mermaid(stored.trace, _format_title(stored))
 
 
-def _itf(stored: StoredTrace, options: ExportOptions) -> str:
+def _write_itf(stored: StoredTrace, options: ExportOptions) -> str:
     from tidegauge.checker._commands.export.itf import itf
 
-    return itf(stored.trace, stored.spec.name, _title(stored), options.mbt)
+    return itf(stored.trace, stored.spec.name, _format_title(stored), options.mbt)
 
 
-def _json(stored: StoredTrace, _options: ExportOptions) -> str:
+def _write_json(stored: StoredTrace, _options: ExportOptions) -> str:
     return render(stored.trace, stored.spec)
 
 
-def _svg(stored: StoredTrace, options: ExportOptions) -> str:
+def _write_svg(stored: StoredTrace, options: ExportOptions) -> str:
     from tidegauge.checker._commands.export.svg import svg
 
     return svg(stored, panels=options.panels)
 
 
-def _html(stored: StoredTrace, _options: ExportOptions) -> str:
+def _write_html(stored: StoredTrace, _options: ExportOptions) -> str:
     from tidegauge.checker._commands.export.page import page
 
     return page(stored)
 
 
 FORMATS: Final[dict[str, Format]] = {
-    "dot": Format("Graphviz", _dot, (".dot", ".gv"), (CHOICES, ALL_SHORTEST, WITH_MESSAGES)),
-    "graphml": Format("yEd, Gephi, networkx", _graphml, (".graphml",), (CHOICES, ALL_SHORTEST, WITH_MESSAGES)),
-    "mermaid": Format("a sequence diagram for Markdown", _mermaid, (".mmd", ".mermaid")),
-    "itf": Format("Apalache's and Quint's traces", _itf, (".itf.json",), (MBT,)),
-    "json": Format("the trace, replayed on the current model", _json, (".json",)),
-    "svg": Format("one picture", _svg, (".svg",), (WITH_PANELS,)),
-    "html": Format("a page to step through", _html, (".html", ".htm")),
+    "dot": Format("Graphviz", _write_dot, (".dot", ".gv"), (CHOICES, ALL_SHORTEST, WITH_MESSAGES)),
+    "graphml": Format("yEd, Gephi, networkx", _write_graphml, (".graphml",), (CHOICES, ALL_SHORTEST, WITH_MESSAGES)),
+    "mermaid": Format("a sequence diagram for Markdown", _write_mermaid, (".mmd", ".mermaid")),
+    "itf": Format("Apalache's and Quint's traces", _write_itf, (".itf.json",), (MBT,)),
+    "json": Format("the trace, replayed on the current model", _write_json, (".json",)),
+    "svg": Format("one picture", _write_svg, (".svg",), (WITH_PANELS,)),
+    "html": Format("a page to step through", _write_html, (".html", ".htm")),
 }
 
 
-def _whole_dot(graph: StateGraph) -> str:
+def _write_graph_as_dot(graph: StateGraph) -> str:
     from tidegauge.checker._commands.export.graph import dot
 
     return dot(graph)
 
 
-def _whole_graphml(graph: StateGraph) -> str:
+def _write_graph_as_graphml(graph: StateGraph) -> str:
     from tidegauge.checker._commands.export.graph import graphml
 
     return graphml(graph)
 
 
-def _whole_jsonl(graph: StateGraph) -> str:
+def _write_graph_as_jsonl(graph: StateGraph) -> str:
     from tidegauge.checker._commands.export.jsonl import jsonl
 
     return jsonl(graph)
@@ -129,9 +129,9 @@ def _whole_jsonl(graph: StateGraph) -> str:
 
 #: What a graph of all reachable states can be written as.
 GRAPH_FORMATS: Final[dict[str, Callable[[StateGraph], str]]] = {
-    "dot": _whole_dot,
-    "graphml": _whole_graphml,
-    "jsonl": _whole_jsonl,
+    "dot": _write_graph_as_dot,
+    "graphml": _write_graph_as_graphml,
+    "jsonl": _write_graph_as_jsonl,
 }
 
 

@@ -47,13 +47,13 @@ def document(size: tuple[int, int], title: str, description: str, elements: Iter
     return (
         f'<svg xmlns="http://www.w3.org/2000/svg" xmlns:xlink="http://www.w3.org/1999/xlink" width="{width}" '
         f'height="{height}" viewBox="0 0 {width} {height}" role="img" font-family="{FONT}">\n'
-        f"{_dark_style()}\n<title>{xml(title)}</title>\n"
-        f"<desc>{xml(description)}</desc>\n"
+        f"{_build_dark_style()}\n<title>{escape_xml(title)}</title>\n"
+        f"<desc>{escape_xml(description)}</desc>\n"
         f'<rect width="{width}" height="{height}" fill="{PAPER}"/>\n{body}\n</svg>\n'
     )
 
 
-def _dark_style() -> str:
+def _build_dark_style() -> str:
     """Return a style sheet that swaps the colours if the viewer prefers dark mode."""
     rules = (
         f'[{attribute}="{light}"]{{{attribute}:{dark}}}'
@@ -69,17 +69,18 @@ def label(
     attributes = f'font-size="{size}" fill="{colour}"'
     attributes += "" if weight == "normal" else f' font-weight="{weight}"'
     attributes += "" if anchor == "start" else f' text-anchor="{anchor}"'
-    return f'<text x="{x}" y="{y}" {attributes}>{_linked(text)}</text>'
+    return f'<text x="{x}" y="{y}" {attributes}>{_link_citations(text)}</text>'
 
 
-def _linked(text: str) -> str:
+def _link_citations(text: str) -> str:
     """Escape the text, and turn each source that it cites into a link."""
     return "".join(
-        f'<a xlink:href="{escape(url)}">{xml(piece)}</a>' if url else xml(piece) for piece, url in pieces(text)
+        f'<a xlink:href="{escape(url)}">{escape_xml(piece)}</a>' if url else escape_xml(piece)
+        for piece, url in pieces(text)
     )
 
 
-def xml(text: str) -> str:
+def escape_xml(text: str) -> str:
     """Text as XML has it: escaped, and without the control characters that XML cannot hold."""
     return escape(printable(text).replace("\n", " "))
 

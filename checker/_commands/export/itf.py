@@ -73,9 +73,9 @@ class _Writer:
         return self.trace.protocol
 
     def document(self, about: str, description: str) -> dict[str, Any]:
-        types = {name: self._type(domain) for name, domain in self.protocol.variables.items()}
+        types = {name: self._format_type(domain) for name, domain in self.protocol.variables.items()}
         if self.mbt:
-            types.update({TAKEN: "Str", PICKS: self._picks_type()})
+            types.update({TAKEN: "Str", PICKS: self._format_picks_type()})
         return {
             "#meta": {
                 "format": "ITF",
@@ -86,22 +86,22 @@ class _Writer:
                 "varTypes": types,
             },
             "vars": list(types),
-            "states": list(self._states())[: self._length],
+            "states": list(self._encode_states())[: self._state_count],
             **({} if self.trace.loop is None else {"loop": self.trace.loop}),
         }
 
     @property
-    def _length(self) -> int:
+    def _state_count(self) -> int:
         """A lasso's last state is the one that it comes back to, which is written once."""
         has_cycle = self.trace.loop is not None and self.trace.loop < len(self.trace.steps)
         return len(self.trace.steps) if has_cycle else len(self.trace.states)
 
-    def _states(self) -> Iterator[dict[str, Any]]:
+    def _encode_states(self) -> Iterator[dict[str, Any]]:
         steps: tuple[Step | None, ...] = (None, *self.trace.steps)
         sentences = ("", *self.trace.sentences())
         for index, (step, sentence, state) in enumerate(zip(steps, sentences, self.trace.states, strict=True)):
             meta = {"index": index, **(self._step_meta(step, sentence) if step else {})}
-            yield {"#meta": meta, **self._values(state), **(self._choice(step) if self.mbt else {})}
+            yield {"#meta": meta, **self._values(state), **(self._encode_choice(step) if self.mbt else {})}
 
     def _step_meta(self, step: Step, sentence: str) -> dict[str, Any]:
         if self.mbt:  # Quint Connect takes only strings here, and the parameters are in the picks
@@ -110,33 +110,37 @@ class _Writer:
 
     def _arguments(self, step: Step) -> dict[str, Any]:
         parameters = self.protocol.action_named[step.action].parameters
-        return {p.name: self._scalar(p.domain, code) for p, code in zip(parameters, step.arguments, strict=True)}
+        return {p.name: self._encode_scalar(p.domain, code) for p, code in zip(parameters, step.arguments, strict=True)}
 
     # Values
 
     def _values(self, state: State) -> dict[str, Any]:
         codes = iter(state)
-        return {name: self._value(domain, codes) for name, domain in self.protocol.variables.items()}
+        return {name: self._encode_value(domain, codes) for name, domain in self.protocol.variables.items()}
 
-    def _value(self, domain: Domain, codes: Iterator[int]) -> Any:
+    def _encode_value(self, domain: Domain, codes: Iterator[int]) -> Any:
         """Encode one value, consuming its integer codes from the flat state."""
         match domain:
             case Messages(_kinds=kinds):
-                return {name: self._messages(kind, codes) for name, kind in kinds.items()}
+                return {name: self._encode_messages(kind, codes) for name, kind in kinds.items()}
             case Record(fields=fields):
-                return {name: self._value(part, codes) for name, part in fields.items()}
+                return {name: self._encode_value(part, codes) for name, part in fields.items()}
             case Map(key, value):
-                return {"#map": [[self._scalar(key, code), self._value(value, codes)] for code in key.codes()]}
+                return {
+                    "#map": [[self._encode_scalar(key, code), self._encode_value(value, codes)] for code in key.codes()]
+                }
             case Set(element):
-                return {"#set": [self._scalar(element, code) for code in element.codes() if next(codes)]}
+                return {"#set": [self._encode_scalar(element, code) for code in element.codes() if next(codes)]}
             case Sequence(element, capacity):
-                return self._elements(element, next(codes), [next(codes) for _ in range(capacity * _cells(element))])
+                return self._encode_elements(
+                    element, next(codes), [next(codes) for _ in range(capacity * _count_scalars(element))]
+                )
             case Scalar():
-                return self._scalar(domain, next(codes))
+                return self._encode_scalar(domain, next(codes))
 
-    def _messages(self, kind: Kind, codes: Iterator[int]) -> Any:
+    def _encode_messages(self, kind: Kind, codes: Iterator[int]) -> Any:
         in_flight = [
-            (self._value(kind.record, iter(slot.codes)), _integer(slot.copies))
+            (self._encode_value(kind.record, iter(slot.codes)), _encode_integer(slot.copies))
             for slot in kind.slots(codes)
             if slot.copies
         ]
@@ -146,65 +150,73 @@ class _Writer:
             {"#map": list(map(list, in_flight))} if kind.most > 1 else {"#set": [message for message, _ in in_flight]}
         )
 
-    def _elements(self, element: Domain, length: int, codes: list[int]) -> list[Any]:
-        width = _cells(element)
-        return [self._value(element, iter(codes[index * width : (index + 1) * width])) for index in range(length)]
+    def _encode_elements(self, element: Domain, length: int, codes: list[int]) -> list[Any]:
+        width = _count_scalars(element)
+        return [
+            self._encode_value(element, iter(codes[index * width : (index + 1) * width])) for index in range(length)
+        ]
 
-    def _scalar(self, domain: Scalar, code: int) -> Any:
+    def _encode_scalar(self, domain: Scalar, code: int) -> Any:
         match domain:
             case Option(inner) if self.mbt:
-                return NONE if code == domain.none else _some(self._scalar(inner, code))
+                return NONE if code == domain.none else _encode_some(self._encode_scalar(inner, code))
             case Option(inner) if code == domain.none:
-                return _integer(code) if isinstance(inner, Range) else _none_beside(inner)
+                return _encode_integer(code) if isinstance(inner, Range) else _choose_name_for_none(inner)
             case Option(inner):
-                return self._scalar(inner, code)
+                return self._encode_scalar(inner, code)
             case Subsets(element):
-                return {"#set": [self._scalar(element, member) for member in domain.members_of(code)]}
+                return {"#set": [self._encode_scalar(element, member) for member in domain.members_of(code)]}
             case Range():
-                return _integer(code)
+                return _encode_integer(code)
             case _:
                 return domain.to_json(code)
 
     # Types, in the notation of Apalache's type system 1.2
 
-    def _type(self, domain: Domain) -> str:
+    def _format_type(self, domain: Domain) -> str:
         match domain:
             case Messages(_kinds=kinds):
-                return "{ " + ", ".join(f"{name}: {self._kind_type(kind)}" for name, kind in kinds.items()) + " }"
+                return (
+                    "{ "
+                    + ", ".join(f"{name}: {self._format_message_type(kind)}" for name, kind in kinds.items())
+                    + " }"
+                )
             case Record(fields=fields):
-                return "{ " + ", ".join(f"{name}: {self._type(part)}" for name, part in fields.items()) + " }"
+                return "{ " + ", ".join(f"{name}: {self._format_type(part)}" for name, part in fields.items()) + " }"
             case Map(key, value):
-                return f"({self._type(key)} -> {self._type(value)})"
+                return f"({self._format_type(key)} -> {self._format_type(value)})"
             case Set(element) | Subsets(element):
-                return f"Set({self._type(element)})"
+                return f"Set({self._format_type(element)})"
             case Sequence(element):
-                return f"Seq({self._type(element)})"
+                return f"Seq({self._format_type(element)})"
             case Option(inner) if self.mbt:
-                return self._option_type(inner)
+                return self._format_option_type(inner)
             case Scalar():
                 return {"bool": "Bool", "int": "Int"}.get(domain.sort, "Str")
 
-    def _kind_type(self, kind: Kind) -> str:
-        message = self._type(kind.record)
+    def _format_message_type(self, kind: Kind) -> str:
+        message = self._format_type(kind.record)
         if kind.per_pair:
             return f"Seq({message})"
         return f"({message} -> Int)" if kind.most > 1 else f"Set({message})"
 
-    def _option_type(self, inner: Scalar) -> str:
-        return f"(Some({self._type(inner)}) | None(UNIT))"
+    def _format_option_type(self, inner: Scalar) -> str:
+        return f"(Some({self._format_type(inner)}) | None(UNIT))"
 
     # The choices, as Quint records them: every parameter of every action, most of them not picked
 
-    def _choice(self, step: Step | None) -> dict[str, Any]:
+    def _encode_choice(self, step: Step | None) -> dict[str, Any]:
         arguments = self._arguments(step) if step else {}
-        picks = {name: _some(arguments[name]) if name in arguments else NONE for name in self._all_parameters()}
+        picks = {
+            name: _encode_some(arguments[name]) if name in arguments else NONE for name in self._collect_parameters()
+        }
         return {TAKEN: step.action if step else START, PICKS: picks}
 
-    def _picks_type(self) -> str:
-        parts = (f"{name}: {self._option_type(domain)}" for name, domain in self._all_parameters().items())
+    def _format_picks_type(self) -> str:
+        parts = (f"{name}: {self._format_option_type(domain)}" for name, domain in self._collect_parameters().items())
         return "{ " + ", ".join(parts) + " }"
 
-    def _all_parameters(self) -> dict[str, Scalar]:
+    def _collect_parameters(self) -> dict[str, Scalar]:
         """Return the domain of each parameter by name. If actions share a name, the first action decides its type."""
         domains: dict[str, Scalar] = {}
         for action in self.protocol.actions:
@@ -213,15 +225,15 @@ class _Writer:
         return domains
 
 
-def _integer(number: int) -> dict[str, str]:
+def _encode_integer(number: int) -> dict[str, str]:
     return {"#bigint": str(number)}
 
 
-def _some(value: Any) -> dict[str, Any]:
+def _encode_some(value: Any) -> dict[str, Any]:
     return {"tag": "Some", "value": value}
 
 
-def _none_beside(domain: Scalar) -> str:
+def _choose_name_for_none(domain: Scalar) -> str:
     """A name for none that no member has."""
     name = "none"
     members = [domain.to_json(code) for code in domain.codes()]
@@ -230,5 +242,5 @@ def _none_beside(domain: Scalar) -> str:
     return name
 
 
-def _cells(domain: Domain) -> int:
+def _count_scalars(domain: Domain) -> int:
     return len(list(leaves(domain)))

@@ -20,27 +20,27 @@ from tidegauge.model.language.show import to_json
 
 def jsonl(graph: StateGraph) -> str:
     """Return the text of the file, for the format `jsonl` of `formats.py`."""
-    return "".join(f"{json.dumps(record, ensure_ascii=False)}\n" for record in _objects(graph))
+    return "".join(f"{json.dumps(record, ensure_ascii=False)}\n" for record in _generate_records(graph))
 
 
-def _objects(graph: StateGraph) -> Iterator[dict[str, Any]]:
+def _generate_records(graph: StateGraph) -> Iterator[dict[str, Any]]:
     yield {"kind": "graph", "title": graph.title, "states": len(graph.nodes), "steps": len(graph.edges)}
-    yield from (_state(graph, node_index, node) for node_index, node in enumerate(graph.nodes))
-    yield from (_step(graph, edge) for edge in graph.edges)
+    yield from (_encode_state(graph, node_index, node) for node_index, node in enumerate(graph.nodes))
+    yield from (_encode_step(graph, edge) for edge in graph.edges)
 
 
-def _state(graph: StateGraph, place: int, node: Node) -> dict[str, Any]:
+def _encode_state(graph: StateGraph, node_index: int, node: Node) -> dict[str, Any]:
     state = None if node.state is None else to_json(graph.protocol, node.state)
     return {
         "kind": "state",
-        "id": place,
+        "id": node_index,
         "initial": node.is_initial,
         "violates": list(node.broken),
         "state": state,
     }
 
 
-def _step(graph: StateGraph, edge: Edge) -> dict[str, Any]:
+def _encode_step(graph: StateGraph, edge: Edge) -> dict[str, Any]:
     return {
         "kind": "step",
         "source": edge.source,

@@ -24,17 +24,17 @@ def node_label(graph: StateGraph, place: int) -> list[str]:
         title.append("initial state" if node.is_initial else f"state {place}")
     change_lines = []
     if node.since and node.state:
-        change_lines = _changes(graph, node.since, node.state)
+        change_lines = _list_changes(graph, node.since, node.state)
     return [*title, *(line for remark in node.remarks for line in wrap(remark, LINE)), *change_lines]
 
 
-def _changes(graph: StateGraph, before: State, after: State) -> list[str]:
-    lines = [f"{change.path}: {_news(graph, change)}" for change in differences(graph.protocol, before, after)]
+def _list_changes(graph: StateGraph, before: State, after: State) -> list[str]:
+    lines = [f"{change.path}: {_format_change(graph, change)}" for change in differences(graph.protocol, before, after)]
     excess = len(lines) - MOST_CHANGES
     return lines if excess < 2 else [*lines[:MOST_CHANGES], f"({excess} more changes)"]
 
 
-def _news(graph: StateGraph, change: Change) -> str:
+def _format_change(graph: StateGraph, change: Change) -> str:
     """Omit the old value in a graph of all reachable states, where it need not be that of a predecessor."""
     return change.after if graph.is_whole else f"{change.before} → {change.after}"
 

@@ -23,7 +23,9 @@ EMPTY: Final = "#160;"
 NAMELESS: Final = "state"  # the participant for notes if the protocol names none
 
 _PLAIN_NAME: Final = re.compile(r"[A-Za-z][A-Za-z0-9]*")
-_ODD: Final = re.compile(r"""[^\w .,:()\[\]{}=+*/!?|'→-]|:(?! )|(?<=wrap):""")  # `wrap:` is a command to Mermaid
+_UNSAFE_CHARACTER: Final = re.compile(
+    r"""[^\w .,:()\[\]{}=+*/!?|'→-]|:(?! )|(?<=wrap):"""
+)  # `wrap:` is a command to Mermaid
 _RESERVED: Final = re.compile(
     "activate|actor|and|alt|as|autonumber|box|break|create|critical|deactivate|destroy|details|else|end|link|links|loop"
     "|note|off|opt|option|over|par|participant|properties|rect|title|acctitle|accdescr|sequencediagram",
@@ -33,7 +35,7 @@ _RESERVED: Final = re.compile(
 
 def mermaid(trace: Trace, title: str) -> str:
     """The diagram, under a title."""
-    return "\n".join(_Diagram(trace).lines(title)) + "\n"
+    return "\n".join(_Diagram(trace).render_lines(title)) + "\n"
 
 
 class _Diagram:
@@ -46,66 +48,66 @@ class _Diagram:
         for flight in declared_flights(trace)[0]:  # Mermaid's arrows take no time, so each is drawn where it ends
             if flight.ended and not flight.is_lost:
                 self._steps[flight.ended - 1] = (flight.message, *self._steps[flight.ended - 1])
-        participants = _participants(trace.protocol, [element for step in self._steps for element in step])
-        self._ids = {name: _id(name, index) for index, name in enumerate(participants)}
+        participants = _order_participants(trace.protocol, [element for step in self._steps for element in step])
+        self._ids = {name: _make_identifier(name, index) for index, name in enumerate(participants)}
 
-    def lines(self, title: str) -> Iterator[str]:
+    def render_lines(self, title: str) -> Iterator[str]:
         yield "sequenceDiagram"
-        yield f"    accTitle: {_text(title)}"
+        yield f"    accTitle: {_escape_text(title)}"
         for name, identity in self._ids.items():
-            yield f"    participant {identity}" + ("" if identity == name else f" as {_text(name)}")
-        yield f"    Note over {self._span(())}: {_wrapped(title, WIDE_LINE)}"  # a title would be cut off
+            yield f"    participant {identity}" + ("" if identity == name else f" as {_escape_text(name)}")
+        yield f"    Note over {self._format_span(())}: {_wrap_and_escape(title, WIDE_LINE)}"  # a title would be cut off
         cause = cause_of(self._trace)
         for number, step in enumerate(self._steps, start=1):
             if self._trace.loop == number - 1:
                 yield "    loop forever"
             for index, element in enumerate(step):
-                yield f"    {self._line(element, '' if index else f'{number}. ')}"
+                yield f"    {self._render_element(element, '' if index else f'{number}. ')}"
             if cause and min(cause.step, len(self._steps)) == number:
-                yield from self._highlighted((cause.heading, *cause.texts), "230, 160, 0")
+                yield from self._render_highlight((cause.heading, *cause.texts), "230, 160, 0")
         if self._trace.loop is not None and self._trace.loop < len(self._steps):
             yield "    end"
         if self._trace.is_counterexample:
-            yield from self._violation()
+            yield from self._render_violation()
 
-    def _line(self, element: Drawn, prefix: str) -> str:
+    def _render_element(self, element: Drawn, prefix: str) -> str:
         match element:
             case Message(sender, receiver, text, is_answer):
                 arrow = "-->>" if is_answer else "->>"
-                return f"{self._ids[sender]}{arrow}{self._ids[receiver]}: {_wrapped(prefix + text)}"
+                return f"{self._ids[sender]}{arrow}{self._ids[receiver]}: {_wrap_and_escape(prefix + text)}"
             case Note(over, text):
-                return f"Note over {self._span(over)}: {_wrapped(prefix + text)}"
+                return f"Note over {self._format_span(over)}: {_wrap_and_escape(prefix + text)}"
 
-    def _span(self, over: tuple[str, ...]) -> str:
+    def _format_span(self, over: tuple[str, ...]) -> str:
         """Mermaid's notes stand over one participant, or over all from one to another."""
         names = list(self._ids)
         indices = sorted(names.index(name) for name in over) or [0, len(names) - 1]
         return ",".join(self._ids[names[index]] for index in dict.fromkeys((indices[0], indices[-1])))
 
-    def _violation(self) -> Iterator[str]:
+    def _render_violation(self) -> Iterator[str]:
         reason = self._trace.reason()
         notes = [f"{self._trace.predicate.name} is violated", *filter(None, (self._trace.ending,))]
         if reason.bindings:
             notes.append(f"fails for {reason.bindings_text}")
-        yield from self._highlighted(notes, "200, 40, 30")
+        yield from self._render_highlight(notes, "200, 40, 30")
 
-    def _highlighted(self, texts: Sequence[str], colour: str) -> Iterator[str]:
+    def _render_highlight(self, texts: Sequence[str], colour: str) -> Iterator[str]:
         yield f"    rect rgba({colour}, 0.2)"
-        yield f"    Note over {self._span(())}: {'<br/>'.join(_wrapped(text, WIDE_LINE) for text in texts)}"
+        yield f"    Note over {self._format_span(())}: {'<br/>'.join(_wrap_and_escape(text, WIDE_LINE) for text in texts)}"
         yield "    end"
 
 
-def _participants(protocol: Protocol, elements: list[Drawn]) -> list[str]:
+def _order_participants(protocol: Protocol, elements: list[Drawn]) -> list[str]:
     """Return the participants. A scalarset (a set of interchangeable names, such as the replicas) comes after the
     other participants, with all its members or none.
     """
-    mentioned_names = dict.fromkeys(name for element in elements for name in _named(element))
+    mentioned_names = dict.fromkeys(name for element in elements for name in _list_participants(element))
     members = [individuals(protocol, scalarset) for scalarset in protocol.scalarsets]
     shown_members = [name for group in members if mentioned_names.keys() & set(group) for name in group]
     return [name for name in mentioned_names if name not in shown_members] + shown_members or [NAMELESS]
 
 
-def _named(element: Drawn) -> tuple[str, ...]:
+def _list_participants(element: Drawn) -> tuple[str, ...]:
     match element:
         case Message(sender, receiver):
             return sender, receiver
@@ -113,15 +115,15 @@ def _named(element: Drawn) -> tuple[str, ...]:
             return over
 
 
-def _id(name: str, place: int) -> str:
+def _make_identifier(name: str, index: int) -> str:
     """The name itself, where Mermaid cannot take it for anything else."""
-    return name if _PLAIN_NAME.fullmatch(name) and not _RESERVED.fullmatch(name) else f"p_{place}"
+    return name if _PLAIN_NAME.fullmatch(name) and not _RESERVED.fullmatch(name) else f"p_{index}"
 
 
-def _wrapped(text: str, width: int = LINE) -> str:
-    return "<br/>".join(map(_text, wrap(text, width))) or EMPTY
+def _wrap_and_escape(text: str, width: int = LINE) -> str:
+    return "<br/>".join(map(_escape_text, wrap(text, width))) or EMPTY
 
 
-def _text(text: str) -> str:
+def _escape_text(text: str) -> str:
     """Replace whatever Mermaid or HTML might read as syntax by its character code. Mermaid allows no empty text."""
-    return _ODD.sub(lambda match: f"#{ord(match.group())};", printable(text).replace("\n", " ")) or EMPTY
+    return _UNSAFE_CHARACTER.sub(lambda match: f"#{ord(match.group())};", printable(text).replace("\n", " ")) or EMPTY

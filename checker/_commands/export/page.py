@@ -39,13 +39,15 @@ def page_of(timeline: Timeline, paragraphs: Iterable[str] = (), home: str = "") 
     texts = tuple(paragraphs)
     settings = [text for text in texts if text.startswith(_BOUNDS)]
     template_values = {"paragraphs": texts, "settings": settings, "home": home, "outcome": outcome(timeline)}
-    return filled("export/page.html", timeline=timeline, data=_data(only_changes(timeline)), **template_values)
+    return filled(
+        "export/page.html", timeline=timeline, data=_build_script_data(only_changes(timeline)), **template_values
+    )
 
 
 # What the script draws from
 
 
-def _data(timeline: Timeline) -> dict[str, Any]:
+def _build_script_data(timeline: Timeline) -> dict[str, Any]:
     """Return the JSON for `page.js`. Only the first state has all its values, since the others follow from the
     changes.
     """
@@ -71,7 +73,7 @@ def frame_document(frame: Frame) -> dict[str, Any]:
     return {
         "step": frame.step,
         "sentence": frame.sentence,
-        "lanes": [_lane(drawn) for drawn in frame.lanes],
+        "lanes": [_encode_lane(drawn) for drawn in frame.lanes],
         "changes": [[change.path, change.before, change.after] for change in frame.changes],
         "arrows": [
             [arrow.sender, arrow.receiver, arrow.message.text, arrow.message.is_answer] for arrow in frame.arrows
@@ -79,7 +81,7 @@ def frame_document(frame: Frame) -> dict[str, Any]:
     }
 
 
-def _lane(drawn: DrawnLane) -> dict[str, Any]:
+def _encode_lane(drawn: DrawnLane) -> dict[str, Any]:
     lane = drawn.lane
     return {
         "name": lane.name,
@@ -88,7 +90,7 @@ def _lane(drawn: DrawnLane) -> dict[str, Any]:
         "changed": drawn.is_changed,
         "badges": [[badge.text, badge.role.value, badge in drawn.fresh_badges] for badge in lane.badges],
         "facts": [[fact.name, fact.text, fact in drawn.fresh_facts] for fact in lane.facts],
-        "cells": None if lane.cells is None else _cells(lane.cells, drawn),
+        "cells": None if lane.cells is None else _encode_log(lane.cells, drawn),
         "marks": [
             [mark.offset, mark.name, mark.label, position in drawn.moved_marks]
             for position, mark in enumerate(lane.marks)
@@ -96,10 +98,12 @@ def _lane(drawn: DrawnLane) -> dict[str, Any]:
     }
 
 
-def _cells(cells: tuple[CellText, ...], drawn: DrawnLane) -> list[list[Any]]:
-    present_cells = [_cell(cell, "fresh" if offset in drawn.fresh_cells else "") for offset, cell in enumerate(cells)]
-    return present_cells + [_cell(cell, "dropped") for cell in drawn.dropped]
+def _encode_log(cells: tuple[CellText, ...], drawn: DrawnLane) -> list[list[Any]]:
+    present_cells = [
+        _encode_cell(cell, "fresh" if offset in drawn.fresh_cells else "") for offset, cell in enumerate(cells)
+    ]
+    return present_cells + [_encode_cell(cell, "dropped") for cell in drawn.dropped]
 
 
-def _cell(cell: CellText, state: str) -> list[Any]:
+def _encode_cell(cell: CellText, state: str) -> list[Any]:
     return [cell.text, cell.note, cell.colour, cell.mark, cell.meaning, state]

@@ -22,17 +22,17 @@ from tidegauge.checker._commands.export.ink import (
     RULE,
     WARNING,
     document,
+    escape_xml,
     fitted,
     label,
-    xml,
 )
-from tidegauge.checker._explain.cause_text import ATTEMPT
+from tidegauge.checker._explain.cause_text import RECOVERY_ATTEMPT_HEADING
 from tidegauge.checker._explain.diagram import Diagram, Event, Flight
 from tidegauge.checker._explain.frames import Timeline
 from tidegauge.model.language.sequence_diagram import Note
 
-GAP: Final = 140  # between two lines
-NUMBERS: Final = 30  # the width of the steps' numbers
+LINE_GAP: Final = 140  # between two lines
+NUMBER_WIDTH: Final = 30  # the width of the steps' numbers
 LEGEND: Final = (
     "time runs down; arrows: messages, responses are dashed; ○: still in flight at the end; "
     "×: lost or never applied; LATE: overtaken by another message; dotted red line: down"
@@ -45,15 +45,15 @@ class Spacing:
 
     A compact diagram lets text cross other lines, and marks the key step."""
 
-    gap: int = GAP
-    left: int = NUMBERS + GAP - 10
-    right: int = GAP
+    gap: int = LINE_GAP
+    left: int = NUMBER_WIDTH + LINE_GAP - 10
+    right: int = LINE_GAP
     size: int = 11
     padding: int = 10
     is_compact: bool = False
 
-    def x(self, place: int) -> int:
-        return self.left + self.gap * place
+    def x(self, column: int) -> int:
+        return self.left + self.gap * column
 
     def width(self, participants: int) -> int:
         return self.x(participants - 1) + self.right
@@ -75,36 +75,44 @@ class SpaceTime:
         self._timeline = timeline
         self._is_beside_panels = bool(heights)
         self._spacing = spacing = spacing or Spacing()
-        self._line = spacing.size + 2
-        self._x = {name: spacing.x(column) for column, name in enumerate(diagram.participants)}
-        self.width = spacing.width(len(self._x))
-        self._skipped = _skipped(diagram, timeline) if spacing.is_compact or (timeline.cause and not heights) else set()
-        self._starts: dict[Flight, int] = {}
-        self._ends: dict[Flight, int] = {}
+        self._line_height = spacing.size + 2
+        self._x_by_name = {name: spacing.x(column) for column, name in enumerate(diagram.participants)}
+        self.width = spacing.width(len(self._x_by_name))
+        self._unimportant_flights = (
+            _find_unimportant_flights(diagram, timeline)
+            if spacing.is_compact or (timeline.cause and not heights)
+            else set()
+        )
+        self._start_ys: dict[Flight, int] = {}
+        self._end_ys: dict[Flight, int] = {}
         self._texts: list[str] = []
-        self._names = {name: fitted(name, GAP - 20, 13) for name in self._x}
+        self._names = {name: fitted(name, LINE_GAP - 20, 13) for name in self._x_by_name}
         self.tops = [12 + 15 * max(map(len, self._names.values()), default=1)]
         for number, row in enumerate(diagram.rows):
             y = self.tops[-1] + spacing.padding
             if number == timeline.attempt:
-                self._write(NUMBERS, y, [ATTEMPT], GOOD, "start")
-                y += self._line + spacing.padding
+                self._write_text(NUMBER_WIDTH, y, [RECOVERY_ATTEMPT_HEADING], GOOD, "start")
+                y += self._line_height + spacing.padding
             self._dots: dict[int, int] = {}  # the step's last note on each line, where its messages start
             for entry in row:
-                y = self._note(entry, number, y) if isinstance(entry, Note) else self._event(entry, number, y)
+                y = (
+                    self._place_note(entry, number, y)
+                    if isinstance(entry, Note)
+                    else self._place_message_event(entry, number, y)
+                )
             if number == len(diagram.rows) - 1 and not spacing.is_compact:
-                y = max((self._loss(name, text, y + 6) for name, text in diagram.losses.items()), default=y)
+                y = max((self._place_data_loss(name, text, y + 6) for name, text in diagram.losses.items()), default=y)
             default_height = 28
             if spacing.is_compact:
                 default_height = 20 if number else 0
             min_height = heights[number] if heights else default_height
             self.tops.append(max(y + spacing.padding, self.tops[-1] + min_height) + (below or {}).get(number, 0))
             if heights and self.tops[-1] - y > 40 and number % 3 == 2:  # repeat the names far below the heading
-                for name, x in self._x.items():
-                    self._write(x, self.tops[-1] - 18, self._names[name][:1], FAINT, "middle")
+                for name, x in self._x_by_name.items():
+                    self._write_text(x, self.tops[-1] - 18, self._names[name][:1], FAINT, "middle")
 
     def elements(self) -> Iterator[str]:
-        for name, x in self._x.items():
+        for name, x in self._x_by_name.items():
             for row, text in enumerate(self._names[name]):
                 yield label(x, 18 + 15 * row, text, 13, weight="bold", anchor="middle")
             yield f'<path d="M{x} {self.tops[0]}V{self.tops[-1]}" stroke="{RULE}" stroke-width="3"/>'
@@ -112,18 +120,20 @@ class SpaceTime:
             yield f'<path d="M0 {top}H{self.width}" stroke="{RULE}" stroke-width="0.5"/>'
             if frame.number == self._timeline.attempt:
                 yield f'<path d="M0 {top}H{self.width}" stroke="{GOOD}" stroke-width="2" stroke-dasharray="8 4"/>'
-            yield from self._number(frame.number, top, bottom)
+            yield from self._draw_step_number(frame.number, top, bottom)
             for x in (
-                self._x[drawn.lane.name] for drawn in frame.lanes if drawn.lane.dimmed and drawn.lane.name in self._x
+                self._x_by_name[drawn.lane.name]
+                for drawn in frame.lanes
+                if drawn.lane.dimmed and drawn.lane.name in self._x_by_name
             ):
                 yield f'<path d="M{x} {top}V{bottom}" stroke="{BAD}" stroke-width="3" stroke-dasharray="2 5"/>'
-        yield from map(self._arrow, sorted(self._diagram.flights, key=lambda flight: flight.is_late))
+        yield from map(self._draw_arrow, sorted(self._diagram.flights, key=lambda flight: flight.is_late))
         yield from self._texts
         if self._spacing.is_compact and (step := self._timeline.turning_step):
             size = f'width="{self.width}" height="{self.tops[step + 1] - self.tops[step]}" pointer-events="none"'
             yield f'<rect y="{self.tops[step]}" {size} rx="5" fill="{WARNING}" fill-opacity="0.1" stroke="{WARNING}"/>'
 
-    def _number(self, number: int, top: int, bottom: int) -> Iterator[str]:
+    def _draw_step_number(self, number: int, top: int, bottom: int) -> Iterator[str]:
         repeat_sign = "↻" if self._timeline.is_repeated(number) else ""
         if number or self._diagram.rows[0] or not self._spacing.is_compact:
             yield label(
@@ -134,48 +144,54 @@ class SpaceTime:
 
     # Each of these places something at `y`, and returns where the next thing goes.
 
-    def _note(self, note: Note, number: int, y: int) -> int:
+    def _place_note(self, note: Note, number: int, y: int) -> int:
         """Draw a local event as a dot with its text. Omit the text if the panel beside the row has the same
         sentence.
         """
         is_repeated = note.text == self._timeline.frames[number].sentence and self._is_beside_panels
-        xs = [self._x[name] for name in note.over]
+        xs = [self._x_by_name[name] for name in note.over]
         self._texts += [f'<circle cx="{x}" cy="{y + 8}" r="4" fill="{INK}"/>' for x in xs]
         self._dots |= dict.fromkeys(xs, y + 8)
-        x = max(xs or self._x.values(), default=NUMBERS)
-        is_left = x == min(self._x.values(), default=0)
+        x = max(xs or self._x_by_name.values(), default=NUMBER_WIDTH)
+        is_left = x == min(self._x_by_name.values(), default=0)
         if self._spacing.is_compact:  # on the right if that is not much longer, but away from the arrows that it sends
             is_sender = any(flight.sent == number != flight.ended for flight in self._diagram.flights)
-            is_left = (is_left and is_sender) or len(self._lines(x, note.text, is_left=False)) > 2
-        return y + self._line if is_repeated else self._beside(x, y, note.text, INK, is_left)
+            is_left = (is_left and is_sender) or len(self._wrap_beside_line(x, note.text, is_left=False)) > 2
+        return y + self._line_height if is_repeated else self._place_beside_line(x, y, note.text, INK, is_left)
 
-    def _event(self, event: Event, number: int, y: int) -> int:
+    def _place_message_event(self, event: Event, number: int, y: int) -> int:
         """Place a message that is delivered within one step, or else the sending or the end of a message."""
         flight = event.flight
         message = flight.message
-        start = self._x[message.sender]
-        end = self._x[message.receiver]
-        if flight in self._skipped and flight.ended == number:
+        start = self._x_by_name[message.sender]
+        end = self._x_by_name[message.receiver]
+        if flight in self._unimportant_flights and flight.ended == number:
             return y
         if flight.sent == flight.ended and start != end:
             overhang = 240 if self._spacing.is_compact else -10
             lines = fitted(event.text, abs(end - start) + overhang, self._spacing.size)
-            self._write((start + end) // 2, y, lines, _colour(flight), "middle")
-            self._starts[flight] = self._ends[flight] = y + self._line * len(lines) + 4
-            return self._ends[flight] + min(7, self._spacing.padding)
+            self._write_text((start + end) // 2, y, lines, _choose_arrow_colour(flight), "middle")
+            self._start_ys[flight] = self._end_ys[flight] = y + self._line_height * len(lines) + 4
+            return self._end_ys[flight] + min(7, self._spacing.padding)
         if flight.sent == number and flight.ended != number:
-            self._starts[flight] = y + 8 if event.text else self._dots.get(start, y)
-            return self._beside(start, y, event.text, _colour(flight), start < end) if event.text else y
-        self._starts.setdefault(flight, y if flight.sent == number else self.tops[flight.sent] + self._spacing.padding)
-        self._ends[flight] = y + 8
+            self._start_ys[flight] = y + 8 if event.text else self._dots.get(start, y)
+            return (
+                self._place_beside_line(start, y, event.text, _choose_arrow_colour(flight), start < end)
+                if event.text
+                else y
+            )
+        self._start_ys.setdefault(
+            flight, y if flight.sent == number else self.tops[flight.sent] + self._spacing.padding
+        )
+        self._end_ys[flight] = y + 8
         text = message.text if message.text.endswith(event.text) else event.text
         text = f"never applied: {text}" if flight.is_lost else text
         text = f"LATE, sent in step {flight.sent}: {text}" if flight.is_late else text
-        return self._beside(end, y, text, _colour(flight), end < start)
+        return self._place_beside_line(end, y, text, _choose_arrow_colour(flight), end < start)
 
-    def _loss(self, name: str, text: str, y: int) -> int:
-        x = self._x.get(name, NUMBERS + GAP // 2)
-        lines = fitted(f"{name} {text}", GAP - 30, 12)
+    def _place_data_loss(self, name: str, text: str, y: int) -> int:
+        x = self._x_by_name.get(name, NUMBER_WIDTH + LINE_GAP // 2)
+        lines = fitted(f"{name} {text}", LINE_GAP - 30, 12)
         height = 15 * len(lines) + 10
         self._texts.append(f'<rect x="{x - 66}" y="{y}" width="132" height="{height}" rx="5" fill="{BAD}"/>')
         self._texts += [
@@ -183,60 +199,58 @@ class SpaceTime:
         ]
         return y + height
 
-    def _beside(self, x: int, y: int, text: str, colour: str, is_left: bool) -> int:
-        lines = self._lines(x, text, is_left)
-        self._write(x - 9 if is_left else x + 9, y, lines, colour, "end" if is_left else "start")
-        return y + self._line * len(lines) + min(6, self._spacing.padding)
+    def _place_beside_line(self, x: int, y: int, text: str, colour: str, is_left: bool) -> int:
+        lines = self._wrap_beside_line(x, text, is_left)
+        self._write_text(x - 9 if is_left else x + 9, y, lines, colour, "end" if is_left else "start")
+        return y + self._line_height * len(lines) + min(6, self._spacing.padding)
 
-    def _lines(self, x: int, text: str, is_left: bool) -> list[str]:
-        room = GAP - 16
+    def _wrap_beside_line(self, x: int, text: str, is_left: bool) -> list[str]:
+        room = LINE_GAP - 16
         if self._spacing.is_compact:
-            room = x - NUMBERS if is_left else self.width - x
+            room = x - NUMBER_WIDTH if is_left else self.width - x
         return fitted(text, room, self._spacing.size)
 
-    def _write(self, x: int, y: int, lines: list[str], colour: str, anchor: str) -> None:
+    def _write_text(self, x: int, y: int, lines: list[str], colour: str, anchor: str) -> None:
         """Write on a patch of the background colour, since arrows pass behind the text."""
         for row, text in enumerate(lines):
             width = round(len(text) * self._spacing.size * 0.5)
             left_x = x - {"start": 0, "middle": width // 2, "end": width}[anchor]
-            top = y + self._line * row
-            patch = (
-                f'<rect x="{left_x}" y="{top + 1}" width="{width}" height="{self._line}" fill="{PAPER}" opacity="0.8"/>'
-            )
+            top = y + self._line_height * row
+            patch = f'<rect x="{left_x}" y="{top + 1}" width="{width}" height="{self._line_height}" fill="{PAPER}" opacity="0.8"/>'
             self._texts.append(
                 patch + label(x, top + self._spacing.size, text, self._spacing.size, colour, anchor=anchor)
             )
 
-    def _arrow(self, flight: Flight) -> str:
+    def _draw_arrow(self, flight: Flight) -> str:
         message = flight.message
-        colour = _colour(flight)
-        x = self._x[message.sender]
-        y = self._starts.get(flight, self.tops[flight.sent] + self._spacing.padding)
-        distance = self._x[message.receiver] - x
+        colour = _choose_arrow_colour(flight)
+        x = self._x_by_name[message.sender]
+        y = self._start_ys.get(flight, self.tops[flight.sent] + self._spacing.padding)
+        distance = self._x_by_name[message.receiver] - x
         # A stub, or the page would be full of broadcasts that no step needed.
         to_x = x + (40 if distance > 0 else -40)
-        to_y = y + 24 * self._spacing.gap // max(GAP, abs(distance))
-        if flight in self._skipped:
+        to_y = y + 24 * self._spacing.gap // max(LINE_GAP, abs(distance))
+        if flight in self._unimportant_flights:
             colour = FAINT
             tip = f'<path d="M{to_x - 3} {to_y - 3}l6 6m0 -6l-6 6" stroke="{FAINT}"/>'
         elif flight.ended is None:
             tip = f'<circle cx="{to_x}" cy="{to_y}" r="3" fill="{PAPER}" stroke="{colour}"/>'
         elif flight.is_lost:
             to_x = x + distance - (36 if distance > 0 else -36)
-            to_y = self._ends[flight]
+            to_y = self._end_ys[flight]
             tip = f'<path d="M{to_x - 5} {to_y - 5}l10 10m0 -10l-10 10" stroke="{colour}" stroke-width="2"/>'
         else:
             to_x = x + distance
-            to_y = self._ends[flight]
+            to_y = self._end_ys[flight]
             angle = round(math.degrees(math.atan2(to_y - y, distance)))
             tip = f'<path d="M0 0l-11 -4.5v9Z" transform="translate({to_x} {to_y}) rotate({angle})" fill="{colour}"/>'
         thickness = {WARNING: 3, FAINT: 1}.get(colour, 1.5)
         attributes = f'stroke="{colour}" stroke-width="{thickness}"'
         attributes += ' stroke-dasharray="5 3"' if message.is_answer else ""
-        return f'<g><title>{xml(message.text)}</title><path d="M{x} {y}L{to_x} {to_y}" {attributes}/>{tip}</g>'
+        return f'<g><title>{escape_xml(message.text)}</title><path d="M{x} {y}L{to_x} {to_y}" {attributes}/>{tip}</g>'
 
 
-def _skipped(diagram: Diagram, timeline: Timeline) -> set[Flight]:
+def _find_unimportant_flights(diagram: Diagram, timeline: Timeline) -> set[Flight]:
     """Lost messages, except those that a step shows as lost or that may explain the trace: late at its key step."""
     lost = (
         flight for flight in diagram.flights if flight.is_lost and flight.sent != flight.ended and not diagram.networks
@@ -244,7 +258,7 @@ def _skipped(diagram: Diagram, timeline: Timeline) -> set[Flight]:
     return {flight for flight in lost if not (flight.is_late and timeline.turning_step in (flight.sent, flight.ended))}
 
 
-def _colour(flight: Flight) -> str:
+def _choose_arrow_colour(flight: Flight) -> str:
     if flight.is_late:
         return WARNING
     return ACCENT if flight.fate == "received" else FAINT

@@ -66,12 +66,12 @@ def node_of(
     """Build a node that says which predicates are false in `state`, or on the step to it from `since`, and why."""
     memo: Memo = {}
     broken = tuple(predicate for predicate in predicates if not holds_on_arrival(predicate, since, state, memo))
-    remarks = tuple(line for predicate in broken for line in _remarks(protocol, predicate, state, since))
+    remarks = tuple(line for predicate in broken for line in _describe_violation(protocol, predicate, state, since))
     names = tuple(predicate.name for predicate in broken)
     return Node(state, since, is_initial, broken=names, remarks=remarks)
 
 
-def _remarks(protocol: Protocol, predicate: Predicate, state: State, before: State | None) -> Iterator[str]:
+def _describe_violation(protocol: Protocol, predicate: Predicate, state: State, before: State | None) -> Iterator[str]:
     reason = reason_for(protocol, predicate, state, before)
     yield f"{predicate.name} is violated"
     if reason.bindings:
@@ -99,17 +99,17 @@ def of_trace(trace: Trace, title: str, choices: bool = False, *, messages: bool 
         node = nodes[cause_index]
         nodes[cause_index] = replace(node, remarks=(cause.heading, *cause.texts, *node.remarks), is_cause=True)
     if trace.is_about_runs:
-        _end_as_run(trace, nodes, edges)
+        _close_lasso(trace, nodes, edges)
     if choices:
-        untaken_steps = _Aside(trace, predicates, nodes, edges)
-        untaken_steps.add()
+        untaken_steps = _UntakenSteps(trace, predicates, nodes, edges)
+        untaken_steps.add_to_graph()
     node_indices = [0, *(edge.target for edge in edges[: len(trace.steps)])]
     flights = follow(trace)[0] if messages else ()
-    message_edges = tuple((*_joined(flight, node_indices), flight) for flight in flights)
+    message_edges = tuple((*_find_message_endpoints(flight, node_indices), flight) for flight in flights)
     return StateGraph(trace.protocol, title, tuple(nodes), tuple(edges), _messages=message_edges)
 
 
-def _joined(flight: Flight, node_indices: list[int]) -> tuple[int, int]:
+def _find_message_endpoints(flight: Flight, node_indices: list[int]) -> tuple[int, int]:
     """Return the nodes after a message's sending and after its receipt or loss. A message still in flight ends at
     the last node, and one that is delivered within a step runs along that step.
     """
@@ -118,7 +118,7 @@ def _joined(flight: Flight, node_indices: list[int]) -> tuple[int, int]:
     ]
 
 
-def _end_as_run(trace: Trace, nodes: list[Node], edges: list[Edge]) -> None:
+def _close_lasso(trace: Trace, nodes: list[Node], edges: list[Edge]) -> None:
     """A lasso returns to one of its nodes. The nodes in which the run stays are marked as violating the property."""
     last = len(trace.steps)
     if trace.loop is not None and trace.loop < last:
@@ -129,41 +129,41 @@ def _end_as_run(trace: Trace, nodes: list[Node], edges: list[Edge]) -> None:
 
 
 @dataclass(slots=True)
-class _Aside:
+class _UntakenSteps:
     """The steps that a trace does not take."""
 
     trace: Trace
     predicates: tuple[Predicate, ...]
     nodes: list[Node]
     edges: list[Edge]
-    places: dict[State, int] = field(default_factory=dict)
+    node_indices: dict[State, int] = field(default_factory=dict)
 
-    def add(self) -> None:
+    def add_to_graph(self) -> None:
         for index, state in enumerate(self.trace.states):
-            self.places.setdefault(state, index)
+            self.node_indices.setdefault(state, index)
         for index, taken_step in enumerate(self.trace.steps):
             self._add_choices(index, taken_step)
 
-    def _add_choices(self, place: int, taken_step: Step) -> None:
+    def _add_choices(self, index: int, taken_step: Step) -> None:
         protocol = self.trace.protocol
-        state = self.trace.states[place]
+        state = self.trace.states[index]
         memo: Memo = {}
         for step in protocol.steps:
             if step.number != taken_step.number and enabled(step, state, memo):
-                self.edges.append(Edge(place, self._target(state, step), step, is_aside=True))
+                self.edges.append(Edge(index, self._find_or_add_target(state, step), step, is_aside=True))
 
-    def _target(self, state: State, step: Step) -> int:
+    def _find_or_add_target(self, state: State, step: Step) -> int:
         protocol = self.trace.protocol
         try:
             successor = apply(protocol, step, state)
         except ModelFault as fault:
-            return self._added(Node(None, is_aside=True, remarks=("model error", fault.what)))
-        if successor not in self.places:
+            return self._add_node(Node(None, is_aside=True, remarks=("model error", fault.what)))
+        if successor not in self.node_indices:
             node = node_of(protocol, successor, self.predicates, state, is_initial=False)
-            self.places[successor] = self._added(replace(node, is_aside=True))
-        return self.places[successor]
+            self.node_indices[successor] = self._add_node(replace(node, is_aside=True))
+        return self.node_indices[successor]
 
-    def _added(self, node: Node) -> int:
+    def _add_node(self, node: Node) -> int:
         self.nodes.append(node)
         return len(self.nodes) - 1
 
@@ -188,11 +188,11 @@ def reachable(protocol: Protocol, title: str, most: int) -> StateGraph:
         if len(frontier) > most:
             raise too_large(f"there are more than {most:,} states at these bounds", "Choose smaller bounds")
     start, *_ = frontier
-    nodes = (_node_of_whole(protocol, state, None if state == start else start) for state in frontier)
+    nodes = (_build_reachable_node(protocol, state, None if state == start else start) for state in frontier)
     return StateGraph(protocol, title, tuple(nodes), tuple(edges), is_whole=True)
 
 
-def _node_of_whole(protocol: Protocol, state: State, since: State | None) -> Node:
+def _build_reachable_node(protocol: Protocol, state: State, since: State | None) -> Node:
     """Many steps may lead to this node, so a step invariant is marked where its violating step begins."""
     state_invariants = tuple(invariant for invariant in protocol.invariants if not isinstance(invariant, StepInvariant))
     node = node_of(protocol, state, state_invariants, since, state in protocol.initial)

@@ -101,22 +101,22 @@ class _Drawing:
         )
 
     @cached_property
-    def names(self) -> int:
+    def name_width(self) -> int:
         """The width reserved for the names of the lanes that have blocks."""
         return max([NAME_WIDTH, *(_name_width(drawn) for drawn in self.lanes if drawn.lane.cells is not None)])
 
     @cached_property
-    def cell(self) -> int:
-        return blocks.cell_width(self.timeline)
+    def cell_width(self) -> int:
+        return blocks.measure_cell_width(self.timeline)
 
     @cached_property
-    def track(self) -> int:
+    def log_end_x(self) -> int:
         """Where the blocks of the longest lane end."""
-        return self.names + self.timeline.width * self.cell
+        return self.name_width + self.timeline.width * self.cell_width
 
     @cached_property
     def space_time(self) -> SpaceTime | None:
-        heights = [self._height(frame) + 8 for frame in self.timeline.frames]
+        heights = [self._measure_frame_height(frame) + 8 for frame in self.timeline.frames]
         return SpaceTime(self.diagram, self.timeline, heights) if self.diagram else None
 
     @property
@@ -124,25 +124,25 @@ class _Drawing:
         return 1 if self.diagram else columns_for(len(self.timeline.frames))
 
     @property
-    def left(self) -> int:
+    def panels_x(self) -> int:
         return EDGE + (self.space_time.width + ARROW if self.space_time else 0)
 
     @property
     def width(self) -> int:
-        return self.left + self.columns * (self.frame_width + EDGE)
+        return self.panels_x + self.columns * (self.frame_width + EDGE)
 
     @property
     def size(self) -> tuple[int, int]:
-        return self.width, self._top + self.tops[-1] + len(self._last_lines()) * LINE + 2 * EDGE
+        return self.width, self._panels_y + self.tops[-1] + len(self._build_footer()) * LINE + 2 * EDGE
 
     @property
-    def _top(self) -> int:
-        return EDGE + len(self._heading()) * 24 + len(self._about()) * LINE + EDGE // 2
+    def _panels_y(self) -> int:
+        return EDGE + len(self._wrap_heading()) * 24 + len(self._wrap_subtitle()) * LINE + EDGE // 2
 
-    def _heading(self) -> list[str]:
+    def _wrap_heading(self) -> list[str]:
         return fitted(self.timeline.heading, self.width - 2 * EDGE, 18)
 
-    def _about(self) -> list[str]:
+    def _wrap_subtitle(self) -> list[str]:
         """What the spec is about, and where that comes from."""
         texts = [
             f"{text}."
@@ -153,20 +153,20 @@ class _Drawing:
         return [line for text in texts for line in fitted(text, self.width - 2 * EDGE, 13)]
 
     def elements(self) -> Iterator[str]:
-        for position, text in enumerate(self._heading()):
+        for position, text in enumerate(self._wrap_heading()):
             yield label(EDGE, EDGE + 16 + position * 24, text, 18, weight="bold")
-        next_y = EDGE + 10 + len(self._heading()) * 24
-        for position, text in enumerate(self._about()):
+        next_y = EDGE + 10 + len(self._wrap_heading()) * 24
+        for position, text in enumerate(self._wrap_subtitle()):
             yield label(EDGE, next_y + position * LINE, text, 13, FAINT)
         if self.space_time:
-            yield from (f'<g transform="translate({EDGE} {self._top})">', *self.space_time.elements(), "</g>")
+            yield from (f'<g transform="translate({EDGE} {self._panels_y})">', *self.space_time.elements(), "</g>")
         for position, frame in enumerate(self.timeline.frames):
             row, column = divmod(position, self.columns)
-            left_x = self.left + column * (self.frame_width + EDGE)
+            left_x = self.panels_x + column * (self.frame_width + EDGE)
             height = self.tops[row + 1] - self.tops[row]
-            yield from self._frame(frame, left_x, self._top + self.tops[row], height - 8)
-        top = self._top + self.tops[-1] + 10
-        for position, (text, colour) in enumerate(self._last_lines()):
+            yield from self._draw_frame(frame, left_x, self._panels_y + self.tops[row], height - 8)
+        top = self._panels_y + self.tops[-1] + 10
+        for position, (text, colour) in enumerate(self._build_footer()):
             yield label(EDGE, top + 12 + position * LINE, text, 13, colour, "bold" if colour == BAD else "normal")
 
     @cached_property
@@ -174,12 +174,12 @@ class _Drawing:
         """Where each row of frames begins, and where the last one ends."""
         if self.space_time:
             return self.space_time.tops
-        heights = [self._height(frame) + 8 for frame in self.timeline.frames]
+        heights = [self._measure_frame_height(frame) + 8 for frame in self.timeline.frames]
         return [0, *accumulate(max(heights[n : n + self.columns]) for n in range(0, len(heights), self.columns))]
 
     # One frame
 
-    def _shown(self, frame: Frame) -> list[DrawnLane]:
+    def _select_lanes(self, frame: Frame) -> list[DrawnLane]:
         """With `Messages` variables, show only the changed lanes, plus all at the start and those with a loss at
         the end.
         """
@@ -200,68 +200,72 @@ class _Drawing:
             or drawn.lane.badges != previous_badges.get(drawn.lane.name)
         ]
 
-    def _height(self, frame: Frame) -> int:
-        lanes = sum(self._lane_height(drawn) for drawn in self._shown(frame))
-        return 16 + len(self._sentence(frame)) * LINE + lanes + len(self._in_flight(frame)) * LABEL_HEIGHT
+    def _measure_frame_height(self, frame: Frame) -> int:
+        lanes = sum(self._lane_height(drawn) for drawn in self._select_lanes(frame))
+        return 16 + len(self._wrap_sentence(frame)) * LINE + lanes + len(self._wrap_in_flight(frame)) * LABEL_HEIGHT
 
     def _lane_height(self, drawn: DrawnLane) -> int:
-        lines = max((line for _, line, _, _ in self._facts(drawn)), default=0)
+        lines = max((line for _, line, _, _ in self._lay_out_facts(drawn)), default=0)
         return LANE_HEIGHT + LABEL_HEIGHT * (lines + bool(self.timeline.offsets))
 
-    def _sentence(self, frame: Frame) -> list[str]:
+    def _wrap_sentence(self, frame: Frame) -> list[str]:
         cause = self.timeline.cause
         marks = []
         if cause and cause.step == frame.number:
             marks.append(f"◆ {cause.mark}")
         return [line for text in (frame.sentence, *marks) for line in fitted(text, self.frame_width - 52, 13)] or [""]
 
-    def _in_flight(self, frame: Frame) -> list[str]:
+    def _wrap_in_flight(self, frame: Frame) -> list[str]:
         if not self.diagram:
             return []
         texts = self.diagram.in_flight(frame.number, only_new=bool(self.diagram.networks))
         return [line for text in texts for line in fitted(text, self.frame_width - 64, 10)]
 
     def _badges_left(self, drawn: DrawnLane) -> int:
-        return _name_width(drawn) if drawn.lane.cells is None else self.track + 8 + _marks_width(self._marks(drawn))
+        return (
+            _name_width(drawn)
+            if drawn.lane.cells is None
+            else self.log_end_x + 8 + _marks_width(self._format_marks(drawn))
+        )
 
-    def _marks(self, drawn: DrawnLane) -> list[str]:
+    def _format_marks(self, drawn: DrawnLane) -> list[str]:
         return [f"{mark.label} {self.timeline.offset_text(mark.offset)}" for mark in drawn.lane.marks]
 
-    def _facts(self, drawn: DrawnLane) -> Iterator[tuple[int, int, str, bool]]:
+    def _lay_out_facts(self, drawn: DrawnLane) -> Iterator[tuple[int, int, str, bool]]:
         """Yield the x, line number and text of each piece after the badges, and whether it has just changed."""
         x = self._badges_left(drawn) + _badges_width(drawn)
         line = 0
         for fact in drawn.lane.facts:
             fact_text = fact.text if fact.name == drawn.lane.name else f"{fact.name}: {fact.text}"
-            for text in fitted(fact_text, self.frame_width - self.names - 8, 11):
+            for text in fitted(fact_text, self.frame_width - self.name_width - 8, 11):
                 width = round(len(text) * 11 * LETTER)
                 if x + width > self.frame_width - 4:
-                    x = self.names
+                    x = self.name_width
                     line += 1
                 yield x, line, text, fact in drawn.fresh_facts
                 x += width + 10
 
-    def _frame(self, frame: Frame, left: int, top: int, height: int) -> Iterator[str]:
-        border = self._border(frame)
-        yield f'<rect x="{left}" y="{top}" width="{self.frame_width}" height="{height}" rx="6" fill="none" {border}/>'
+    def _draw_frame(self, frame: Frame, left_x: int, top: int, height: int) -> Iterator[str]:
+        border = self._choose_border(frame)
+        yield f'<rect x="{left_x}" y="{top}" width="{self.frame_width}" height="{height}" rx="6" fill="none" {border}/>'
         repeat_sign = AGAIN if self.timeline.is_repeated(frame.number) else ""
-        yield label(left + 10, top + 19, f"{repeat_sign}{frame.number}", 13, BAD if repeat_sign else FAINT, "bold")
-        for position, text in enumerate(self._sentence(frame)):
-            yield label(left + 40, top + 19 + position * LINE, text, 13)
-        next_y = top + 11 + len(self._sentence(frame)) * LINE
+        yield label(left_x + 10, top + 19, f"{repeat_sign}{frame.number}", 13, BAD if repeat_sign else FAINT, "bold")
+        for position, text in enumerate(self._wrap_sentence(frame)):
+            yield label(left_x + 40, top + 19 + position * LINE, text, 13)
+        next_y = top + 11 + len(self._wrap_sentence(frame)) * LINE
         losses = self.diagram.losses if self.diagram and frame is self.timeline.frames[-1] else {}
-        for drawn in self._shown(frame):
+        for drawn in self._select_lanes(frame):
             if drawn.lane.name in losses:
                 size = f'width="{self.frame_width - 8}" height="{self._lane_height(drawn)}"'
-                yield f'<rect x="{left + 4}" y="{next_y - 2}" {size} rx="4" fill="{BAD}" opacity="0.25"/>'
-            yield from self._lane(drawn, left, next_y)
+                yield f'<rect x="{left_x + 4}" y="{next_y - 2}" {size} rx="4" fill="{BAD}" opacity="0.25"/>'
+            yield from self._draw_lane(drawn, left_x, next_y)
             next_y += self._lane_height(drawn)
-        for position, text in enumerate(self._in_flight(frame)):
+        for position, text in enumerate(self._wrap_in_flight(frame)):
             if not position:
-                yield label(left + 10, next_y + 10, "in flight", 10, ACCENT, "bold")
-            yield label(left + 60, next_y + 10 + position * LABEL_HEIGHT, text, 10, ACCENT)
+                yield label(left_x + 10, next_y + 10, "in flight", 10, ACCENT, "bold")
+            yield label(left_x + 60, next_y + 10 + position * LABEL_HEIGHT, text, 10, ACCENT)
 
-    def _border(self, frame: Frame) -> str:
+    def _choose_border(self, frame: Frame) -> str:
         if self.timeline.is_repeated(frame.number):
             return f'stroke="{BAD}" stroke-width="2" stroke-dasharray="7 4"'
         return (
@@ -270,32 +274,34 @@ class _Drawing:
             else f'stroke="{RULE}"'
         )
 
-    def _lane(self, drawn: DrawnLane, left: int, top: int) -> Iterator[str]:
+    def _draw_lane(self, drawn: DrawnLane, left_x: int, top: int) -> Iterator[str]:
         yield '<g opacity="0.5">' if drawn.lane.dimmed else "<g>"
-        yield label(left + 10, top + 14, drawn.lane.name, 12, weight="bold")
+        yield label(left_x + 10, top + 14, drawn.lane.name, 12, weight="bold")
         if drawn.lane.cells is not None:
-            yield from self._track(drawn, left, top)
+            yield from self._draw_log(drawn, left_x, top)
         yield "</g>"
-        yield from _badges(drawn, left + self._badges_left(drawn), top + 1)
-        for x, line, text, is_new in self._facts(drawn):
+        yield from _draw_badges(drawn, left_x + self._badges_left(drawn), top + 1)
+        for x, line, text, is_new in self._lay_out_facts(drawn):
             y = top + 14 + (line and 4 + LABEL_HEIGHT * (line + bool(self.timeline.offsets)))
-            yield label(left + x, y, text, 11, NEW if is_new else FAINT)
+            yield label(left_x + x, y, text, 11, NEW if is_new else FAINT)
 
-    def _track(self, drawn: DrawnLane, edge: int, top: int) -> Iterator[str]:
-        width = self.cell
-        left_x = edge + self.names
-        yield f'<path d="M{left_x} {top + CELL_HEIGHT}H{edge + self.track}" stroke="{RULE}"/>'
-        yield from blocks.track(drawn, left_x, top, width)
+    def _draw_log(self, drawn: DrawnLane, frame_x: int, top: int) -> Iterator[str]:
+        width = self.cell_width
+        left_x = frame_x + self.name_width
+        yield f'<path d="M{left_x} {top + CELL_HEIGHT}H{frame_x + self.log_end_x}" stroke="{RULE}"/>'
+        yield from blocks.draw_log(drawn, left_x, top, width)
         for position in range(self.timeline.width if self.timeline.offsets else 0):
             yield label(left_x + position * width + 2, top + 31, self.timeline.offset_text(position), 9, FAINT)
-        texts = self._marks(drawn)
+        texts = self._format_marks(drawn)
         for row in range(len(texts)):
-            colour = blocks.mark_colour(drawn, row)
-            yield label(edge + self.track + 8 + _marks_width(texts[:row]), top + 14, texts[row], 10, colour, "bold")
+            colour = blocks.choose_mark_colour(drawn, row)
+            yield label(
+                frame_x + self.log_end_x + 8 + _marks_width(texts[:row]), top + 14, texts[row], 10, colour, "bold"
+            )
 
     # The end
 
-    def _last_lines(self) -> list[tuple[str, str]]:
+    def _build_footer(self) -> list[tuple[str, str]]:
         """Return the lines below the panels, each with its colour: why the property fails, and the legend."""
         lines = []
         if cause := self.timeline.cause:
@@ -305,13 +311,13 @@ class _Drawing:
         lines += [(line, BAD) for line in fitted(self.timeline.ending, self.width - 2 * EDGE, 13)]
         if self.timeline.reason:
             lines.append((f"Why {self.timeline.predicate} fails here", BAD))
-        for text in _reasons(self.timeline):
+        for text in _explain_violation(self.timeline):
             lines += [(line, INK) for line in fitted(text, self.width - 2 * EDGE, 13)]
-        legend = _legend(self.timeline, self.diagram)
+        legend = _build_legend(self.timeline, self.diagram)
         return lines + [(line, FAINT) for line in fitted(legend, self.width - 2 * EDGE, 13)]
 
 
-def _legend(timeline: Timeline, diagram: Diagram | None) -> str:
+def _build_legend(timeline: Timeline, diagram: Diagram | None) -> str:
     entries = [f"{short}: {name}" for short, name in timeline.marks if short != name]
     entries += [f"{sign}: {meaning}" for sign, meaning in timeline.signs]
     lanes = [drawn for frame in timeline.frames for drawn in frame.lanes]
@@ -325,7 +331,7 @@ def _legend(timeline: Timeline, diagram: Diagram | None) -> str:
     return f"{'; '.join(entries)}." if entries else ""
 
 
-def _reasons(timeline: Timeline) -> Iterator[str]:
+def _explain_violation(timeline: Timeline) -> Iterator[str]:
     reason = timeline.reason
     if reason is None:
         return
@@ -349,14 +355,14 @@ def _marks_width(texts: list[str]) -> int:
     return sum(round(len(text) * 10 * BOLD_DIGIT) + 8 for text in texts)
 
 
-def _badges(drawn: DrawnLane, left: int, top: int) -> Iterator[str]:
+def _draw_badges(drawn: DrawnLane, left_x: int, top: int) -> Iterator[str]:
     for badge in drawn.lane.badges:
         width = _badge_width(badge)
-        yield _badge(badge, left, top, width, badge in drawn.fresh_badges)
-        left += width + 6
+        yield _draw_badge(badge, left_x, top, width, badge in drawn.fresh_badges)
+        left_x += width + 6
 
 
-def _badge(badge: Badge, x: int, y: int, width: int, is_new: bool) -> str:
+def _draw_badge(badge: Badge, x: int, y: int, width: int, is_new: bool) -> str:
     colour = BADGES[badge.role]
     is_filled = badge.role in (Role.LEADER, Role.DOWN)
     dashes = ' stroke-dasharray="3 2"' if badge.role is Role.STALE else ""

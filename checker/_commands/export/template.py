@@ -24,11 +24,11 @@ PACKAGE: Final = "tidegauge.checker"
 
 def filled(template: str, **values: Any) -> str:
     """Render a template, such as `export/page.html`. The same values always give the same text."""
-    return _environment().get_template(template).render(values)
+    return _build_environment().get_template(template).render(values)
 
 
 @cache
-def _environment() -> Environment:
+def _build_environment() -> Environment:
     """Set up jinja. In a template, `file(name)` reads a style sheet or script, and `pieces` splits text at its
     links.
     """
@@ -42,9 +42,13 @@ def _environment() -> Environment:
         trim_blocks=True,
         keep_trailing_newline=True,
     )
-    environment.globals["file"] = _file
-    environment.filters |= {"sha256": _sha256, "words": _words, "pieces": lambda text: list(pieces(text))}
-    environment.policies["json.dumps_function"] = _json
+    environment.globals["file"] = _read_asset
+    environment.filters |= {
+        "sha256": _hash_for_csp,
+        "words": _split_camel_case,
+        "pieces": lambda text: list(pieces(text)),
+    }
+    environment.policies["json.dumps_function"] = _dump_json
     return environment
 
 
@@ -61,18 +65,18 @@ def visible(value: Any) -> Any:
             return value
 
 
-def _file(name: str) -> str:
+def _read_asset(name: str) -> str:
     return files(PACKAGE).joinpath("_commands", name).read_text(encoding="utf-8")
 
 
-def _sha256(text: str) -> str:
+def _hash_for_csp(text: str) -> str:
     """Return the hash by which a content security policy allows an inline script or style."""
     return base64.b64encode(hashlib.sha256(text.encode()).digest()).decode()
 
 
-def _words(name: str) -> list[str]:
+def _split_camel_case(name: str) -> list[str]:
     return re.split(r"(?<=[a-z])(?=[A-Z])", name)
 
 
-def _json(data: Any, **_settings: Any) -> str:
+def _dump_json(data: Any, **_settings: Any) -> str:
     return json.dumps(visible(data), ensure_ascii=False, separators=(",", ":"))

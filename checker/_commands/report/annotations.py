@@ -18,10 +18,10 @@ def github_annotations(gate: Gate, repository: Repository) -> str:
         for spec_result in gate.specs
         for finding in (*spec_result.surprises, *spec_result.notices)
     )
-    return "".join(_command(spec_result, finding, repository) for spec_result, finding in findings)
+    return "".join(_format_command(spec_result, finding, repository) for spec_result, finding in findings)
 
 
-def _command(spec_result: SpecResult, finding: Finding, repository: Repository) -> str:
+def _format_command(spec_result: SpecResult, finding: Finding, repository: Repository) -> str:
     place = place_in_spec(spec_result, finding)
     path = repository.path(place.file)
     location = {}
@@ -30,21 +30,21 @@ def _command(spec_result: SpecResult, finding: Finding, repository: Repository) 
         if place.line:
             location["line"] = str(place.line)
     properties = {**location, "title": title(spec_result, finding)}
-    property_text = ",".join(f"{name}={_property(value)}" for name, value in properties.items())
+    property_text = ",".join(f"{name}={_escape_property(value)}" for name, value in properties.items())
     level = "warning" if is_warning(spec_result, finding) else "error"
-    return f"::{level} {property_text}::{_data(_message(spec_result, finding))}\n"
+    return f"::{level} {property_text}::{_escape_message(_format_message(spec_result, finding))}\n"
 
 
-def _message(spec_result: SpecResult, finding: Finding) -> str:
+def _format_message(spec_result: SpecResult, finding: Finding) -> str:
     trace = counterexample(spec_result, finding)
     sentences = trace.sentences() if trace else ()
     steps = enumerate(sentences, start=1)
     return "\n".join(map(one_line, [finding.sentence, *(f"{number}. {sentence}" for number, sentence in steps)]))
 
 
-def _data(text: str) -> str:
+def _escape_message(text: str) -> str:
     return printable(text.replace("%", "%25").replace("\r", "%0D").replace("\n", "%0A"))
 
 
-def _property(text: str) -> str:
-    return _data(text).replace(":", "%3A").replace(",", "%2C")
+def _escape_property(text: str) -> str:
+    return _escape_message(text).replace(":", "%3A").replace(",", "%2C")

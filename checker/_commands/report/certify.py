@@ -27,7 +27,7 @@ from tidegauge.checker._base.text import (
     steps_text,
     wrapped,
 )
-from tidegauge.checker._commands.report.proofs.caveats import learned_text, objections
+from tidegauge.checker._commands.report.proofs.caveats import format_objections, learned_text
 from tidegauge.checker._commands.report.proofs.induction import (
     fitted,
     induction_document,
@@ -38,7 +38,7 @@ from tidegauge.checker._commands.report.suggestion import suggestion_lines
 from tidegauge.checker._core.results.certify.result import Certification, Claim, Status
 from tidegauge.checker._explain.story import tell_briefly
 from tidegauge.checker.spec._internal.caveats import CaveatKind
-from tidegauge.checker.spec._internal.meaning import idle_caveats, sizes_text
+from tidegauge.checker.spec._internal.meaning import sizes_text, unused_action_caveats
 from tidegauge.checker.spec.proof import COUNTS, SIZES
 from tidegauge.checker.spec.protocol_source import option_of
 from tidegauge.checker.spec.shipped import shipped_specs
@@ -51,13 +51,13 @@ CERTIFICATION: Final = "tidegauge/certification/1"
 def certify_report(
     found: Certification, width: int, every_lemma: bool = False, *, _short: bool = False
 ) -> Iterator[Line]:
-    yield from wrapped(_headline(found), width, Style.GOOD if found.is_proved else Style.WARNING)
+    yield from wrapped(_format_headline(found), width, Style.GOOD if found.is_proved else Style.WARNING)
     for name, steps in _expected_violations(found).items():
         yield from wrapped(f"This is expected: the spec records a {steps}-step counterexample to {name}.", width)
     yield BLANK
-    yield from _summary(found, width, _short)
+    yield from _format_summary(found, width, _short)
     yield BLANK
-    yield from _table(found.invariants, width)
+    yield from _format_claims(found.invariants, width)
     for invariant in (invariant for invariant in found.invariants if invariant.is_proved):
         text = found._design.text(CaveatKind.SKIPS, name=invariant.name)
         yield from wrapped(text and f"{invariant.name} {text}.", width, Style.WARNING, "  ")
@@ -76,12 +76,12 @@ def certify_report(
     if every_lemma and found.lemmas:
         yield from (BLANK, line("Lemmas", Style.HEADING))
         for lemma in found.lemmas:
-            yield from _table([lemma], width)
+            yield from _format_claims([lemma], width)
             yield from wrapped(lemma.summary, width, Style.FAINT, "    ")
     elif unproved and not (found.is_proved or is_refuted or found._review):
-        yield from (BLANK, line("Lemmas that are not proved", Style.HEADING), *_table(unproved, width))
+        yield from (BLANK, line("Lemmas that are not proved", Style.HEADING), *_format_claims(unproved, width))
     if not found.is_proved:
-        yield from _advice(found, width)
+        yield from _suggest_next_step(found, width)
     if found.suggestion:
         yield from (BLANK, *suggestion_lines(found.suggestion, width))
 
@@ -94,7 +94,7 @@ def _expected_violations(proof: Certification) -> dict[str, int]:
     return {name: expectation.steps for name, expectation in expected.items() if expectation.steps is not None}
 
 
-def _headline(proof: Certification) -> str:
+def _format_headline(proof: Certification) -> str:
     claims = proof.unproved or proof.invariants
     names = listed([claim.name for claim in claims]) if len(claims) <= 2 else count_text(len(claims), "invariants")
     fixed = [
@@ -104,7 +104,10 @@ def _headline(proof: Certification) -> str:
     if proof.is_proved:
         hold = agreeing(len(claims), "hold")
         proved = f"PROVED: {proof.spec.name}. {names} {hold}{sizes or ' in every reachable state at these bounds'}."
-        caveats = learned_text(proof._learned, proof.spec), *objections(idle_caveats(proof._idle, proof._unseen))
+        caveats = (
+            learned_text(proof._learned, proof.spec),
+            *format_objections(unused_action_caveats(proof._idle, proof._unseen)),
+        )
         untested = f"Whether every action can run is not known: {proof.stopped.text}." if proof.stopped else ""
         return " ".join(filter(None, (proved, proof._design.caveat, *caveats, untested)))
     for claim in (claim for claim in proof.invariants if claim.trace):
@@ -115,7 +118,7 @@ def _headline(proof: Certification) -> str:
     return f"NOT PROVED: {proof.spec.name}. No inductive proof {what} was found{sizes}{stopped}."
 
 
-def _summary(proof: Certification, width: int, short: bool) -> Iterator[Line]:
+def _format_summary(proof: Certification, width: int, short: bool) -> Iterator[Line]:
     spec = proof.spec
     search = proof.search
     is_brief = short and proof.is_proved
@@ -150,12 +153,15 @@ def _summary(proof: Certification, width: int, short: bool) -> Iterator[Line]:
     yield from labelled("time", "" if short else f"{seconds_text(sum(proof.phases.values()))} ({phases})", width)
 
 
-def _table(claims: Sequence[Claim], width: int) -> Iterator[Line]:
-    rows = [[plain(claim.name), (_status(claim), Style.GOOD if claim.is_proved else Style.WARNING)] for claim in claims]
+def _format_claims(claims: Sequence[Claim], width: int) -> Iterator[Line]:
+    rows = [
+        [plain(claim.name), (_describe_status(claim), Style.GOOD if claim.is_proved else Style.WARNING)]
+        for claim in claims
+    ]
     yield from fitted(rows, width, "  ")
 
 
-def _status(claim: Claim) -> str:
+def _describe_status(claim: Claim) -> str:
     match claim.status:
         case Status.PROVED:
             return "proved"
@@ -178,7 +184,7 @@ def _is_only_liveness(proof: Certification) -> bool:
     return bool(proof.in_domains or is_untried) and {claim.status for claim in proof.unproved} == {Status.LIVENESS}
 
 
-def _advice(proof: Certification, width: int) -> Iterator[Line]:
+def _suggest_next_step(proof: Certification, width: int) -> Iterator[Line]:
     yield BLANK
     if any(claim.status is Status.FALSE for claim in proof.invariants):
         advice = "There is a real counterexample. To see it in full:"

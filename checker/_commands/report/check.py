@@ -30,28 +30,28 @@ from tidegauge.checker._base.text import (
 )
 from tidegauge.checker._base.verdict import Stopped, Verdict
 from tidegauge.checker._commands.report.one_screen.scope import (
-    AT_FIRST,
-    conditions,
+    STOPS_AT_VIOLATION,
+    format_conditions,
+    format_statistics,
     is_proof,
+    list_unchecked_properties,
     method_text,
     scope_lines,
     slice_lines,
-    statistics,
-    unchecked,
 )
 from tidegauge.checker._commands.report.one_screen.scope import stored_unit as stored_unit  # released
 from tidegauge.checker._commands.report.one_screen.verdicts import verdict_lines
-from tidegauge.checker._commands.report.proofs.caveats import learned_text, objections
+from tidegauge.checker._commands.report.proofs.caveats import format_objections, learned_text
 from tidegauge.checker._commands.report.suggestion import reduction_suggestions
 from tidegauge.checker._core.restrictions.design import Findings
-from tidegauge.checker._core.results.account import RuledOut
+from tidegauge.checker._core.results.account import SafeSmallerBounds
 from tidegauge.checker._core.results.outcome import PROOF, Endings, InvariantOutcome, Outcome, surprise
 from tidegauge.checker._core.trace import Trace
 from tidegauge.checker._explain.other_rules import also_in_base
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec._internal.caveats import CaveatKind, Shown
-from tidegauge.checker.spec._internal.guesses import PASTE
-from tidegauge.checker.spec._internal.meaning import caveats_of, gloss, scope_text, shown_name
+from tidegauge.checker.spec._internal.caveats import CaveatKind, CaveatPlacement
+from tidegauge.checker.spec._internal.guesses import PASTE_INSTRUCTION
+from tidegauge.checker.spec._internal.meaning import caveats_of, gloss, scope_text, spec_display_name
 from tidegauge.checker.spec.proof import SIZELESS
 from tidegauge.checker.spec.wording import (
     bounds_text,
@@ -81,13 +81,15 @@ def check_report(
             *scenario_lines(spec, outcome, stored, width),
         )
     headline_lines = wrapped(_short_headline(spec, outcome) if _short else headline(spec, outcome), width, style)
-    return (*headline_lines, *below_headline(spec, outcome, stored, width, _short))
+    return (*headline_lines, *format_report_body(spec, outcome, stored, width, _short))
 
 
 def _short_headline(spec: Spec, outcome: Outcome) -> str:
     """For a proof, name only the kinds of caveat, since the verdicts and a list of the caveats follow."""
     if not is_proof(outcome):
-        return headline(spec, outcome, _with_first=not (outcome.explored.stopped in AT_FIRST and _traces(outcome)))
+        return headline(
+            spec, outcome, _with_first=not (outcome.explored.stopped in STOPS_AT_VIOLATION and _sort_traces(outcome))
+        )
     findings = outcome._findings(spec)
     kinds = {
         "an assumption": findings.text(CaveatKind.ASSUMES),
@@ -96,15 +98,15 @@ def _short_headline(spec: Spec, outcome: Outcome) -> str:
     kinds["undeclared restrictions" if findings.undeclared else "restrictions"] = " ".join(findings.restricted)
     caveat_list = listed([kind for kind, text in kinds.items() if text])
     sentences = (
-        f"{shown_name(spec)}: HOLDS{caveat_list and f', with {caveat_list}'}.",
+        f"{spec_display_name(spec)}: HOLDS{caveat_list and f', with {caveat_list}'}.",
         findings.text(CaveatKind.WEAKENED),
         learned_text(outcome._account.learned, None),
-        *objections(findings.caveats(Shown.HEADLINE)),
+        *format_objections(findings.caveats(CaveatPlacement.HEADLINE)),
     )
     return " ".join(filter(None, sentences))
 
 
-def below_headline(
+def format_report_body(
     spec: Spec, outcome: Outcome, stored: Mapping[str, Path], width: int, is_short: bool
 ) -> tuple[Line, ...]:
     return (*(_short_body if is_short else _long_body)(spec, outcome, stored, width),)
@@ -112,34 +114,34 @@ def below_headline(
 
 def _short_body(spec: Spec, outcome: Outcome, stored: Mapping[str, Path], width: int) -> Iterator[Line]:
     """The trace and its cause or the failed proof, then the other verdicts, their scope, and one next step."""
-    traces = _traces(outcome)
-    failure, advice = _failed_proof(outcome, width)
+    traces = _sort_traces(outcome)
+    failure, advice = _explain_failed_proof(outcome, width)
     if traces:
         from tidegauge.checker._commands.report.one_screen import counterexample
 
         yield from counterexample.failure_lines(spec, traces, width)
         failure = [BLANK, *counterexample.counterexample_lines(spec, traces, width), *_base_lines(spec, outcome, width)]
         advice = [*counterexample.command_lines(spec, traces, stored, width)]
-    elif lemma_lines := _found_lemmas(outcome, width):
+    elif lemma_lines := _format_inferred_lemmas(outcome, width):
         advice = lemma_lines
     yield from failure
-    for part in ([*_verdicts(spec, outcome, width)], [*scope_lines(spec, outcome, width)]):
+    for part in ([*_format_verdicts(spec, outcome, width)], [*scope_lines(spec, outcome, width)]):
         if part:
             yield from (BLANK, *part)
     if spec.code and not traces:
         yield from reduction_suggestions(outcome.reductions, width)
-    yield from (*_analyses(outcome, width), *_endings(spec, outcome, stored, width), *advice)
+    yield from (*_format_analyses(outcome, width), *_format_all_shortest(spec, outcome, stored, width), *advice)
     if not (traces or advice or is_proof(outcome)):
-        yield from _witnesses(spec, outcome.reached, stored)
+        yield from _suggest_witness_trace(spec, outcome.reached, stored)
 
 
-def _verdicts(spec: Spec, outcome: Outcome, width: int) -> Iterator[Line]:
+def _format_verdicts(spec: Spec, outcome: Outcome, width: int) -> Iterator[Line]:
     """The result of each property, unless it is the only violated one, or that violation has left it unchecked."""
     if outcome.verdict is Verdict.HOLDS and not outcome.sought:
         yield from verdict_lines(spec, outcome, width)
         return
     violated = [invariant for invariant in outcome.invariants if invariant.trace]
-    shown = [invariant for invariant in outcome.invariants if invariant not in unchecked(outcome)]
+    shown = [invariant for invariant in outcome.invariants if invariant not in list_unchecked_properties(outcome)]
     # A violation is plainly unexpected, unless the spec expects one of another length.
     expected = {
         name: expectation for name, expectation in spec.expect.items() if expectation.steps is not None or not violated
@@ -161,31 +163,31 @@ def _long_body(spec: Spec, outcome: Outcome, stored: Mapping[str, Path], width: 
     yield from model_lines(spec, width, _of=outcome)
     yield from labelled("method", method_text(outcome), width)
     yield from slice_lines(outcome, width)
-    yield from statistics(outcome, width, with_time=True)
+    yield from format_statistics(outcome, width, with_time=True)
     if spec.code:
         yield from reduction_suggestions(outcome.reductions, width)
     yield from (BLANK, *found_lines(spec, outcome, width))
-    for part in _failed_proof(outcome, width):
+    for part in _explain_failed_proof(outcome, width):
         yield from part
-    yield from _analyses(outcome, width)
+    yield from _format_analyses(outcome, width)
     yield from story_lines(spec, outcome, stored, width)
-    yield from _endings(spec, outcome, stored, width)
-    yield from _found_lemmas(outcome, width)
+    yield from _format_all_shortest(spec, outcome, stored, width)
+    yield from _format_inferred_lemmas(outcome, width)
 
 
-def _found_lemmas(outcome: Outcome, width: int) -> list[Line]:
+def _format_inferred_lemmas(outcome: Outcome, width: int) -> list[Line]:
     """The guessed or learned lemmas, as Python."""
     if source := outcome._account.guesses:
-        return [BLANK, *wrapped(PASTE, width), BLANK, *map(line, source.splitlines())]
+        return [BLANK, *wrapped(PASTE_INSTRUCTION, width), BLANK, *map(line, source.splitlines())]
     if learned := outcome._account.suggestion:
         return [BLANK, *wrapped(learned.text, width), BLANK, *map(line, learned.declaration.splitlines())]
     return []
 
 
-def _failed_proof(outcome: Outcome, width: int) -> tuple[list[Line], list[Line]]:
+def _explain_failed_proof(outcome: Outcome, width: int) -> tuple[list[Line], list[Line]]:
     """Why induction failed, if it did, and then what is ruled out and what to do next."""
     notes = outcome._account
-    ruled_out = [*_ruled_out(notes.ruled_out, width)]
+    ruled_out = [*_format_ruled_out(notes.ruled_out, width)]
     is_reviewed = notes.is_reviewed and notes.failure
     if not (is_reviewed or notes.counterexample):
         return [], ruled_out
@@ -205,7 +207,7 @@ def _failed_proof(outcome: Outcome, width: int) -> tuple[list[Line], list[Line]]
     return lines, [*ruled_out, BLANK, *wrapped(advice, width)]
 
 
-def _ruled_out(ruled_out: RuledOut | None, width: int) -> Iterator[Line]:
+def _format_ruled_out(ruled_out: SafeSmallerBounds | None, width: int) -> Iterator[Line]:
     if ruled_out:
         yield from (BLANK, *wrapped(ruled_out.text, width))
     if ruled_out and ruled_out.spec:
@@ -217,7 +219,7 @@ def _ruled_out(ruled_out: RuledOut | None, width: int) -> Iterator[Line]:
         yield from (BLANK, *(line(f"  {text}") for text in ruled_out.spec.splitlines()))
 
 
-def _analyses(outcome: Outcome, width: int) -> Iterator[Line]:
+def _format_analyses(outcome: Outcome, width: int) -> Iterator[Line]:
     if outcome.coverage or outcome.threats:
         from tidegauge.checker._commands.report.coverage import coverage_report, threats_report
 
@@ -228,36 +230,40 @@ def _analyses(outcome: Outcome, width: int) -> Iterator[Line]:
 def headline(spec: Spec, outcome: Outcome, *, _with_first: bool = True) -> str:
     """The verdict in a sentence or two."""
     violated = [invariant for invariant in outcome.invariants if invariant.verdict is Verdict.VIOLATED]
-    reasons = " ".join(reason.text for reason in outcome.reasons if _with_first or reason.stopped not in AT_FIRST)
-    sought = _sought_in_words(outcome)
+    reasons = " ".join(
+        reason.text for reason in outcome.reasons if _with_first or reason.stopped not in STOPS_AT_VIOLATION
+    )
+    sought = _describe_query_answers(outcome)
     match outcome.verdict:
         case Verdict.VIOLATED if violated:
             return " ".join(
-                filter(None, (f"{shown_name(spec)}: VIOLATED. {violations_text(violated)}.", sought, reasons))
+                filter(None, (f"{spec_display_name(spec)}: VIOLATED. {violations_text(violated)}.", sought, reasons))
             )
         case Verdict.VIOLATED if outcome.explored.stopped is Stopped.SCENARIO:
-            return f"{shown_name(spec)}: FAILED in a scenario, so no property was checked."
+            return f"{spec_display_name(spec)}: FAILED in a scenario, so no property was checked."
         case Verdict.VIOLATED:
             gap = ". " if outcome.invariants else ""
-            never = f"{shown_name(spec)}: NEVER REACHED{gap}{sought}"
+            never = f"{spec_display_name(spec)}: NEVER REACHED{gap}{sought}"
             return " ".join(filter(None, (never, outcome._findings(spec).caveat, reasons)))
         case Verdict.INCONCLUSIVE:
-            return f"{shown_name(spec)}: INCONCLUSIVE. {reasons} {outcome._account.failure}".rstrip()
+            return f"{spec_display_name(spec)}: INCONCLUSIVE. {reasons} {outcome._account.failure}".rstrip()
         case Verdict.HOLDS if not outcome.invariants:
-            return f"{shown_name(spec)}: REACHED{sought}"
+            return f"{spec_display_name(spec)}: REACHED{sought}"
         case Verdict.HOLDS:
-            holds = f"{shown_name(spec)}: HOLDS. {_holds(outcome.invariants)}."
-            return " ".join(filter(None, (holds, sought, _caveats(spec, outcome))))
+            holds = f"{spec_display_name(spec)}: HOLDS. {_describe_holding(outcome.invariants)}."
+            return " ".join(filter(None, (holds, sought, _describe_caveats(spec, outcome))))
 
 
-def _caveats(spec: Spec, outcome: Outcome) -> str:
+def _describe_caveats(spec: Spec, outcome: Outcome) -> str:
     size = None if outcome._account.guesses else spec  # guesses may hold for all sizes
     findings = outcome._findings(spec)
     learned = learned_text(outcome._account.learned, size)
-    return " ".join(filter(None, (findings.caveat, learned, *objections(findings.caveats(Shown.HEADLINE)))))
+    return " ".join(
+        filter(None, (findings.caveat, learned, *format_objections(findings.caveats(CaveatPlacement.HEADLINE))))
+    )
 
 
-def _holds(invariants: Sequence[InvariantOutcome]) -> str:
+def _describe_holding(invariants: Sequence[InvariantOutcome]) -> str:
     """Return a text such as `LeaderInIsr holds in every reachable state, and AskingEnds holds in every behaviour`."""
     names_by_scope: dict[str, list[str]] = {}
     for invariant in sorted(invariants, key=lambda invariant: invariant.is_about_runs):
@@ -268,7 +274,7 @@ def _holds(invariants: Sequence[InvariantOutcome]) -> str:
     )
 
 
-def _sought_in_words(outcome: Outcome) -> str:
+def _describe_query_answers(outcome: Outcome) -> str:
     """`x == 2 is reached in 3 steps. x == 4 is true in none of 1,200 states.`; of one question alone, what follows the
     verdict."""
     answers = {name: outcome.witnesses.get(name) for name in outcome.sought}
@@ -298,7 +304,7 @@ def model_lines(spec: Spec, width: int, *, _without: Sequence[str] = (), _of: Ou
     yield from labelled("source", spec.source, width)
     yield from labelled("built on" if spec.built_on else "changed", rules_text(spec), width)
     findings = _of._findings(spec) if _of else Findings((*caveats_of(spec),))
-    yield from conditions(spec, _of, findings, width, ("fixes", *_without))
+    yield from format_conditions(spec, _of, findings, width, ("fixes", *_without))
 
 
 def found_lines(
@@ -306,7 +312,7 @@ def found_lines(
 ) -> Iterator[Line]:
     """The result of each property and each query, beside its name, or below it if names are long."""
     rows = [_invariant_row(spec, invariant, stored_unit(outcome)) for invariant in outcome.invariants]
-    rows += [_sought_row(outcome, name) for name in outcome.sought]
+    rows += [_query_row(outcome, name) for name in outcome.sought]
     titles = {name: f"{name} ({text})" for name, text in (_glosses or {}).items() if text}
     lines = grid([[plain(titles.get(name, name)), *cells] for (name, _), *cells in rows])
     holding = (invariant.name for invariant in outcome.invariants if invariant.verdict is Verdict.HOLDS)
@@ -330,7 +336,7 @@ def found_lines(
         yield from wrapped(skips.get(name, ""), width, Style.WARNING, "    ")
 
 
-def _sought_row(outcome: Outcome, name: str) -> list[Piece]:
+def _query_row(outcome: Outcome, name: str) -> list[Piece]:
     steps = outcome.witnesses.get(name)
     if steps is not None:
         return [plain(name), (f"reached in {steps_text(steps)}", Style.GOOD)]
@@ -343,7 +349,7 @@ def _sought_row(outcome: Outcome, name: str) -> list[Piece]:
 
 
 def _invariant_row(spec: Spec, invariant: InvariantOutcome, unit: str) -> list[Piece]:
-    confined = _confined(invariant.trap, unit) if invariant.trap else ""
+    confined = _describe_trap(invariant.trap, unit) if invariant.trap else ""
     words = {
         Verdict.HOLDS: f"holds; {invariant.remark}" if invariant.remark else "holds",
         Verdict.VIOLATED: f"violated in {steps_text(invariant.steps or 0)}{confined}",
@@ -365,16 +371,16 @@ def _invariant_row(spec: Spec, invariant: InvariantOutcome, unit: str) -> list[P
     return [*row, (f"the spec expects: {expected}", Style.WARNING)] if expected else row
 
 
-def _confined(trap: int, unit: str) -> str:
-    return ", ending in a trap state" if trap == 1 else f", then trapped in {count_text(trap, unit)}"
+def _describe_trap(trap_size: int, unit: str) -> str:
+    return ", ending in a trap state" if trap_size == 1 else f", then trapped in {count_text(trap_size, unit)}"
 
 
 def story_lines(spec: Spec, outcome: Outcome, stored: Mapping[str, Path], width: int) -> Iterator[Line]:
     """The shortest trace, and where it and the others are stored."""
     counterexamples = [invariant.trace for invariant in outcome.invariants if invariant.trace]
-    traces = _traces(outcome)
+    traces = _sort_traces(outcome)
     if not traces:
-        yield from _witnesses(spec, outcome.reached, stored)
+        yield from _suggest_witness_trace(spec, outcome.reached, stored)
         return
     from tidegauge.checker._explain.lanes import tell_in_full  # usually there is no trace, so start-up is faster
     from tidegauge.checker._explain.story import Telling, same_story
@@ -384,14 +390,14 @@ def story_lines(spec: Spec, outcome: Outcome, stored: Mapping[str, Path], width:
         replace(trace, _spec=spec) for trace in traces if trace in candidates and same_story(trace, traces[0])
     ]
     yield BLANK
-    yield from tell_in_full(shown_traces, shown_name(spec), telling=Telling(width))
+    yield from tell_in_full(shown_traces, spec_display_name(spec), telling=Telling(width))
     if base_note := _base_lines(spec, outcome, width):
         yield from (BLANK, *base_note)
     others = [trace for trace in traces if trace not in shown_traces]
-    yield from _files(spec, [trace for trace in traces if trace.predicate.name in stored], others, stored)
+    yield from _format_stored_files(spec, [trace for trace in traces if trace.predicate.name in stored], others, stored)
 
 
-def _traces(outcome: Outcome) -> list[Trace]:
+def _sort_traces(outcome: Outcome) -> list[Trace]:
     """The counterexamples, the shortest first, and then the traces of queries."""
     counterexamples = [invariant.trace for invariant in outcome.invariants if invariant.trace]
     query_traces = [trace for trace in outcome.reached if trace.predicate.name in outcome.sought]
@@ -410,11 +416,11 @@ def _base_lines(spec: Spec, outcome: Outcome, width: int) -> list[Line]:
     return wrapped(f"{text}, so the changed rules are not to blame.", width, Style.WARNING)
 
 
-def _endings(spec: Spec, outcome: Outcome, stored: Mapping[str, Path], width: int) -> Iterator[Line]:
+def _format_all_shortest(spec: Spec, outcome: Outcome, stored: Mapping[str, Path], width: int) -> Iterator[Line]:
     """All shortest counterexamples, if they were asked for: one for each state in which they end."""
     for name, endings in outcome.endings.items():
         yield BLANK
-        yield from wrapped(f"{name} has {_how_many(endings)}", width, Style.HEADING)
+        yield from wrapped(f"{name} has {_describe_endings(endings)}", width, Style.HEADING)
         keys = [name, *(f"{name}-{number}" for number in range(2, len(endings.examples) + 1))]
         rows = [(stored[key], ending) for key, ending in zip(keys, endings.examples, strict=True) if key in stored]
         if endings.states > 1:
@@ -424,7 +430,7 @@ def _endings(spec: Spec, outcome: Outcome, stored: Mapping[str, Path], width: in
             yield line(f"  {drawing_all(spec, stored[name])}")
 
 
-def _how_many(endings: Endings) -> str:
+def _describe_endings(endings: Endings) -> str:
     """Return a text such as `3 shortest counterexamples up to symmetry. They end in 2 states:`."""
     total_text = f"{count_text(endings.ways, 'shortest counterexamples')} up to symmetry."
     if endings.states == 1:
@@ -433,7 +439,7 @@ def _how_many(endings: Endings) -> str:
     return f"{total_text} They end in {endings.states:,} states{saved_text}:"
 
 
-def _witnesses(spec: Spec, reached: Sequence[Trace], stored: Mapping[str, Path]) -> Iterator[Line]:
+def _suggest_witness_trace(spec: Spec, reached: Sequence[Trace], stored: Mapping[str, Path]) -> Iterator[Line]:
     """If nothing is violated, point to the longest trace that reaches a witness."""
     saved = [trace for trace in reached if trace.predicate.name in stored]
     if saved:
@@ -443,7 +449,9 @@ def _witnesses(spec: Spec, reached: Sequence[Trace], stored: Mapping[str, Path])
         yield line(f"  {explaining(spec, stored[longest.predicate.name])}")
 
 
-def _files(spec: Spec, traces: Sequence[Trace], others: Sequence[Trace], stored: Mapping[str, Path]) -> Iterator[Line]:
+def _format_stored_files(
+    spec: Spec, traces: Sequence[Trace], others: Sequence[Trace], stored: Mapping[str, Path]
+) -> Iterator[Line]:
     """Where the traces are stored, and the next commands: show the `others`, or else the printed trace in full; or
     export a page. Commands and paths stay on one line so that they can be copied."""
     if not traces:

@@ -56,10 +56,10 @@ def compare_report(
     rows: Sequence[Row], stored: Mapping[str, Mapping[str, Path]], width: int, seconds: float | None = None
 ) -> tuple[Line, ...]:
     """The whole report. `stored` says where traces are, by spec and invariant; `seconds` is how long it all took."""
-    return tuple(_lines(rows, stored, width, seconds))
+    return tuple(_generate_lines(rows, stored, width, seconds))
 
 
-def _lines(
+def _generate_lines(
     rows: Sequence[Row], stored: Mapping[str, Mapping[str, Path]], width: int, seconds: float | None
 ) -> Iterator[Line]:
     for section in sections(rows):
@@ -78,7 +78,7 @@ def _lines(
     if notes:
         yield BLANK
     yield from wrapped(totals(rows, seconds), width, Style.HEADING)
-    yield from _where_to_read(rows, stored)
+    yield from _suggest_explain_command(rows, stored)
 
 
 def sections(rows: Sequence[Row]) -> list[list[Row]]:
@@ -130,7 +130,9 @@ def legend(rows: Sequence[Row], worded: bool = False) -> Iterator[tuple[Piece, s
         yield faint(REPLAYED), "a listed or shipped run, which may not be a shortest one"
     if any(any(row.crashes.values()) for row in rows):
         yield (CRASH, STYLE_OF[Verdict.VIOLATED]), "one for each crash in that counterexample"
-    if any(set(properties(section)) - set(_asked(row)) for section in sections(rows) for row in section):
+    if any(
+        set(properties(section)) - set(_list_checked_properties(row)) for section in sections(rows) for row in section
+    ):
         yield faint(UNASKED), "not checked or not used by this spec"
     if any(row.outcome.symmetry.order > 1 for row in rows):
         yield faint("states"), "as stored, after proved symmetry and reductions"
@@ -138,7 +140,7 @@ def legend(rows: Sequence[Row], worded: bool = False) -> Iterator[tuple[Piece, s
         yield (MARK, Style.WARNING), "not what the spec expects"
 
 
-def _asked(row: Row) -> list[str]:
+def _list_checked_properties(row: Row) -> list[str]:
     return [invariant.name for invariant in row.outcome.invariants]
 
 
@@ -173,7 +175,7 @@ def totals(rows: Sequence[Row], seconds: float | None) -> str:
         return "No spec was checked."
     verdicts = [invariant.verdict for row in rows for invariant in row.outcome.invariants]
     counts = {verdict: verdicts.count(verdict) for verdict in Verdict}
-    tally = listed([f"{count} {_have(verdict, count)}" for verdict, count in counts.items() if count])
+    tally = listed([f"{count} {_conjugate_verdict(verdict, count)}" for verdict, count in counts.items() if count])
     unexercised_count = sum(bool(invariant.unexercised) for row in rows for invariant in row.outcome.invariants)
     unexercised_text = (
         f" Of those that hold, {unexercised_count} {agreeing(unexercised_count, 'are')} not exercised."
@@ -191,7 +193,7 @@ def reuse_text(cached: Sequence[bool]) -> str:
     return f"Reused {sum(cached)} of {len(cached)} results (see --no-cache)." if any(cached) else ""
 
 
-def _have(verdict: Verdict, count: int) -> str:
+def _conjugate_verdict(verdict: Verdict, count: int) -> str:
     """`holds`, `are violated`."""
     match verdict:
         case Verdict.HOLDS:
@@ -202,7 +204,7 @@ def _have(verdict: Verdict, count: int) -> str:
             return f"{agreeing(count, 'are')} inconclusive"
 
 
-def _where_to_read(rows: Sequence[Row], stored: Mapping[str, Mapping[str, Path]]) -> Iterator[Line]:
+def _suggest_explain_command(rows: Sequence[Row], stored: Mapping[str, Mapping[str, Path]]) -> Iterator[Line]:
     commands = [explaining(row.spec, path) for row in rows for path in stored.get(row.spec.name, {}).values()]
     if commands:
         yield line("To print a counterexample:")

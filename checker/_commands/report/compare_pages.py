@@ -47,22 +47,22 @@ def report_pages(rows: Sequence[Row], notes: Sequence[str] | None = None) -> dic
     }
     texts = [text for row in rows for text in reasons(row)] if notes is None else notes
     texts = [*texts, *meaning_notes(rows)]
-    return {INDEX: _index(rows, file_names, list(dict.fromkeys(texts))), **pages}
+    return {INDEX: _render_index(rows, file_names, list(dict.fromkeys(texts))), **pages}
 
 
-def _index(rows: Sequence[Row], file_names: Names, notes: Sequence[str]) -> str:
+def _render_index(rows: Sequence[Row], file_names: Names, notes: Sequence[str]) -> str:
     return filled(
         "report/compare_pages.html",
         sign=SIGN,
         totals=totals(rows, None),
         surprises=sum(bool(surprise(row.spec, invariant)) for row in rows for invariant in row.outcome.invariants),
         notes=notes,
-        tables=[_table(section, file_names) for section in sections(rows)],
+        tables=[_build_table(section, file_names) for section in sections(rows)],
         legend=[(sign, meaning) for (sign, _), meaning in legend(rows) if sign != MARK],  # the page spells this out
     )
 
 
-def _table(rows: Sequence[Row], file_names: Names) -> dict[str, Any]:
+def _build_table(rows: Sequence[Row], file_names: Names) -> dict[str, Any]:
     """A section; its bounds stand above it if they are those of all rows, else in each row."""
     property_names = properties(rows)
     has_same_bounds = same_bounds(rows)
@@ -71,22 +71,23 @@ def _table(rows: Sequence[Row], file_names: Names) -> dict[str, Any]:
         "bounds": bounds_text(rows[0].spec) if has_same_bounds else "",
         "properties": property_names,
         "rows": [
-            _row(row, file_names, property_names, "" if has_same_bounds else bounds_text(row.spec)) for row in rows
+            _build_row(row, file_names, property_names, "" if has_same_bounds else bounds_text(row.spec))
+            for row in rows
         ],
     }
 
 
-def _row(row: Row, file_names: Names, property_names: Sequence[str], bounds: str) -> dict[str, Any]:
-    cells = dict(_cells(row, file_names))
+def _build_row(row: Row, file_names: Names, property_names: Sequence[str], bounds: str) -> dict[str, Any]:
+    cells = dict(_build_cells(row, file_names))
     return {
         "name": row.spec.name,
         "below": [text for text in (row.spec.title, rules_text(row.spec), bounds) if text],
-        "cells": [cells.get(name, {**_NOT_ASKED, "name": name}) for name in property_names],
+        "cells": [cells.get(name, {**_UNCHECKED_CELL, "name": name}) for name in property_names],
         "explored": explored_text(row.outcome),
     }
 
 
-def _cells(row: Row, file_names: Names) -> Iterator[tuple[str, dict[str, str]]]:
+def _build_cells(row: Row, file_names: Names) -> Iterator[tuple[str, dict[str, str]]]:
     """The cell of each property. That of a violated one also has the file of its page and a text for screen readers."""
     for invariant in row.outcome.invariants:
         crashes = row.crashes.get(invariant.name, 0)
@@ -105,4 +106,4 @@ def _cells(row: Row, file_names: Names) -> Iterator[tuple[str, dict[str, str]]]:
         )
 
 
-_NOT_ASKED: Final = {"verdict": "unasked", "expected": "", "text": UNASKED, "page": ""}
+_UNCHECKED_CELL: Final = {"verdict": "unasked", "expected": "", "text": UNASKED, "page": ""}

@@ -63,12 +63,12 @@ class _Column:
 
 def fitting_table(rows: Sequence[Row], width: int) -> list[Line]:
     """Specs down, properties across."""
-    return _table(rows, fitting_form(rows, width), width)
+    return _lay_out_table(rows, fitting_form(rows, width), width)
 
 
 def fitting_form(rows: Sequence[Row], width: int) -> Form:
     """The first form whose lines all fit."""
-    return next((form for form in Form if _fits(_table(rows, form, width), width)), Form.LISTED)
+    return next((form for form in Form if _fits(_lay_out_table(rows, form, width), width)), Form.LISTED)
 
 
 def _fits(lines: Sequence[Line], width: int) -> bool:
@@ -102,33 +102,35 @@ def properties(rows: Sequence[Row]) -> list[str]:
     return sorted(dict.fromkeys(names), key=lambda name: -names.count(name))
 
 
-def _table(rows: Sequence[Row], form: Form, width: int) -> list[Line]:
+def _lay_out_table(rows: Sequence[Row], form: Form, width: int) -> list[Line]:
     if form is Form.LISTED:
-        return _laid_out(list(_listed(rows, width)), margin="    ")
-    labels = _labels(rows)
-    results = [_results(rows, name, form) for name in properties(rows)]
-    sizes = [*_bounds(rows), _states(rows)]
+        return _align_items(list(_lay_out_as_list(rows, width)), margin="    ")
+    labels = _build_label_column(rows)
+    results = [_build_result_column(rows, name, form) for name in properties(rows)]
+    sizes = [*_build_bound_columns(rows), _build_states_column(rows)]
     if form is Form.WIDE:
-        full_table = _wide(rows, [labels, *results, *sizes], width)
-        return full_table if _fits(full_table, width) else _wide(rows, [labels, *results, *sizes[:-1]], width)
+        full_table = _lay_out_wide(rows, [labels, *results, *sizes], width)
+        return full_table if _fits(full_table, width) else _lay_out_wide(rows, [labels, *results, *sizes[:-1]], width)
     room = width - labels.width - 1
-    parts = _split([*results, *sizes], room)
+    parts = _split_columns([*results, *sizes], room)
     if len(parts) > 1:
-        parts = [*_split(results, room), *_split(sizes, room)]
-    return [line for part in parts for line in (BLANK, *_stacked(rows, labels, part, width, part is parts[-1]))][1:]
+        parts = [*_split_columns(results, room), *_split_columns(sizes, room)]
+    return [
+        line for part in parts for line in (BLANK, *_lay_out_stacked(rows, labels, part, width, part is parts[-1]))
+    ][1:]
 
 
 # Layouts
 
 
-def _wide(rows: Sequence[Row], columns: Sequence[_Column], width: int) -> list[Line]:
+def _lay_out_wide(rows: Sequence[Row], columns: Sequence[_Column], width: int) -> list[Line]:
     items: list[Item] = [[(column.heading, Style.HEADING) for column in columns]]
     for number, row in enumerate(rows):
-        items += [[column.cell(number) for column in columns], *_rules(rows, row, width)]
-    return _laid_out(items)
+        items += [[column.cell(number) for column in columns], *_format_rules(rows, row, width)]
+    return _align_items(items)
 
 
-def _split(columns: Sequence[_Column], room: int) -> list[list[_Column]]:
+def _split_columns(columns: Sequence[_Column], room: int) -> list[list[_Column]]:
     parts: list[list[_Column]] = []
     for column in columns:
         if not parts or sum(member.width + 1 for member in (*parts[-1], column)) > room:
@@ -137,7 +139,7 @@ def _split(columns: Sequence[_Column], room: int) -> list[list[_Column]]:
     return parts
 
 
-def _stacked(
+def _lay_out_stacked(
     rows: Sequence[Row], labels: _Column, columns: Sequence[_Column], width: int, with_rules: bool
 ) -> Iterator[Line]:
     """Each heading has a line of its own that leads to its column, so that none is abbreviated."""
@@ -145,9 +147,9 @@ def _stacked(
     needed = (len(column.heading) + 1 - start for column, start in zip(columns, starts, strict=True))
     margin = max(labels.width + 2, len(labels.heading) + 1, *needed)
     if len(columns) > 1 and margin + starts[-1] + columns[-1].width > width:
-        yield from _stacked(rows, labels, columns[: len(columns) // 2], width, with_rules=False)
+        yield from _lay_out_stacked(rows, labels, columns[: len(columns) // 2], width, with_rules=False)
         yield BLANK
-        yield from _stacked(rows, labels, columns[len(columns) // 2 :], width, with_rules)
+        yield from _lay_out_stacked(rows, labels, columns[len(columns) // 2 :], width, with_rules)
         return
     bars = "".join(f"{BAR:{column.width + 1}}" for column in columns).rstrip()
     for column, start in zip(reversed(columns), reversed(starts), strict=True):
@@ -161,18 +163,18 @@ def _stacked(
             )
             yield Line((plain(labels.cell(number)[0].ljust(margin)), *cells, (last[0].rstrip(), last[1])))
             if with_rules:
-                yield from _rules(rows, row, width)
+                yield from _format_rules(rows, row, width)
 
 
-def _listed(rows: Sequence[Row], width: int) -> Iterator[Item]:
+def _lay_out_as_list(rows: Sequence[Row], width: int) -> Iterator[Item]:
     for row in rows:
         yield from wrapped(row.spec.name, width)
-        yield from _rules(rows, row, width)
+        yield from _format_rules(rows, row, width)
         yield from wrapped(f"{bounds_text(row.spec)}; {explored_text(row.outcome)}", width, Style.FAINT, "    ")
-        yield from ([plain(invariant.name), _cell(row, invariant)] for invariant in row.outcome.invariants)
+        yield from ([plain(invariant.name), _build_short_cell(row, invariant)] for invariant in row.outcome.invariants)
 
 
-def _laid_out(items: Sequence[Item], margin: str = "") -> list[Line]:
+def _align_items(items: Sequence[Item], margin: str = "") -> list[Line]:
     cells = iter(grid([item for item in items if isinstance(item, list)], margin=margin))
     return [next(cells) if isinstance(item, list) else item for item in items]
 
@@ -180,17 +182,17 @@ def _laid_out(items: Sequence[Item], margin: str = "") -> list[Line]:
 # Columns
 
 
-def _labels(rows: Sequence[Row]) -> _Column:
-    folder = _folder(rows)
+def _build_label_column(rows: Sequence[Row]) -> _Column:
+    folder = _find_common_folder(rows)
     if folder and all(row.spec.varied for row in rows):
         return _Column(", ".join(rows[0].spec.varied), [plain(", ".join(row.spec.varied.values())) for row in rows])
     prefix = f"{folder}/" if folder else ""
     return _Column(prefix or "spec", [plain(row.spec.name.removeprefix(prefix)) for row in rows])
 
 
-def _results(rows: Sequence[Row], name: str, form: Form) -> _Column:
+def _build_result_column(rows: Sequence[Row], name: str, form: Form) -> _Column:
     def cell(row: Row, invariant: InvariantOutcome) -> Piece:
-        text, style = _cell(row, invariant)
+        text, style = _build_short_cell(row, invariant)
         return worded_cell(row, invariant) if form is Form.WIDE else (text.strip().ljust(CELL), style)
 
     return _Column(
@@ -202,7 +204,7 @@ def _results(rows: Sequence[Row], name: str, form: Form) -> _Column:
     )
 
 
-def _bounds(rows: Sequence[Row]) -> Iterator[_Column]:
+def _build_bound_columns(rows: Sequence[Row]) -> Iterator[_Column]:
     bounds_by_row = [row.spec.stated_bounds() for row in rows]
     stated = {*shared_bounds(rows), *rows[0].spec.varied}
     for name in dict.fromkeys(name for bounds in bounds_by_row for name in bounds if name not in stated):
@@ -211,12 +213,12 @@ def _bounds(rows: Sequence[Row]) -> Iterator[_Column]:
         )
 
 
-def _states(rows: Sequence[Row]) -> _Column:
+def _build_states_column(rows: Sequence[Row]) -> _Column:
     texts = [_size_text(row.outcome) for row in rows]
     return _Column("states", [faint(text.rjust(max(map(len, texts)))) for text in texts])
 
 
-def _rules(rows: Sequence[Row], row: Row, width: int) -> list[Line]:
+def _format_rules(rows: Sequence[Row], row: Row, width: int) -> list[Line]:
     """The rules that neither the row's name nor the table's heading gives, and the mark of a replayed row."""
     spec = row.spec
     stated = {*shared_changes(rows), *row.spec.varied}
@@ -233,25 +235,27 @@ def _rules(rows: Sequence[Row], row: Row, width: int) -> list[Line]:
 
 def verdict_cells(row: Row) -> list[Piece]:
     """`holds`, `10` (steps), `9†` (with a crash) or `?` for each property, marked if the spec does not expect it."""
-    return [_cell(row, invariant) for invariant in row.outcome.invariants]
+    return [_build_short_cell(row, invariant) for invariant in row.outcome.invariants]
 
 
-def _cell(row: Row, invariant: InvariantOutcome) -> Piece:
-    return _marked(verdict_text(row, invariant), row, invariant)
+def _build_short_cell(row: Row, invariant: InvariantOutcome) -> Piece:
+    return _mark_if_unexpected(verdict_text(row, invariant), row, invariant)
 
 
 def worded_cell(row: Row, found: InvariantOutcome) -> Piece:
     """`holds`, `holds, not exercised`, `violated, 9 steps†` or `inconclusive`."""
     if found.verdict is Verdict.VIOLATED:
-        return _marked(f"violated, {steps_text(found.steps or 0)}{CRASH * row.crashes.get(found.name, 0)}", row, found)
-    return _marked("holds, not exercised" if found.unexercised else _word(found), row, found)
+        return _mark_if_unexpected(
+            f"violated, {steps_text(found.steps or 0)}{CRASH * row.crashes.get(found.name, 0)}", row, found
+        )
+    return _mark_if_unexpected("holds, not exercised" if found.unexercised else _name_verdict(found), row, found)
 
 
-def _word(invariant: InvariantOutcome) -> str:
+def _name_verdict(invariant: InvariantOutcome) -> str:
     return PROVED if invariant.method == PROOF else invariant.verdict.value
 
 
-def _marked(text: str, row: Row, invariant: InvariantOutcome) -> Piece:
+def _mark_if_unexpected(text: str, row: Row, invariant: InvariantOutcome) -> Piece:
     mark = MARK if surprise(row.spec, invariant) else ""
     return text + mark, Style.WARNING if invariant.unexercised else STYLE_OF[invariant.verdict]
 
@@ -259,7 +263,7 @@ def _marked(text: str, row: Row, invariant: InvariantOutcome) -> Piece:
 def verdict_text(row: Row, found: InvariantOutcome) -> str:
     """The short form of a result; numbers of steps are two digits wide."""
     texts = {
-        Verdict.HOLDS: _word(found) + (UNEXERCISED if found.unexercised else ""),
+        Verdict.HOLDS: _name_verdict(found) + (UNEXERCISED if found.unexercised else ""),
         Verdict.VIOLATED: f"{found.steps or 0:>2}{CRASH * row.crashes.get(found.name, 0)}",
         Verdict.INCONCLUSIVE: f" {OPEN}",
     }
@@ -279,7 +283,7 @@ def _size_text(outcome: Outcome) -> str:
     return f"{over}{outcome.explored.distinct:,}"
 
 
-def _folder(rows: Sequence[Row]) -> str:
+def _find_common_folder(rows: Sequence[Row]) -> str:
     """`published` for rows that are all called `published/…`; empty if they are not in one folder."""
     folders = {row.spec.name.rpartition("/")[0] for row in rows}
     return folders.pop() if len(folders) == 1 else ""

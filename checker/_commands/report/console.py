@@ -91,11 +91,11 @@ def _show_in_colour(lines: Iterable[Line]) -> None:
 
     console = Forgiving(highlight=False, markup=False, emoji=False, soft_wrap=True)
     for line in lines:
-        with _telling_of_failure():
-            console.print(Text.assemble(*_linked(line)))
+        with _raising_output_error():
+            console.print(Text.assemble(*_style_and_link(line)))
 
 
-def _linked(line: Line) -> Iterator[tuple[str, str]]:
+def _style_and_link(line: Line) -> Iterator[tuple[str, str]]:
     """Yield the pieces of a line with their rich styles, and make each cited source a terminal hyperlink."""
     for piece, style in line.pieces:
         for text, url in pieces(one_line(piece)):
@@ -104,7 +104,7 @@ def _linked(line: Line) -> Iterator[tuple[str, str]]:
 
 def write_document(text: str) -> None:
     """Write to standard output as it is. Raises `OutputError` as `Console.show` does."""
-    with _telling_of_failure():
+    with _raising_output_error():
         try:
             sys.stdout.write(text)
             sys.stdout.flush()
@@ -113,7 +113,7 @@ def write_document(text: str) -> None:
 
 
 @contextlib.contextmanager
-def _telling_of_failure() -> Iterator[None]:
+def _raising_output_error() -> Iterator[None]:
     try:
         yield
     except OSError as error:
@@ -133,7 +133,7 @@ def point_at_nothing(stream: TextIO) -> None:
 
 
 #: Plainer words for some phases. The phases keep their names, which are keys in JSON.
-_PLAINLY = {
+_PHASE_LABELS = {
     "staging": "translating the model",
     "comparing stagings": "checking the model's translation",
     "shrinking": "shortening the counterexample",
@@ -206,7 +206,7 @@ class ProgressLine(Observer):
     def parts(self) -> tuple[str, ...]:
         """The current phase, then the size of the search, its rate of growth, and the plan."""
         progress = self._progress
-        phase = one_line(f"{self._spec}{_PLAINLY.get(self._phase, self._phase)}")
+        phase = one_line(f"{self._spec}{_PHASE_LABELS.get(self._phase, self._phase)}")
         clock = seconds_text(time.monotonic() - self._started)
         plan = list(map(one_line, self._plan.splitlines()))
         # A search within a plan ends at its budget, so only a long one at the plan's end has a forecast.
@@ -215,7 +215,7 @@ class ProgressLine(Observer):
         level = f"level {progress.level} with {progress.frontier:,} to go"
         forecast_lines = _forecast_text(progress.forecast) if progress.forecast else ()
         return (
-            f"{phase}{self._share(progress)}",
+            f"{phase}{self._format_percent_done(progress)}",
             f"{level}, {progress.distinct:,} stored, {progress.generated:,} successors",
             f"{rate_text(progress.rate)} a second, {bytes_text(progress.resident)}, {clock}",
             *forecast_lines,
@@ -232,7 +232,7 @@ class ProgressLine(Observer):
             rows = [f"  {one_line(name):{longest}}  {result}" for name, result in self._results.items()]
         return [*wrap(first, width), *(text for part in others for text in wrap(part, width, margin="  ")), *rows]
 
-    def _share(self, progress: Progress) -> str:
+    def _format_percent_done(self, progress: Progress) -> str:
         """`57 %` if the number of states is known, else a range. The total is at least the number stored, and once
         levels shrink, they are assumed to keep shrinking."""
         if self._expected:
@@ -277,7 +277,7 @@ def live_progress(quiet: bool = False) -> Iterator[ProgressLine]:
         progress._is_quiet = True
         yield progress
     elif _is_styled(sys.stderr):
-        with _live(progress):
+        with _show_live(progress):
             yield progress
     else:
         with _heartbeat(progress):
@@ -285,7 +285,7 @@ def live_progress(quiet: bool = False) -> Iterator[ProgressLine]:
 
 
 @contextlib.contextmanager
-def _live(progress: ProgressLine) -> Iterator[None]:
+def _show_live(progress: ProgressLine) -> Iterator[None]:
     from rich.console import Console as RichConsole
     from rich.live import Live
     from rich.text import Text

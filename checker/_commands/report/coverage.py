@@ -59,18 +59,18 @@ def coverage_report(outcome: Outcome, width: int) -> Iterator[Line]:
     if coverage is None:
         return
     yield BLANK
-    yield from wrapped(_headline(coverage, outcome), width, Style.HEADING)
+    yield from wrapped(_format_headline(coverage, outcome), width, Style.HEADING)
     yield from wrapped(EXPLAINED, width, Style.FAINT)
-    required = [(_action(action), action.taken, action.conjuncts) for action in coverage.actions]
-    yield from _table(required, HEADINGS, coverage, width)
-    yield from _never(coverage, width)
-    yield from _choices(coverage, width)
+    required = [(_describe_action(action), action.taken, action.conjuncts) for action in coverage.actions]
+    yield from _format_table(required, HEADINGS, coverage, width)
+    yield from _format_redundant(coverage, width)
+    yield from _format_branches(coverage, width)
     if outcome.threats is None:
         yield BLANK
         yield from wrapped("Use --threats to list the invariants that no mutant violates.", width, Style.FAINT)
 
 
-def _headline(coverage: Coverage, outcome: Outcome) -> str:
+def _format_headline(coverage: Coverage, outcome: Outcome) -> str:
     """`Coverage of all 737,794 states:`"""
     symmetry_note = f" ({outcome.explored.distinct:,} up to symmetry)" if outcome.symmetry.order > 1 else ""
     if coverage.complete:
@@ -78,15 +78,15 @@ def _headline(coverage: Coverage, outcome: Outcome) -> str:
     return f"Partial coverage of {count_text(coverage.states, 'states')}{symmetry_note}; all counts are lower bounds:"
 
 
-def _table(
+def _format_table(
     actions: Sequence[tuple[str, int, Sequence[_Count]]], headings: Sequence[str], coverage: Coverage, width: int
 ) -> Iterator[Line]:
     """Format a table from (title, times taken, conditions) for each action. Each heading names a field of the
     counts.
     """
     rows = [count for _, _, counts in actions for count in counts]
-    location_width = max((len(_where(count.conjunct)) for count in rows), default=0)
-    column_widths = [max((len(heading), *_lengths(rows, heading))) for heading in headings]
+    location_width = max((len(_format_location(count.conjunct)) for count in rows), default=0)
+    column_widths = [max((len(heading), *_measure_counts(rows, heading))) for heading in headings]
     counts_width = sum(2 + column_width for column_width in column_widths)
     location_width = min(location_width, max(width - 4 - counts_width, 20))
     used_width = 4 + location_width + counts_width + 2
@@ -97,53 +97,55 @@ def _table(
     yield BLANK
     yield line(f"    {'':{location_width}}{heads}", Style.FAINT)
     for title, taken, counts in actions:
-        yield from wrapped(title, width, _style(taken, coverage), margin="  ")
+        yield from wrapped(title, width, _choose_style(taken, coverage), margin="  ")
         for count in counts:
             values = [getattr(count, heading) for heading in headings]
             figures = "".join(
                 f"  {value:>{column_width},}" for value, column_width in zip(values, column_widths, strict=True)
             )
-            yield from _row(
-                count.conjunct, location_width, (figures, _style(min(values), coverage)), source_width, width
+            yield from _format_row(
+                count.conjunct, location_width, (figures, _choose_style(min(values), coverage)), source_width, width
             )
 
 
-def _lengths(rows: Sequence[_Count], heading: str) -> list[int]:
+def _measure_counts(rows: Sequence[_Count], heading: str) -> list[int]:
     return [len(f"{getattr(count, heading):,}") for count in rows]
 
 
-def _style(count: int, coverage: Coverage) -> Style:
+def _choose_style(count: int, coverage: Coverage) -> Style:
     return Style.WARNING if count == 0 and coverage.complete else Style.PLAIN
 
 
-def _action(action: ActionCount) -> str:
+def _describe_action(action: ActionCount) -> str:
     name = action.action
     if not action.steps:
         return f"{name}: has no valid parameters at these bounds"
     return f"{name}: enabled in {count_text(action.enabled, 'states')}, {steps_text(action.taken)} taken"
 
 
-def _row(conjunct: Conjunct, location_width: int, numbers: Piece, source_width: int, width: int) -> Iterator[Line]:
+def _format_row(
+    conjunct: Conjunct, location_width: int, numbers: Piece, source_width: int, width: int
+) -> Iterator[Line]:
     """Place and counts, with the condition beside them or below."""
-    pieces: list[Piece] = [plain(f"    {end_of(_where(conjunct), location_width):{location_width}}"), numbers]
+    pieces: list[Piece] = [plain(f"    {end_of(_format_location(conjunct), location_width):{location_width}}"), numbers]
     if source_width:
-        pieces.append(plain(f"  {cut(_condition(conjunct), source_width)}"))
+        pieces.append(plain(f"  {cut(_format_condition(conjunct), source_width)}"))
     yield Line(tuple(pieces))
     if not source_width:
-        yield line(cut(_condition(conjunct), width - 8), Style.FAINT, " " * 8)
+        yield line(cut(_format_condition(conjunct), width - 8), Style.FAINT, " " * 8)
 
 
-def _where(conjunct: Conjunct) -> str:
+def _format_location(conjunct: Conjunct) -> str:
     return conjunct.place.portable if conjunct.place else "(no file)"
 
 
-def _condition(conjunct: Conjunct) -> str:
+def _format_condition(conjunct: Conjunct) -> str:
     """The line of the source; of several conditions on one line, the one that is meant."""
     source = conjunct.place.source() if conjunct.place else ""
     return conjunct.shown if conjunct.is_one_of_several or not source else source
 
 
-def _never(coverage: Coverage, width: int) -> Iterator[Line]:
+def _format_redundant(coverage: Coverage, width: int) -> Iterator[Line]:
     if not coverage.complete:
         return
     yield BLANK
@@ -153,36 +155,38 @@ def _never(coverage: Coverage, width: int) -> Iterator[Line]:
     yield from wrapped(NEVER, width, Style.HEADING)
     always_true = [count for count in coverage.undecided if count.false == 0]
     others = [count for count in coverage.undecided if count.false]
-    yield from _listed("Never false:", always_true, width)
-    yield from _listed("False only where another condition of the step is false too:", others, width)
+    yield from _list_conditions("Never false:", always_true, width)
+    yield from _list_conditions("False only where another condition of the step is false too:", others, width)
 
 
-def _listed(title: str, counts: Sequence[_Count], width: int) -> Iterator[Line]:
+def _list_conditions(title: str, counts: Sequence[_Count], width: int) -> Iterator[Line]:
     if counts:
         yield from wrapped(title, width, margin="  ")
         free_width = width - 6 - max(len(count.conjunct.action) for count in counts)
-        places = [end_of(_where(count.conjunct), free_width) for count in counts]
+        places = [end_of(_format_location(count.conjunct), free_width) for count in counts]
         room = free_width - 2 - max(map(len, places))
-        yield from grid([_named(*entry, room) for entry in zip(counts, places, strict=True)], margin="    ")
+        yield from grid(
+            [_build_condition_row(*entry, room) for entry in zip(counts, places, strict=True)], margin="    "
+        )
 
 
-def _named(count: _Count, place: str, room: int) -> list[Piece]:
+def _build_condition_row(count: _Count, place: str, room: int) -> list[Piece]:
     row: list[Piece] = [(count.conjunct.action, Style.WARNING), (place, Style.WARNING)]
-    return [*row, faint(cut(_condition(count.conjunct), room))] if room >= LEAST_SOURCE // 2 else row
+    return [*row, faint(cut(_format_condition(count.conjunct), room))] if room >= LEAST_SOURCE // 2 else row
 
 
-def _choices(coverage: Coverage, width: int) -> Iterator[Line]:
+def _format_branches(coverage: Coverage, width: int) -> Iterator[Line]:
     """The conditions that values depend on, if any."""
     actions = [(action.action, action.taken, action.choices) for action in coverage.actions if action.choices]
     if actions:
         yield BLANK
         yield from wrapped(CHOICES, width, Style.FAINT)
-        yield from _table(actions, CHOICE_HEADINGS, coverage, width)
+        yield from _format_table(actions, CHOICE_HEADINGS, coverage, width)
     if coverage.one_sided:
         yield BLANK
         yield from wrapped(ONE_SIDED, width, Style.HEADING)
-        yield from _listed("Never true:", [count for count in coverage.one_sided if not count.true], width)
-        yield from _listed("Never false:", [count for count in coverage.one_sided if count.true], width)
+        yield from _list_conditions("Never true:", [count for count in coverage.one_sided if not count.true], width)
+        yield from _list_conditions("Never false:", [count for count in coverage.one_sided if count.true], width)
 
 
 # Properties

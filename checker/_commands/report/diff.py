@@ -35,17 +35,17 @@ ABSENT: Final = "-"
 
 def diff_report(difference: Difference, width: int) -> tuple[Line, ...]:
     """The whole report: settings, verdicts, then a trace for each difference between the two."""
-    return tuple(_lines(difference, width))
+    return tuple(_generate_lines(difference, width))
 
 
-def _lines(difference: Difference, width: int) -> Iterator[Line]:
+def _generate_lines(difference: Difference, width: int) -> Iterator[Line]:
     names = [row.spec.name for row in difference.rows]
-    yield from _table("Rules and bounds", difference.settings, names)
+    yield from _format_table("Rules and bounds", difference.settings, names)
     for side in (0, 1):
         if difference.actions[side]:
             yield from wrapped(f"Only {names[side]} has the actions {listed(difference.actions[side])}.", width)
             yield BLANK
-    yield from _table("Verdicts", difference.verdicts, names)
+    yield from _format_table("Verdicts", difference.verdicts, names)
     if notes := meaning_notes(difference.rows):
         yield from (note_line for text in notes for note_line in wrapped(text, width, Style.WARNING))
         yield BLANK
@@ -56,12 +56,12 @@ def _lines(difference: Difference, width: int) -> Iterator[Line]:
         text = f"Not compared, because the initial values differ: {', '.join(difference.left_out)}."
         yield from wrapped(text, width, Style.FAINT)
         yield BLANK
-    yield from _way(difference, names, 0, width)
+    yield from _format_direction(difference, names, 0, width)
     yield BLANK
-    yield from _way(difference, names, 1, width)
+    yield from _format_direction(difference, names, 1, width)
 
 
-def _table(title: str, pairs: Mapping[str, Sequence[str | int | None]], names: Sequence[str]) -> Iterator[Line]:
+def _format_table(title: str, pairs: Mapping[str, Sequence[str | int | None]], names: Sequence[str]) -> Iterator[Line]:
     """What differs is marked."""
     if not pairs:
         yield line(f"{title}: the same.", Style.HEADING)
@@ -76,7 +76,7 @@ def _table(title: str, pairs: Mapping[str, Sequence[str | int | None]], names: S
     yield BLANK
 
 
-def _way(difference: Difference, names: Sequence[str], side: int, width: int) -> Iterator[Line]:
+def _format_direction(difference: Difference, names: Sequence[str], side: int, width: int) -> Iterator[Line]:
     way = difference.ways[side]
     allower = names[side]
     forbidder = names[1 - side]
@@ -99,10 +99,10 @@ def _way(difference: Difference, names: Sequence[str], side: int, width: int) ->
     yield from wrapped(f"Shortest trace that {allower} allows and {forbidder} forbids ({count}):", width, Style.HEADING)
     yield BLANK
     yield from tell_briefly(trace, width)
-    yield from _why(way.found, allower, forbidder, width)
+    yield from _explain_last_step(way.found, allower, forbidder, width)
 
 
-def _why(forbidden: Forbidden, allower: str, forbidder: str, width: int) -> Iterator[Line]:
+def _explain_last_step(forbidden: Forbidden, allower: str, forbidder: str, width: int) -> Iterator[Line]:
     if forbidden.disagreements:
         yield from wrapped(f"In {forbidder} the last step has a different effect:", width)
         rows: list[list[Piece]] = [[plain(""), faint(allower), faint(forbidder)]]

@@ -9,7 +9,7 @@ import sys
 from tidegauge.checker._base.text import one_line, wrap
 
 WIDEST = 120
-_USUAL_COLUMNS = 80
+_DEFAULT_COLUMNS = 80
 
 
 def terminal_columns() -> int:
@@ -20,17 +20,17 @@ def terminal_columns() -> int:
         return int(columns)
     for stream in range(3):
         with contextlib.suppress(OSError):
-            return os.get_terminal_size(stream).columns or _USUAL_COLUMNS
-    return _USUAL_COLUMNS
+            return os.get_terminal_size(stream).columns or _DEFAULT_COLUMNS
+    return _DEFAULT_COLUMNS
 
 
 def print_note(text: str) -> None:
     with contextlib.suppress(OSError, ValueError):
-        sys.stderr.write(for_error_stream(one_line(text)) + "\n")
+        sys.stderr.write(wrap_for_stderr(one_line(text)) + "\n")
         sys.stderr.flush()
 
 
-def for_error_stream(text: str) -> str:
+def wrap_for_stderr(text: str) -> str:
     """Wrap the text on a terminal. In a log it stays one line, for grep, and so that a user's text never starts a
     line.
     """

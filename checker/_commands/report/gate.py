@@ -29,10 +29,10 @@ def gate_report(
     gate: Gate, stored: TraceFolder, repository: Repository, width: int, seconds: float | None = None
 ) -> tuple[Line, ...]:
     """The whole report. `seconds` is how long it all took."""
-    return tuple(_lines(gate, stored, repository, width, seconds))
+    return tuple(_generate_lines(gate, stored, repository, width, seconds))
 
 
-def _lines(
+def _generate_lines(
     gate: Gate, stored: TraceFolder, repository: Repository, width: int, seconds: float | None
 ) -> Iterator[Line]:
     spec_entries = entries(gate, repository)
@@ -43,7 +43,7 @@ def _lines(
     for entry, row in zip(spec_entries, rows, strict=True):
         yield from (row, *wrapped(entry.sentence, width, margin="  "))
     for entry in (entry for entry in spec_entries if entry.items):
-        yield from _details(entry, stored.get(entry.name, {}), width)
+        yield from _format_details(entry, stored.get(entry.name, {}), width)
     yield BLANK
     for text in notes(gate):
         yield from wrapped(text, width)
@@ -51,7 +51,7 @@ def _lines(
     yield from wrapped(f"{totals(gate)}{took}", width, Style.HEADING)
 
 
-def _details(entry: Entry, stored: Mapping[str, Path], width: int) -> Iterator[Line]:
+def _format_details(entry: Entry, stored: Mapping[str, Path], width: int) -> Iterator[Line]:
     yield from (BLANK, *wrapped(entry.name, width, Style.HEADING))
     for label, finding, place, is_warning in entry.items:
         yield from wrapped(f"{label}: {finding.sentence}", width, Style.WARNING if is_warning else Style.BAD, "  ")
@@ -72,13 +72,15 @@ def gate_document(gate: Gate, stored: TraceFolder, repository: Repository) -> di
         "schema": SCHEMA,
         "exit_code": gate.exit_code,
         "summary": totals(gate),
-        "specs": [_spec(spec_result, stored.get(spec_result.name, {}), repository) for spec_result in gate.specs],
+        "specs": [
+            _spec_document(spec_result, stored.get(spec_result.name, {}), repository) for spec_result in gate.specs
+        ],
         "skipped": list(gate.skipped),
         "remarks": list(gate.remarks),
     }
 
 
-def _spec(spec_result: SpecResult, stored: Mapping[str, Path], repository: Repository) -> dict[str, Any]:
+def _spec_document(spec_result: SpecResult, stored: Mapping[str, Path], repository: Repository) -> dict[str, Any]:
     result = None
     if spec_result.spec is not None and spec_result.outcome is not None:
         result = result_document(spec_result.spec, spec_result.outcome, stored)

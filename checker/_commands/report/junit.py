@@ -16,30 +16,33 @@ from tidegauge.checker._commands.report.findings import Repository, counterexamp
 from tidegauge.checker._commands.suite.judgement import About, Finding, Gate, Kind, SpecResult
 from tidegauge.checker.spec._internal.caveats import CaveatKind
 
-_TOGETHER: Final = {About.COUNT: "counts", About.WITNESS: "witnesses", About.ACTION: "never enabled"}
+_SHARED_CASE_NAMES: Final = {About.COUNT: "counts", About.WITNESS: "witnesses", About.ACTION: "never enabled"}
 
 
 def junit(gate: Gate, repository: Repository) -> str:
     """The text of the file."""
-    suites = [_suite(spec_result, repository) for spec_result in gate.specs]
+    suites = [_build_suite(spec_result, repository) for spec_result in gate.specs]
     root = ET.Element("testsuites", name="tidegauge gate")
     for name in ("tests", "failures", "errors"):
         root.set(name, str(sum(int(suite.get(name, "0")) for suite in suites)))
-    root.set("time", _seconds(sum(spec_result.seconds for spec_result in gate.specs)))
+    root.set("time", _format_seconds(sum(spec_result.seconds for spec_result in gate.specs)))
     root.extend(suites)
     ET.indent(root)
     return f'<?xml version="1.0" encoding="UTF-8"?>\n{ET.tostring(root, encoding="unicode")}\n'
 
 
-def _suite(spec_result: SpecResult, repository: Repository) -> ET.Element:
-    cases = [_case(spec_result, name, findings, repository) for name, findings in _grouped(spec_result.findings)]
+def _build_suite(spec_result: SpecResult, repository: Repository) -> ET.Element:
+    cases = [
+        _build_case(spec_result, name, findings, repository)
+        for name, findings in _group_into_cases(spec_result.findings)
+    ]
     if cases:
-        cases[0].set("time", _seconds(spec_result.seconds))  # one search judges them all
+        cases[0].set("time", _format_seconds(spec_result.seconds))  # one search judges them all
     suite = ET.Element("testsuite", name=one_line(spec_result.name), tests=str(len(cases)))
     suite.set("failures", str(sum(case.find("failure") is not None for case in cases)))
     suite.set("errors", str(sum(case.find("error") is not None for case in cases)))
     suite.set("skipped", "0")
-    suite.set("time", _seconds(spec_result.seconds))
+    suite.set("time", _format_seconds(spec_result.seconds))
     properties = ET.SubElement(suite, "properties")
     for name, value in (
         ("file", repository.path(spec_result.file) or spec_result.name),
@@ -55,36 +58,38 @@ def _suite(spec_result: SpecResult, repository: Repository) -> ET.Element:
     suite.extend(cases)
     if spec_result.notices:
         ET.SubElement(suite, "system-out").text = "".join(
-            _body(spec_result, notice, repository) for notice in spec_result.notices
+            _describe_finding(spec_result, notice, repository) for notice in spec_result.notices
         )
     return suite
 
 
-def _grouped(findings: Sequence[Finding]) -> Iterator[tuple[str, list[Finding]]]:
+def _group_into_cases(findings: Sequence[Finding]) -> Iterator[tuple[str, list[Finding]]]:
     """The cases of a spec: each with its name and the findings that decide it."""
     cases: dict[str, list[Finding]] = {}
     for finding in findings:
-        cases.setdefault(_TOGETHER.get(finding.about, finding.name), []).append(finding)
+        cases.setdefault(_SHARED_CASE_NAMES.get(finding.about, finding.name), []).append(finding)
     yield from cases.items()
 
 
-def _case(spec_result: SpecResult, name: str, findings: Sequence[Finding], repository: Repository) -> ET.Element:
-    case = ET.Element("testcase", name=one_line(name), classname=one_line(spec_result.name), time=_seconds(0))
+def _build_case(spec_result: SpecResult, name: str, findings: Sequence[Finding], repository: Repository) -> ET.Element:
+    case = ET.Element("testcase", name=one_line(name), classname=one_line(spec_result.name), time=_format_seconds(0))
     unexpected = [finding for finding in findings if not finding.passed]
     if unexpected:
         failures = [finding for finding in unexpected if finding.kind not in (Kind.INCONCLUSIVE, Kind.ERROR)]
         first = (failures or unexpected)[0]
         element = ET.SubElement(case, "failure" if failures else "error", type=first.kind.value)
         element.set("message", one_line("; ".join(finding.sentence for finding in unexpected)))
-        element.text = printable("\n".join(_body(spec_result, finding, repository) for finding in unexpected))
+        element.text = printable(
+            "\n".join(_describe_finding(spec_result, finding, repository) for finding in unexpected)
+        )
     return case
 
 
-def _body(spec_result: SpecResult, finding: Finding, repository: Repository) -> str:
+def _describe_finding(spec_result: SpecResult, finding: Finding, repository: Repository) -> str:
     trace = counterexample(spec_result, finding)
     place = shown_place(place_in_spec(spec_result, finding), repository)
     return one_line(f"{place}: {finding.sentence}") + "\n" + (f"\n{story(spec_result, trace)}" if trace else "")
 
 
-def _seconds(seconds: float) -> str:
+def _format_seconds(seconds: float) -> str:
     return f"{seconds:.3f}"

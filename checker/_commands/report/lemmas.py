@@ -15,54 +15,63 @@ from typing import Any, Final
 from tidegauge.checker._base.text import BLANK, Line, Style, agreeing, labelled, line, listed, steps_text, wrapped
 from tidegauge.checker._commands.report.proofs.induction import induction_document, review_lines
 from tidegauge.checker._core.prove.induction import IN_DOMAINS
-from tidegauge.checker._core.results.certify.review import Fate, Review, Setback
-from tidegauge.checker._core.results.certify.round import Round
+from tidegauge.checker._core.results.certify.review import FailureKind, Review, UnprovedClaim
+from tidegauge.checker._core.results.certify.round import LemmaRound
 from tidegauge.checker._core.trace.compact import run_of
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.choice import traits_of
-from tidegauge.checker.spec._internal.meaning import assumption_of, shown_name
+from tidegauge.checker.spec._internal.meaning import assumption_of, spec_display_name
 from tidegauge.checker.spec.proof import SIZES
 from tidegauge.checker.spec.wording import bounds_text, checking
 
 SCHEMA: Final = "tidegauge/lemmas/1"
-_MOST_SHOWN: Final = 4
+_MAX_FAILURES_SHOWN: Final = 4
 
 
-def _restated(attempt: Round) -> list[str]:
+def _list_restated_terms(attempt: LemmaRound) -> list[str]:
     edits = traits_of(attempt.spec.protocol_source).edits()
     if not edits:
         return []
     return [*edits.as_written()._terms]
 
 
-def lemmas_report(attempt: Round, width: int) -> Iterator[Line]:
+def lemmas_report(attempt: LemmaRound, width: int) -> Iterator[Line]:
     spec = attempt.spec
     style = Style.GOOD if attempt.is_proved else Style.WARNING
-    yield from (*wrapped(_headline(attempt), width, style), BLANK)
+    yield from (*wrapped(_format_headline(attempt), width, style), BLANK)
     if attempt.violation:
         yield from (*wrapped(f"{'; '.join(run_of(attempt.violation)) or 'The initial state'}.", width), BLANK)
     elif attempt.review:
-        yield from (*review_lines([*attempt.review.lines(_MOST_SHOWN)], width), BLANK)
-    yield from labelled("proved at" if attempt.first else "bounds", bounds_text(attempt.first or spec), width)
-    if attempt.first:
+        yield from (*review_lines([*attempt.review.format_lines(_MAX_FAILURES_SHOWN)], width), BLANK)
+    yield from labelled(
+        "proved at" if attempt.smaller_spec else "bounds", bounds_text(attempt.smaller_spec or spec), width
+    )
+    if attempt.smaller_spec:
         label = "and at"
         if not attempt.is_proved:
             label = "stopped at" if attempt.stopped else "but not at"
         yield from labelled(label, bounds_text(spec), width)
     yield from labelled("assumes", assumption_of(spec) if attempt.is_proved else "", width)
-    has_terms = attempt.review and any(claim.terms and claim.fate is Fate.FALSE for claim in attempt.review.setbacks)
+    has_terms = attempt.review and any(
+        claim.terms and claim.failure_kind is FailureKind.FALSE for claim in attempt.review.unproved_claims
+    )
     unlisted = "no term is listed under protocol(lemmas=[…])" if has_terms else ""
-    yield from labelled("restated", listed(_restated(attempt)) or unlisted, width)
+    yield from labelled("restated", listed(_list_restated_terms(attempt)) or unlisted, width)
     yield from labelled("not needed", (attempt.unproved and f"{listed(attempt.unproved)}, and not proved") or "", width)
     if attempt.guesses:
         yield from (BLANK, *map(line, attempt.guesses.splitlines()))
-    if advice := _advice(attempt):
+    if advice := _suggest_next_step(attempt):
         yield from (BLANK, *wrapped(advice, width))
     if attempt.violation or (attempt.is_proved and not attempt.guesses):
-        yield line(_checking(spec, ()) if attempt.violation else _checking(attempt.first or spec, SIZES), margin="  ")
+        yield line(
+            _build_check_command(spec, ())
+            if attempt.violation
+            else _build_check_command(attempt.smaller_spec or spec, SIZES),
+            margin="  ",
+        )
 
 
-def _checking(spec: Spec, omitted_names: Collection[str]) -> str:
+def _build_check_command(spec: Spec, omitted_names: Collection[str]) -> str:
     file_bounds = replace(spec, protocol_source=spec.written_source or spec.protocol_source).all_bounds()
     bounds = {name: value for name, value in spec.all_bounds().items() if value != file_bounds.get(name)}
     changes = (
@@ -73,8 +82,8 @@ def _checking(spec: Spec, omitted_names: Collection[str]) -> str:
     return " ".join((checking(spec), *map(shlex.quote, changes)))
 
 
-def _headline(attempt: Round) -> str:
-    name = shown_name(attempt.spec)
+def _format_headline(attempt: LemmaRound) -> str:
+    name = spec_display_name(attempt.spec)
     goals = attempt.spec.invariants
     if trace := attempt.violation:
         return f"VIOLATED: {name}. {trace.predicate.name} is violated in {steps_text(len(trace.steps))}."
@@ -83,12 +92,12 @@ def _headline(attempt: Round) -> str:
         return f"PROVED: {name}. {listed(goals)} {agreeing(len(goals), 'follow')} from {lemmas}, within bounds."
     if attempt.review is None:
         return f"NOT PROVED: {name}. The round did not end: {attempt.stopped.text if attempt.stopped else 'too large'}."
-    if attempt.review.follows:
+    if attempt.review.would_suffice:
         return f"NOT PROVED: {name}. The invariants follow from the lemmas, but those are not inductive."
     return f"NOT PROVED: {name}. The invariants do not follow from the lemmas that no run refutes."
 
 
-def _advice(attempt: Round) -> str:
+def _suggest_next_step(attempt: LemmaRound) -> str:
     """Return one piece of advice. After a failed proof, it is about the first claim that failed."""
     if attempt.violation:
         return "No lemma can mend that. For a short counterexample and its cause:"
@@ -96,24 +105,24 @@ def _advice(attempt: Round) -> str:
         return "Paste that above the list of actions, and add its lemmas to protocol(lemmas=[…]). Then run this again."
     if attempt.is_proved:
         return "For all sizes, recovery and the other checks:"
-    if not (failure := attempt.review and next(iter(attempt.review.setbacks), None)):
+    if not (failure := attempt.review and next(iter(attempt.review.unproved_claims), None)):
         return ""
-    if failure.fate is Fate.FALSE and failure.is_own:
+    if failure.failure_kind is FailureKind.FALSE and failure.is_user_written:
         return f"Next: correct {failure.name}, or remove it."
-    if failure.fate is Fate.FALSE and failure.terms:
+    if failure.failure_kind is FailureKind.FALSE and failure.terms:
         example = f'@restates("{failure.terms[0]}")'
         return f"Next: restate a term of {failure.name}, as in {example}. If its run does harm, try check."
-    if failure.fate is Fate.FALSE:
+    if failure.failure_kind is FailureKind.FALSE:
         return f"Next: write a lemma that is true of your design in place of {failure.name}."
     if failure.name == IN_DOMAINS:
         return "Next: try check, since a run may leave a domain. If none does, write a lemma that excludes that state."
     guess = " No guess completed the proof."
     if not attempt.has_guessed:
-        guess = "" if failure.is_own else " --guess may find it."
+        guess = "" if failure.is_user_written else " --guess may find it."
     return f"Next: write a lemma that excludes the first state above.{guess} If a run can reach it, the claim is false."
 
 
-def lemmas_document(attempt: Round) -> dict[str, Any]:
+def lemmas_document(attempt: LemmaRound) -> dict[str, Any]:
     spec = attempt.spec
     review = attempt.review or Review(attempt.is_proved, ())
     violation = attempt.violation and {
@@ -125,24 +134,24 @@ def lemmas_document(attempt: Round) -> dict[str, Any]:
         "spec": spec.name,
         "bounds": spec.all_bounds(),
         "proved": attempt.is_proved,
-        "proved_at_first": attempt.first.all_bounds() if attempt.first else None,
+        "proved_at_first": attempt.smaller_spec.all_bounds() if attempt.smaller_spec else None,
         "invariants": [*spec.invariants],
-        "invariants_follow": review.follows,
+        "invariants_follow": review.would_suffice,
         "violation": violation,
-        "restated": _restated(attempt),
-        "claims": [*map(_claim, review.setbacks)],
+        "restated": _list_restated_terms(attempt),
+        "claims": [*map(_claim_document, review.unproved_claims)],
         "not_needed": [*review.unneeded, *attempt.unproved],
         "guesses": attempt.guesses or None,
         "stopped": attempt.stopped.value if attempt.stopped else None,
     }
 
 
-def _claim(failure: Setback) -> dict[str, Any]:
+def _claim_document(failure: UnprovedClaim) -> dict[str, Any]:
     counterexample = failure.counterexample()
     return {
         "name": failure.name,
-        "own": failure.is_own,
-        "status": failure.fate.value,
+        "own": failure.is_user_written,
+        "status": failure.failure_kind.value,
         "run": [*run_of(failure.run)] if failure.run else None,
         "actions": [*failure.actions],
         "counterexample_to_induction": induction_document(counterexample) if counterexample else None,

@@ -8,7 +8,7 @@ from collections.abc import Sequence
 from tidegauge.checker._base.text import BLANK, Line, Piece, Style, faint, grid, plain, wrapped
 from tidegauge.checker.spec import Spec
 
-_FOLDERS = {
+_FOLDER_DESCRIPTIONS = {
     "strong": "the design's two invariants, for policies and releases",
     "recovery": "whether the partition can always recover",
     "current": "Kafka with late messages, failed disks and operations",
@@ -32,9 +32,9 @@ def list_report(
     beside them."""
     all_specs = (*specs, *examples)
     if _is_summary:
-        return _summary(all_specs, width)
+        return _format_summary(all_specs, width)
     headings = [(heading, Style.HEADING) for heading in ("spec", "expected", "title")]
-    rows = [headings, *([plain(spec.name), _expected(spec), faint(spec.title)] for spec in all_specs)]
+    rows = [headings, *([plain(spec.name), _format_expected_verdict(spec), faint(spec.title)] for spec in all_specs)]
     lines = grid(rows, margin="")
     if any(len(line.text) > width for line in lines):
         heading, *names = grid([row[:2] for row in rows], margin="")
@@ -45,24 +45,25 @@ def list_report(
     return (*lines, BLANK, *wrapped(hint, width, Style.FAINT))
 
 
-def _summary(specs: Sequence[Spec], width: int) -> tuple[Line, ...]:
+def _format_summary(specs: Sequence[Spec], width: int) -> tuple[Line, ...]:
     """One screen: the specs of the overview, and a line for each folder."""
     rows = [spec for spec in specs if spec.name.startswith(("strong/policy-", "current/kafka"))]
     spec_counts = Counter(spec.name.partition("/")[0] for spec in specs)
-    names = [name for name in dict.fromkeys((*_FOLDERS, *spec_counts)) if name in spec_counts]
+    names = [name for name in dict.fromkeys((*_FOLDER_DESCRIPTIONS, *spec_counts)) if name in spec_counts]
     folders = [
-        [plain(f"{name}/"), plain(f"{spec_counts[name]:3} specs"), faint(_FOLDERS.get(name, ""))] for name in names
+        [plain(f"{name}/"), plain(f"{spec_counts[name]:3} specs"), faint(_FOLDER_DESCRIPTIONS.get(name, ""))]
+        for name in names
     ]
     hint = "For titles, run tidegauge list FOLDER or tidegauge list WORDS."
     return (
-        *grid([[plain(spec.name), _expected(spec)] for spec in rows], margin=""),
+        *grid([[plain(spec.name), _format_expected_verdict(spec)] for spec in rows], margin=""),
         BLANK,
         *grid(folders, margin=""),
         *wrapped(hint, width, Style.FAINT),
     )
 
 
-def _expected(spec: Spec) -> Piece:
+def _format_expected_verdict(spec: Spec) -> Piece:
     if any(expected.steps is not None for expected in spec.expect.values()):
         return "violated", Style.BAD
     return ("holds", Style.GOOD) if spec.expect else faint("-")

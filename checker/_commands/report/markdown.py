@@ -23,13 +23,13 @@ _MARKS: Final = {"passed": "✅", "failed": "❌", "inconclusive": "❔", "error
 def markdown(gate: Gate, repository: Repository) -> str:
     """The text of the page."""
     with_traces = True
-    text = "".join(f"{line}\n" for line in _lines(gate, repository, with_traces))
+    text = "".join(f"{line}\n" for line in _generate_lines(gate, repository, with_traces))
     if len(text.encode()) > MOST_BYTES:
-        text = "".join(f"{line}\n" for line in _lines(gate, repository, not with_traces))
+        text = "".join(f"{line}\n" for line in _generate_lines(gate, repository, not with_traces))
     return text
 
 
-def _lines(gate: Gate, repository: Repository, with_traces: bool) -> Iterator[str]:
+def _generate_lines(gate: Gate, repository: Repository, with_traces: bool) -> Iterator[str]:
     spec_entries = entries(gate, repository)
     yield from (f"## {heading(gate)}", "")
     if spec_entries:
@@ -39,11 +39,11 @@ def _lines(gate: Gate, repository: Repository, with_traces: bool) -> Iterator[st
         yield f"| {mark} {entry.status} | {code(entry.name)} | {escaped(entry.sentence)} | {entry.time} |"
     yield ""
     for entry in (entry for entry in spec_entries if entry.items):
-        yield from _details(entry, with_traces)
+        yield from _format_details(entry, with_traces)
     yield from (f"{escaped(text)}\n" for text in (*notes(gate), f"tidegauge gate: {totals(gate)}"))
 
 
-def _details(entry: Entry, with_traces: bool) -> Iterator[str]:
+def _format_details(entry: Entry, with_traces: bool) -> Iterator[str]:
     yield from (f"### {_MARKS[entry.status]} {code(entry.name)}", "")
     for label, finding, place, _ in entry.items:
         subject = "" if finding.about is About.SPEC else f"{code(finding.name)} "

@@ -11,7 +11,7 @@ from tidegauge.checker._base.text import listed
 from tidegauge.checker._base.verdict import Verdict
 from tidegauge.checker._commands.suite.judgement import SpecResult
 from tidegauge.checker._commands.suite.row import Row
-from tidegauge.checker.spec._internal.caveats import CaveatKind, Shown
+from tidegauge.checker.spec._internal.caveats import CaveatKind, CaveatPlacement
 from tidegauge.checker.spec._internal.meaning import scope_text
 
 
@@ -44,7 +44,9 @@ def meaning_notes(results: Iterable[Row | SpecResult]) -> list[str]:
                     spec.notes,
                 )
                 rules += tuple(
-                    caveat.text for caveat in findings.caveats(CaveatKind.SIZES, Shown.ASIDE) if not caveat.kind.notice
+                    caveat.text
+                    for caveat in findings.caveats(CaveatKind.SIZES, CaveatPlacement.ASIDE)
+                    if not caveat.kind.notice
                 )
                 texts += [("", f": {' '.join(text.split())}") for text in rules if text]
             provisos = (" ".join(prop._provisos) for prop in holding if prop._provisos)

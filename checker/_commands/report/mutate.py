@@ -34,11 +34,11 @@ MUTATION: Final = "tidegauge/mutation/1"
 
 def mutate_report(report: MutationReport, width: int) -> tuple[Line, ...]:
     """The whole report. Whatever needs the user's attention comes last."""
-    return tuple(_lines(report, width))
+    return tuple(_generate_lines(report, width))
 
 
-def _lines(report: MutationReport, width: int) -> Iterator[Line]:
-    yield from wrapped(_headline(report), width, _style(report))
+def _generate_lines(report: MutationReport, width: int) -> Iterator[Line]:
+    yield from wrapped(_format_headline(report), width, _choose_style(report))
     yield from wrapped(f"Specs: {', '.join(report.specs)}.", width, Style.FAINT)
     for spec, assumed in report._assumes.items():
         yield from wrapped(f"Survival in {spec} assumes that {assumed}.", width, Style.WARNING)
@@ -48,14 +48,14 @@ def _lines(report: MutationReport, width: int) -> Iterator[Line]:
         yield from wrapped(
             f"{listed(names)} {verb} already violated in {spec}, so {consequence} mutants there.", width, Style.WARNING
         )
-    yield from _section("Caught", report.killed, width)
-    yield from _explanations(report.explained, width)
-    yield from _section("Undecided", report.undecided, width)
-    yield from _section("SURVIVE, unexplained", report.unexplained, width)
-    yield from _wrong(report, width)
+    yield from _format_section("Caught", report.killed, width)
+    yield from _format_explained(report.explained, width)
+    yield from _format_section("Undecided", report.undecided, width)
+    yield from _format_section("SURVIVE, unexplained", report.unexplained, width)
+    yield from _format_wrong_entries(report, width)
 
 
-def _headline(report: MutationReport) -> str:
+def _format_headline(report: MutationReport) -> str:
     """`110 mutants: 48 caught, 62 survive, of which 60 are explained.`"""
     survivors = len(report.explained) + len(report.unexplained)
     parts = [f"{len(report.killed)} caught", f"{survivors} {agreeing(survivors, 'survive')}"]
@@ -66,11 +66,11 @@ def _headline(report: MutationReport) -> str:
     return f"{count_text(len(report.results), 'mutants')}: {', '.join(parts)}{rest}."
 
 
-def _style(report: MutationReport) -> Style:
+def _choose_style(report: MutationReport) -> Style:
     return {ExitCode.PASSED: Style.GOOD, ExitCode.FAILED: Style.BAD}.get(report.exit_code, Style.WARNING)
 
 
-def _section(title: str, results: Sequence[MutantResult], width: int) -> Iterator[Line]:
+def _format_section(title: str, results: Sequence[MutantResult], width: int) -> Iterator[Line]:
     if not results:
         return
     yield BLANK
@@ -79,7 +79,7 @@ def _section(title: str, results: Sequence[MutantResult], width: int) -> Iterato
         yield line(f"  {action}")
         for result in group:
             yield from mutant_lines(result.mutant, width)
-            yield from wrapped(_how(result), width, _STYLE[result.status], margin=" " * 6)
+            yield from wrapped(_describe(result), width, _STYLE[result.status], margin=" " * 6)
 
 
 _STYLE: Final = {
@@ -98,7 +98,7 @@ def mutant_lines(mutant: Mutant, width: int) -> Iterator[Line]:
         yield line(cut(f"the condition {mutant.shown}", width - 6), Style.FAINT, " " * 6)
 
 
-def _how(result: MutantResult) -> str:
+def _describe(result: MutantResult) -> str:
     match result.status:
         case MutantStatus.KILLED:
             return f"{result.how} ({result.spec})"
@@ -112,7 +112,7 @@ def _how(result: MutantResult) -> str:
             )
 
 
-def _explanations(results: Sequence[MutantResult], width: int) -> Iterator[Line]:
+def _format_explained(results: Sequence[MutantResult], width: int) -> Iterator[Line]:
     """Mutants that share an explanation stand together."""
     if not results:
         return
@@ -129,7 +129,7 @@ def _explanations(results: Sequence[MutantResult], width: int) -> Iterator[Line]
         yield from wrapped(f"{kind}: {entry.why}", width, Style.FAINT, margin=" " * 6)
 
 
-def _wrong(report: MutationReport, width: int) -> Iterator[Line]:
+def _format_wrong_entries(report: MutationReport, width: int) -> Iterator[Line]:
     """Explanations of mutants that are caught after all, or that match no mutant."""
     if not report.refuted and not report.stale:
         return
@@ -137,14 +137,14 @@ def _wrong(report: MutationReport, width: int) -> Iterator[Line]:
     yield line("Explanations that are wrong:", Style.HEADING)
     for result in report.refuted:
         assert result.equivalent is not None
-        text = f"{result.mutant.action}, {result.mutant.change.value}: {result.mutant.source} is caught: {_how(result)}"
-        yield from wrapped(f"{_where(result.equivalent)}: {text}", width, Style.BAD, margin="  ")
+        text = f"{result.mutant.action}, {result.mutant.change.value}: {result.mutant.source} is caught: {_describe(result)}"
+        yield from wrapped(f"{_format_location(result.equivalent)}: {text}", width, Style.BAD, margin="  ")
     for entry in report.stale:
-        text = f"{_where(entry)}: no mutant matches {entry.source!r}"
+        text = f"{_format_location(entry)}: no mutant matches {entry.source!r}"
         yield from wrapped(text, width, Style.BAD, margin="  ")
 
 
-def _where(entry: Equivalent) -> str:
+def _format_location(entry: Equivalent) -> str:
     return entry.place.portable if entry.place else ""
 
 
@@ -158,21 +158,21 @@ def mutation_document(report: MutationReport) -> dict[str, Any]:
         "specs": list(report.specs),
         "broken": {spec: list(names) for spec, names in report.broken.items()},
         **({"assumes": dict(report._assumes)} if report._assumes else {}),
-        "mutants": [_document(result) for result in report.results],
+        "mutants": [_mutant_document(result) for result in report.results],
         "caught": len(report.killed),
         "explained": len(report.explained),
         "unexplained": len(report.unexplained),
         "undecided": len(report.undecided),
-        "wrong_explanations": [_explanation(entry) for entry in _wrong_entries(report)],
+        "wrong_explanations": [_entry_document(entry) for entry in _wrong_entries(report)],
     }
 
 
-def _document(result: MutantResult) -> dict[str, Any]:
+def _mutant_document(result: MutantResult) -> dict[str, Any]:
     return {
         **result.mutant._document(),
         "finding": result.status.value,
         "spec": result.spec or None,
-        "how": _how(result),
+        "how": _describe(result),
         "why": result.equivalent.why if result.is_explained and result.equivalent else None,
     }
 
@@ -182,5 +182,5 @@ def _wrong_entries(report: MutationReport) -> list[Equivalent]:
     return list(dict.fromkeys((*refuted, *report.stale)))
 
 
-def _explanation(entry: Equivalent) -> dict[str, Any]:
+def _entry_document(entry: Equivalent) -> dict[str, Any]:
     return {"actions": list(entry.actions), "change": entry.change.value, "source": entry.source, "part": entry.part}

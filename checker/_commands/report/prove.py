@@ -48,30 +48,32 @@ def prove_report(
     spec: Spec, proof: SymmetryReport, naming: Callable[[Permutation], str], width: int
 ) -> tuple[Line, ...]:
     """The whole report; `naming` puts a permutation into words."""
-    return tuple(_lines(spec, proof, naming, width))
+    return tuple(_generate_lines(spec, proof, naming, width))
 
 
-def _lines(spec: Spec, proof: SymmetryReport, naming: Callable[[Permutation], str], width: int) -> Iterator[Line]:
-    yield from wrapped(f"{spec.name}: {_finding(proof)}.", width, Style.HEADING)
+def _generate_lines(
+    spec: Spec, proof: SymmetryReport, naming: Callable[[Permutation], str], width: int
+) -> Iterator[Line]:
+    yield from wrapped(f"{spec.name}: {_summarise_proof(proof)}.", width, Style.HEADING)
     yield from wrapped(within(spec), width, Style.FAINT)
     yield BLANK
     for attempt in proof.certificate.attempts:
-        yield from _attempt(attempt, naming(attempt.permutation))
+        yield from _format_attempt(attempt, naming(attempt.permutation))
     if proof.from_cache:
         yield from wrapped("This proof was cached; use --no-cache to repeat it.", width, Style.FAINT)
-    for text, style in _obstacles(proof):
-        yield from _paragraph(text, width, style)
+    for text, style in _list_failures(proof):
+        yield from _format_paragraph(text, width, style)
         yield BLANK
     if proof.certificate.attempts:
         yield from wrapped(MEANING, width, Style.FAINT)
 
 
-def _obstacles(proof: SymmetryReport) -> Iterator[tuple[str, Style]]:
+def _list_failures(proof: SymmetryReport) -> Iterator[tuple[str, Style]]:
     yield from ((str(refutation), Style.BAD) for refutation in proof.refutations)
     yield from ((unknown, Style.WARNING) for unknown in proof.unknowns)
 
 
-def _finding(proof: SymmetryReport) -> str:
+def _summarise_proof(proof: SymmetryReport) -> str:
     group = proof.certificate.group
     scalarsets = proof.certificate.scalarsets
     if all(scalarset.count < 2 for scalarset in scalarsets):
@@ -88,10 +90,10 @@ def _finding(proof: SymmetryReport) -> str:
     return f"symmetry is proved for only {group.order:,} permutations ({group.name})"
 
 
-def _attempt(attempt: Attempt, name: str) -> Iterator[Line]:
+def _format_attempt(attempt: Attempt, name: str) -> Iterator[Line]:
     took = f" in {seconds_text(attempt.seconds)}"
     yield Line((plain(f"  {name}: "), (attempt.finding.value, _STYLE[attempt.finding]), faint(took)))
-    parts = {finding: _parts(attempt, finding) for finding in Finding}
+    parts = {finding: _count_parts(attempt, finding) for finding in Finding}
     rows: list[list[Piece]] = [
         [(finding.value, _STYLE[finding]), plain(names)] for finding, names in parts.items() if names
     ]
@@ -99,13 +101,13 @@ def _attempt(attempt: Attempt, name: str) -> Iterator[Line]:
     yield BLANK
 
 
-def _parts(attempt: Attempt, finding: Finding) -> str:
+def _count_parts(attempt: Attempt, finding: Finding) -> str:
     """`1 initial state, 57 steps, 3 invariants and 2 witnesses`: the parts with this result."""
     counts = {kind: attempt.count(kind, finding) for kind in Kind}
     return listed([count_text(count, _UNITS[kind]) for kind, count in counts.items() if count])
 
 
-def _paragraph(text: str, width: int, style: Style) -> Iterator[Line]:
+def _format_paragraph(text: str, width: int, style: Style) -> Iterator[Line]:
     """The sentence wrapped, the table below it as it stands unless it is too wide."""
     sentence, *table = text.splitlines()
     yield from wrapped(sentence, width, style)

@@ -31,7 +31,7 @@ def reduction_summary(results: Sequence[ReductionResult], width: int) -> Iterato
         parts.append(count_text(normalisers, "normalisers"))
     if results:
         yield from labelled("reductions", f"{listed(parts)}, proved" if parts else "none proved", width)
-    yield from _dropped([reduction for reduction in results if reduction.kind != "lemma"], width)
+    yield from _format_dropped([reduction for reduction in results if reduction.kind != "lemma"], width)
 
 
 def reduction_report(results: Sequence[ReductionResult], threshold: int, width: int) -> Iterator[Line]:
@@ -48,11 +48,11 @@ def reduction_report(results: Sequence[ReductionResult], threshold: int, width: 
             else ", ".join(reduction.name for reduction in proved if reduction.kind == kind)
         )
         yield from labelled(f"{kind.removesuffix('s')}s", names, width)
-    yield from _dropped(results, width)
+    yield from _format_dropped(results, width)
     yield from reduction_suggestions(results, width)
 
 
-def _dropped(results: Sequence[ReductionResult], width: int) -> Iterator[Line]:
+def _format_dropped(results: Sequence[ReductionResult], width: int) -> Iterator[Line]:
     reasons: dict[str, list[str]] = {}
     for reduction in results:
         if reduction.finding is not Finding.PROVED:

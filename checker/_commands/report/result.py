@@ -24,7 +24,7 @@ from tidegauge.checker._core.results.outcome import InvariantOutcome, Outcome, s
 from tidegauge.checker._explain.other_rules import also_in_base
 from tidegauge.checker.options import QUICK
 from tidegauge.checker.spec import Expectation, Spec
-from tidegauge.checker.spec._internal.caveats import CaveatKind, Shown
+from tidegauge.checker.spec._internal.caveats import CaveatKind, CaveatPlacement
 from tidegauge.checker.spec._internal.meaning import assumption_of, is_for_any_cluster, spec_warnings
 from tidegauge.checker.spec.proof import CLUSTER, SIZELESS
 from tidegauge.model.language.protocol import Permutation
@@ -41,31 +41,31 @@ SIMULATION: Final = "tidegauge/simulation/1"
 
 def json_text(document: Mapping[str, Any]) -> str:
     """The text of a document."""
-    return _indented(document, 0) + "\n"
+    return _dump_indented(document, 0) + "\n"
 
 
 def json_pieces(document: Mapping[str, Any]) -> Iterator[str]:
     """`json_text` in pieces. A value of the document that is an iterator becomes an array, one item at a time."""
     for index, (key, value) in enumerate(document.items()):
-        yield f"{',' if index else '{'}\n  {_indented(key, 1)}: "
+        yield f"{',' if index else '{'}\n  {_dump_indented(key, 1)}: "
         if not isinstance(value, Iterator):
-            yield _indented(value, 1)
+            yield _dump_indented(value, 1)
             continue
         separator = "["
         for item in value:
-            yield f"{separator}\n    {_indented(item, 2)}"
+            yield f"{separator}\n    {_dump_indented(item, 2)}"
             separator = ","
         yield "[]" if separator == "[" else "\n  ]"
     yield "\n}\n" if document else "{}\n"
 
 
-def _indented(value: object, level: int) -> str:
+def _dump_indented(value: object, level: int) -> str:
     return printable(json.dumps(value, indent=2, ensure_ascii=False)).replace("\n", "\n" + "  " * level)
 
 
 def result_document(spec: Spec, outcome: Outcome, stored: Mapping[str, Path]) -> dict[str, Any]:
     """What `check` found. `stored` says where the trace of each violated invariant is."""
-    document = {"schema": RESULT, **_result(outcome._spec or spec, outcome, stored)}
+    document = {"schema": RESULT, **_encode_result(outcome._spec or spec, outcome, stored)}
     for invariant in outcome.invariants:
         if base := also_in_base(invariant.trace, outcome._spec or spec):
             document["invariants"][invariant.name]["also_in_base"] = base
@@ -81,7 +81,7 @@ def simulation_document(spec: Spec, found: Simulation, stored: Mapping[str, Path
     outcome = found.outcome
     return {
         "schema": SIMULATION,
-        **_model(spec),
+        **_encode_model(spec),
         "verdict": outcome.verdict.value,
         "warnings": spec_warnings(spec),
         "seed": found.seed,
@@ -90,7 +90,7 @@ def simulation_document(spec: Spec, found: Simulation, stored: Mapping[str, Path
         "ended": found.ended,
         "stopped": None if found.stopped is None else found.stopped.text,
         "steps_taken": dict(outcome.explored.steps_taken),
-        **_properties(spec, outcome, stored),
+        **_encode_properties(spec, outcome, stored),
     }
 
 
@@ -108,9 +108,9 @@ def proof_document(spec: Spec, proof: SymmetryReport, naming: Callable[[Permutat
     certificate = proof.certificate
     return {
         "schema": PROOF,
-        **_model(spec),
+        **_encode_model(spec),
         "symmetry": {"group": certificate.group.name, "order": certificate.group.order},
-        "permutations": [_attempt(attempt, naming) for attempt in certificate.attempts],
+        "permutations": [_encode_attempt(attempt, naming) for attempt in certificate.attempts],
         "refuted": [str(refutation) for refutation in proof.refutations],
         "unknown": list(proof.unknowns),
     }
@@ -122,17 +122,17 @@ def list_document(specs: Sequence[Spec]) -> dict[str, Any]:
         "schema": LIST,
         "specs": [
             {
-                **_model(spec),
+                **_encode_model(spec),
                 "title": spec.title,
                 "invariants": list(spec.invariants),
-                "expect": {name: _expected(expected) for name, expected in spec.expect.items()},
+                "expect": {name: _encode_expectation(expected) for name, expected in spec.expect.items()},
             }
             for spec in specs
         ],
     }
 
 
-def _model(spec: Spec, findings: Findings | None = None) -> dict[str, Any]:
+def _encode_model(spec: Spec, findings: Findings | None = None) -> dict[str, Any]:
     assumption = findings.text(CaveatKind.ASSUMES) if findings else assumption_of(spec)
     return {
         "spec": spec.name,
@@ -143,19 +143,20 @@ def _model(spec: Spec, findings: Findings | None = None) -> dict[str, Any]:
     }
 
 
-def _result(spec: Spec, outcome: Outcome, stored: Mapping[str, Path]) -> dict[str, Any]:
+def _encode_result(spec: Spec, outcome: Outcome, stored: Mapping[str, Path]) -> dict[str, Any]:
     findings = outcome._findings(spec)
     document: dict[str, Any] = {
-        **_model(spec, findings),
+        **_encode_model(spec, findings),
         "verdict": outcome.verdict.value,
         "method": outcome.method,
         "merged_steps": [caveat.text for caveat in findings.caveats(CaveatKind.MERGED)],
         "warnings": findings.warnings,
         "caveats": [
-            {"kind": str(caveat.kind), "name": caveat.name, "text": str(caveat)} for caveat in findings.caveats(*Shown)
+            {"kind": str(caveat.kind), "name": caveat.name, "text": str(caveat)}
+            for caveat in findings.caveats(*CaveatPlacement)
         ],
         **findings.document(),
-        "explored": _explored(outcome),
+        "explored": _encode_explored(outcome),
         "symmetry": {
             "group": outcome.symmetry.group,
             "order": outcome.symmetry.order,
@@ -163,7 +164,7 @@ def _result(spec: Spec, outcome: Outcome, stored: Mapping[str, Path]) -> dict[st
             "notes": list(outcome.symmetry.notes),
         },
         "reductions": reductions_document(outcome.reductions),
-        **_properties(spec, outcome, stored),
+        **_encode_properties(spec, outcome, stored),
         "never_enabled": list(outcome.never_enabled),
         "not_seen": list(outcome._unseen),
         "doubts": [reason.text for reason in outcome.reasons],
@@ -205,20 +206,21 @@ def _result(spec: Spec, outcome: Outcome, stored: Mapping[str, Path]) -> dict[st
     return document
 
 
-def _properties(spec: Spec, outcome: Outcome, stored: Mapping[str, Path]) -> dict[str, Any]:
+def _encode_properties(spec: Spec, outcome: Outcome, stored: Mapping[str, Path]) -> dict[str, Any]:
     return {
         "invariants": {
-            invariant.name: _invariant(spec, invariant, stored.get(invariant.name)) for invariant in outcome.invariants
+            invariant.name: _encode_invariant(spec, invariant, stored.get(invariant.name))
+            for invariant in outcome.invariants
         },
         "witnesses": dict(outcome.witnesses),
         "witness_traces": {name: stored[name].as_posix() for name in outcome.witnesses if name in stored},
-        **_sought(outcome, stored),
-        **_endings(outcome, stored),
+        **_encode_queries(outcome, stored),
+        **_encode_endings(outcome, stored),
         **({} if outcome.fault is None else {"fault": str(outcome.fault)}),
     }
 
 
-def _endings(outcome: Outcome, stored: Mapping[str, Path]) -> dict[str, Any]:
+def _encode_endings(outcome: Outcome, stored: Mapping[str, Path]) -> dict[str, Any]:
     """The key `endings`, if all shortest counterexamples were asked for."""
     by_invariant = {}
     for name, endings in outcome.endings.items():
@@ -230,7 +232,7 @@ def _endings(outcome: Outcome, stored: Mapping[str, Path]) -> dict[str, Any]:
     return {"endings": by_invariant} if by_invariant else {}
 
 
-def _sought(outcome: Outcome, stored: Mapping[str, Path]) -> dict[str, Any]:
+def _encode_queries(outcome: Outcome, stored: Mapping[str, Path]) -> dict[str, Any]:
     """The key `sought`, if the user asked for witnesses."""
     answers = {}
     for name in outcome.sought:
@@ -242,7 +244,7 @@ def _sought(outcome: Outcome, stored: Mapping[str, Path]) -> dict[str, Any]:
     return {"sought": answers} if answers else {}
 
 
-def _explored(outcome: Outcome) -> dict[str, Any]:
+def _encode_explored(outcome: Outcome) -> dict[str, Any]:
     explored = outcome.explored
     return {
         "distinct": explored.distinct,
@@ -255,7 +257,7 @@ def _explored(outcome: Outcome) -> dict[str, Any]:
     }
 
 
-def _invariant(spec: Spec, invariant: InvariantOutcome, path: Path | None) -> dict[str, Any]:
+def _encode_invariant(spec: Spec, invariant: InvariantOutcome, path: Path | None) -> dict[str, Any]:
     scope = "holds_within" if invariant.verdict is Verdict.INCONCLUSIVE else "scope"
     # Programs read the replicas and min ISR as numbers, even if the proof covers any number.
     cluster = {name: spec.all_bounds()[name] for name in CLUSTER} if is_for_any_cluster(invariant._bounds) else {}
@@ -264,14 +266,14 @@ def _invariant(spec: Spec, invariant: InvariantOutcome, path: Path | None) -> di
         "steps": invariant.steps,
         "trace": None if path is None else path.as_posix(),
         **({} if invariant.trap is None else {"trap": invariant.trap}),
-        **_exercise(invariant),
+        **_encode_vacuity(invariant),
         **({"provisos": list(invariant._provisos)} if invariant._provisos else {}),
         **({scope: dict(invariant._bounds) | cluster} if invariant._bounds else {}),
         **({"any_cluster": True} if cluster else {}),
     }
 
 
-def _exercise(invariant: InvariantOutcome) -> dict[str, Any]:
+def _encode_vacuity(invariant: InvariantOutcome) -> dict[str, Any]:
     """Say whether the bounds reach the situation that the invariant is about, and if not, which bound to raise."""
     if (missing := invariant.unexercised) is None:
         return {} if invariant.exercise is None else {"exercised": True}
@@ -281,28 +283,28 @@ def _exercise(invariant: InvariantOutcome) -> dict[str, Any]:
 def compared_document(row: Row, stored: Mapping[str, Path]) -> dict[str, Any]:
     """The result of one spec among several, beside what it expects."""
     return {
-        **_result(row.spec, row.outcome, stored),
-        "expect": {name: _expected(expected) for name, expected in row.spec.expect.items()},
+        **_encode_result(row.spec, row.outcome, stored),
+        "expect": {name: _encode_expectation(expected) for name, expected in row.spec.expect.items()},
         "as_expected": not any(surprise(row.spec, invariant) for invariant in row.outcome.invariants),
     }
 
 
-def _expected(expected: Expectation) -> dict[str, Any]:
+def _encode_expectation(expected: Expectation) -> dict[str, Any]:
     return {"verdict": expected.verdict.value, "steps": expected.steps}
 
 
-def _attempt(attempt: Attempt, naming: Callable[[Permutation], str]) -> dict[str, Any]:
+def _encode_attempt(attempt: Attempt, naming: Callable[[Permutation], str]) -> dict[str, Any]:
     return {
         "permutation": naming(attempt.permutation),
         "scalarset": attempt.permutation.scalarset,
         "image": list(attempt.permutation.image),
         "finding": attempt.finding.value,
         "seconds": round(attempt.seconds, 3),
-        "obligations": [_obligation(obligation) for obligation in attempt.obligations],
+        "obligations": [_encode_obligation(obligation) for obligation in attempt.obligations],
     }
 
 
-def _obligation(obligation: Obligation) -> dict[str, Any]:
+def _encode_obligation(obligation: Obligation) -> dict[str, Any]:
     reason = {"reason": obligation.reason} if obligation.finding is Finding.UNKNOWN else {}
     return {
         "kind": obligation.kind.value,

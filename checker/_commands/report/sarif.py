@@ -27,7 +27,7 @@ OURS: Final = "TIDEGAUGE"
 
 Json = dict[str, Any]
 
-_HELP: Final = {
+_OTHER_RULES: Final = {
     About.COUNT: ("counts", "State counts match [expect.counts]."),
     About.WITNESS: ("witnesses", "Every witness listed under reachable is reached within the bounds."),
     About.ACTION: ("never-enabled", "Every action not listed under never_enabled is enabled in some state."),
@@ -37,17 +37,17 @@ _HELP: Final = {
 
 def sarif(gate: Gate, repository: Repository) -> str:
     """The text of the file."""
-    rules = _rules(gate)
+    rules = _build_rules(gate)
     rule_indices = {rule["id"]: number for number, rule in enumerate(rules)}
     findings = (
         (spec_result, finding)
         for spec_result in gate.specs
         for finding in (*spec_result.surprises, *spec_result.notices)
     )
-    results = [_result(spec_result, finding, rule_indices, repository) for spec_result, finding in findings]
+    results = [_build_result(spec_result, finding, rule_indices, repository) for spec_result, finding in findings]
     run = {
-        "tool": {"driver": _driver(rules)},
-        "originalUriBaseIds": _bases(),
+        "tool": {"driver": _build_driver(rules)},
+        "originalUriBaseIds": _build_base_uris(),
         "invocations": [
             {
                 "executionSuccessful": gate.exit_code in (ExitCode.PASSED, ExitCode.FAILED),
@@ -62,17 +62,17 @@ def sarif(gate: Gate, repository: Repository) -> str:
     )
 
 
-def _message(text: str) -> Json:
+def _build_message(text: str) -> Json:
     """Braces mark placeholders, so literal ones are doubled (SARIF 2.1.0, section 3.11.5)."""
     return {"text": one_line(text).replace("{", "{{").replace("}", "}}")}
 
 
-def _driver(rules: list[Json]) -> Json:
+def _build_driver(rules: list[Json]) -> Json:
     version = version_of("tidegauge")
     return {"name": "tidegauge", "semanticVersion": version, "rules": rules}
 
 
-def _bases() -> Json:
+def _build_base_uris() -> Json:
     return {
         USERS: {"description": {"text": "The repository that the specs are in."}},
         OURS: {"description": {"text": "Where tidegauge is installed."}},
@@ -82,57 +82,61 @@ def _bases() -> Json:
 # Rules
 
 
-def _rules(gate: Gate) -> list[Json]:
+def _build_rules(gate: Gate) -> list[Json]:
     """A rule for each property of each spec, whether it holds or not, and the other rules."""
     properties: dict[str, Json] = {}
     for spec_result in gate.specs:
         names = spec_result.spec.invariants if spec_result.spec else ()
         for name in names:
             predicate = spec_result.predicates.get(name)
-            properties.setdefault(name, _rule(name, predicate.summary if predicate else ""))
-    others = {name: _rule(name, text) for name, text in _HELP.values()}
+            properties.setdefault(name, _build_rule(name, predicate.summary if predicate else ""))
+    others = {name: _build_rule(name, text) for name, text in _OTHER_RULES.values()}
     return [*dict(sorted(properties.items())).values(), *others.values()]
 
 
-def _rule(name: str, text: str) -> Json:
+def _build_rule(name: str, text: str) -> Json:
     description = text or f"The verdict of {name} matches the spec's expectation."
     return {
         "id": name,
         "name": name,
-        "shortDescription": _message(description),
-        "fullDescription": _message(description),
-        "help": _message(description),
+        "shortDescription": _build_message(description),
+        "fullDescription": _build_message(description),
+        "help": _build_message(description),
         "defaultConfiguration": {"level": "error"},
     }
 
 
-def _rule_of(finding: Finding) -> str:
-    return finding.name if finding.about is About.INVARIANT else _HELP[finding.about][0]
+def _get_rule_id(finding: Finding) -> str:
+    return finding.name if finding.about is About.INVARIANT else _OTHER_RULES[finding.about][0]
 
 
 # Results
 
 
-def _result(spec_result: SpecResult, finding: Finding, rule_indices: Mapping[str, int], repository: Repository) -> Json:
-    rule = _rule_of(finding)
+def _build_result(
+    spec_result: SpecResult, finding: Finding, rule_indices: Mapping[str, int], repository: Repository
+) -> Json:
+    rule = _get_rule_id(finding)
     result = {
         "ruleId": rule,
         "ruleIndex": rule_indices[rule],
         "level": "warning" if is_warning(spec_result, finding) else "error",
-        "message": _message(f"{spec_result.name}: {finding.sentence}"),
-        "locations": [_location(place_in_spec(spec_result, finding), repository)],
+        "message": _build_message(f"{spec_result.name}: {finding.sentence}"),
+        "locations": [_build_location(place_in_spec(spec_result, finding), repository)],
         "partialFingerprints": {"tidegauge/1": key_of(spec_result.name, finding.about.value, finding.name)[:32]},
         "properties": {"spec": spec_result.name, "kind": finding.kind.value, "title": title(spec_result, finding)},
     }
     if finding.about is About.INVARIANT:
-        related = list(_related(spec_result, finding, repository))
+        related = list(_build_related_locations(spec_result, finding, repository))
         result |= {"relatedLocations": related} if related else {}
         trace = counterexample(spec_result, finding)
-        result |= {"codeFlows": [_flow(spec_result, finding, trace, repository)]} if trace and trace.steps else {}
+        result |= (
+            {"codeFlows": [_build_code_flow(spec_result, finding, trace, repository)]} if trace and trace.steps else {}
+        )
     return result
 
 
-def _related(spec_result: SpecResult, finding: Finding, repository: Repository) -> Iterator[Json]:
+def _build_related_locations(spec_result: SpecResult, finding: Finding, repository: Repository) -> Iterator[Json]:
     """The line of the property, and the file of the custom policy."""
     predicate = spec_result.predicates.get(finding.name)
     related = [(predicate.place if predicate else None, f"The property {finding.name}")]
@@ -140,20 +144,23 @@ def _related(spec_result: SpecResult, finding: Finding, repository: Repository) 
     related.append((None if policy is None else SourceLocation(str(policy), 0), "The truncation policy"))
     places = [(place, text) for place, text in related if place is not None]
     for number, (place, text) in enumerate(places, start=1):
-        yield {"id": number, **_location(place, repository), "message": _message(text)}
+        yield {"id": number, **_build_location(place, repository), "message": _build_message(text)}
 
 
-def _flow(spec_result: SpecResult, finding: Finding, trace: Trace, repository: Repository) -> Json:
+def _build_code_flow(spec_result: SpecResult, finding: Finding, trace: Trace, repository: Repository) -> Json:
     """One location for each step: the line of its action, with the sentence that the step says."""
     steps = zip(trace.sentences(), trace.places(), strict=True)
     locations = []
     for number, (sentence, place) in enumerate(steps, start=1):
-        location = _location(place or place_in_spec(spec_result, finding), repository)
-        locations.append({"location": {**location, "message": _message(sentence)}, "executionOrder": number})
-    return {"message": _message(trace.reason().text or finding.sentence), "threadFlows": [{"locations": locations}]}
+        location = _build_location(place or place_in_spec(spec_result, finding), repository)
+        locations.append({"location": {**location, "message": _build_message(sentence)}, "executionOrder": number})
+    return {
+        "message": _build_message(trace.reason().text or finding.sentence),
+        "threadFlows": [{"locations": locations}],
+    }
 
 
-def _location(place: SourceLocation, repository: Repository) -> Json:
+def _build_location(place: SourceLocation, repository: Repository) -> Json:
     path = repository.path(place.file)
     base, uri = (USERS, path) if path is not None else (OURS, place.portable_file)
     physical: Json = {"artifactLocation": {"uri": quote(readable(uri)), "uriBaseId": base}}

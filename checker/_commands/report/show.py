@@ -12,8 +12,8 @@ from itertools import chain, groupby
 from tidegauge.checker._base.text import BLANK, Line, Style, line, wrapped
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.choice import traits_of
-from tidegauge.checker.spec._show.functions import Function, Listing
-from tidegauge.checker.spec._show.variables import Variable, domain_text, variables_of
+from tidegauge.checker.spec._show.functions import Listing, PrintedFunction
+from tidegauge.checker.spec._show.variables import Variable, domain_text, list_variables
 from tidegauge.checker.spec.wording import within_and_source
 from tidegauge.model.errors import UsageError, nearest
 from tidegauge.model.language._internal.arguments import without_keys
@@ -26,7 +26,7 @@ _MARGIN = "    "
 def protocol_report(spec: Spec, protocol: Protocol, width: int) -> Iterator[Line]:
     """The whole protocol, with the properties that the spec selects. Each function is printed at its first use."""
     selected = protocol.selecting(spec.invariants, spec.reachable)
-    variables = variables_of(protocol)
+    variables = list_variables(protocol)
     sections = {
         "Actions": [part.name for part in protocol.actions],
         "Invariants": [part.name for part in selected.invariants],
@@ -36,13 +36,13 @@ def protocol_report(spec: Spec, protocol: Protocol, width: int) -> Iterator[Line
     }
     yield from wrapped(f"{spec.name}: {spec.title}", width, Style.HEADING)
     yield from wrapped(within_and_source(spec), width, Style.FAINT)
-    for title, names in {"Variables": _grouped(variables), **sections}.items():
+    for title, names in {"Variables": _group_fields(variables), **sections}.items():
         if names:
             yield line(title, Style.HEADING)
             yield from wrapped(", ".join(names), width, margin="  ")
-    yield from (*_rule("Variables", width), *_variables(protocol, variables, width))
+    yield from (*_format_heading("Variables", width), *_format_variables(protocol, variables, width))
     # NoDeadlock has no source, nor has the default initial state.
-    yield from _parts(
+    yield from _format_parts(
         spec, protocol, [name for name in chain([INITIAL], *sections.values()) if name in protocol._stagers], width
     )
 
@@ -52,19 +52,22 @@ def part_report(spec: Spec, protocol: Protocol, name: str, width: int) -> Iterat
     protocol = protocol._including([name])
     if name not in protocol._stagers:
         raise UsageError(f"there is no action or property {name!r}", instead=nearest(name, protocol._stagers))
-    yield from list(_parts(spec, protocol, [name], width))[1:]
+    yield from list(_format_parts(spec, protocol, [name], width))[1:]
 
 
-def _parts(spec: Spec, protocol: Protocol, names: Sequence[str], width: int) -> Iterator[Line]:
+def _format_parts(spec: Spec, protocol: Protocol, names: Sequence[str], width: int) -> Iterator[Line]:
     listing = Listing({name: protocol._stagers[name] for name in names}, traits_of(spec.protocol_source).printer)
-    shown: set[Function] = set()
+    shown: set[PrintedFunction] = set()
     for name in names:
-        yield from (*_rule(_signature(protocol, name), width), *_sources(protocol, name, listing, shown, width))
+        yield from (
+            *_format_heading(_format_signature(protocol, name), width),
+            *_format_sources(protocol, name, listing, shown, width),
+        )
     if listing.types:
-        yield from (*_rule("Types", width), *chain.from_iterable(map(_source, listing.types)))
+        yield from (*_format_heading("Types", width), *chain.from_iterable(map(_format_function, listing.types)))
 
 
-def _grouped(variables: Sequence[Variable]) -> list[str]:
+def _group_fields(variables: Sequence[Variable]) -> list[str]:
     """`quorum.(leader, isr)`: the fields of one record together."""
     names = []
     for owner, group in groupby((variable.path.rpartition(".") for variable in variables), key=lambda parts: parts[0]):
@@ -73,7 +76,7 @@ def _grouped(variables: Sequence[Variable]) -> list[str]:
     return names
 
 
-def _variables(protocol: Protocol, variables: Sequence[Variable], width: int) -> Iterator[Line]:
+def _format_variables(protocol: Protocol, variables: Sequence[Variable], width: int) -> Iterator[Line]:
     for scalarset in protocol.scalarsets:
         yield from wrapped(f"{scalarset.name} = {{{', '.join(scalarset.members)}}}", width, Style.FAINT)
     for variable in variables:
@@ -82,7 +85,7 @@ def _variables(protocol: Protocol, variables: Sequence[Variable], width: int) ->
         yield from wrapped(variable.meaning, width, Style.FAINT, _MARGIN)
 
 
-def _signature(protocol: Protocol, name: str) -> str:
+def _format_signature(protocol: Protocol, name: str) -> str:
     action = protocol.action_named.get(name)
     if action is None:
         return name
@@ -93,11 +96,13 @@ def _signature(protocol: Protocol, name: str) -> str:
     return f"{name}({', '.join(f'{parameter}: {text}' for parameter, text in parameter_types.items())})"
 
 
-def _rule(title: str, width: int) -> list[Line]:
+def _format_heading(title: str, width: int) -> list[Line]:
     return [BLANK, *wrapped(f"== {title}", width, Style.HEADING)]
 
 
-def _sources(protocol: Protocol, name: str, listing: Listing, shown: set[Function], width: int) -> Iterator[Line]:
+def _format_sources(
+    protocol: Protocol, name: str, listing: Listing, shown: set[PrintedFunction], width: int
+) -> Iterator[Line]:
     functions = listing.functions[name]
     if name in protocol.action_named and not any(step.action == name for step in protocol.steps):
         yield line("It is never possible at these bounds, so its source may be incomplete.", Style.WARNING)
@@ -109,9 +114,9 @@ def _sources(protocol: Protocol, name: str, listing: Listing, shown: set[Functio
         yield from (line("Each step runs:"), *(line(call, margin=_MARGIN) for call in calls))
     above = dict.fromkeys(function.name for function in functions if function in shown)
     yield from wrapped(f"Shown above: {', '.join(above)}" if above else "", width, Style.FAINT)
-    yield from chain.from_iterable(_source(function) for function in functions if function not in shown)
+    yield from chain.from_iterable(_format_function(function) for function in functions if function not in shown)
     shown.update(functions)
 
 
-def _source(function: Function) -> list[Line]:
+def _format_function(function: PrintedFunction) -> list[Line]:
     return [line(f"# {function.place.portable}", Style.FAINT), *map(line, filter(str.strip, function.lines))]

@@ -25,7 +25,7 @@ from tidegauge.checker.spec.wording import bounds_text
 
 def shrink_report(shrunk: Shrunk, text: str, width: int) -> tuple[Line, ...]:
     """`text` is the spec that is left, to be shown; empty if it went to a file."""
-    return tuple(_lines(shrunk, text, width))
+    return tuple(_generate_lines(shrunk, text, width))
 
 
 def title_of(shrunk: Shrunk) -> str:
@@ -33,23 +33,23 @@ def title_of(shrunk: Shrunk) -> str:
     return f"Minimal violation of {listed(list(shrunk.violated))}, from {shrunk.start.name}"
 
 
-def _lines(shrunk: Shrunk, text: str, width: int) -> Iterator[Line]:
+def _generate_lines(shrunk: Shrunk, text: str, width: int) -> Iterator[Line]:
     violations = listed([f"{name} is violated in {steps_text(steps)}" for name, steps in shrunk.violated.items()])
     yield from wrapped(f"{shrunk.start.name}, shrunk: {violations}.", width, Style.HEADING)
     yield BLANK
     if shrunk.restored or shrunk.spec.features:
-        yield from labelled("restored", _changes(shrunk.restored) or "no rule", width)
-    yield from labelled("lowered", _changes(shrunk.lowered) or "no bound", width)
+        yield from labelled("restored", _format_changes(shrunk.restored) or "no rule", width)
+    yield from labelled("lowered", _format_changes(shrunk.lowered) or "no bound", width)
     remaining_rules = [f"{name}={rule}" for name, rule in shrunk.spec.features.items()]
     yield from labelled("left", "; ".join(filter(None, (listed(remaining_rules), bounds_text(shrunk.spec)))), width)
     yield BLANK
-    yield from wrapped(_certainty(shrunk), width, Style.WARNING if shrunk.undecided else Style.FAINT)
+    yield from wrapped(_describe_minimality(shrunk), width, Style.WARNING if shrunk.undecided else Style.FAINT)
     if text:
         yield BLANK
         yield from map(line, text.rstrip("\n").split("\n"))
 
 
-def _certainty(shrunk: Shrunk) -> str:
+def _describe_minimality(shrunk: Shrunk) -> str:
     candidates = count_text(shrunk.checked, "candidates")
     were = agreeing(shrunk.checked, "were")
     checked = f"{candidates} {were} checked, one change at a time"
@@ -58,8 +58,8 @@ def _certainty(shrunk: Shrunk) -> str:
             f"{checked}. Restoring any one rule or lowering any one bound removes the violation; combinations "
             "were not tried."
         )
-    return f"{checked}; these hit a limit and are undecided: {_changes(shrunk.undecided)}."
+    return f"{checked}; these hit a limit and are undecided: {_format_changes(shrunk.undecided)}."
 
 
-def _changes(changes: Sequence[Change]) -> str:
+def _format_changes(changes: Sequence[Change]) -> str:
     return ", ".join(f"{change.name} {change.before} -> {change.after}" for change in changes)

@@ -29,25 +29,25 @@ from tidegauge.checker.spec import Spec
 
 def simulation_report(spec: Spec, found: Simulation, stored: Mapping[str, Path], width: int) -> tuple[Line, ...]:
     """The whole report. `stored` says where traces have been stored."""
-    return tuple(_lines(spec, found, stored, width))
+    return tuple(_generate_lines(spec, found, stored, width))
 
 
-def _lines(spec: Spec, simulation: Simulation, stored: Mapping[str, Path], width: int) -> Iterator[Line]:
-    yield from wrapped(_headline(spec, simulation), width, STYLE_OF[simulation.outcome.verdict])
+def _generate_lines(spec: Spec, simulation: Simulation, stored: Mapping[str, Path], width: int) -> Iterator[Line]:
+    yield from wrapped(_format_headline(spec, simulation), width, STYLE_OF[simulation.outcome.verdict])
     yield BLANK
     yield from model_lines(spec, width)
-    yield from _walks(simulation, width)
-    yield from _witnesses(simulation, width)
+    yield from _format_walks(simulation, width)
+    yield from _format_witnesses(simulation, width)
     if simulation.outcome.fault is not None:
         yield from labelled("fault", str(simulation.outcome.fault), width, Style.WARNING)
     yield BLANK
     # A random walk need not be a shortest trace, so the expected lengths do not apply.
     yield from found_lines(replace(spec, expect={}), simulation.outcome, width)
-    yield from _actions(simulation, width)
+    yield from _format_action_counts(simulation, width)
     yield from story_lines(spec, simulation.outcome, stored, width)
 
 
-def _headline(spec: Spec, simulation: Simulation) -> str:
+def _format_headline(spec: Spec, simulation: Simulation) -> str:
     outcome = simulation.outcome
     walks = count_text(simulation.walks, "random walks")
     violated = [invariant for invariant in outcome.invariants if invariant.verdict is Verdict.VIOLATED]
@@ -59,7 +59,7 @@ def _headline(spec: Spec, simulation: Simulation) -> str:
     return f"{spec.name}: INCONCLUSIVE. {what} on {walks}, which is not a proof."
 
 
-def _walks(simulation: Simulation, width: int) -> Iterator[Line]:
+def _format_walks(simulation: Simulation, width: int) -> Iterator[Line]:
     explored = simulation.outcome.explored
     how_many = "all" if simulation.ended == simulation.walks else f"{simulation.ended:,}"
     ended = f"; {how_many} ended early with no step enabled" if simulation.ended else ""
@@ -72,7 +72,7 @@ def _walks(simulation: Simulation, width: int) -> Iterator[Line]:
     yield from labelled("time", f"{seconds_text(explored.seconds)} of walking, {rate} steps a second", width)
 
 
-def _witnesses(simulation: Simulation, width: int) -> Iterator[Line]:
+def _format_witnesses(simulation: Simulation, width: int) -> Iterator[Line]:
     """List the conditions that some run should reach, except the user's queries, which have rows of their own."""
     witnesses = {
         name: steps for name, steps in simulation.outcome.witnesses.items() if name not in simulation.outcome.sought
@@ -83,7 +83,7 @@ def _witnesses(simulation: Simulation, width: int) -> Iterator[Line]:
     yield from labelled("not reached", ", ".join(missed), width, Style.WARNING)
 
 
-def _actions(simulation: Simulation, width: int) -> Iterator[Line]:
+def _format_action_counts(simulation: Simulation, width: int) -> Iterator[Line]:
     """How often each action was taken."""
     counts = simulation.outcome.explored.steps_taken
     total = sum(counts.values())
@@ -92,12 +92,15 @@ def _actions(simulation: Simulation, width: int) -> Iterator[Line]:
     yield line(f"Steps taken, {total:,} in all:", Style.HEADING)
     rows = [(name, count) for name, count in counts.items() if count]
     yield from grid(
-        [[plain(name), plain(f"{count:{count_width},}"), faint(_share(count, total))] for name, count in rows]
+        [
+            [plain(name), plain(f"{count:{count_width},}"), faint(_format_percentage(count, total))]
+            for name, count in rows
+        ]
     )
     untaken = [name for name, count in counts.items() if not count]
     if untaken:
         yield from wrapped(f"Never taken: {listed(untaken)}.", width, Style.WARNING, margin="  ")
 
 
-def _share(count: int, total: int) -> str:
+def _format_percentage(count: int, total: int) -> str:
     return f"{100 * count / total:4.1f} %"

@@ -23,7 +23,7 @@ from tidegauge.checker._base.text import (
     wrapped,
 )
 from tidegauge.checker._base.verdict import Verdict
-from tidegauge.checker._commands.report.check import STYLE_OF, below_headline, headline, violations_text
+from tidegauge.checker._commands.report.check import STYLE_OF, format_report_body, headline, violations_text
 from tidegauge.checker._commands.report.result import result_document
 from tidegauge.checker._commands.suite.stretch import CHANGED, PROVED, SEARCHED, UNKNOWN, Stretch, worst_verdict
 from tidegauge.checker._core.results.outcome import Outcome
@@ -38,34 +38,36 @@ def stretch_report(
     spec: Spec, outcome: Outcome, stretches: Sequence[Stretch], stored: _Stored, width: int, verbose: bool
 ) -> tuple[Line, ...]:
     """The report at the spec's bounds, under the worst verdict, and then the larger bounds."""
-    headline_lines = wrapped(_headline(spec, outcome, stretches), width, STYLE_OF[worst_verdict(outcome, stretches)])
-    base_report = below_headline(outcome._spec or spec, outcome, stored.get(spec.name, {}), width, not verbose)
-    return (*headline_lines, *base_report, *_larger(stretches, stored, width))
+    headline_lines = wrapped(
+        _format_headline(spec, outcome, stretches), width, STYLE_OF[worst_verdict(outcome, stretches)]
+    )
+    base_report = format_report_body(outcome._spec or spec, outcome, stored.get(spec.name, {}), width, not verbose)
+    return (*headline_lines, *base_report, *_format_stretches(stretches, stored, width))
 
 
-def _headline(spec: Spec, outcome: Outcome, stretches: Sequence[Stretch]) -> str:
+def _format_headline(spec: Spec, outcome: Outcome, stretches: Sequence[Stretch]) -> str:
     verdict = worst_verdict(outcome, stretches)
-    changes = list(_changes(stretches))
+    changes = list(_describe_violations(stretches))
     if verdict is outcome.verdict:
         return " ".join((headline(spec, outcome), *changes))
     base_text = "Everything holds" if outcome.verdict is Verdict.HOLDS else "The check is inconclusive"
-    details = " ".join(changes or _unknowns(stretches))
+    details = " ".join(changes or _describe_unknowns(stretches))
     return f"{spec.name}: {verdict.value.upper()} one bound further. {details} {base_text} at the spec's own bounds."
 
 
-def _changes(stretches: Sequence[Stretch]) -> Iterator[str]:
+def _describe_violations(stretches: Sequence[Stretch]) -> Iterator[str]:
     for stretch in stretches:
-        if violated := [invariant for name, invariant in stretch.found.items() if stretch.result(name) == CHANGED]:
+        if violated := [invariant for name, invariant in stretch.found.items() if stretch.classify(name) == CHANGED]:
             yield f"With {in_words(stretch.changes)}, {violations_text(violated)}."
 
 
-def _unknowns(stretches: Sequence[Stretch]) -> Iterator[str]:
+def _describe_unknowns(stretches: Sequence[Stretch]) -> Iterator[str]:
     for stretch in stretches:
-        if unknown := [name for name in stretch.found if stretch.result(name) == UNKNOWN]:
+        if unknown := [name for name in stretch.found if stretch.classify(name) == UNKNOWN]:
             yield f"With {in_words(stretch.changes)}, nothing is known of {listed(unknown)}."
 
 
-def _larger(stretches: Sequence[Stretch], stored: _Stored, width: int) -> Iterator[Line]:
+def _format_stretches(stretches: Sequence[Stretch], stored: _Stored, width: int) -> Iterator[Line]:
     """A block for each larger bound, and the conclusion."""
     yield BLANK
     if not stretches:
@@ -74,17 +76,17 @@ def _larger(stretches: Sequence[Stretch], stored: _Stored, width: int) -> Iterat
     for stretch in stretches:
         states = f" ({count_text(stretch.states, 'states')} searched)" if stretch.states else ""
         yield from wrapped(f"With {in_words(stretch.changes)}{states}:", width, Style.HEADING)
-        yield from grid([[plain(name), _cell(stretch, name)] for name in stretch.found])
+        yield from grid([[plain(name), _format_cell(stretch, name)] for name in stretch.found])
         yield from (text for reason in stretch.reasons for text in wrapped(reason, width, Style.FAINT, "  "))
     yield BLANK
-    yield from wrapped(_conclusion(stretches), width, Style.HEADING)
+    yield from wrapped(_format_conclusion(stretches), width, Style.HEADING)
     commands = [
         explaining(stretch.spec, path) for stretch in stretches for path in stored.get(stretch.spec.name, {}).values()
     ]
     yield from (line(f"  {command}") for command in commands)
 
 
-def _cell(stretch: Stretch, name: str) -> Piece:
+def _format_cell(stretch: Stretch, name: str) -> Piece:
     invariant = stretch.found[name]
     words = {
         CHANGED: f"CHANGED: violated in {steps_text(invariant.steps or 0)}",
@@ -92,13 +94,13 @@ def _cell(stretch: Stretch, name: str) -> Piece:
         SEARCHED: "holds, searched completely",
         UNKNOWN: "unknown",
     }
-    return words[stretch.result(name)], STYLE_OF[invariant.verdict]
+    return words[stretch.classify(name)], STYLE_OF[invariant.verdict]
 
 
-def _conclusion(stretches: Sequence[Stretch]) -> str:
+def _format_conclusion(stretches: Sequence[Stretch]) -> str:
     changed, unknown = (
         listed(
-            [stretch.bound.replace("_", " ") for stretch in stretches if result in map(stretch.result, stretch.found)]
+            [stretch.bound.replace("_", " ") for stretch in stretches if result in map(stretch.classify, stretch.found)]
         )
         for result in (CHANGED, UNKNOWN)
     )
@@ -111,13 +113,13 @@ def stretch_document(spec: Spec, outcome: Outcome, stretches: Sequence[Stretch],
     """The verdict and its reasons cover all the bounds, as the exit code does."""
     document = result_document(spec, outcome, stored.get(spec.name, {}))
     document["verdict"] = worst_verdict(outcome, stretches).value
-    document["doubts"] += _unknowns(stretches)
+    document["doubts"] += _describe_unknowns(stretches)
     document["stretch"] = [
         {
             "bound": stretch.bound,
             "bounds": {**stretch.spec.all_bounds(), **stretch.changes},
             "states": stretch.states,
-            "invariants": {name: _property(stretch, name, stored) for name in stretch.found},
+            "invariants": {name: _encode_property(stretch, name, stored) for name in stretch.found},
             "reasons": list(stretch.reasons),
         }
         for stretch in stretches
@@ -125,11 +127,11 @@ def stretch_document(spec: Spec, outcome: Outcome, stretches: Sequence[Stretch],
     return document
 
 
-def _property(stretch: Stretch, name: str, stored: _Stored) -> dict[str, Any]:
+def _encode_property(stretch: Stretch, name: str, stored: _Stored) -> dict[str, Any]:
     invariant = stretch.found[name]
     path = stored.get(stretch.spec.name, {}).get(name)
     return {
-        "result": stretch.result(name),
+        "result": stretch.classify(name),
         "verdict": invariant.verdict.value,
         "steps": invariant.steps,
         "trace": None if path is None else path.as_posix(),

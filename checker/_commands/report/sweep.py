@@ -26,7 +26,7 @@ SWEEP: Final = "tidegauge/sweep/1"
 
 def sweep_report(sweep: Sweep, stored: Mapping[str, Mapping[str, Path]], width: int) -> tuple[Line, ...]:
     """The whole report. `stored` says where traces are, by the name of the point and invariant."""
-    return tuple(_lines(sweep, stored, width))
+    return tuple(_generate_lines(sweep, stored, width))
 
 
 def sweep_document(sweep: Sweep, stored: Mapping[str, Mapping[str, Path]]) -> dict[str, Any]:
@@ -43,14 +43,14 @@ def sweep_document(sweep: Sweep, stored: Mapping[str, Mapping[str, Path]]) -> di
     }  # fmt: skip
 
 
-def _lines(sweep: Sweep, stored: Mapping[str, Mapping[str, Path]], width: int) -> Iterator[Line]:
-    yield from wrapped(_headline(sweep), width, STYLE_OF[sweep.verdict])
+def _generate_lines(sweep: Sweep, stored: Mapping[str, Mapping[str, Path]], width: int) -> Iterator[Line]:
+    yield from wrapped(_format_headline(sweep), width, STYLE_OF[sweep.verdict])
     yield BLANK
     fixed = {name: value for name, value in sweep.spec.used_bounds().items() if name not in sweep.spec.sweep}
     if fixed:
         yield from wrapped(f"At every size: {in_words(fixed)}.", width, Style.FAINT)
         yield BLANK
-    yield from _table(sweep)
+    yield from _format_table(sweep)
     yield BLANK
     yield from legend_lines(sweep.rows, width)
     yield BLANK
@@ -61,11 +61,11 @@ def _lines(sweep: Sweep, stored: Mapping[str, Mapping[str, Path]], width: int) -
     if notes:
         yield BLANK
     yield line("Smallest sizes with a violation:", Style.HEADING)
-    yield from grid([[plain(name), _smallest(sweep, name)] for name in sweep.spec.invariants])
-    yield from _next(sweep, stored)
+    yield from grid([[plain(name), _describe_smallest(sweep, name)] for name in sweep.spec.invariants])
+    yield from _suggest_commands(sweep, stored)
 
 
-def _headline(sweep: Sweep) -> str:
+def _format_headline(sweep: Sweep) -> str:
     sizes = len(sweep.rows)
     count = sum(row.outcome.verdict is sweep.verdict for row in sweep.rows)
     where = "at the only size"
@@ -74,7 +74,7 @@ def _headline(sweep: Sweep) -> str:
     return f"{sweep.spec.name}: {sweep.verdict.value.upper()} {where}."
 
 
-def _table(sweep: Sweep) -> list[Line]:
+def _format_table(sweep: Sweep) -> list[Line]:
     """A row for each size."""
     header: list[Piece] = [plain(""), *((name, Style.HEADING) for name in sweep.spec.invariants)]
     rows = [
@@ -84,30 +84,30 @@ def _table(sweep: Sweep) -> list[Line]:
     return grid([header, *rows])
 
 
-def _smallest(sweep: Sweep, name: str) -> Piece:
+def _describe_smallest(sweep: Sweep, name: str) -> Piece:
     """`2 nodes (3 steps)`; and whether something smaller may have been missed."""
     smallest = sweep.smallest(name)
     undecided_rows = sweep.with_verdict(name, Verdict.INCONCLUSIVE)
-    caveat = f"; inconclusive: {_sizes(sweep, undecided_rows)}" if undecided_rows else ""
+    caveat = f"; inconclusive: {_describe_sizes(sweep, undecided_rows)}" if undecided_rows else ""
     if not smallest:
         return (f"none of these{caveat}", STYLE_OF[Verdict.INCONCLUSIVE if undecided_rows else Verdict.HOLDS])
-    points = ", or ".join(f"{in_words(sweep.point(row))} ({_steps(row, name)})" for row in smallest)
+    points = ", or ".join(f"{in_words(sweep.point(row))} ({_describe_length(row, name)})" for row in smallest)
     return (points + caveat, STYLE_OF[Verdict.VIOLATED])
 
 
-def _sizes(sweep: Sweep, rows: Sequence[Row]) -> str:
+def _describe_sizes(sweep: Sweep, rows: Sequence[Row]) -> str:
     return "; ".join(in_words(sweep.point(row)) for row in rows)
 
 
-def _steps(row: Row, name: str) -> str:
-    return steps_text(_outcome(row, name).steps or 0)
+def _describe_length(row: Row, name: str) -> str:
+    return steps_text(_find_invariant(row, name).steps or 0)
 
 
-def _outcome(row: Row, name: str) -> InvariantOutcome:
+def _find_invariant(row: Row, name: str) -> InvariantOutcome:
     return next(invariant for invariant in row.outcome.invariants if invariant.name == name)
 
 
-def _next(sweep: Sweep, stored: Mapping[str, Mapping[str, Path]]) -> Iterator[Line]:
+def _suggest_commands(sweep: Sweep, stored: Mapping[str, Mapping[str, Path]]) -> Iterator[Line]:
     commands = [
         explaining(row.spec, stored[row.spec.name][name])
         for name in sweep.spec.invariants

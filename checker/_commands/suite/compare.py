@@ -58,11 +58,11 @@ def compare(
 ) -> Comparison:
     """Check every spec, at its quick bounds if it has any. Ctrl-C leaves the specs not finished inconclusive."""
     sized_specs = [spec.at_quick_bounds() if spec.is_as_written else spec for spec in specs]
-    check_all = _side_by_side if processes_for(len(sized_specs), options.processes) > 1 else _in_turn
+    check_all = _check_in_parallel if processes_for(len(sized_specs), options.processes) > 1 else _check_sequentially
     return Comparison(tuple(check_all(sized_specs, options, observer, on_row, _check or check)))
 
 
-def _in_turn(
+def _check_sequentially(
     specs: Sequence[Spec], options: Options, observer: Observer, on_row: _OnRow, check_spec: _Check
 ) -> Iterator[Row]:
     is_interrupted = False
@@ -71,14 +71,14 @@ def _in_turn(
         row = (
             Row(spec, unfinished(spec.invariants, Stopped.INTERRUPTED))
             if is_interrupted
-            else _row(spec, options, observer, check_spec)
+            else _check_row(spec, options, observer, check_spec)
         )
         is_interrupted = row.outcome.was_interrupted
         on_row(index, row)
         yield row
 
 
-def _row(spec: Spec, options: Options, observer: Observer, check_spec: _Check) -> Row:
+def _check_row(spec: Spec, options: Options, observer: Observer, check_spec: _Check) -> Row:
     """Check one spec. The traces become text, so that the row can be sent to another process."""
     outcome = check_spec(spec, options, observer)
     traces = {invariant.name: render(invariant.trace, spec) for invariant in outcome.invariants if invariant.trace}
@@ -88,19 +88,19 @@ def _row(spec: Spec, options: Options, observer: Observer, check_spec: _Check) -
 # Several at a time
 
 
-class _Relay(Stoppable):
+class _WarningRelay(Stoppable):
     def _cannot_hold(self, message: str) -> None:
         send_note(message)
 
 
-def _row_or_error(spec: Spec, options: Options, check_spec: _Check) -> Row | Exception:
+def _check_row_in_worker(spec: Spec, options: Options, check_spec: _Check) -> Row | Exception:
     try:
-        return _row(spec, options, _Relay(), check_spec)
+        return _check_row(spec, options, _WarningRelay(), check_spec)
     except Exception as error:  # noqa: BLE001  # the receiver raises it
         return error
 
 
-def _side_by_side(
+def _check_in_parallel(
     specs: Sequence[Spec], options: Options, observer: Observer, on_row: _OnRow, check_spec: _Check
 ) -> list[Row]:
     """Check the specs in parallel processes. Model errors and the like are raised as in a sequential run: specs start
@@ -126,7 +126,12 @@ def _side_by_side(
     with interruption.heeded():
         tasks = takewhile(lambda _: not errors, ((spec, options, check_spec) for spec in specs))
         side_by_side(
-            _row_or_error, tasks, interruption, receive_result, options.deadline or float("inf"), options.processes
+            _check_row_in_worker,
+            tasks,
+            interruption,
+            receive_result,
+            options.deadline or float("inf"),
+            options.processes,
         )
     if errors:
         raise errors[min(errors)]

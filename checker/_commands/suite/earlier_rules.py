@@ -16,9 +16,9 @@ from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec._internal.keys import FEATURES, VARIANT
 from tidegauge.checker.spec.shipped import shipped_name
 
-_KINDS: Final = (Kind.COUNTS, Kind.IDLE, Kind.NOT_IDLE)
+_EXCUSABLE_KINDS: Final = (Kind.COUNTS, Kind.IDLE, Kind.NOT_IDLE)
 #: How the names begin of the specs of 0.2.0 whose rules have changed.
-_CHANGED: Final = ("releases/", "kraft/controlled-shutdown", "exercised/controlled-shutdown")
+_CHANGED_SPEC_PREFIXES: Final = ("releases/", "kraft/controlled-shutdown", "exercised/controlled-shutdown")
 
 
 def on_earlier_rules(judged: SpecResult) -> Spec | None:
@@ -26,7 +26,7 @@ def on_earlier_rules(judged: SpecResult) -> Spec | None:
     its unexpected findings (`surprises`) are excusable.
     """
     spec = judged.spec
-    differences = _differences(judged)
+    differences = _find_excusable_findings(judged)
     if spec is None or judged.outcome is None or not differences or not set(judged.surprises) <= set(differences):
         return None
     document = spec.document
@@ -34,7 +34,7 @@ def on_earlier_rules(judged: SpecResult) -> Spec | None:
     later_features = traits_of(spec.protocol_source).later_features
     keys = [(VARIANT,), *((FEATURES, name) for name in document.data.get(FEATURES, ()) if name in later_features)]
     base = next(filter(None, map(shipped_name, document.files)), "")
-    if earlier_spec is spec or spec.section or not base.startswith(_CHANGED):
+    if earlier_spec is spec or spec.section or not base.startswith(_CHANGED_SPEC_PREFIXES):
         return None
     if not all(document._is_shipped(*key) for key in keys):
         return None
@@ -46,10 +46,10 @@ def excused(judged: SpecResult, earlier: SpecResult) -> SpecResult:
     """Turn the differences into notices if the result on the `earlier` rules has none of them, and the same
     verdicts. Other counts may differ there, since the user may have updated the spec in part.
     """
-    differences = _differences(judged)
+    differences = _find_excusable_findings(judged)
     names = {finding.name for finding in differences}
     if earlier.spec is None or any(
-        finding.name in names or finding.kind not in _KINDS for finding in earlier.surprises
+        finding.name in names or finding.kind not in _EXCUSABLE_KINDS for finding in earlier.surprises
     ):
         return judged
     # What was not counted or not shown is no match, and neither is an action that the earlier rules lack.
@@ -61,16 +61,19 @@ def excused(judged: SpecResult, earlier: SpecResult) -> SpecResult:
     if any(finding.kind is not Kind.IDLE and finding.name not in matched for finding in differences):
         return judged
     findings = tuple(finding for finding in judged.findings if finding not in differences)
-    notices = (*(finding for finding in judged.notices if finding not in differences), *map(_outdated, differences))
+    notices = (
+        *(finding for finding in judged.notices if finding not in differences),
+        *map(_make_outdated_notice, differences),
+    )
     return replace(judged, findings=findings, notices=notices)
 
 
-def _differences(spec_result: SpecResult) -> list[Finding]:
-    failing = [finding for finding in spec_result.findings if finding.kind in _KINDS]
+def _find_excusable_findings(spec_result: SpecResult) -> list[Finding]:
+    failing = [finding for finding in spec_result.findings if finding.kind in _EXCUSABLE_KINDS]
     return [*failing, *(finding for finding in spec_result.notices if finding.kind is Kind.NOT_IDLE)]
 
 
-def _outdated(finding: Finding) -> Finding:
+def _make_outdated_notice(finding: Finding) -> Finding:
     advice = "Run `tidegauge gate --update`" if finding.about is About.COUNT else "Update never_enabled"
     fact = f"{finding.text}. That matches the rules that the base spec had in 0.2.0, with the same verdicts. {advice}"
     return replace(finding, kind=Kind.OUTDATED, fact=fact, expected="")

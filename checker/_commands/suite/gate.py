@@ -44,10 +44,10 @@ from tidegauge.checker._commands.suite.result_cache import Result
 from tidegauge.checker._commands.suite.row import Row
 from tidegauge.checker._commands.suite.unchanged import keep, recalled, result_of
 from tidegauge.checker._commands.suite.unused import inspected, unused_by, without_used
-from tidegauge.checker._core.restrictions.design import findings_of
+from tidegauge.checker._core.restrictions.design import collect_findings
 from tidegauge.checker._core.results.outcome import InvariantOutcome, Outcome, ScenarioResult
 from tidegauge.checker._core.trace.trace_file import render, reread
-from tidegauge.checker._decide.analyses.scenarios import failed_outcome, scenario_results
+from tidegauge.checker._decide.analyses.scenarios import run_scenarios, scenario_failure_outcome
 from tidegauge.checker._decide.check import decided
 from tidegauge.checker._decide.command import GATE
 from tidegauge.checker._decide.outcome.thresholds import out_of_reach
@@ -114,15 +114,15 @@ def load_all(
     `open_too` says that they are about to be written. Loading runs users' code, until the time limit or `stopped`.
     """
     clock = options.clock(Stoppable(stopped))
-    return [_loaded(candidate, invariants, clock, open_too) for candidate in candidates]
+    return [_load_candidate(candidate, invariants, clock, open_too) for candidate in candidates]
 
 
-def _loaded(candidate: Candidate, invariants: Sequence[str], clock: Clock, open_too: bool) -> Loaded:
+def _load_candidate(candidate: Candidate, invariants: Sequence[str], clock: Clock, open_too: bool) -> Loaded:
     try:
         with clock.phase("the spec was read", share=SHARE_OF_ONE):
             spec = candidate.load()
             spec = spec.changed(invariants=invariants) if invariants else spec
-            scenarios = scenario_results(spec)
+            scenarios = run_scenarios(spec)
         if not open_too:
             require_expectations(spec)
         return Loaded(candidate, spec, scenarios=scenarios)
@@ -130,10 +130,10 @@ def _loaded(candidate: Candidate, invariants: Sequence[str], clock: Clock, open_
         limit = interruption if isinstance(interruption, LimitReached) else LimitReached(Stopped.INTERRUPTED)
         return Loaded(candidate, failure=Failure(str(limit), place=limit.where))
     except TidegaugeError as error:
-        return Loaded(candidate, failure=_failure(error, SourceLocation(str(candidate.path), 0)))
+        return Loaded(candidate, failure=_failure_from_error(error, SourceLocation(str(candidate.path), 0)))
 
 
-def _failure(error: TidegaugeError, place: SourceLocation | None = None) -> Failure:
+def _failure_from_error(error: TidegaugeError, place: SourceLocation | None = None) -> Failure:
     return Failure(readable(error.message), error.exit_code, error.where or place)
 
 
@@ -156,24 +156,26 @@ def run_gate(
     stopped: Callable[[], bool] = NEVER,
 ) -> Gate:
     """Judge every spec. Once `stopped` says so, whatever is not finished is inconclusive."""
-    check_results = _checked(specs, options, observer, stopped)
-    spec_results = [_judged(loaded, check_result) for loaded, check_result in zip(specs, check_results, strict=True)]
+    check_results = _check_specs(specs, options, observer, stopped)
+    spec_results = [
+        _judge_check_result(loaded, check_result) for loaded, check_result in zip(specs, check_results, strict=True)
+    ]
     # Expected counts from an earlier release are excused if they match that release's rules.
     legacy_specs = {}
     for index, spec_result in enumerate(spec_results):
         if spec := on_earlier_rules(spec_result):
             legacy_specs[index] = replace(specs[index], spec=spec)
     if legacy_specs:
-        legacy_results = _checked([*legacy_specs.values()], options, observer, stopped)
+        legacy_results = _check_specs([*legacy_specs.values()], options, observer, stopped)
         for (index, loaded), check_result in zip(legacy_specs.items(), legacy_results, strict=True):
             if check_result.result:
-                spec_results[index] = excused(spec_results[index], _judged(loaded, check_result))
+                spec_results[index] = excused(spec_results[index], _judge_check_result(loaded, check_result))
     # Code counts as used if any spec uses it. Findings about a file that was saved meanwhile are withdrawn.
     results = without_used(spec_results, (spec_result.spec for spec_result in spec_results if spec_result.outcome))
-    return Gate(tuple(map(unless_saved, _with_proofs(results, options, observer, stopped))))
+    return Gate(tuple(map(unless_saved, _add_proof_findings(results, options, observer, stopped))))
 
 
-def _with_proofs(
+def _add_proof_findings(
     spec_results: Sequence[SpecResult], options: Options, observer: Observer, stopped: Callable[[], bool]
 ) -> tuple[SpecResult, ...]:
     """Add a finding for each spec that asks for an inductive proof."""
@@ -197,14 +199,14 @@ def _with_proofs(
     return tuple(results)
 
 
-def _checked(
+def _check_specs(
     specs: Sequence[Loaded], options: Options, observer: Observer, stopped: Callable[[], bool]
 ) -> list[CheckResult]:
     results: dict[int, CheckResult] = {}
     for number, loaded in enumerate(specs):
         if loaded.spec is None:
             results[number] = CheckResult(None, loaded.failure)
-        elif failed := failed_outcome(loaded.spec, loaded.scenarios):
+        elif failed := scenario_failure_outcome(loaded.spec, loaded.scenarios):
             results[number] = CheckResult(result_of(loaded.spec, failed))
         elif (result := recalled(loaded.spec, options)) is not None:
             results[number] = CheckResult(result, cached=True)
@@ -219,22 +221,24 @@ def _checked(
         elif isinstance(result.value, Note):
             progress_texts[number] = f"{specs[number].candidate.name}: {result.value.text}"
         else:
-            results[number] = _checked_of(result, options.why_stopped)
+            results[number] = _interpret_worker_result(result, options.why_stopped)
             observer.spec(f"{len(results)} of {len(specs)} specs")
         tell_plan(observer, "\n".join(text for index, text in progress_texts.items() if index not in results))
 
     observer.spec(f"{len(results)} of {len(specs)} specs")
     observer.phase("checking")
     unchecked_specs = (specs[number].spec for number in unchecked)
-    tasks = _with_workers([spec for spec in unchecked_specs if spec], options)
+    tasks = _assign_workers([spec for spec in unchecked_specs if spec], options)
     side_by_side(check_one, tasks, stopped, receive_result, options.deadline or inf, options.processes)
     return [
-        _salvaged(loaded.spec, results[index], partial_results.get(index), options.why_stopped)
+        _salvage_partial_result(loaded.spec, results[index], partial_results.get(index), options.why_stopped)
         for index, loaded in enumerate(specs)
     ]
 
 
-def _salvaged(spec: Spec | None, checked: CheckResult, partial: Result | None, stopped: Stopped) -> CheckResult:
+def _salvage_partial_result(
+    spec: Spec | None, checked: CheckResult, partial: Result | None, stopped: Stopped
+) -> CheckResult:
     """Keep the verdicts of a check that was stopped or died. The added reason keeps the spec from passing."""
     if not (spec and partial and checked.failure) or checked.failure.code:
         return checked
@@ -248,7 +252,7 @@ def _salvaged(spec: Spec | None, checked: CheckResult, partial: Result | None, s
         if partial_outcome.explored.was_interrupted
         else partial_outcome.explored
     )
-    findings = findings_of(checked_spec, stopped)  # runs no solver, since the check has stopped
+    findings = collect_findings(checked_spec, stopped)  # runs no solver, since the check has stopped
     outcome = replace(
         partial_outcome,
         explored=explored,
@@ -259,17 +263,17 @@ def _salvaged(spec: Spec | None, checked: CheckResult, partial: Result | None, s
     return CheckResult(replace(partial, outcome=outcome.with_reason(reason)))
 
 
-def _with_workers(specs: Sequence[Spec], options: Options) -> list[tuple[Spec, Options]]:
+def _assign_workers(specs: Sequence[Spec], options: Options) -> list[tuple[Spec, Options]]:
     """Share the cores among the specs that expect everything to hold, since a check that finds a violation soon
     ends.
     """
     is_unlimited = not (options.processes or options.memory_limit) and has_room_for_workers()
     cores = processes_for(MOST_PROCESSES) if is_unlimited else 1
-    share = max(options.workers, cores // max(1, sum(spec._is_hopeful for spec in specs)))
-    return [(spec, replace(options, workers=share) if spec._is_hopeful else options) for spec in specs]
+    share = max(options.workers, cores // max(1, sum(spec._expects_all_to_hold for spec in specs)))
+    return [(spec, replace(options, workers=share) if spec._expects_all_to_hold else options) for spec in specs]
 
 
-def _checked_of(result: WorkResult, why_stopped: Stopped) -> CheckResult:
+def _interpret_worker_result(result: WorkResult, why_stopped: Stopped) -> CheckResult:
     if isinstance(result.value, CheckResult):
         return result.value
     if result.exit is None:
@@ -278,7 +282,7 @@ def _checked_of(result: WorkResult, why_stopped: Stopped) -> CheckResult:
     return CheckResult(None, Failure(f"{Stopped.DIED.text} ({death})"))
 
 
-def _judged(loaded: Loaded, checked: CheckResult) -> SpecResult:
+def _judge_check_result(loaded: Loaded, checked: CheckResult) -> SpecResult:
     spec_result = SpecResult(loaded.candidate.name, loaded.file, (), seconds=checked.seconds, cached=checked.cached)
     failure = checked.failure
     spec = loaded.spec
@@ -290,11 +294,11 @@ def _judged(loaded: Loaded, checked: CheckResult) -> SpecResult:
     if checked.result is None:
         return replace(spec_result, findings=undecided(spec, failure.text if failure else Stopped.INTERRUPTED.text))
     outcome = replace(checked.result.outcome, _scenarios=loaded.scenarios)  # no cache has them
-    return _compared(spec_result, spec, replace(checked.result, outcome=outcome))
+    return _compare_with_expectations(spec_result, spec, replace(checked.result, outcome=outcome))
 
 
-def _compared(spec_result: SpecResult, spec: Spec, result: Result) -> SpecResult:
-    outcome = replace(result.outcome, _found=result.outcome._about(spec))
+def _compare_with_expectations(spec_result: SpecResult, spec: Spec, result: Result) -> SpecResult:
+    outcome = replace(result.outcome, _found=result.outcome._spec_findings(spec))
     findings = judge(spec, outcome, result.unreduced)
     undeclared_dead_actions = tuple(name for name in outcome.never_enabled if name not in spec.never_enabled)
     unexpected = [finding.name for finding in findings if finding.kind in (Kind.VIOLATED, Kind.LENGTH)]
@@ -355,41 +359,41 @@ def check_one(spec: Spec, options: Options) -> CheckResult:
         current_process().daemon = False  # so that it may start workers, which end when it does
     started = time.perf_counter()
     try:
-        result, cached = _result(spec, options)
+        result, cached = _load_or_check(spec, options)
         keep(spec, options, result.outcome, result)
         return CheckResult(result, cached=cached, seconds=time.perf_counter() - started)
     except LimitReached as limit:
         return CheckResult(None, Failure(str(limit)))
     except TidegaugeError as error:
-        return CheckResult(None, _failure(error))
+        return CheckResult(None, _failure_from_error(error))
     except MemoryError:
         return CheckResult(None, Failure(NO_MEMORY))
     except Exception as error:  # noqa: BLE001  # it must not look like the death of a process
         fault = InternalError(f"internal error: {type(error).__name__}: {error}")
-        return CheckResult(None, _failure(fault))
+        return CheckResult(None, _failure_from_error(fault))
 
 
-def _result(spec: Spec, options: Options) -> tuple[Result, bool]:
+def _load_or_check(spec: Spec, options: Options) -> tuple[Result, bool]:
     """Return the result, and whether it is that of an earlier run on the same protocol."""
     with options.clock(Stoppable()).phase("staging"):
         content = result_cache.content_of(spec.protocol())
         # a comparison that the bounds never reach is not in the hash
         if spec.code and spec.method != SIZELESS:
             content += repr(out_of_reach(spec))
-    cache_key = result_cache.exact_key(spec, _mode(spec, options), content)
+    cache_key = result_cache.exact_key(spec, _describe_search_mode(spec, options), content)
     if (cached_result := result_cache.load(cache_key, options.kept())) is not None:
         return cached_result, True
-    result = _searched(spec, options)
+    result = _run_check(spec, options)
     result_cache.keep(cache_key, result, options.kept())
     return result, False
 
 
-def _mode(spec: Spec, options: Options) -> str:
+def _describe_search_mode(spec: Spec, options: Options) -> str:
     """The options that the counts of a cached result depend on."""
     return f"{options.symmetry}, reduced" if options_for(spec, options).reductions else options.symmetry
 
 
-def _searched(spec: Spec, options: Options) -> Result:
+def _run_check(spec: Spec, options: Options) -> Result:
     """Check the spec, and search again without symmetry if it asks for exact state counts."""
     outcome = decided(spec, options, _Relay(spec), GATE)
     unreduced = None

@@ -83,7 +83,7 @@ PRECEDENCE: Final = (
 
 
 #: The notices that `--strict` fails on.
-_STRICT: Final = (Kind.IDLE, Kind.NOT_IDLE, Kind.MERGED, Kind.MISNAMED, Kind.UNHANDLED, Kind.UNEXERCISED)
+_FAILS_IF_STRICT: Final = (Kind.IDLE, Kind.NOT_IDLE, Kind.MERGED, Kind.MISNAMED, Kind.UNHANDLED, Kind.UNEXERCISED)
 #: What further notices become under `--strict`, if the spec lists the actions that its code `restricts`.
 _WITH_RESTRICTS: Final = {
     Kind.RESTRICTED: Kind.RESTRICTED,
@@ -190,7 +190,7 @@ def strictly(judged: SpecResult) -> SpecResult:
         fails = finding.about is About.INVARIANT and finding.name in unexercised_names and finding.passed
         return replace(finding, kind=Kind.UNEXERCISED) if fails else finding
 
-    strict_kinds = {kind: kind for kind in _STRICT} | {Kind.AMBIGUOUS: Kind.INCONCLUSIVE}
+    strict_kinds = {kind: kind for kind in _FAILS_IF_STRICT} | {Kind.AMBIGUOUS: Kind.INCONCLUSIVE}
     if judged.spec and RESTRICTS in judged.spec.document.data:
         strict_kinds |= _WITH_RESTRICTS
     elif judged.spec and judged.outcome and judged.outcome._account.learned:
@@ -232,22 +232,22 @@ def judge(spec: Spec, outcome: Outcome, unreduced: Explored | None = None) -> tu
     """
     if outcome.explored.stopped is Stopped.SCENARIO:  # nothing else was checked
         violated = (
-            _invariant(spec, outcome, invariant)
+            _judge_invariant(spec, outcome, invariant)
             for invariant in outcome.invariants
             if invariant.verdict is Verdict.VIOLATED
         )
-        return (*_scenarios(outcome), *violated)
+        return (*_judge_scenarios(outcome), *violated)
     return (
-        *_scenarios(outcome),
+        *_judge_scenarios(outcome),
         *_inconclusive_findings(spec, outcome),
-        *(_invariant(spec, outcome, invariant) for invariant in outcome.invariants),
-        *_counts(spec, outcome, unreduced),
-        *_witnesses(spec, outcome),
-        *_actions(spec, outcome),
+        *(_judge_invariant(spec, outcome, invariant) for invariant in outcome.invariants),
+        *_judge_counts(spec, outcome, unreduced),
+        *_judge_witnesses(spec, outcome),
+        *_judge_actions(spec, outcome),
     )
 
 
-def _scenarios(outcome: Outcome) -> Iterator[Finding]:
+def _judge_scenarios(outcome: Outcome) -> Iterator[Finding]:
     for name, _, place, failure in outcome._scenarios:
         kind, fact = (Kind.SCENARIO, f"fails: {failure}") if failure else (Kind.PASSED, "passes")
         yield Finding(About.SPEC, f"scenario {name}", kind, f"The scenario {name} {fact}", place)
@@ -257,7 +257,7 @@ def notices_of(spec: Spec, outcome: Outcome) -> Iterator[Finding]:
     """Compare the outcome's findings and idle actions with what the spec declares."""
     findings = outcome._findings(spec)
     for kind, text, name, place in findings.caveats(*(kind for kind in CaveatKind if kind.notice)):
-        yield Finding(About.SPEC, name, Kind(kind.notice), text, place or _key_named(spec, name))
+        yield Finding(About.SPEC, name, Kind(kind.notice), text, place or _locate_key(spec, name))
     for restriction, text in findings.restrictions(findings.undeclared).items():
         yield Finding(About.SPEC, restriction.action, Kind.RESTRICTED, f"{text} {findings.advice}", restriction.place)
     if findings.intended:
@@ -270,14 +270,14 @@ def notices_of(spec: Spec, outcome: Outcome) -> Iterator[Finding]:
             yield Finding(About.ACTION, name, Kind.IDLE, text)
     # actions that are known to run
     for name in outcome._seen:
-        if name in spec.never_enabled and not outcome.explored.steps_taken.get(name) and not _insists(spec):
-            yield Finding(About.ACTION, name, Kind.NOT_IDLE, _CAN_RUN, _listed_at(spec, "never_enabled", name))
+        if name in spec.never_enabled and not outcome.explored.steps_taken.get(name) and not _must_confirm_idle(spec):
+            yield Finding(About.ACTION, name, Kind.NOT_IDLE, _CAN_RUN, _locate_list_entry(spec, "never_enabled", name))
     for name in outcome._unseen:
         text = "was neither seen to run nor shown to be never enabled; `tidegauge check --coverage` decides that"
         yield Finding(About.ACTION, name, Kind.UNSEEN, text)
 
 
-def _key_named(spec: Spec, name: str) -> SourceLocation | None:
+def _locate_key(spec: Spec, name: str) -> SourceLocation | None:
     return spec.place(name) if name in KEYS else None
 
 
@@ -310,37 +310,37 @@ def _inconclusive_findings(spec: Spec, outcome: Outcome) -> Iterator[Finding]:
             yield Finding(About.SPEC, "search", Kind.INCONCLUSIVE, reason.text, place)
 
 
-def _why_stopped(outcome: Outcome) -> str:
+def _describe_stop(outcome: Outcome) -> str:
     """Empty for a complete search."""
     return outcome.explored.stopped.text if outcome.explored.stopped else ""
 
 
-def _can_move(explored: Explored) -> bool:
+def _has_state_changes(explored: Explored) -> bool:
     return explored.complete and not explored.single and explored.generated > 0
 
 
 # Invariants
 
 
-def _invariant(spec: Spec, outcome: Outcome, invariant: InvariantOutcome) -> Finding:
-    kind, fact = _verdict(spec, outcome, invariant)
-    expected = "" if kind in (Kind.PASSED, Kind.OPEN) else _expected(spec, invariant.name)
+def _judge_invariant(spec: Spec, outcome: Outcome, invariant: InvariantOutcome) -> Finding:
+    kind, fact = _classify_verdict(spec, outcome, invariant)
+    expected = "" if kind in (Kind.PASSED, Kind.OPEN) else _describe_expectation(spec, invariant.name)
     return Finding(About.INVARIANT, invariant.name, kind, fact, spec.place_of(invariant.name), expected)
 
 
-def _expected(spec: Spec, name: str) -> str:
+def _describe_expectation(spec: Spec, name: str) -> str:
     return spec.expect[name].text if name in spec.expect else ""
 
 
-def _verdict(spec: Spec, outcome: Outcome, invariant: InvariantOutcome) -> tuple[Kind, str]:
+def _classify_verdict(spec: Spec, outcome: Outcome, invariant: InvariantOutcome) -> tuple[Kind, str]:
     """Return how a property's verdict compares with the expectation, and the text for it."""
     if invariant.verdict is Verdict.INCONCLUSIVE and invariant.is_about_runs and invariant.remark:
         return Kind.INCONCLUSIVE, f"is inconclusive: {invariant.remark}"
     if invariant.verdict is Verdict.INCONCLUSIVE:
-        return Kind.INCONCLUSIVE, f"is inconclusive: {_why_stopped(outcome)}. {outcome._account.failure}".rstrip(". ")
+        return Kind.INCONCLUSIVE, f"is inconclusive: {_describe_stop(outcome)}. {outcome._account.failure}".rstrip(". ")
     # liveness may have its own search
     is_searched = invariant.method != PROOF and not (invariant.is_about_runs and invariant._bounds)
-    if invariant.verdict is Verdict.HOLDS and is_searched and not _can_move(outcome.explored):
+    if invariant.verdict is Verdict.HOLDS and is_searched and not _has_state_changes(outcome.explored):
         return Kind.INCONCLUSIVE, "is inconclusive: no action changes the state"
     steps = None if invariant.verdict is Verdict.HOLDS else invariant.steps
     holds = invariant.exercise.text if invariant.exercise else "holds"
@@ -383,18 +383,18 @@ def counted(outcome: Outcome, unreduced: Explored | None = None) -> dict[str, in
     return sizes
 
 
-def _counts(spec: Spec, outcome: Outcome, unreduced: Explored | None) -> Iterator[Finding]:
+def _judge_counts(spec: Spec, outcome: Outcome, unreduced: Explored | None) -> Iterator[Finding]:
     sizes = counted(outcome, unreduced)
     for name in LEAST_COUNT:
         expected = getattr(spec.counts, name) if spec.counts else None
         if expected is not None and (spec.exact_counts or name in sizes or not outcome.explored.complete):
-            yield _count(spec, name, expected, sizes.get(name), outcome)
+            yield _judge_count(spec, name, expected, sizes.get(name), outcome)
 
 
-def _count(spec: Spec, name: str, expected: int, size: int | None, outcome: Outcome) -> Finding:
+def _judge_count(spec: Spec, name: str, expected: int, size: int | None, outcome: Outcome) -> Finding:
     place = spec.place("expect", "counts", name)
     if size is None:
-        why = _why_stopped(outcome) or "this search does not compute it"
+        why = _describe_stop(outcome) or "this search does not compute it"
         return Finding(About.COUNT, name, Kind.INCONCLUSIVE, f"is not known: {why}", place)
     if size == expected:
         return Finding(About.COUNT, name, Kind.PASSED, f"is {size:,}", place)
@@ -404,20 +404,20 @@ def _count(spec: Spec, name: str, expected: int, size: int | None, outcome: Outc
 # Witnesses and actions
 
 
-def _witnesses(spec: Spec, outcome: Outcome) -> Iterator[Finding]:
+def _judge_witnesses(spec: Spec, outcome: Outcome) -> Iterator[Finding]:
     for name, steps in outcome.witnesses.items():
-        place = _listed_at(spec, "reachable", name)
+        place = _locate_list_entry(spec, "reachable", name)
         if steps is not None:
             yield Finding(About.WITNESS, name, Kind.PASSED, f"is reached in {steps_text(steps)}", place)
         elif outcome.explored.complete:
             text = "is not reached at these bounds, so the result may be vacuous"
             yield Finding(About.WITNESS, name, Kind.UNREACHED, text, place)
         else:
-            text = f"is not reached so far: {_why_stopped(outcome)}"
+            text = f"is not reached so far: {_describe_stop(outcome)}"
             yield Finding(About.WITNESS, name, Kind.INCONCLUSIVE, text, place)
 
 
-def _actions(spec: Spec, outcome: Outcome) -> Iterator[Finding]:
+def _judge_actions(spec: Spec, outcome: Outcome) -> Iterator[Finding]:
     """A complete search shows which actions are idle; any search can show that one is not."""
     if outcome.explored.complete:
         for name in outcome.never_enabled:
@@ -428,11 +428,11 @@ def _actions(spec: Spec, outcome: Outcome) -> Iterator[Finding]:
     is_inherited = outcome.method == SIZELESS and spec.document._is_shipped("never_enabled")
     if not is_inherited:
         for name in spec.never_enabled:
-            yield from _declared(spec, outcome, name)
+            yield from _judge_declared_idle(spec, outcome, name)
 
 
-def _declared(spec: Spec, outcome: Outcome, name: str) -> Iterator[Finding]:
-    place = _listed_at(spec, "never_enabled", name)
+def _judge_declared_idle(spec: Spec, outcome: Outcome, name: str) -> Iterator[Finding]:
+    place = _locate_list_entry(spec, "never_enabled", name)
     times_taken = outcome.explored.steps_taken.get(name, 0)
     if times_taken:
         text = f"is listed under never_enabled, but is taken {count_text(times_taken, 'times')}"
@@ -440,23 +440,23 @@ def _declared(spec: Spec, outcome: Outcome, name: str) -> Iterator[Finding]:
     elif outcome.explored.complete or name in outcome.never_enabled:
         yield Finding(About.ACTION, name, Kind.PASSED, "is never enabled, as declared", place)
     elif not outcome.explored.is_sufficient:
-        text = f"is declared never enabled, but the search is incomplete: {_why_stopped(outcome)}"
+        text = f"is declared never enabled, but the search is incomplete: {_describe_stop(outcome)}"
         yield Finding(About.ACTION, name, Kind.INCONCLUSIVE, text, place)
-    elif _insists(spec) and name in outcome._seen:
+    elif _must_confirm_idle(spec) and name in outcome._seen:
         yield Finding(About.ACTION, name, Kind.NOT_IDLE, _CAN_RUN, place)
-    elif _insists(spec):
+    elif _must_confirm_idle(spec):
         text = 'is declared never enabled, which auto could not show: remove it, or write method = "search"'
         yield Finding(About.ACTION, name, Kind.INCONCLUSIVE, text, place)
 
 
-def _insists(spec: Spec) -> bool:
+def _must_confirm_idle(spec: Spec) -> bool:
     """Whether a user's spec sets both `method` and `never_enabled` itself. If it inherits either, it gets only a
     notice.
     """
-    return spec._is_own("never_enabled") and spec._is_own("method") and not spec.section
+    return spec._is_in_own_file("never_enabled") and spec._is_in_own_file("method") and not spec.section
 
 
-def _listed_at(spec: Spec, key: str, name: str) -> SourceLocation | None:
+def _locate_list_entry(spec: Spec, key: str, name: str) -> SourceLocation | None:
     """The line on which a list of the spec names something. A list that is not in the file has no line."""
     names: Sequence[object] = spec.document.data.get(key, [])
     return spec.place(key, names.index(name)) if name in names else spec.place(key)

@@ -40,17 +40,17 @@ def judge_proof(spec: Spec, options: Options) -> tuple[Finding, ExitCode]:
     if request and request.all_sizes:
         scopes.append(True)
     for all_sizes in scopes:
-        finding, code = _judged(spec, options, all_sizes)
+        finding, code = _run_proof(spec, options, all_sizes)
         if not finding.passed:
             return finding, code
         facts.append(finding.fact)
     return replace(finding, fact="; ".join(facts)), code
 
 
-def _judged(spec: Spec, options: Options, all_sizes: bool) -> tuple[Finding, ExitCode]:
-    from tidegauge.checker._decide.proofs.request import requested
+def _run_proof(spec: Spec, options: Options, all_sizes: bool) -> tuple[Finding, ExitCode]:
+    from tidegauge.checker._decide.proofs.request import choose_proof
 
-    proof_spec, certify = requested(spec, all_sizes, {})
+    proof_spec, certify = choose_proof(spec, all_sizes, {})
     cache = options.kept()
     symbolic_bounds: tuple[str, ...] = ()
     if all_sizes and spec.proof:
@@ -58,7 +58,7 @@ def _judged(spec: Spec, options: Options, all_sizes: bool) -> tuple[Finding, Exi
     mode = " ".join((_PROVED, options.symmetry, *symbolic_bounds))
     key = cheap_key(proof_spec, mode)
     # A protocol's hash does not show what custom code does beyond its bounds, so such a proof is not cached.
-    content = b"" if all_sizes and proof_spec.code else _content(proof_spec)
+    content = b"" if all_sizes and proof_spec.code else _fingerprint_protocol(proof_spec)
     method_text = "induction"
     if not content or recall(cache, key, bytes) != content:
         try:
@@ -84,7 +84,7 @@ def _judged(spec: Spec, options: Options, all_sizes: bool) -> tuple[Finding, Exi
     return Finding(About.SPEC, "proof", Kind.PASSED, fact, spec.place(CERTIFY)), ExitCode.PASSED
 
 
-def _content(proof_spec: Spec) -> bytes:
+def _fingerprint_protocol(proof_spec: Spec) -> bytes:
     """Return what a cached proof must match, or b"" if unknown. Custom code may load files that the key does not
     cover.
     """

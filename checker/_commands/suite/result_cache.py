@@ -26,7 +26,7 @@ from tidegauge.model.language._internal.recovery import RECOVERABILITY
 from tidegauge.model.language.protocol import Protocol
 
 #: Options that decide only whether there is a result, and how soon. Any other, also a new one, is part of a key.
-_RESOURCES: Final = ("cache", "deadline", "time_limit", "memory_limit", "processes", "workers")
+_RESOURCE_OPTIONS: Final = ("cache", "deadline", "time_limit", "memory_limit", "processes", "workers")
 _LIBRARIES: Final = ("llvmlite", "numpy", "python-sat", "scipy", "z3-solver")
 
 
@@ -62,7 +62,7 @@ def cheap_key(spec: Spec, symmetry: str) -> str | None:
         code = [read_once(path).hex() for path in spec.code]
     except OSError:
         return None
-    return key_of(source_hash(), _versions(), identity(spec), symmetry, *code)
+    return key_of(source_hash(), _list_library_versions(), identity(spec), symmetry, *code)
 
 
 def content_of(protocol: Protocol) -> str:
@@ -82,11 +82,11 @@ def content_of(protocol: Protocol) -> str:
 
 def exact_key(spec: Spec, symmetry: str, content: str) -> str:
     """The key of everything that the result depends on; `content` is that of `content_of`."""
-    return key_of(engine_hash(), _versions(), identity(spec), symmetry, content)
+    return key_of(engine_hash(), _list_library_versions(), identity(spec), symmetry, content)
 
 
 @cache
-def _versions() -> str:
+def _list_library_versions() -> str:
     return " ".join(version_of(library) for library in _LIBRARIES)
 
 
@@ -119,13 +119,15 @@ def keep(key: str, result: Result, store: Cache) -> None:
 
 def answer_key(spec: Spec, options: Options, *more: str, _with_code: bool = False) -> str | None:
     """The cheap key, with the options and all else that steers `auto`. None for a spec with custom code."""
-    option_values = [getattr(options, option.name) for option in fields(options) if option.name not in _RESOURCES]
-    method_inputs = [spec.expect, spec.never_enabled, spec.counts is None, _stored_traces()]
+    option_values = [
+        getattr(options, option.name) for option in fields(options) if option.name not in _RESOURCE_OPTIONS
+    ]
+    method_inputs = [spec.expect, spec.never_enabled, spec.counts is None, _hash_shipped_traces()]
     return None if spec.code and not _with_code else cheap_key(spec, repr([option_values, method_inputs, more]))
 
 
 @cache
-def _stored_traces() -> str:
+def _hash_shipped_traces() -> str:
     return key_of(*(path.name + path.read_bytes().hex() for path in sorted(counterexamples_folder().glob("*.json"))))
 
 

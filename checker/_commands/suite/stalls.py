@@ -28,7 +28,7 @@ def with_stalls(gate: Gate, options: Options, observer: Observer, stopped: Calla
         for index, spec_result in enumerate(results)
         if spec_result.spec and not spec_result.exit_code
     ]
-    designs = [(index, spec) for index, spec in designs if _is_unasked(spec)]
+    designs = [(index, spec) for index, spec in designs if _needs_stall_search(spec)]
 
     def receive_result(position: int, result: WorkResult) -> None:
         if result.value:
@@ -41,24 +41,24 @@ def with_stalls(gate: Gate, options: Options, observer: Observer, stopped: Calla
     if designs:
         observer.phase("looking for stuck states")
         tasks = [(spec, options) for _, spec in designs]
-        side_by_side(_look, tasks, stopped, receive_result, options.deadline or inf, options.processes)
+        side_by_side(_search_for_stall, tasks, stopped, receive_result, options.deadline or inf, options.processes)
     return replace(gate, specs=tuple(map(unless_saved, results)))
 
 
-def _is_unasked(spec: Spec) -> bool:
+def _needs_stall_search(spec: Spec) -> bool:
     """Whether a user's spec could select `Recoverability`, but does not. One that expects a violation is known to
     be broken, and is skipped.
     """
-    if not spec.protocol_source.code or spec.section or not spec._is_hopeful:
+    if not spec.protocol_source.code or spec.section or not spec._expects_all_to_hold:
         return False
     return RECOVERABILITY in spec.vocabulary()._on_request and RECOVERABILITY not in spec.document.data.get(
         PROGRESS, ()
     )
 
 
-def _look(spec: Spec, options: Options) -> str:
-    from tidegauge.checker._decide.methods.findings.stalls import stall_in, stall_text
-    from tidegauge.checker._decide.plans.recovery import STALL_SEARCH
+def _search_for_stall(spec: Spec, options: Options) -> str:
+    from tidegauge.checker._decide.methods.findings.stuck_states import describe_stuck_state, find_stuck_state
+    from tidegauge.checker._decide.plans.recovery_plans import STUCK_STATE_SEARCH
 
-    stall = stall_in(spec, options, options.clock(Stoppable()), STALL_SEARCH)
-    return stall_text(stall) if stall else ""
+    stall = find_stuck_state(spec, options, options.clock(Stoppable()), STUCK_STATE_SEARCH)
+    return describe_stuck_state(stall) if stall else ""

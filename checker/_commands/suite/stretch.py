@@ -23,14 +23,14 @@ from tidegauge.checker.spec.sweep import point_name
 from tidegauge.model.errors import ModelError, ModelFault, SpecError, UsageError
 
 #: Stored states of each search, unless `--max-states` is given.
-MOST_STATES: Final = 10_000_000
+DEFAULT_MAX_STATES: Final = 10_000_000
 
 CHANGED: Final = "changed"
 PROVED: Final = "proved"
 SEARCHED: Final = "searched"
 UNKNOWN: Final = "unknown"
 
-_ENDS_ALL: Final = (Stopped.INTERRUPTED, Stopped.TIME_LIMIT)
+_FINAL_STOP_REASONS: Final = (Stopped.INTERRUPTED, Stopped.TIME_LIMIT)
 
 
 @dataclass(frozen=True, slots=True)
@@ -46,7 +46,7 @@ class Stretch:
     states: int = 0
     reasons: tuple[str, ...] = ()
 
-    def result(self, name: str) -> str:
+    def classify(self, name: str) -> str:
         """What became of a property that held."""
         invariant = self.found[name]
         if invariant.verdict is Verdict.HOLDS:
@@ -54,15 +54,15 @@ class Stretch:
         return CHANGED if invariant.verdict is Verdict.VIOLATED else UNKNOWN
 
 
-def stretch(spec: Spec, outcome: Outcome, options: Options, observer: Observer) -> tuple[Stretch, ...]:
+def stretch_bounds(spec: Spec, outcome: Outcome, options: Options, observer: Observer) -> tuple[Stretch, ...]:
     """Each stretch of a spec whose check had this outcome; none if nothing holds. After Ctrl-C or the time limit, the
     rest is unknown."""
     holding = [invariant for invariant in outcome.invariants if invariant.verdict is Verdict.HOLDS]
     stretcher = _Stretcher(spec, holding, options, observer)
-    stretcher.note(outcome)
+    stretcher.record_stop_reason(outcome)
     if not holding:
         return ()
-    return tuple(stretcher.stretched(bound, changes) for bound, changes in raised(spec))
+    return tuple(stretcher.check_larger_bound(bound, changes) for bound, changes in list_raised_bounds(spec))
 
 
 def worst_verdict(outcome: Outcome, stretches: Sequence[Stretch]) -> Verdict:
@@ -74,16 +74,16 @@ def worst_verdict(outcome: Outcome, stretches: Sequence[Stretch]) -> Verdict:
     return next(verdict for verdict in (Verdict.VIOLATED, Verdict.INCONCLUSIVE, Verdict.HOLDS) if verdict in verdicts)
 
 
-def stretchable(spec: Spec) -> list[str]:
+def list_stretchable_bounds(spec: Spec) -> list[str]:
     """The bounds that are raised: all those of a custom protocol."""
     return [name for name in traits_of(spec.protocol_source).stretched_bounds() if name not in spec.unbounded]
 
 
-def raised(spec: Spec) -> Iterator[tuple[str, dict[str, int]]]:
+def list_raised_bounds(spec: Spec) -> Iterator[tuple[str, dict[str, int]]]:
     """Yield each bound with the new values. A bound may have a partner, which is raised too if the two are equal."""
     bounds = spec.used_bounds()
     partners = traits_of(spec.protocol_source).stretched_bounds()
-    for bound in stretchable(spec):
+    for bound in list_stretchable_bounds(spec):
         names = (bound, partners[bound])
         yield bound, {name: bounds[bound] + 1 for name in names if bounds.get(name) == bounds[bound]}
 
@@ -94,16 +94,18 @@ class _Stretcher:
         self._spec = replace(
             spec, reachable=(), queries=tuple(query for query in spec.queries if query.name not in spec.sought)
         )
-        self._options = replace(options, max_states=options.max_states or MOST_STATES)
+        self._options = replace(options, max_states=options.max_states or DEFAULT_MAX_STATES)
         self._holding = holding
         self._observer = observer
         self._stopped: Stopped | None = None
 
-    def note(self, outcome: Outcome) -> None:
+    def record_stop_reason(self, outcome: Outcome) -> None:
         if self._stopped is None:
-            self._stopped = next((reason.stopped for reason in outcome.reasons if reason.stopped in _ENDS_ALL), None)
+            self._stopped = next(
+                (reason.stopped for reason in outcome.reasons if reason.stopped in _FINAL_STOP_REASONS), None
+            )
 
-    def stretched(self, bound: str, changes: Mapping[str, int]) -> Stretch:
+    def check_larger_bound(self, bound: str, changes: Mapping[str, int]) -> Stretch:
         """Liveness is checked apart, since it would cost the invariants their reductions."""
         unknown = {
             invariant.name: InvariantOutcome(invariant.name, Verdict.INCONCLUSIVE) for invariant in self._holding
@@ -113,10 +115,10 @@ class _Stretcher:
         self._observer.spec(spec.name)
         for is_liveness in (False, True):
             if names := [invariant.name for invariant in self._holding if invariant.is_about_runs is is_liveness]:
-                larger_check = self._with(larger_check, names)
+                larger_check = self._check_properties(larger_check, names)
         return replace(larger_check, reasons=tuple(dict.fromkeys(larger_check.reasons)))
 
-    def _with(self, larger_check: Stretch, names: Sequence[str]) -> Stretch:
+    def _check_properties(self, larger_check: Stretch, names: Sequence[str]) -> Stretch:
         if self._stopped is not None:
             return replace(larger_check, reasons=(*larger_check.reasons, f"Not checked: {self._stopped.text}."))
         try:
@@ -131,11 +133,11 @@ class _Stretcher:
             outcome = decided(larger_check.spec, self._options, self._observer, STRETCH)
         except KeyboardInterrupt as interruption:
             stopped = reason_of(interruption)
-            self._stopped = stopped if stopped in _ENDS_ALL else None
+            self._stopped = stopped if stopped in _FINAL_STOP_REASONS else None
             return replace(larger_check, reasons=(*larger_check.reasons, f"Not checked: {stopped.text}."))
         except (ModelError, ModelFault, SpecError, UsageError) as error:  # the model does not reach that far
             return replace(larger_check, reasons=(*larger_check.reasons, f"Not checked: {error.what}."))
-        self.note(outcome)
+        self.record_stop_reason(outcome)
         is_undecided = any(invariant.verdict is Verdict.INCONCLUSIVE for invariant in outcome.invariants)
         return replace(
             larger_check,

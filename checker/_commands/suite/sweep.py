@@ -67,5 +67,5 @@ def sweep(spec: Spec, options: Options = DEFAULTS, observer: Observer = SILENT) 
     return Sweep(spec, compare(spec.points(), options, observer).rows)
 
 
-def _is_below(point: Mapping[str, int], other: Mapping[str, int]) -> bool:
-    return point != other and all(point[name] <= other[name] for name in point)
+def _is_below(point: Mapping[str, int], other_point: Mapping[str, int]) -> bool:
+    return point != other_point and all(point[name] <= other_point[name] for name in point)

@@ -16,7 +16,7 @@ from tidegauge.checker._base.verdict import Verdict
 from tidegauge.checker._commands.suite.result_cache import Result, answer_key
 from tidegauge.checker._core.results.outcome import Outcome
 from tidegauge.checker._core.trace.trace_file import render
-from tidegauge.checker._decide.choice import sizes_for
+from tidegauge.checker._decide.choose_plan import choose_sizes
 from tidegauge.checker._decide.command import GATE
 from tidegauge.checker._decide.store import recall, remember
 from tidegauge.checker.options import QUICK, SEARCH, Options
@@ -27,13 +27,15 @@ from tidegauge.model._internal.seen import READ
 from tidegauge.model._sources import source_text
 
 #: Users' code may read inputs that the key lacks. `READ`, the log of loaded files, misses a load served from memory.
-_READS: Final = re.compile(rb"\b(read_(text|bytes)|environ|getenv|__builtins__)\b|\.(open|exists|is_file)\(|\.py[\"':]")
+_EXTERNAL_INPUT: Final = re.compile(
+    rb"\b(read_(text|bytes)|environ|getenv|__builtins__)\b|\.(open|exists|is_file)\(|\.py[\"':]"
+)
 
 
 def recalled(spec: Spec, options: Options) -> Result | None:
     """Return the result of an earlier check or gate, if it answers all that this gate asks."""
     for is_general in (True, False):
-        if cached_result := recall(options.kept(), _key(spec, options, is_general), Result):
+        if cached_result := recall(options.kept(), _build_cache_key(spec, options, is_general), Result):
             checked_spec = cached_result.outcome._spec
             checked_spec = checked_spec and replace(
                 checked_spec, name=spec.name, document=spec.document, expect=spec.expect
@@ -44,12 +46,12 @@ def recalled(spec: Spec, options: Options) -> Result | None:
 
 def keep(spec: Spec, options: Options, outcome: Outcome, by_gate: Result | None = None) -> None:
     """Keep a gate's result, or the outcome of a check that has done all that a gate would."""
-    if not by_gate and sizes_for(spec, options, GATE).is_sizeless and not outcome._is_sizeless:
+    if not by_gate and choose_sizes(spec, options, GATE).tries_all_sizes and not outcome._is_sizeless:
         # the gate would ask about all sizes, and this check did not
         return
     # `check` does not test `never_enabled`. Outside `search`, expectations steer whether and for what it searches.
     has_tested_idle_actions = bool(by_gate) or not spec.never_enabled or spec.document._is_shipped("never_enabled")
-    has_default_expectations = spec._is_hopeful and (
+    has_default_expectations = spec._expects_all_to_hold and (
         not outcome.explored.complete or len(spec.expect) == len(spec.invariants)
     )
     is_general = outcome.method == SEARCH and outcome.explored.complete
@@ -57,7 +59,7 @@ def keep(spec: Spec, options: Options, outcome: Outcome, by_gate: Result | None 
     is_general &= not any(invariant.method == QUICK for invariant in outcome.invariants)
     has_required_counts = not spec.exact_counts or (by_gate and by_gate.is_complete)
     has_unkeyed_inputs = {path for path, _ in READ.get()} - {*spec.code} or any(
-        _READS.search(text) for _, text in READ.get()
+        _EXTERNAL_INPUT.search(text) for _, text in READ.get()
     )
     if (
         (is_general or by_gate)
@@ -65,7 +67,7 @@ def keep(spec: Spec, options: Options, outcome: Outcome, by_gate: Result | None 
         and outcome._is_reusable
         and not (has_unkeyed_inputs or outcome._unseen)
     ):
-        remember(options.kept(), _key(spec, options, is_general), by_gate or result_of(spec, outcome))
+        remember(options.kept(), _build_cache_key(spec, options, is_general), by_gate or result_of(spec, outcome))
 
 
 def result_of(spec: Spec, outcome: Outcome) -> Result:
@@ -75,7 +77,7 @@ def result_of(spec: Spec, outcome: Outcome) -> Result:
     )
 
 
-def _key(spec: Spec, options: Options, is_general: bool) -> str | None:
+def _build_cache_key(spec: Spec, options: Options, is_general: bool) -> str | None:
     """Leave out scenarios, what `restricts` lists and, from a general key, the expectations that list no run."""
     document, ignored = spec.document, (RESTRICTS, SCENARIOS, EXPECT) if is_general else (RESTRICTS, SCENARIOS)
     said = {key: (value, document._is_shipped(key)) for key, value in document.data.items() if key not in ignored}

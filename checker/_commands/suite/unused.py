@@ -26,15 +26,15 @@ from tidegauge.checker.spec.shipped import specs_folder
 from tidegauge.model._sources import source_text
 from tidegauge.model.errors import SourceLocation, TidegaugeError
 from tidegauge.model.language import expr as ex
-from tidegauge.model.language._internal.step_invariants import substituted
+from tidegauge.model.language._internal.step_invariants import substitute_cells
 
-_KINDS = (Kind.UNHANDLED, Kind.UNSELECTED, Kind.UNUSED, Kind.UNEXERCISED)
+_UNUSED_CODE_KINDS = (Kind.UNHANDLED, Kind.UNSELECTED, Kind.UNUSED, Kind.UNEXERCISED)
 
 
 def inspected(spec: Spec, outcome: Outcome) -> Outcome:
     """Add the findings that only a gate asks for: ambiguous code, blocked actions, and those of `[certify]`."""
     traits = traits_of(spec.protocol_source)
-    findings = [*outcome._about(spec).found]
+    findings = [*outcome._spec_findings(spec).found]
     if spec.proof:
         proof_spec = spec.at_proof_bounds()
         for name, text in traits_of(proof_spec.protocol_source).fallback_warnings().items():
@@ -57,24 +57,32 @@ def inspected(spec: Spec, outcome: Outcome) -> Outcome:
 
 def unused_by(spec: Spec) -> list[Finding]:
     """Return a notice for each part of the spec's code that this spec does not use."""
-    parts = list(_parts(spec))
+    parts = list(_list_code_parts(spec))
     return list(dict.fromkeys(notice for notice, _ in parts if (notice, True) not in parts))
 
 
 def without_used(results: Sequence[SpecResult], specs: Iterable[Spec | None]) -> tuple[SpecResult, ...]:
     """Remove the notices about code that any of the specs uses."""
-    reported_keys = {_key(notice) for spec_result in results for notice in spec_result.notices if notice.kind in _KINDS}
+    reported_keys = {
+        _identify_notice(notice)
+        for spec_result in results
+        for notice in spec_result.notices
+        if notice.kind in _UNUSED_CODE_KINDS
+    }
     used_keys: set[object] = set()
     for spec in specs:
         if spec and reported_keys - used_keys:  # only while needed, since this may have to build the protocol
-            used_keys |= {_key(notice) for notice, is_used in _parts(spec) if is_used}
+            used_keys |= {_identify_notice(notice) for notice, is_used in _list_code_parts(spec) if is_used}
     return tuple(
-        replace(spec_result, notices=tuple(notice for notice in spec_result.notices if _key(notice) not in used_keys))
+        replace(
+            spec_result,
+            notices=tuple(notice for notice in spec_result.notices if _identify_notice(notice) not in used_keys),
+        )
         for spec_result in results
     )
 
 
-def _key(notice: Finding) -> object:
+def _identify_notice(notice: Finding) -> object:
     return notice.kind, notice.name, notice.place and (os.path.realpath(notice.place.file), notice.place.line)
 
 
@@ -82,7 +90,7 @@ def _is_shipped(path: Path) -> bool:
     return path.parent.resolve().is_relative_to(specs_folder())
 
 
-def _parts(spec: Spec) -> Iterator[tuple[Finding, bool]]:
+def _list_code_parts(spec: Spec) -> Iterator[tuple[Finding, bool]]:
     """For each part of its code, the notice and whether the spec uses it."""
     if all(map(_is_shipped, spec.code)):
         return
@@ -103,21 +111,21 @@ def _parts(spec: Spec) -> Iterator[tuple[Finding, bool]]:
                 text = f"The handler of {hook} never runs, because no spec has that event."
                 text += " Add a spec whose features and bounds allow it, or remove the handler."
                 yield Finding(About.SPEC, hook, Kind.UNHANDLED, text, place), runs
-        for name, text, where, is_used in traits_of(spec.protocol_source).offers():
+        for name, text, where, is_used in traits_of(spec.protocol_source).custom_definitions():
             if not _is_shipped(Path(where.file)):
                 yield Finding(About.SPEC, name, Kind.UNUSED, text, where), is_used
         with sized_for_proofs(), prints_aside():
-            variables = [*_variables(spec.window())]
+            variables = [*_list_added_variables(spec.window())]
         yield from variables
     for path in (file for file in spec.code if not _is_shipped(file)):
         with suppress(SyntaxError, ValueError):
-            for function, kind, why in _lost(ast.parse(source_text(path))):
+            for function, kind, why in _find_uncallable_functions(ast.parse(source_text(path))):
                 text = f"{function.name} is not checked: {why}."
                 place = SourceLocation(str(path), function.lineno)
                 yield Finding(About.SPEC, f"def {function.name}", kind, text, place), False
 
 
-def _variables(spec: Spec) -> Iterator[tuple[Finding, bool]]:
+def _list_added_variables(spec: Spec) -> Iterator[tuple[Finding, bool]]:
     """For each new variable that a step reads and `initial` does not assign, the notice and whether it can change."""
     if (shipped_source := traits_of(spec.protocol_source).without_code(spec.document)) is None:
         return
@@ -147,10 +155,10 @@ def _variables(spec: Spec) -> Iterator[tuple[Finding, bool]]:
             )
             text = f"{name} is read, but no step changes it. Change it, or assign it in the initial state."
             notice = Finding(About.SPEC, name, Kind.UNEXERCISED, text, SourceLocation(str(spec.code[0]), 0))
-            yield notice, substituted(ex.disjunction(changes), default_values) is not ex.FALSE
+            yield notice, substitute_cells(ex.disjunction(changes), default_values) is not ex.FALSE
 
 
-def _lost(tree: ast.Module) -> Iterator[tuple[ast.FunctionDef, Kind, str]]:
+def _find_uncallable_functions(tree: ast.Module) -> Iterator[tuple[ast.FunctionDef, Kind, str]]:
     """Yield the functions that nothing can call, each with the reason. A name may be defined twice only if both
     definitions are used, so the first needs an early use, before the second replaces it.
     """

@@ -63,9 +63,9 @@ class Rewritten:
 def rewritten(specs: Sequence[SpecResult]) -> list[Rewritten]:
     """The files that have to change so that the specs expect what was found. Raises `SpecError` where that cannot be
     done with care: the file has changed meanwhile, or two specs that share a line found different things."""
-    edits = [edit for judged in specs for edit in _edits(judged)]
+    edits = [edit for judged in specs for edit in _plan_edits(judged)]
     files = list(dict.fromkeys(edit.file for edit in edits))
-    return [_rewritten(file, [edit for edit in edits if edit.file == file]) for file in files]
+    return [_rewrite_file(file, [edit for edit in edits if edit.file == file]) for file in files]
 
 
 def accepted(judged: SpecResult) -> SpecResult:
@@ -89,7 +89,7 @@ def acceptable(judged: SpecResult) -> list[Finding]:
     return [*(finding for finding in exact if finding.kind in ACCEPTED), *outdated]
 
 
-def _edits(spec_result: SpecResult) -> Iterator[Edit]:
+def _plan_edits(spec_result: SpecResult) -> Iterator[Edit]:
     if spec_result.spec is None or spec_result.outcome is None:
         return
     outcomes = {invariant.name: invariant for invariant in spec_result.outcome.invariants}
@@ -97,18 +97,18 @@ def _edits(spec_result: SpecResult) -> Iterator[Edit]:
         if finding.about is About.INVARIANT:
             invariant = outcomes[finding.name]
             steps = invariant.steps if invariant.verdict is Verdict.VIOLATED else None
-            yield from _edit(spec_result, (EXPECT, finding.name), HOLDS if steps is None else {VIOLATED: steps})
+            yield from _plan_edit(spec_result, (EXPECT, finding.name), HOLDS if steps is None else {VIOLATED: steps})
         else:
-            yield from _edit(spec_result, (EXPECT, COUNTS, finding.name), spec_result.counted[finding.name])
+            yield from _plan_edit(spec_result, (EXPECT, COUNTS, finding.name), spec_result.counted[finding.name])
 
 
-def _edit(spec_result: SpecResult, path: KeyPath, value: Any) -> Iterator[Edit]:
+def _plan_edit(spec_result: SpecResult, path: KeyPath, value: Any) -> Iterator[Edit]:
     if spec_result.spec is None or spec_result.spec.path is None:
         return
     document = spec_result.spec.document
     if spec_result.spec.path.suffix.lower() == ".py":  # a protocol in Python without a TOML file
         return
-    old = _value(document.data, path) if path in document.lines else None  # else it is a default
+    old = _get_nested_value(document.data, path) if path in document.lines else None  # else it is a default
     place = SourceLocation(str(spec_result.spec.path), 0) if old is None else document.lines.get(path)
     if place is not None:
         yield Edit(os.path.realpath(place.file), path, old, value, place)
@@ -117,47 +117,47 @@ def _edit(spec_result: SpecResult, path: KeyPath, value: Any) -> Iterator[Edit]:
 # Rewriting a file
 
 #: The line that opens the table of expectations.
-_HEAD: Final = re.compile(rf"^[ \t]*\[[ \t]*{EXPECT}[ \t]*\][^\n]*\n", re.MULTILINE)
+_EXPECT_HEADER: Final = re.compile(rf"^[ \t]*\[[ \t]*{EXPECT}[ \t]*\][^\n]*\n", re.MULTILINE)
 
 
-def _rewritten(file: str, edits: Sequence[Edit]) -> Rewritten:
+def _rewrite_file(file: str, edits: Sequence[Edit]) -> Rewritten:
     path = Path(edits[0].place.file)
-    saved_text, byte_order_mark, encoding = _decoded(Path(file), edits[0].place)
+    saved_text, byte_order_mark, encoding = _read_with_encoding(Path(file), edits[0].place)
     old_text = re.sub(r"\r(?!\n)", "\n", saved_text)  # TOML has no bare CR
     data = tomllib.loads(old_text)
     spans = value_spans(old_text)
     changes: dict[tuple[int, int], str] = {}
     for edit in edits:
-        if _value(data, edit.path) != edit.old:
+        if _get_nested_value(data, edit.path) != edit.old:
             raise SpecError("this line changed while the spec was checked", where=edit.place, instead="Run it again")
         if edit.old is None:
             continue
-        span, text = _change(edit, spans, old_text)
+        span, text = _find_replacement(edit, spans, old_text)
         if changes.setdefault(span, text) != text:
             what = f"two specs inherit {edit.path[-1]} from this line but have different results"
             raise SpecError(what, where=edit.place, instead="Give one of them an expectation of its own")
     new_text = old_text
     for (start, end), text in sorted(changes.items(), reverse=True):
         new_text = f"{new_text[:start]}{text}{new_text[end:]}"
-    new_text = _with_new_lines(new_text, [edit for edit in edits if edit.old is None])
+    new_text = _add_expectations(new_text, [edit for edit in edits if edit.old is None])
     _require_exact(data, edits, new_text)
     newline = "\r" if "\r" in saved_text and "\n" not in saved_text else "\n"
     return Rewritten(path, old_text, new_text, byte_order_mark + new_text.replace("\n", newline).encode(encoding))
 
 
-def _with_new_lines(text: str, edits: Sequence[Edit]) -> str:
+def _add_expectations(text: str, edits: Sequence[Edit]) -> str:
     """Add a line for each new expectation below `[expect]`. If there is no such table, append one."""
     if not edits:
         return text
     newline = "\r\n" if "\r\n" in text else "\n"
-    added = "".join(f"{edit.path[-1]} = {_toml(edit.value, '')}{newline}" for edit in edits)
-    header = _HEAD.search(text)
+    added = "".join(f"{edit.path[-1]} = {_format_toml(edit.value, '')}{newline}" for edit in edits)
+    header = _EXPECT_HEADER.search(text)
     if header is None:
         return f"{text.rstrip()}{newline}{newline}[{EXPECT}]{newline}{added}"
     return f"{text[: header.end()]}{added}{text[header.end() :]}"
 
 
-def _decoded(path: Path, place: SourceLocation) -> tuple[str, bytes, str]:
+def _read_with_encoding(path: Path, place: SourceLocation) -> tuple[str, bytes, str]:
     """The text with its line ends as they are, the byte order mark and the encoding."""
     try:
         content = read_once(path)
@@ -168,27 +168,27 @@ def _decoded(path: Path, place: SourceLocation) -> tuple[str, bytes, str]:
         raise SpecError(f"the spec can no longer be read: {reason or error}", where=place) from error
 
 
-def _value(data: Any, path: KeyPath) -> Any:
+def _get_nested_value(data: Any, path: KeyPath) -> Any:
     for key in path:
         data = data.get(key) if isinstance(data, dict) else None
     return data
 
 
-def _change(edit: Edit, spans: dict[KeyPath, tuple[int, int]], text: str) -> tuple[tuple[int, int], str]:
+def _find_replacement(edit: Edit, spans: dict[KeyPath, tuple[int, int]], text: str) -> tuple[tuple[int, int], str]:
     """The part of the text that holds the value, and what takes its place."""
     length_path = (*edit.path, VIOLATED)
     if edit.path in spans:
         start, end = spans[edit.path]
         if length_path in spans and isinstance(edit.value, dict):  # the number alone, in the layout that is there
             return spans[length_path], str(edit.value[VIOLATED])
-        return (start, end), _toml(edit.value, text[start:end])
+        return (start, end), _format_toml(edit.value, text[start:end])
     if length_path in spans and isinstance(edit.value, dict):
         return spans[length_path], str(edit.value[VIOLATED])
     what = f"{edit.path[-1]} is written in a form that --update cannot edit"
-    raise SpecError(what, where=edit.place, instead=f"Write {edit.path[-1]} = {_toml(edit.value, '')} by hand")
+    raise SpecError(what, where=edit.place, instead=f"Write {edit.path[-1]} = {_format_toml(edit.value, '')} by hand")
 
 
-def _toml(value: Any, old_text: str) -> str:
+def _format_toml(value: Any, old_text: str) -> str:
     """A value as TOML; a number has underscores if the one before had some."""
     if isinstance(value, dict):
         return f"{{ {VIOLATED} = {value[VIOLATED]} }}"
@@ -204,11 +204,11 @@ def _require_exact(data: dict[str, Any], edits: Sequence[Edit], new: str) -> Non
         for key in edit.path[:-1]:
             table = table.setdefault(str(key), {})
         table[str(edit.path[-1])] = edit.value
-    if _parsed(new) != data:
+    if _try_parse_toml(new) != data:
         raise SpecError("--update cannot edit this file safely", where=edits[0].place, instead="Change it by hand")
 
 
-def _parsed(text: str) -> dict[str, Any] | None:
+def _try_parse_toml(text: str) -> dict[str, Any] | None:
     try:
         return tomllib.loads(text)
     except tomllib.TOMLDecodeError:

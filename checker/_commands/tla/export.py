@@ -15,36 +15,36 @@ from tidegauge.checker._commands.tla.module import Files, Module
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec._internal.meaning import assuming
-from tidegauge.checker.spec._internal.symbolic import lifted_bounds, staged_at, symbolic_form
+from tidegauge.checker.spec._internal.symbolic import induction_protocol_at, lifted_bounds, symbolic_form
 from tidegauge.checker.spec.proof import SIZES
 from tidegauge.checker.spec.wording import weakened_text
 from tidegauge.model.errors import ModelError, TidegaugeError
 from tidegauge.model.language._symbolic import Action, Predicate
 from tidegauge.model.language.marks import Role
 
-_READING = "Offsets count from 0, so the record at offset n is log[n + 1]. The configuration has the bounds."
-_REPLICAS = " The number of replicas is fixed here: for another number, export again."
+_OFFSETS_NOTE = "Offsets count from 0, so the record at offset n is log[n + 1]. The configuration has the bounds."
+_FIXED_REPLICAS_NOTE = " The number of replicas is fixed here: for another number, export again."
 
 
-def exported(spec: Spec) -> tuple[Files, list[str]]:
+def export_tla(spec: Spec) -> tuple[Files, list[str]]:
     """The files, and what they leave out. Raises `UsageError` or `ModelError` if the spec has no symbolic form."""
     protocol = spec.protocol()
     bounds = spec.all_bounds()
-    module = _module(spec)
+    module = _build_module(spec)
     has_fixed_replicas = _depends_on_replicas(spec, module)
     included = {prop.name for prop in module.invariants}
     omitted = {
         "fairness and liveness": [prop.name for prop in protocol.progress],
         "other properties": [prop.name for prop in protocol.invariants if prop.name not in included],
         "witnesses": [witness.name for witness in protocol.witnesses],
-        "steps that change nothing, in step invariants": module.of_steps,
+        "steps that change nothing, in step invariants": module.step_invariants,
     }
     left_out = [f"{category} ({', '.join(names)})" for category, names in omitted.items() if names]
     if not protocol.progress:
         left_out.insert(0, "fairness and liveness")
     checked = " and ".join(["TypeOK", *(check.name for check in module.checks)])
     left_out += ["symmetry and reductions", f"checks for model errors other than {checked}"]
-    if spec.code and not _audited(spec, module):
+    if spec.code and not _compare_translations(spec, module):
         left_out += ["the check that custom code means the same here as in a search"]
     if weakened_text(spec):
         left_out += [
@@ -53,44 +53,52 @@ def exported(spec: Spec) -> tuple[Files, list[str]]:
         ]
     features = listed([f"{name}={rule}" for name, rule in spec.changed_features.items()])
     origin = f"Exported by tidegauge from the spec {spec.name}{f' with {features}' if features else ''}."
-    introduction = [spec.title, f"{origin} {_READING}{_REPLICAS if has_fixed_replicas else ''}", assuming(spec)]
+    introduction = [
+        spec.title,
+        f"{origin} {_OFFSETS_NOTE}{_FIXED_REPLICAS_NOTE if has_fixed_replicas else ''}",
+        assuming(spec),
+    ]
     introduction += [f"Left out: {'; '.join(left_out)}."]
-    return module.files(spec.name, list(filter(None, introduction)), bounds, has_fixed_replicas), left_out
+    return module.render_files(spec.name, list(filter(None, introduction)), bounds, has_fixed_replicas), left_out
 
 
-def _module(spec: Spec) -> Module:
+def _build_module(spec: Spec) -> Module:
     form, minimum_bounds = symbolic_form(spec)
     invariants = {function.name: function for function in form.functions if function.role is Role.INVARIANT}
     return Module(form, minimum_bounds, [invariants[name] for name in spec.invariants if name in invariants])
 
 
-def _audited(spec: Spec, module: Module) -> bool:
+def _compare_translations(spec: Spec, module: Module) -> bool:
     """Compare the two translations at small bounds, and then at bounds above the constants in the code.
 
     Raise `ModelError` if they differ, and return False if they cannot be compared in full.
     """
-    from tidegauge.checker._core.prove.all_sizes.audit import LARGEST_CONSTANT, Audit
-    from tidegauge.checker._core.prove.all_sizes.finite import Finite
+    from tidegauge.checker._core.prove.all_sizes.audit import LARGEST_CONSTANT, LargerBoundsAudit
+    from tidegauge.checker._core.prove.all_sizes.finite import EncodingPair
     from tidegauge.checker._core.prove.all_sizes.system import System
 
     try:
         small_spec = spec._resized({name: min(spec.all_bounds()[name], 4) for name in SIZES})
         protocol = small_spec.protocol()
         system = System(module.form)
-        claims = {part.name: system.holds(part) for part in module.invariants if part.name not in module.of_steps}
+        claims = {
+            part.name: system.formula_of(part) for part in module.invariants if part.name not in module.step_invariants
+        }
     except ModelError:
         return False
-    finite = Finite(system, protocol, small_spec.all_bounds())
-    finite.audit()
+    finite = EncodingPair(system, protocol, small_spec.all_bounds())
+    finite.require_same_steps()
     for part in (part for part in protocol.invariants if part.name in claims):
-        finite.audit_claim(part.name, part.place, claims[part.name], part.expr)
+        finite.require_same_claim(part.name, part.place, claims[part.name], part.expr)
     symbolic_bounds = lifted_bounds(small_spec, ())
     functions: list[Action | Predicate] = [*system.actions, *module.invariants]
     skipped = {part.name for part in functions if part.largest[0] > LARGEST_CONSTANT}
-    larger_audit = Audit(system, partial(staged_at, small_spec), {name: finite.sizes[name] for name in symbolic_bounds})
-    larger_audit.steps(without=skipped)
+    larger_audit = LargerBoundsAudit(
+        system, partial(induction_protocol_at, small_spec), {name: finite.sizes[name] for name in symbolic_bounds}
+    )
+    larger_audit.compare_actions(without=skipped)
     for predicate in (part for part in module.invariants if part.name in claims.keys() - skipped):
-        larger_audit.claim(predicate)
+        larger_audit.compare_claim(predicate)
     return not skipped
 
 
@@ -102,7 +110,7 @@ def _depends_on_replicas(spec: Spec, module: Module) -> bool:
         return True
     source = spec.protocol_source.with_bounds({"replicas": 2 if spec.bounds.replicas > 2 else 3}, spec.name)
     try:
-        other_module = _module(replace(spec, protocol_source=source))
+        other_module = _build_module(replace(spec, protocol_source=source))
     except TidegaugeError:
         return True
-    return (other_module.sections, other_module.sets()) != (module.sections, module.sets())
+    return (other_module.sections, other_module.print_sets()) != (module.sections, module.print_sets())

@@ -14,8 +14,8 @@ from functools import cache
 from typing import Final
 
 from tidegauge.checker._commands.tla import syntax as s
-from tidegauge.checker._commands.tla.helpers import CALL, EXCEPT, OLD, operations
-from tidegauge.checker._commands.tla.syntax import Box, applied, claim, enclosed, hanging, infix, row
+from tidegauge.checker._commands.tla.helpers import CALL, EXCEPT, OLD, count_operations
+from tidegauge.checker._commands.tla.syntax import Box, apply_operator, claim_identifier, enclose, hanging, infix, row
 from tidegauge.model.language._symbolic import BINDERS, Op, Term, walk
 from tidegauge.model.language._symbolic import terms as t
 from tidegauge.model.language.domains import Enum, Scalar
@@ -31,7 +31,7 @@ _INFIX: Final = {
     Op.SUBTRACT: ("-", s.SUM),
     Op.MULTIPLY: ("*", s.PRODUCT),
 }
-_APPLIED: Final = {
+_OPERATOR_NAMES: Final = {
     Op.MINIMUM: "Min",
     Op.MAXIMUM: "Max",
     Op.SIZE: "Cardinality",
@@ -53,18 +53,18 @@ class Globals:
     ranges: dict[tuple[Term, ...], str] = field(default_factory=dict)
     _fields: dict[str, str] = field(default_factory=dict)
 
-    def name(self, key: object, preferred_name: str) -> str:
+    def declare_name(self, key: object, preferred_name: str) -> str:
         if key not in self.names:
-            self.names[key] = claim(preferred_name, self.taken)
+            self.names[key] = claim_identifier(preferred_name, self.taken)
         return self.names[key]
 
-    def use(self, name: str) -> str:
+    def mark_used(self, name: str) -> str:
         self.used.add(name)
         return name
 
     def field(self, name: str) -> str:
         if name not in self._fields:
-            self._fields[name] = claim(name, set(self._fields.values()))
+            self._fields[name] = claim_identifier(name, set(self._fields.values()))
         return self._fields[name]
 
 
@@ -78,7 +78,7 @@ class Scope:
     taken: set[str]
     named: Mapping[Term, str] = field(default_factory=dict)
 
-    def binding(self, preferred_names: Mapping[Term, str]) -> Scope:
+    def bind_names(self, preferred_names: Mapping[Term, str]) -> Scope:
         taken = set(self.taken)
         variables = {term for term in preferred_names if term.op is Op.VARIABLE}
         outer_names = {term: name for term, name in self.named.items() if not term.free & variables}
@@ -86,10 +86,10 @@ class Scope:
             self,
             taken=taken,
             named=outer_names
-            | {term: claim(preferred_name, taken) for term, preferred_name in preferred_names.items()},
+            | {term: claim_identifier(preferred_name, taken) for term, preferred_name in preferred_names.items()},
         )
 
-    def let(self, roots: Sequence[Term], body: Callable[[Scope], Box]) -> Box:
+    def print_with_let(self, roots: Sequence[Term], body: Callable[[Scope], Box]) -> Box:
         """Print the body below a LET for the subterms of `roots` that deserve a name and whose variables are in
         scope.
         """
@@ -123,8 +123,8 @@ class Scope:
             ):
                 let_terms.append(subterm)
                 size.cache_clear()
-        inner = self.binding({term: self._label(term) for term in let_terms})
-        definitions = [hanging(Box(f"{inner.named[term]} =="), inner._spelled(term)) for term in let_terms]
+        inner = self.bind_names({term: self._suggest_name(term) for term in let_terms})
+        definitions = [hanging(Box(f"{inner.named[term]} =="), inner._print_operation(term)) for term in let_terms]
         if not let_terms:
             return body(inner)
         return Box("", [["LET ", Box("", [[definition] for definition in definitions])], ["IN  ", body(inner)]], s.OPEN)
@@ -138,9 +138,9 @@ class Scope:
             return has_name and size > 3
         if term.domain is t.TRUE.domain and not has_name:
             return size > 3
-        return size > 1 or (size == 1 and operations(term) > 2 and (uses > 2 or term.op is CALL))
+        return size > 1 or (size == 1 and count_operations(term) > 2 and (uses > 2 or term.op is CALL))
 
-    def _label(self, term: Term) -> str:
+    def _suggest_name(self, term: Term) -> str:
         if term in self.module.labels or term.op is CALL:
             return self.module.labels.get(term) or str(term.value.name)
         if term.domain is t.TRUE.domain:
@@ -151,123 +151,135 @@ class Scope:
         prefix = {Op.LENGTH: "length_of_", Op.SIZE: "size_of_"}.get(term.op, "" if term.domain is t.INTEGER else "new_")
         return f"{prefix}{inner.value}" if inner.op in (Op.FIELD, Op.STATE) else "value"
 
-    def whole(self, term: Term) -> Box:
-        return self.let([term], lambda inner: inner.box(term))
+    def print_root(self, term: Term) -> Box:
+        return self.print_with_let([term], lambda inner: inner.print_term(term))
 
-    def box(self, term: Term) -> Box:
-        return Box(self.named[term]) if term in self.named else self._spelled(term)
+    def print_term(self, term: Term) -> Box:
+        return Box(self.named[term]) if term in self.named else self._print_operation(term)
 
-    def _spelled(self, term: Term) -> Box:
+    def _print_operation(self, term: Term) -> Box:
         op = term.op
         module = self.module
         if op in BINDERS:
-            return self._binder(term)
+            return self._print_binder(term)
         if op in (Op.NOT, Op.RANGE, Op.ELEMENT, Op.IF) or not term.args:
-            return self._special(term)
-        args = [self.box(arg) for arg in term.args]
+            return self._print_special_case(term)
+        args = [self.print_term(arg) for arg in term.args]
         match op:
             case Op.AND | Op.OR:
                 return s.bullets("/\\" if op is Op.AND else "\\/", args)
             case Op.IMPLIES:
                 return hanging(
-                    row(args[0].at(s.NEGATION), " =>"), args[1].at(s.ATOM if term.args[1].op is op else s.OPEN)
+                    row(args[0].as_operand(s.NEGATION), " =>"),
+                    args[1].as_operand(s.ATOM if term.args[1].op is op else s.OPEN),
                 )
-            case Op.ADD if t.split(term)[1] < 0:
-                _, offset = t.split(term)
+            case Op.ADD if t.split_offset(term)[1] < 0:
+                _, offset = t.split_offset(term)
                 return infix(args[0], "-", Box(str(-offset)), s.SUM)
             case Op.LESS | Op.AT_MOST if term.args[0].op in (Op.CONSTANT, Op.BOUND):
                 return infix(args[1], ">" if op is Op.LESS else ">=", args[0], s.RELATION)
             case Op.HAS:
                 return infix(args[1], "\\in", args[0], s.RELATION)
             case Op.FIELD:
-                return row(args[0].at(s.ATOM), f".{module.field(term.value)}")
+                return row(args[0].as_operand(s.ATOM), f".{module.field(term.value)}")
             case Op.ENTRY:
-                return row(args[0].at(s.ATOM), "[", args[1], "]")
+                return row(args[0].as_operand(s.ATOM), "[", args[1], "]")
             case Op.RECORD:
                 names = (Box(f"{module.field(name)} |->") for name in term.domain.fields)
-                return enclosed("[", list(map(hanging, names, args)), "]")
+                return enclose("[", list(map(hanging, names, args)), "]")
             case Op.SET | Op.SEQUENCE:
                 opening, closing = ("{", "}") if op is Op.SET else ("<<", ">>")
-                return enclosed(opening, [arg.at(s.SETS) for arg in args], closing)
+                return enclose(opening, [arg.as_operand(s.SETS) for arg in args], closing)
         if op is EXCEPT:
-            return self._except(term, args)
+            return self._print_except(term, args)
         if op in _INFIX:
             return infix(args[0], _INFIX[op][0], args[1], _INFIX[op][1])
-        return applied(module.names[term.value] if op is CALL else module.use(_APPLIED[op]), *args)
+        return apply_operator(module.names[term.value] if op is CALL else module.mark_used(_OPERATOR_NAMES[op]), *args)
 
-    def _special(self, term: Term) -> Box:
+    def _print_special_case(self, term: Term) -> Box:
         """Leaves, and operations that do not print all of their arguments as they are."""
         module = self.module
         args = term.args
         match term.op:
             case Op.CONSTANT:
-                return self._constant(term.value, term.domain)
+                return self._print_constant(term.value, term.domain)
             case Op.BOUND:
-                return Box(module.use(module.names["bound", term.value.name]))
+                return Box(module.mark_used(module.names["bound", term.value.name]))
             case Op.STATE | Op.NEXT:
                 return Box(module.names["variable", term.value] + ("'" if term.op is Op.NEXT else ""))
             case Op.EVERY:
                 sort = term.domain.element.sort
-                return Box("BOOLEAN" if sort == "bool" else module.use(module.names["domain", sort]))
+                return Box("BOOLEAN" if sort == "bool" else module.mark_used(module.names["domain", sort]))
             case Op.SET | Op.SEQUENCE | Op.RECORD:
                 return Box("{}" if term.op is Op.SET else "<<>>")
             case Op.NOT if args[0].op in (Op.EQUAL, Op.HAS) and args[0] not in self.named:
-                lhs, rhs = map(self.box, args[0].args)
+                lhs, rhs = map(self.print_term, args[0].args)
                 sides = (lhs, "#", rhs) if args[0].op is Op.EQUAL else (rhs, "\\notin", lhs)
                 return infix(*sides, s.RELATION)
             case Op.NOT:
-                return row("~", self.box(args[0]).at(s.ATOM), level=s.NEGATION)
+                return row("~", self.print_term(args[0]).as_operand(s.ATOM), level=s.NEGATION)
             case Op.RANGE:
-                return Box(module.use(module.ranges[args])) if args in module.ranges else self.interval(*args)
+                return (
+                    Box(module.mark_used(module.ranges[args])) if args in module.ranges else self.print_interval(*args)
+                )
             # TLA+ counts from 1
             case Op.ELEMENT:
-                return row(self.box(args[0]).at(s.ATOM), "[", self._plus(args[1], 1), "]")
+                return row(self.print_term(args[0]).as_operand(s.ATOM), "[", self._print_with_offset(args[1], 1), "]")
             case Op.IF:
-                return self._conditional(term)
+                return self._print_conditional(term)
         return Box("@" if term.op is OLD else module.names[term.value])
 
-    def _conditional(self, term: Term) -> Box:
+    def _print_conditional(self, term: Term) -> Box:
         parts: list[Box] = []
         while not parts or (term.op is Op.IF and term not in self.named):
             test, then, term = term.args
-            parts.append(s.stack(row("ELSE IF " if parts else "IF ", self.box(test)), row("THEN ", self.box(then))))
-        return s.stack(*parts, row("ELSE ", self.box(term)), level=s.OPEN)
+            parts.append(
+                s.stack(row("ELSE IF " if parts else "IF ", self.print_term(test)), row("THEN ", self.print_term(then)))
+            )
+        return s.stack(*parts, row("ELSE ", self.print_term(term)), level=s.OPEN)
 
-    def _plus(self, term: Term, offset: int) -> Box:
+    def _print_with_offset(self, term: Term, offset: int) -> Box:
         total = (
             t.node(Op.ADD, t.INTEGER, term, t.constant(offset))
             if term in self.named
             else t.arithmetic(Op.ADD, term, t.constant(offset))
         )
-        return self._spelled(total) if total.op is Op.ADD else self.box(total)
+        return self._print_operation(total) if total.op is Op.ADD else self.print_term(total)
 
-    def interval(self, low: Term, end: Term) -> Box:
+    def print_interval(self, low: Term, end: Term) -> Box:
         if low is t.constant(-1) and (t.ZERO, end) in self.module.ranges:
-            named_range = Box(self.module.use(self.module.ranges[t.ZERO, end]))
-            return infix(named_range, "\\cup", enclosed("{", [self.box(low)], "}"), s.SETS)
-        return row(self.box(low).at(s.ATOM), "..", self._plus(end, -1).at(s.ATOM), level=s.RANGE)
+            named_range = Box(self.module.mark_used(self.module.ranges[t.ZERO, end]))
+            return infix(named_range, "\\cup", enclose("{", [self.print_term(low)], "}"), s.SETS)
+        return row(
+            self.print_term(low).as_operand(s.ATOM),
+            "..",
+            self._print_with_offset(end, -1).as_operand(s.ATOM),
+            level=s.RANGE,
+        )
 
-    def _constant(self, code: int, domain: Scalar) -> Box:
+    def _print_constant(self, code: int, domain: Scalar) -> Box:
         if domain == t.BOOLEAN:
             return Box("TRUE" if code else "FALSE")
         if code == -1:
-            return Box(self.module.use("Nil" if domain is t.INTEGER else "None"))
+            return Box(self.module.mark_used("Nil" if domain is t.INTEGER else "None"))
         if domain is t.INTEGER:
             return Box(str(code), level=s.ATOM if code >= 0 else s.SETS)
         if isinstance(domain, Enum):
-            return Box(s.string(domain.show(code)))
-        return Box(self.module.use(self.module.names["member", domain.sort, code]))
+            return Box(s.quote_string(domain.show(code)))
+        return Box(self.module.mark_used(self.module.names["member", domain.sort, code]))
 
-    def _except(self, term: Term, args: list[Box]) -> Box:
+    def _print_except(self, term: Term, args: list[Box]) -> Box:
         operands = iter(args[1:])
         changes = []
         for path in term.value:
             steps = [row("[", next(operands), "]") if name is None else f".{self.module.field(name)}" for name in path]
             value = next(operands)
-            changes.append(hanging(row("!", *steps, " ="), value if value.level == s.OPEN else value.at(s.SETS)))
-        return row("[", hanging(row(args[0].at(s.ATOM), " EXCEPT"), s.commas(changes)), "]")
+            changes.append(
+                hanging(row("!", *steps, " ="), value if value.level == s.OPEN else value.as_operand(s.SETS))
+            )
+        return row("[", hanging(row(args[0].as_operand(s.ATOM), " EXCEPT"), s.join_with_commas(changes)), "]")
 
-    def _quantifier(self, term: Term) -> Box:
+    def _print_quantifier(self, term: Term) -> Box:
         """Join nested quantifiers of one kind, unless an inner set depends on an outer variable."""
         sets = {term.value: term.args[0]}
         op = term.op
@@ -275,29 +287,31 @@ class Scope:
             if term.value in sets or term.args[0].free & sets.keys():
                 break
             sets[term.value] = term.args[0]
-        inner = self.binding({variable: variable.value.text for variable in sets})
-        ranges = {inner.named[variable]: self.box(members) for variable, members in sets.items()}
-        return s.quantified("\\A" if op is Op.ALL else "\\E", ranges, inner.whole(term))
+        inner = self.bind_names({variable: variable.value.text for variable in sets})
+        ranges = {inner.named[variable]: self.print_term(members) for variable, members in sets.items()}
+        return s.quantify("\\A" if op is Op.ALL else "\\E", ranges, inner.print_root(term))
 
-    def _binder(self, term: Term) -> Box:
+    def _print_binder(self, term: Term) -> Box:
         if term.op in (Op.ALL, Op.ANY):
-            return self._quantifier(term)
+            return self._print_quantifier(term)
         op = term.op
         variable = term.value
-        members = self.box(term.args[0])
+        members = self.print_term(term.args[0])
         accumulators = [node for node in walk(term.args[1:2]) if node.op is Op.SO_FAR and node.args[0] is variable]
-        inner = self.binding({variable: variable.value.text} | dict.fromkeys(accumulators, "so_far"))
-        head = row(f"{inner.named[variable]} \\in ", members.at(s.SETS))
-        body = inner.whole(term.args[1])
+        inner = self.bind_names({variable: variable.value.text} | dict.fromkeys(accumulators, "so_far"))
+        head = row(f"{inner.named[variable]} \\in ", members.as_operand(s.SETS))
+        body = inner.print_root(term.args[1])
         match op:
             case Op.FILTER:
                 return row("{", hanging(row(head, " :"), body), "}")
             case Op.MAPPED:
                 return row("[", hanging(row(head, " |->"), body), "]")
             case Op.FOLD:
-                result = inner.named[accumulators[0]] if accumulators else claim("so_far", set(inner.taken))
+                result = inner.named[accumulators[0]] if accumulators else claim_identifier("so_far", set(inner.taken))
                 step = hanging(Box(f"LAMBDA {result}, {inner.named[variable]} :"), body)
-                name = self.module.use("FoldUp" if variable.domain is t.INTEGER else "FoldSet")
-                return applied(name, step, self.box(term.args[2]), members)
-        values = members if term.args[1] is variable else row("{", hanging(row(body.at(s.SETS), " :"), head), "}")
-        return applied(self.module.use("SetMax" if op is Op.LARGEST else "SetMin"), values)
+                name = self.module.mark_used("FoldUp" if variable.domain is t.INTEGER else "FoldSet")
+                return apply_operator(name, step, self.print_term(term.args[2]), members)
+        values = (
+            members if term.args[1] is variable else row("{", hanging(row(body.as_operand(s.SETS), " :"), head), "}")
+        )
+        return apply_operator(self.module.mark_used("SetMax" if op is Op.LARGEST else "SetMin"), values)

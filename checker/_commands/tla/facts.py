@@ -10,25 +10,25 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from functools import cache
 
-from tidegauge.checker._commands.tla.helpers import CALL, TYPED, replaced
+from tidegauge.checker._commands.tla.helpers import CALL, TYPED, replace_terms
 from tidegauge.model.language._symbolic import Op, Term, term_of
 from tidegauge.model.language._symbolic import terms as t
 from tidegauge.model.language.domains import INT, Bool, Domain, Option, Scalar, Set
 
 
-def negated(term: Term) -> Term:
+def negate_condition(term: Term) -> Term:
     if term.op in (Op.LESS, Op.AT_MOST):
         return t.compare(Op.AT_MOST if term.op is Op.LESS else Op.LESS, *reversed(term.args))
     return t.negate(term)
 
 
-def conjuncts(term: Term) -> tuple[Term, ...]:
+def split_conjuncts(term: Term) -> tuple[Term, ...]:
     if term.op is Op.AND:
         return term.args
     return () if term is t.TRUE else (term,)
 
 
-def within(domain: Scalar, item: Term) -> Term:
+def build_domain_test(domain: Scalar, item: Term) -> Term:
     if domain.sort == INT:
         return t.both(
             t.compare(Op.AT_MOST, term_of(domain.low), item), t.compare(Op.LESS, item, term_of(domain.high + 1))
@@ -36,13 +36,13 @@ def within(domain: Scalar, item: Term) -> Term:
     return t.TRUE if isinstance(domain, Option | Bool) else t.negate(t.equal(item, t.constant(-1, domain)))
 
 
-def needs(read: Term) -> tuple[Term, ...]:
+def list_read_conditions(read: Term) -> tuple[Term, ...]:
     """The conditions under which TLA+ defines a read. Elsewhere the model reads the lowest value."""
     if read.op is Op.ENTRY:
-        return conjuncts(within(read.args[0].domain.key, read.args[1]))
+        return split_conjuncts(build_domain_test(read.args[0].domain.key, read.args[1]))
     if read.op is Op.ELEMENT:
         log, offset = read.args
-        return conjuncts(t.both(t.compare(Op.AT_MOST, t.ZERO, offset), t.compare(Op.LESS, offset, t.length(log))))
+        return split_conjuncts(t.both(t.compare(Op.AT_MOST, t.ZERO, offset), t.compare(Op.LESS, offset, t.length(log))))
     return ()
 
 
@@ -55,33 +55,33 @@ class Facts:
         self.variables = variables
         self.true = true
         self.depth = depth
-        self.lasting = self
-        self._orders = [fact for fact in true if fact.op in (Op.LESS, Op.AT_MOST)]
-        self.given = cache(self._given)
+        self.unconditional = self
+        self._inequalities = [fact for fact in true if fact.op in (Op.LESS, Op.AT_MOST)]
+        self.assuming = cache(self._add_condition)
         self._at_most = cache(self._is_at_most)
 
-    def _given(self, condition: Term, is_unconditional: bool = False, binders: int = 0) -> Facts:
-        facts = Facts(self.variables, self.true.union(self._consequences(condition)), self.depth + binders)
+    def _add_condition(self, condition: Term, is_unconditional: bool = False, binders: int = 0) -> Facts:
+        facts = Facts(self.variables, self.true.union(self._derive_consequences(condition)), self.depth + binders)
         if not is_unconditional:
-            facts.lasting = self.lasting
-        elif self.lasting is not self:
-            facts.lasting = self.lasting.given(condition, True, binders)
+            facts.unconditional = self.unconditional
+        elif self.unconditional is not self:
+            facts.unconditional = self.unconditional.assuming(condition, True, binders)
         return facts
 
-    def _consequences(self, term: Term) -> Iterator[Term]:
+    def _derive_consequences(self, term: Term) -> Iterator[Term]:
         yield term
         implied = list(term.args if term.op is Op.AND else ())
         inner = term.args[0] if term.op is Op.NOT else term
         if term.op is CALL:
             values = dict(zip(term.value.parameters, term.args, strict=True))
-            implied = [replaced(part, values) for part in conjuncts(term.value.body) if not part.level]
+            implied = [replace_terms(part, values) for part in split_conjuncts(term.value.body) if not part.level]
         elif term.op is Op.HAS:
             members, item = term.args
             while members.op in (Op.FILTER, Op.MINUS, Op.INTERSECTION):
                 members = members.args[0]
-            domain = self.declared(members)
+            domain = self.infer_domain(members)
             if members.op is Op.RANGE or isinstance(domain, Set):
-                implied = [within(domain.element, item) if isinstance(domain, Set) else t.has(members, item)]
+                implied = [build_domain_test(domain.element, item) if isinstance(domain, Set) else t.has(members, item)]
         elif inner.op is Op.EQUAL:
             pairs = [inner.args, inner.args[::-1]]
             flipped = t.equal(*pairs[1])
@@ -90,22 +90,24 @@ class Facts:
             if inner.args[0].domain is t.INTEGER:
                 implied = [t.compare(order, *pair) for pair in pairs if inner is term or self.at_most(pair[0], pair[1])]
         elif term.op is Op.NOT and inner.op in (Op.OR, Op.LESS, Op.AT_MOST):
-            implied = [negated(part) for part in (inner.args if inner.op is Op.OR else [inner])]
+            implied = [negate_condition(part) for part in (inner.args if inner.op is Op.OR else [inner])]
         for fact in implied:
-            yield from self._consequences(fact)
+            yield from self._derive_consequences(fact)
 
-    def declared(self, term: Term) -> Domain | None:
+    def infer_domain(self, term: Term) -> Domain | None:
         """A domain that the value is in whenever TypeOK holds."""
         if term.op in (Op.STATE, Op.NEXT):
             return self.variables[term.value]
         if term.op is Op.EVERY or t.node(TYPED, t.BOOLEAN, term) in self.true:
             return term.domain  # type: ignore[no-any-return]  # a domain
-        if term.op in (*t.READS, Op.FILTER, Op.MINUS, Op.TAKE, Op.DROP) and (outer := self.declared(term.args[0])):
+        if term.op in (*t.READS, Op.FILTER, Op.MINUS, Op.TAKE, Op.DROP) and (outer := self.infer_domain(term.args[0])):
             return t.part_domain(term, outer) if term.op in t.READS else outer
         if term.op is CALL and not term.value.body.level:
-            return self.declared(replaced(term.value.body, dict(zip(term.value.parameters, term.args, strict=True))))
+            return self.infer_domain(
+                replace_terms(term.value.body, dict(zip(term.value.parameters, term.args, strict=True)))
+            )
         if term.op is Op.UNION and term.domain.element.sort != INT:
-            first_domain, second_domain = map(self.declared, term.args)
+            first_domain, second_domain = map(self.infer_domain, term.args)
             return first_domain if first_domain == second_domain else None
         return None
 
@@ -122,19 +124,19 @@ class Facts:
             if lhs.domain is t.INTEGER:
                 return self.at_most(lhs, rhs, slack=-1) or self.at_most(rhs, lhs, slack=-1)
             is_none = rhs.op is Op.CONSTANT and rhs.value < 0
-            return lhs is not rhs and is_none and (lhs.op is Op.CONSTANT or self._is_some(lhs))
+            return lhs is not rhs and is_none and (lhs.op is Op.CONSTANT or self._is_never_none(lhs))
         return op is Op.EQUAL and args[0] is args[1]
 
-    def _is_some(self, member: Term) -> bool:
-        return not isinstance(self.declared(member), Option | None)
+    def _is_never_none(self, member: Term) -> bool:
+        return not isinstance(self.infer_domain(member), Option | None)
 
-    def at_most(self, left: Term, right: Term, slack: int = 0) -> bool:
-        return self._at_most(left, right, slack, 4)
+    def at_most(self, lhs: Term, rhs: Term, slack: int = 0) -> bool:
+        return self._at_most(lhs, rhs, slack, 4)
 
-    def _is_at_most(self, left: Term, right: Term, slack: int, steps: int) -> bool:
+    def _is_at_most(self, lhs: Term, rhs: Term, slack: int, steps: int) -> bool:
         """Whether `lhs <= rhs + slack` follows by a chain of at most `steps` inequalities."""
-        lhs_base, lhs_offset = t.split(left)
-        rhs_base, rhs_offset = t.split(right)
+        lhs_base, lhs_offset = t.split_offset(lhs)
+        rhs_base, rhs_offset = t.split_offset(rhs)
         slack += rhs_offset - lhs_offset
         if lhs_base is rhs_base or not steps:
             return lhs_base is rhs_base and slack >= 0
@@ -145,20 +147,20 @@ class Facts:
                 if (any if side.op is weaker else all)(self._at_most(*pair, slack, steps - 1) for pair in pairs):
                     return True
         return any(
-            self._at_most(high, rhs_base, slack + gap, steps - 1) for high, gap in self._limits(lhs_base, 1)
-        ) or any(self._at_most(lhs_base, low, slack + gap, steps - 1) for low, gap in self._limits(rhs_base, 0))
+            self._at_most(high, rhs_base, slack + gap, steps - 1) for high, gap in self._find_limits(lhs_base, 1)
+        ) or any(self._at_most(lhs_base, low, slack + gap, steps - 1) for low, gap in self._find_limits(rhs_base, 0))
 
-    def _limits(self, term: Term, side: int) -> Iterator[tuple[Term, int]]:
+    def _find_limits(self, term: Term, side: int) -> Iterator[tuple[Term, int]]:
         """Lower (0) or upper (1) limits of a number, each with its least distance from it."""
         if term is t.ZERO:
             return
-        for inequality in self._orders:
-            base, offset = t.split(inequality.args[1 - side])
+        for inequality in self._inequalities:
+            base, offset = t.split_offset(inequality.args[1 - side])
             if base is term:
                 yield inequality.args[side], (inequality.op is Op.LESS) + (offset if side else -offset)
-        if isinstance(domain := self.declared(term), Scalar):
+        if isinstance(domain := self.infer_domain(term), Scalar):
             yield term_of(domain.high if side else domain.low), 0
         elif not side and term.op in (Op.BOUND, Op.LENGTH, Op.SIZE):
             yield t.constant(term.value.least if term.op is Op.BOUND else 0), 0
-        elif term.op is Op.LENGTH and (log := self.declared(term.args[0])):
+        elif term.op is Op.LENGTH and (log := self.infer_domain(term.args[0])):
             yield term_of(log.capacity), 0  # type: ignore[union-attr]  # it is a sequence

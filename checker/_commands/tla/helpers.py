@@ -28,24 +28,24 @@ from tidegauge.model.language.domains import INT, Scalar, Set
 #: Operations that only the export has. CALL applies the `Helper` in its value. EXCEPT has a container, then the keys
 #: and new value of each change; its value has their paths, with None for a key. OLD is `@`. TYPED says that a container
 #: is in its domain.
-_ADDED: Final = cast("Iterable[Any]", enum.Enum("Added", "CALL EXCEPT OLD TYPED"))
-CALL, EXCEPT, OLD, TYPED = _ADDED
-NUMBERS: Final = Set(t.INTEGER)
-LEAST_OPERATIONS: Final = 4  # a smaller function is clearer inline
+_EXPORT_OPS: Final = cast("Iterable[Any]", enum.Enum("Added", "CALL EXCEPT OLD TYPED"))
+CALL, EXCEPT, OLD, TYPED = _EXPORT_OPS
+INTEGER_SET: Final = Set(t.INTEGER)
+MIN_OPERATIONS: Final = 4  # a smaller function is clearer inline
 
 _Scope = tuple[tuple[Term, Term], ...]  # the variables of the binders around a pattern and a term, innermost first
 
 
-def remade(model_term: Term, *args: Term) -> Term:
+def rebuild_term(model_term: Term, *args: Term) -> Term:
     """The same operation on other arguments. Sets of numbers get one domain, so that equal ones are one term."""
-    domain = NUMBERS if _kind(model_term) == (INT,) else model_term.domain
+    domain = INTEGER_SET if _get_type_key(model_term) == (INT,) else model_term.domain
     return t.node(model_term.op, domain, *args, value=model_term.value)
 
 
-def replaced(root: Term, values: Mapping[Term, Term]) -> Term:
+def replace_terms(root: Term, values: Mapping[Term, Term]) -> Term:
     @cache
     def visit(term: Term) -> Term:
-        return values.get(term) or remade(term, *map(visit, term.args))
+        return values.get(term) or rebuild_term(term, *map(visit, term.args))
 
     return visit(root)
 
@@ -54,7 +54,7 @@ def is_in_scope(binder: Term, position: int) -> bool:
     return binder.op in BINDERS and (position == 1 or (position == 2 and binder.op is Op.FIRST))
 
 
-def operations(term: Term) -> int:
+def count_operations(term: Term) -> int:
     """A number other than -1, 0 and 1 counts as one, since it too needs explaining."""
     return sum(
         bool(node.args) or (node.op is Op.CONSTANT and node.domain is t.INTEGER and abs(node.value) > 1)
@@ -62,7 +62,7 @@ def operations(term: Term) -> int:
     )
 
 
-def _kind(term: Term) -> object:
+def _get_type_key(term: Term) -> object:
     domain = term.domain
     if isinstance(domain, Set):
         return (domain.element.sort,)
@@ -80,9 +80,9 @@ class Helper:
     def adds_nothing_to(self, other: Helper) -> bool:
         """Whether it only calls the other, and has no name, description or operation of its own to show for it."""
         is_alias = self.size == other.size and len(self.parameters) == len(other.parameters)
-        return (is_alias or not self.summary) and other.call(self.body) is not None
+        return (is_alias or not self.summary) and other.match_call(self.body) is not None
 
-    def call(self, term: Term) -> Term | None:
+    def match_call(self, term: Term) -> Term | None:
         """The call that equals a term, if there is one."""
         if term.op is not self.body.op or len(term.args) != len(self.body.args):
             return None
@@ -90,7 +90,7 @@ class Helper:
 
         @cache
         def matches(pattern: Term, term: Term, scope: _Scope) -> bool:
-            if _kind(pattern) != _kind(term):
+            if _get_type_key(pattern) != _get_type_key(term):
                 return False
             if pattern in self.parameters:
                 return bindings.setdefault(pattern, term) is term and not any(
@@ -118,26 +118,28 @@ class Helpers:
         self.ranked: list[Helper] = []
         self.labels: dict[Term, str] = {}
         self._skipped = skipped
-        self._named: dict[str, Helper] = {}  # of a function's patterns the most general; the others stay inline
+        self._by_name: dict[str, Helper] = {}  # of a function's patterns the most general; the others stay inline
         self._arguments: dict[FrameType, list[tuple[str, Term]]] = {}
 
     @contextmanager
     def watching(self) -> Iterator[None]:
-        with watched_by(self._event):
+        with watched_by(self._on_profile_event):
             yield
         for helper in sorted(
-            self._named.values(), key=lambda helper: (helper.size, -len(helper.parameters), not helper.summary)
+            self._by_name.values(), key=lambda helper: (helper.size, -len(helper.parameters), not helper.summary)
         ):
             if not any(helper.adds_nothing_to(other) for other in self.ranked):
                 self.ranked.insert(0, helper)
 
-    def _event(self, frame: FrameType, event: str, result: object) -> None:
+    def _on_profile_event(self, frame: FrameType, event: str, result: object) -> None:
         code = frame.f_code
         if event not in ("call", "return") or code.co_filename.startswith(LANGUAGE) or code.co_name[0] == "<":
             return
         if frame.f_globals.get("__name__") in sys.stdlib_module_names:  # their names would vary with Python's version
             return
-        local_terms = [pair for name, value in frame.f_locals.items() for pair in _terms(name.strip("_"), value)]
+        local_terms = [
+            pair for name, value in frame.f_locals.items() for pair in _extract_terms(name.strip("_"), value)
+        ]
         if event == "call":
             self._arguments[frame] = local_terms
             return
@@ -145,30 +147,32 @@ class Helpers:
         arguments = self._arguments.pop(frame, [])
         # Updates of an argument would become part of the pattern, which the function's name would then misdescribe.
         if code.co_name not in self._skipped and not any(term.op in (Op.WITH, Op.PUT) for _, term in arguments):
-            for name, term in _terms(code.co_name.strip("_"), result):
-                self._learn(name, code, arguments, term)
+            for name, term in _extract_terms(code.co_name.strip("_"), result):
+                self._record_pattern(name, code, arguments, term)
 
-    def _learn(self, name: str, code: CodeType, arguments: list[tuple[str, Term]], result: Term) -> None:
-        if operations(result) < LEAST_OPERATIONS:
+    def _record_pattern(self, name: str, code: CodeType, arguments: list[tuple[str, Term]], result: Term) -> None:
+        if count_operations(result) < MIN_OPERATIONS:
             return
         parameters = {
-            term: remade(t.node(Op.VARIABLE, term.domain, value=t.Name(text, 0)))
+            term: rebuild_term(t.node(Op.VARIABLE, term.domain, value=t.Name(text, 0)))
             for text, term in reversed(dict(arguments).items())
-            if _varies(term)
+            if _is_variable(term)
         }
-        body = replaced(result, parameters)
-        is_closed = not replaced(result, dict.fromkeys(parameters, t.ZERO)).free
-        if is_closed and _varies(body) and operations(body) >= LEAST_OPERATIONS:
+        body = replace_terms(result, parameters)
+        is_closed = not replace_terms(result, dict.fromkeys(parameters, t.ZERO)).free
+        if is_closed and _is_variable(body) and count_operations(body) >= MIN_OPERATIONS:
             used_parameters = tuple(
                 dict.fromkeys(parameters[arg] for _, arg in arguments if parameters.get(arg) in body.free)
             )
             text = FunctionType(code, {}, closure=tuple(CellType() for _ in code.co_freevars)).__doc__ or ""
-            helper = Helper(name, inspect.cleandoc(text).split("\n\n")[0], used_parameters, body, operations(body))
-            self._named[name] = max(
-                self._named.get(name, helper), helper, key=lambda pattern: (len(pattern.parameters), pattern.size)
+            helper = Helper(
+                name, inspect.cleandoc(text).split("\n\n")[0], used_parameters, body, count_operations(body)
+            )
+            self._by_name[name] = max(
+                self._by_name.get(name, helper), helper, key=lambda pattern: (len(pattern.parameters), pattern.size)
             )
 
-    def called(self, root: Term, within: Helper | None = None) -> Term:
+    def insert_calls(self, root: Term, within: Helper | None = None) -> Term:
         """With calls in place of the terms that they equal. A helper calls only those ranked after it."""
         usable = self.ranked[self.ranked.index(within) + 1 :] if within else self.ranked
 
@@ -177,34 +181,34 @@ class Helpers:
             rewritten = term
             for helper in (candidate for candidate in usable if candidate.body.op is term.op):
                 if term.op in (Op.AND, Op.OR) and rewritten.op is term.op:
-                    rewritten = _among(rewritten, helper)
+                    rewritten = _match_in_junction(rewritten, helper)
                 elif rewritten is term:
-                    rewritten = helper.call(term) or term
-            return self.labelled(remade(rewritten, *map(visit, rewritten.args)), term)
+                    rewritten = helper.match_call(term) or term
+            return self.copy_label(rebuild_term(rewritten, *map(visit, rewritten.args)), term)
 
         return visit(root)
 
-    def labelled(self, term: Term, model_term: Term) -> Term:
+    def copy_label(self, term: Term, model_term: Term) -> Term:
         if model_term in self.labels:
             self.labels.setdefault(term, self.labels[model_term])
         return term
 
 
-def _among(junction: Term, helper: Helper) -> Term:
+def _match_in_junction(junction: Term, helper: Helper) -> Term:
     """Staging flattens conjunctions and disjunctions, so a helper's may be any run of the parts."""
     parts = list(junction.args)
     size = len(helper.body.args)
     for index in range(len(parts)):
-        if call := helper.call(remade(junction, *parts[index : index + size])):
+        if call := helper.match_call(rebuild_term(junction, *parts[index : index + size])):
             parts[index : index + size] = [call]
     return t.junction(junction.op, parts)
 
 
-def _varies(term: Term) -> bool:
+def _is_variable(term: Term) -> bool:
     return bool(term.free) or any(node.op in (Op.STATE, Op.NEXT) for node in walk([term]))
 
 
-def _terms(name: str, value: Any) -> Iterator[tuple[str, Term]]:
+def _extract_terms(name: str, value: Any) -> Iterator[tuple[str, Term]]:
     """A value's term, or those of its fields."""
     if isinstance(value, Value) and (draft := symbolic_draft()):
         refusal = draft.refusal
@@ -215,4 +219,4 @@ def _terms(name: str, value: Any) -> Iterator[tuple[str, Term]]:
     else:
         for field in getattr(type(value), "_fields" if isinstance(value, tuple) else "__dataclass_fields__", ()):
             if isinstance(part := getattr(value, field, None), Value):
-                yield from _terms(f"{name}.{field}", part)
+                yield from _extract_terms(f"{name}.{field}", part)

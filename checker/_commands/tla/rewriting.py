@@ -14,7 +14,7 @@ from collections import Counter
 from collections.abc import Callable, Iterable, Iterator
 from functools import cache
 
-from tidegauge.checker._commands.tla.facts import Facts, conjuncts, needs, negated
+from tidegauge.checker._commands.tla.facts import Facts, list_read_conditions, negate_condition, split_conjuncts
 from tidegauge.checker._commands.tla.helpers import (
     CALL,
     EXCEPT,
@@ -22,9 +22,9 @@ from tidegauge.checker._commands.tla.helpers import (
     TYPED,
     Helper,
     Helpers,
-    operations,
-    remade,
-    replaced,
+    count_operations,
+    rebuild_term,
+    replace_terms,
 )
 from tidegauge.model.language._symbolic import BINDERS, Op, Term, every, walk
 from tidegauge.model.language._symbolic import terms as t
@@ -34,13 +34,15 @@ _Path = tuple["str | Term", ...]
 _Change = tuple[_Path, Term, Term]  # where, the new value and the old one
 
 
-def lowest(domain: Domain) -> Term:
+def build_lowest_value(domain: Domain) -> Term:
     if isinstance(domain, Record):
-        return t.node(Op.RECORD, domain, *map(lowest, domain.fields.values()))
+        return t.node(Op.RECORD, domain, *map(build_lowest_value, domain.fields.values()))
     if isinstance(domain, Map):
         key = t.node(Op.VARIABLE, domain.key, value=t.Name("", -1))
-        return t.bind(Op.MAPPED, domain, key, "each", replaced(every(domain.key), {}), lowest(domain.value))
-    return remade(t.lowest(domain))
+        return t.bind(
+            Op.MAPPED, domain, key, "each", replace_terms(every(domain.key), {}), build_lowest_value(domain.value)
+        )
+    return rebuild_term(t.lowest(domain))
 
 
 class Rewriter:
@@ -52,176 +54,186 @@ class Rewriter:
         self.helpers = helpers
         self.assumed: dict[Helper, list[Term]] = {}
         self._shared: set[Term] = set()
-        self._run = cache(lambda rule, term, facts: helpers.labelled(rule(term, facts), term))
+        self._run = cache(lambda rule, term, facts: helpers.copy_label(rule(term, facts), term))
 
-    def begin(self, roots: Iterable[Term]) -> None:
+    def note_shared_terms(self, roots: Iterable[Term]) -> None:
         """A large term with several uses is rewritten once for all branches, so that it stays one term."""
         uses = Counter(arg for node in walk(roots) for arg in node.args)
-        self._shared |= {term for term, count in uses.items() if count > 1 and operations(term) > 8}
+        self._shared |= {term for term, count in uses.items() if count > 1 and count_operations(term) > 8}
 
-    def simple(self, term: Term, facts: Facts) -> Term:
-        return self._run(self._simple, term, facts.lasting if term in self._shared else facts)
+    def simplify(self, term: Term, facts: Facts) -> Term:
+        return self._run(self._simplify, term, facts.unconditional if term in self._shared else facts)
 
-    def lowered(self, term: Term, facts: Facts) -> Term:
-        return self._run(self._lowered, term, facts.lasting if term in self._shared else facts)
+    def lower(self, term: Term, facts: Facts) -> Term:
+        return self._run(self._lower, term, facts.unconditional if term in self._shared else facts)
 
-    def _arguments(self, term: Term, facts: Facts, visit: Callable[[Term, Facts], Term]) -> list[Term]:
+    def _rewrite_arguments(self, term: Term, facts: Facts, visit: Callable[[Term, Facts], Term]) -> list[Term]:
         """Rewrite each argument under the conditions that TLC has tested before it. Earlier disjuncts do not count,
         since TLC tries every disjunct of an action.
         """
         new_args: list[Term] = []
-        tested = new_args if visit == self.simple else term.args
+        tested = new_args if visit == self.simplify else term.args
         for index, arg in enumerate(term.args):
             if index and term.op in (Op.AND, Op.IMPLIES):
-                facts = facts.given(tested[index - 1])
+                facts = facts.assuming(tested[index - 1])
             arg_facts = facts
             if index and term.op is Op.IF:
-                arg_facts = facts.given(tested[0] if index == 1 else negated(tested[0]))
+                arg_facts = facts.assuming(tested[0] if index == 1 else negate_condition(tested[0]))
             new_args.append(visit(arg, arg_facts))
         return new_args
 
-    def _opened(self, binder: Term, members: Term, facts: Facts) -> tuple[Term, list[Term], Facts]:
+    def _open_binder(self, binder: Term, members: Term, facts: Facts) -> tuple[Term, list[Term], Facts]:
         variable = t.node(Op.VARIABLE, binder.value.domain, value=t.Name("", -1 - facts.depth))
         args = [t.substitute(arg, {binder.value: variable}) for arg in binder.args]
-        self.begin(args)
-        return variable, args, facts.given(t.node(Op.HAS, t.BOOLEAN, members, variable), True, 1)
+        self.note_shared_terms(args)
+        return variable, args, facts.assuming(t.node(Op.HAS, t.BOOLEAN, members, variable), True, 1)
 
     # Simplification
 
-    def _simple(self, term: Term, facts: Facts) -> Term:
+    def _simplify(self, term: Term, facts: Facts) -> Term:
         if term.op in BINDERS:
-            simplified = self._simple_binder(term, facts)
+            simplified = self._simplify_binder(term, facts)
         else:
-            simplified = self._folded(remade(term, *self._arguments(term, facts, self.simple)), facts)
+            simplified = self._apply_identities(
+                rebuild_term(term, *self._rewrite_arguments(term, facts, self.simplify)), facts
+            )
         if simplified.domain != t.BOOLEAN if isinstance(simplified.domain, Scalar) else True:
             return simplified
         if facts.holds(simplified):
             return t.TRUE
-        return t.FALSE if facts.holds(negated(simplified)) else simplified
+        return t.FALSE if facts.holds(negate_condition(simplified)) else simplified
 
-    def _folded(self, term: Term, facts: Facts) -> Term:
+    def _apply_identities(self, term: Term, facts: Facts) -> Term:
         op = term.op
         a, b, c, *_ = (*term.args, term, term, term)  # the operands, padded to three
         match op:
             case Op.LOWEST:
-                return lowest(term.domain)
+                return build_lowest_value(term.domain)
             case Op.NOT:
-                return negated(a)
+                return negate_condition(a)
             case Op.OR if len(term.args) == 2 and a.op is Op.NOT:
-                return self.simple(t.implies(a.args[0], b), facts)
+                return self.simplify(t.implies(a.args[0], b), facts)
             case Op.AND | Op.OR:
                 return t.junction(op, term.args)
             case Op.IMPLIES if b.op is Op.IMPLIES:
                 return t.implies(t.both(a, b.args[0]), b.args[1])
             case Op.WITH if a.op is Op.RECORD:
-                return remade(a, *(t.field(term, name) for name in a.domain.fields))
+                return rebuild_term(a, *(t.field(term, name) for name in a.domain.fields))
             case Op.IMPLIES:
-                return negated(a) if b is t.FALSE else t.implies(a, b)
+                return negate_condition(a) if b is t.FALSE else t.implies(a, b)
             case Op.IF if b.op is c.op is Op.RECORD:
-                return self.simple(remade(b, *(t.field(term, name) for name in b.domain.fields)), facts)
+                return self.simplify(rebuild_term(b, *(t.field(term, name) for name in b.domain.fields)), facts)
             case Op.IF if (
                 isinstance(b.domain, Record) and a.op is Op.EQUAL and a.args[0].op is a.args[1].op is Op.VARIABLE
             ):
                 return t.choose(a, t.substitute(b, {a.args[1]: a.args[0]}), c)  # so that both update the same entry
             case Op.IF:
-                return _chosen(a, b, c)
+                return _merge_conditionals(a, b, c)
             case Op.EQUAL:
                 return t.equal(b, a) if a.op is Op.CONSTANT else t.equal(a, b)
             case Op.MINIMUM | Op.MAXIMUM:
-                return _extreme(term, facts)
+                return _simplify_min_max(term, facts)
             case Op.ADD | Op.SUBTRACT | Op.MULTIPLY:
                 return t.arithmetic(op, a, b)
             case Op.FIELD:
                 part = t.field(a, term.value)
                 if part.op is not Op.FIELD or part.args[0] is not a:
-                    return self.simple(part, facts)
+                    return self.simplify(part, facts)
             case Op.ENTRY if a.op is Op.PUT:
-                return self.simple(t.choose(t.equal(b, a.args[1]), a.args[2], remade(term, a.args[0], b)), facts)
-            case Op.ENTRY if a.op is Op.MAPPED and not b.level and all(map(facts.holds, needs(term))):
-                return self.simple(t.substitute(a.args[1], {a.value: b}), facts)
+                return self.simplify(
+                    t.choose(t.equal(b, a.args[1]), a.args[2], rebuild_term(term, a.args[0], b)), facts
+                )
+            case Op.ENTRY if a.op is Op.MAPPED and not b.level and all(map(facts.holds, list_read_conditions(term))):
+                return self.simplify(t.substitute(a.args[1], {a.value: b}), facts)
             case Op.HAS if a.op in (Op.UNION, Op.MINUS):
-                in_first, in_second = (self.simple(remade(term, operand, b), facts) for operand in a.args)
+                in_first, in_second = (self.simplify(rebuild_term(term, operand, b), facts) for operand in a.args)
                 if Op.CONSTANT in (in_first.op, in_second.op):
                     return (
                         t.junction(Op.OR, (in_first, in_second))
                         if a.op is Op.UNION
-                        else t.both(in_first, negated(in_second))
+                        else t.both(in_first, negate_condition(in_second))
                     )
             case Op.HAS if a.op is Op.SET and len(a.args) < 2:
                 return t.has(a, b)
             case Op.MINUS if a is b:
-                return lowest(term.domain)
+                return build_lowest_value(term.domain)
             case Op.UNION | Op.MINUS if b.op is Op.SET and not b.args:
                 return a
             case Op.TAKE if facts.at_most(t.length(a), b):
                 return a
             case Op.LENGTH if a.op is Op.TAKE and facts.at_most(t.ZERO, a.args[1]):
-                return self.simple(t.arithmetic(Op.MINIMUM, a.args[1], t.length(a.args[0])), facts)
+                return self.simplify(t.arithmetic(Op.MINIMUM, a.args[1], t.length(a.args[0])), facts)
         return term
 
-    def _simple_binder(self, term: Term, facts: Facts) -> Term:
+    def _simplify_binder(self, term: Term, facts: Facts) -> Term:
         """Simplify a binder. FIRST has two more arguments: the value for the least matching member, and a default."""
         op = term.op
-        members = self.simple(term.args[0], facts)
-        variable, args, inner_facts = self._opened(term, members, facts)
-        body = self.simple(args[1], inner_facts)
-        rest = [self.simple(arg, facts) for arg in args[2 + (op is Op.FIRST) :]]
+        members = self.simplify(term.args[0], facts)
+        variable, args, inner_facts = self._open_binder(term, members, facts)
+        body = self.simplify(args[1], inner_facts)
+        rest = [self.simplify(arg, facts) for arg in args[2 + (op is Op.FIRST) :]]
         if op is Op.FIRST and body.op is Op.EQUAL and body.args[0] is variable and variable not in body.args[1].free:
             value = t.substitute(args[2], {variable: body.args[1]})
-            return self.simple(t.choose(t.has(members, body.args[1]), value, rest[0]), facts)
+            return self.simplify(t.choose(t.has(members, body.args[1]), value, rest[0]), facts)
         if op is Op.FIRST:
-            rest.insert(0, self.simple(args[2], inner_facts.given(body)))
+            rest.insert(0, self.simplify(args[2], inner_facts.assuming(body)))
         if op is Op.ANY:
-            members, body = _narrowed(members, variable, body, facts)
+            members, body = _narrow_range(members, variable, body, facts)
         if op is Op.ALL and body.op is Op.IMPLIES:
-            members, premise = _narrowed(members, variable, body.args[0], facts)
+            members, premise = _narrow_range(members, variable, body.args[0], facts)
             body = t.implies(premise, body.args[1])
         if (op, body) in ((Op.ALL, t.TRUE), (Op.ANY, t.FALSE)) or (op is Op.LARGEST and body.op is Op.CONSTANT):
             return body
         if op is Op.ALL and body.op is Op.NOT and body.args[0].op in (Op.AND, Op.OR):
             return t.negate(t.bind(Op.ANY, t.BOOLEAN, variable, term.value.value.text, members, body.args[0]))
-        return _closed(term, variable, members, body, *rest)
+        return _close_binder(term, variable, members, body, *rest)
 
     # Lowering
 
-    def _lowered(self, term: Term, facts: Facts) -> Term:
+    def _lower(self, term: Term, facts: Facts) -> Term:
         if term.op in t.READS:
-            read, range_tests = self._read(term, facts)
-            return t.choose(t.both(*range_tests), read, lowest(t.part_domain(term))) if range_tests else read
+            read, range_tests = self._lower_read(term, facts)
+            return (
+                t.choose(t.both(*range_tests), read, build_lowest_value(t.part_domain(term))) if range_tests else read
+            )
         if term.op in (Op.WITH, Op.PUT):
-            return self._excepted(term, facts)
+            return self._lower_updates(term, facts)
         if term.op in BINDERS:
-            return self._lowered_binder(term, facts)
+            return self._lower_binder(term, facts)
         if term.op is CALL:
-            self._note(term, facts)
-        return remade(term, *self._arguments(term, facts, self.lowered))
+            self._record_call(term, facts)
+        return rebuild_term(term, *self._rewrite_arguments(term, facts, self.lower))
 
-    def _read(self, term: Term, facts: Facts) -> tuple[Term, list[Term]]:
+    def _lower_read(self, term: Term, facts: Facts) -> tuple[Term, list[Term]]:
         """A chain of reads, and what must be tested before it."""
         if term.op not in t.READS:
-            return self.lowered(term, facts), []
-        container, range_tests = self._read(term.args[0], facts)
-        range_tests += [self.lowered(test, facts) for test in needs(term) if not facts.holds(test)]
-        return remade(term, container, *(self.lowered(key, facts) for key in term.args[1:])), range_tests
+            return self.lower(term, facts), []
+        container, range_tests = self._lower_read(term.args[0], facts)
+        range_tests += [self.lower(test, facts) for test in list_read_conditions(term) if not facts.holds(test)]
+        return rebuild_term(term, container, *(self.lower(key, facts) for key in term.args[1:])), range_tests
 
-    def _lowered_binder(self, term: Term, facts: Facts) -> Term:
-        variable, args, inner_facts = self._opened(term, term.args[0], facts)
-        members = self.lowered(args[0], facts)
-        body = self.lowered(args[1], inner_facts)
+    def _lower_binder(self, term: Term, facts: Facts) -> Term:
+        variable, args, inner_facts = self._open_binder(term, term.args[0], facts)
+        members = self.lower(args[0], facts)
+        body = self.lower(args[1], inner_facts)
         if term.op is not Op.FIRST:
-            return _closed(term, variable, members, body, *(self.lowered(arg, facts) for arg in args[2:]))
+            return _close_binder(term, variable, members, body, *(self.lower(arg, facts) for arg in args[2:]))
         text = term.value.value.text
         matches = t.bind(Op.FILTER, members.domain, variable, text, members, body)
         least = t.bind(Op.SMALLEST, t.INTEGER, variable, text, matches, variable)
         self.helpers.labels |= {matches: "candidates", least: "first"}
-        value = t.substitute(self.lowered(args[2], inner_facts.given(args[1])), {variable: least})
-        return t.node(Op.IF, term.domain, t.equal(matches, lowest(members.domain)), self.lowered(args[3], facts), value)
+        value = t.substitute(self.lower(args[2], inner_facts.assuming(args[1])), {variable: least})
+        return t.node(
+            Op.IF, term.domain, t.equal(matches, build_lowest_value(members.domain)), self.lower(args[3], facts), value
+        )
 
-    def _note(self, call: Term, facts: Facts) -> None:
+    def _record_call(self, call: Term, facts: Facts) -> None:
         helper: Helper = call.value
         values = dict(zip(helper.parameters, call.args, strict=True))
         if helper not in self.assumed:
-            range_tests = [test for read in walk([helper.body]) for test in needs(read) if not test.level]
+            range_tests = [
+                test for read in walk([helper.body]) for test in list_read_conditions(read) if not test.level
+            ]
             type_tests = [
                 t.node(TYPED, t.BOOLEAN, parameter) for parameter in values if not isinstance(parameter.domain, Scalar)
             ]
@@ -229,85 +241,85 @@ class Rewriter:
 
         def holds(condition: Term) -> bool:
             if condition.op is not TYPED:
-                return facts.holds(replaced(condition, values))
+                return facts.holds(replace_terms(condition, values))
             domain = condition.args[0].domain
-            declared = facts.declared(values[condition.args[0]])
+            declared = facts.infer_domain(values[condition.args[0]])
             is_plain = isinstance(declared, Set) and domain.element is not t.INTEGER
             return declared is domain or (is_plain and declared == domain)
 
         self.assumed[helper] = list(filter(holds, self.assumed[helper]))
 
-    def _excepted(self, term: Term, facts: Facts) -> Term:
+    def _lower_updates(self, term: Term, facts: Facts) -> Term:
         """One EXCEPT for a chain of updates."""
-        base = _base(term)
-        args = [self.lowered(base, facts)]
+        base = _find_base(term)
+        args = [self.lower(base, facts)]
         paths = []
-        for path, new, old in self._changes(term, base, (), facts):
-            value = self.lowered(new, facts)
-            before = self.lowered(old, facts)
+        for path, new, old in self._list_changes(term, base, (), facts):
+            value = self.lower(new, facts)
+            before = self.lower(old, facts)
             if value.op not in (*BINDERS, EXCEPT) and before.op in (Op.FIELD, Op.ENTRY):
-                value = remade(value, *(t.node(OLD, old.domain) if arg is before else arg for arg in value.args))
-            args += [*(self.lowered(key, facts) for key in path if isinstance(key, Term)), value]
+                value = rebuild_term(value, *(t.node(OLD, old.domain) if arg is before else arg for arg in value.args))
+            args += [*(self.lower(key, facts) for key in path if isinstance(key, Term)), value]
             paths.append(tuple(key if isinstance(key, str) else None for key in path))
         return t.node(EXCEPT, term.domain, *args, value=tuple(paths)) if paths else args[0]
 
-    def _changes(self, new: Term, old: Term, path: _Path, facts: Facts) -> Iterator[_Change]:
+    def _list_changes(self, new: Term, old: Term, path: _Path, facts: Facts) -> Iterator[_Change]:
         if new is old:
             return
-        if isinstance(new.domain, Record) and _base(new) is _base(old):
+        if isinstance(new.domain, Record) and _find_base(new) is _find_base(old):
             for name in new.domain.fields:
-                parts = [self.simple(t.field(record, name), facts) for record in (new, old)]
-                yield from self._changes(parts[0], parts[1], (*path, name), facts)
-        elif new.op is Op.PUT and _base(new) is old:
+                parts = [self.simplify(t.field(record, name), facts) for record in (new, old)]
+                yield from self._list_changes(parts[0], parts[1], (*path, name), facts)
+        elif new.op is Op.PUT and _find_base(new) is old:
             table, key, value = new.args
-            yield from self._changes(table, old, path, facts)
-            before = self.simple(t.node(Op.ENTRY, table.domain.value, table, key), facts)
-            yield from self._changes(value, before, (*path, key), facts)
+            yield from self._list_changes(table, old, path, facts)
+            before = self.simplify(t.node(Op.ENTRY, table.domain.value, table, key), facts)
+            yield from self._list_changes(value, before, (*path, key), facts)
         else:
             yield path, new, old
 
 
-def _base(term: Term) -> Term:
+def _find_base(term: Term) -> Term:
     """The container that a term is an update of."""
     if term.op is Op.IF and isinstance(term.domain, Record):
-        base = _base(term.args[1])
-        return base if base is _base(term.args[2]) else term
-    return _base(term.args[0]) if term.op in (Op.WITH, Op.PUT) else term
+        base = _find_base(term.args[1])
+        return base if base is _find_base(term.args[2]) else term
+    return _find_base(term.args[0]) if term.op in (Op.WITH, Op.PUT) else term
 
 
-def _closed(binder: Term, variable: Term, *args: Term) -> Term:
-    return t.bind(binder.op, remade(binder).domain, variable, binder.value.value.text, *args)
+def _close_binder(binder: Term, variable: Term, *args: Term) -> Term:
+    return t.bind(binder.op, rebuild_term(binder).domain, variable, binder.value.value.text, *args)
 
 
-def _chosen(test: Term, then: Term, otherwise: Term) -> Term:
+def _merge_conditionals(test: Term, then: Term, otherwise: Term) -> Term:
     if otherwise.op is Op.IF and otherwise.args[1] is then and test.op is not Op.CONSTANT:
         return t.choose(t.junction(Op.OR, (test, otherwise.args[0])), then, otherwise.args[2])
     return t.choose(test, then, otherwise)
 
 
-def _extreme(term: Term, facts: Facts) -> Term:
+def _simplify_min_max(term: Term, facts: Facts) -> Term:
     for low, high in (term.args, term.args[::-1]):
         if term.op is Op.MAXIMUM and high.op is Op.LARGEST and not low.level:
             members, body = high.args
             variable = high.value
             if body.op is Op.IF and body.args[1:] == (variable, low):  # the largest that qualifies, or a default
                 matches = t.node(Op.FILTER, members.domain, members, body.args[0], value=variable)
-                return remade(high, t.combine(Op.UNION, matches, t.node(Op.SET, members.domain, low)), variable)
+                return rebuild_term(high, t.combine(Op.UNION, matches, t.node(Op.SET, members.domain, low)), variable)
         if facts.at_most(low, high):
             return low if term.op is Op.MINIMUM else high
     return term
 
 
-def _narrowed(members: Term, variable: Term, condition: Term, facts: Facts) -> tuple[Term, Term]:
+def _narrow_range(members: Term, variable: Term, condition: Term, facts: Facts) -> tuple[Term, Term]:
     """A smaller set for a quantifier, and what is left of the condition on its members."""
     rest = []
-    for conjunct in conjuncts(condition):
+    for conjunct in split_conjuncts(condition):
         limit = conjunct.args[conjunct.op is Op.LESS] if conjunct.op in (Op.LESS, Op.HAS) else variable
         if variable in limit.free or variable not in conjunct.args:
             rest.append(conjunct)
         elif conjunct.op is Op.LESS and members.op is Op.RANGE and facts.at_most(limit, members.args[1]):
-            members = remade(members, members.args[0], limit)
-        elif conjunct.op is Op.HAS and members.op is Op.EVERY and facts.declared(limit) == members.domain:
+            members = rebuild_term(members, members.args[0], limit)
+        elif conjunct.op is Op.HAS and members.op is Op.EVERY and facts.infer_domain(limit) == members.domain:
             members = limit
         else:
             rest.append(conjunct)

@@ -32,9 +32,9 @@ KEYWORDS: Final = frozenset(
 OPEN, JUNCTION, NEGATION, RELATION, SETS, RANGE, SUM, PRODUCT, ATOM = range(9)
 
 
-def claim(text: str, taken: set[str]) -> str:
+def claim_identifier(text: str, taken: set[str]) -> str:
     """Return an unused identifier that resembles the text, and add it to `taken`."""
-    stem = re.sub(r"\W", "_", _ascii(text), flags=re.ASCII).strip("_")[:80]
+    stem = re.sub(r"\W", "_", _to_ascii(text), flags=re.ASCII).strip("_")[:80]
     # WF_ and SF_ mean fairness
     stem = stem if re.match(r"(?![WS]F_)[A-Za-z]", stem) else f"x{stem}"
     name = stem
@@ -46,28 +46,30 @@ def claim(text: str, taken: set[str]) -> str:
     return name
 
 
-def camel(text: str) -> str:
+def to_camel_case(text: str) -> str:
     """`kraft/kafka-4.3` gives `KraftKafka4_3`."""
     words = re.findall(r"\d+(?:[\W_]\d+)+|[^\W_]+", text)
     return "".join(word[0].upper() + word[1:] for word in words)
 
 
-def string(text: str) -> str:
+def quote_string(text: str) -> str:
     """Return a string literal. Percent-encoding keeps different texts different."""
     return '"' + quote(text, safe=" !#$&'()+,/:;<>?@[]^{|}", errors="surrogatepass") + '"'
 
 
-def comment(text: str, indent: str = "", hang: str = "") -> list[str]:
+def format_comment(text: str, indent: str = "", hang: str = "") -> list[str]:
     """Wrap text as comment lines, with a space in each sequence that the TLA+ parser would act on, such as `(*`."""
     lines = []
     for paragraph in re.split(r"\n\s*\n", text.strip()):
-        plain = re.sub(r"\((?=\*)|\*(?=\))|\\(?=u)|---(?=-)|===(?==)", r"\g<0> ", _ascii(" ".join(paragraph.split())))
+        plain = re.sub(
+            r"\((?=\*)|\*(?=\))|\\(?=u)|---(?=-)|===(?==)", r"\g<0> ", _to_ascii(" ".join(paragraph.split()))
+        )
         width = WIDTH - len(indent) - 3
         lines += ["", *textwrap.wrap(plain, width, subsequent_indent=hang, break_on_hyphens=False)]
     return [f"{indent}\\* {line}".rstrip() for line in lines[1:]]
 
 
-def _ascii(text: str) -> str:
+def _to_ascii(text: str) -> str:
     letters = (char for char in unicodedata.normalize("NFKD", text) if not unicodedata.combining(char))
     return "".join(char if " " <= char <= "~" else f"U+{ord(char):04X}" for char in letters)
 
@@ -81,7 +83,7 @@ class Box(NamedTuple):
     rows: Sequence[Sequence[Box | str]] = ()
     level: int = ATOM
 
-    def at(self, level: int) -> Box:
+    def as_operand(self, level: int) -> Box:
         return self if self.level >= level else row("(", self, ")")
 
     def text(self, column: int = 0, after: int = 0) -> str:
@@ -100,46 +102,50 @@ class Box(NamedTuple):
         return "\n".join(lines)[column:]
 
 
-def _flat(parts: Iterable[Box | str], separator: str = "") -> str:
+def _join_flat(parts: Iterable[Box | str], separator: str = "") -> str:
     texts = [part if isinstance(part, str) else part.flat for part in parts]
     return separator.join(texts) if all(texts) else ""
 
 
 def row(*parts: Box | str, level: int = ATOM) -> Box:
-    return Box(_flat(parts), [parts], level)
+    return Box(_join_flat(parts), [parts], level)
 
 
 def stack(*parts: Box, level: int = ATOM) -> Box:
-    return Box(_flat(parts, " "), [[part] for part in parts], level)
+    return Box(_join_flat(parts, " "), [[part] for part in parts], level)
 
 
 def hanging(head: Box, body: Box, level: int = OPEN) -> Box:
-    return Box(_flat((head, body), " "), [[head], ["  ", body]], level)
+    return Box(_join_flat((head, body), " "), [[head], ["  ", body]], level)
 
 
-def commas(parts: Sequence[Box]) -> Box:
+def join_with_commas(parts: Sequence[Box]) -> Box:
     return stack(*(row(part, ",") for part in parts[:-1]), *parts[-1:])
 
 
-def enclosed(left: str, parts: Sequence[Box], right: str) -> Box:
-    return row(left, commas(parts), right) if parts else Box(left + right)
+def enclose(opening: str, parts: Sequence[Box], closing: str) -> Box:
+    return row(opening, join_with_commas(parts), closing) if parts else Box(opening + closing)
 
 
-def applied(name: str, *args: Box) -> Box:
-    return enclosed(f"{name}(", args, ")") if args else Box(name)
+def apply_operator(name: str, *args: Box) -> Box:
+    return enclose(f"{name}(", args, ")") if args else Box(name)
 
 
-def infix(left: Box, sign: str, right: Box, level: int) -> Box:
-    return hanging(left.at(min(level + 1, SUM) if level <= SUM else level), row(f"{sign} ", right.at(level + 1)), level)
+def infix(lhs: Box, sign: str, rhs: Box, level: int) -> Box:
+    return hanging(
+        lhs.as_operand(min(level + 1, SUM) if level <= SUM else level),
+        row(f"{sign} ", rhs.as_operand(level + 1)),
+        level,
+    )
 
 
-def quantified(sign: str, sets: Mapping[str, Box], body: Box) -> Box:
+def quantify(sign: str, sets: Mapping[str, Box], body: Box) -> Box:
     following = [*sets.values(), None][1:]
     ranges = [
-        Box(name) if members == next_members else row(f"{name} \\in ", members.at(SETS))
+        Box(name) if members == next_members else row(f"{name} \\in ", members.as_operand(SETS))
         for (name, members), next_members in zip(sets.items(), following, strict=True)
     ]
-    return hanging(row(f"{sign} ", commas(ranges), " :"), body) if ranges else body
+    return hanging(row(f"{sign} ", join_with_commas(ranges), " :"), body) if ranges else body
 
 
 def bullets(sign: str, parts: Sequence[Box], is_tall: bool = False) -> Box:
@@ -147,5 +153,5 @@ def bullets(sign: str, parts: Sequence[Box], is_tall: bool = False) -> Box:
         return Box("TRUE" if sign == "/\\" else "FALSE")
     if len(parts) == 1:
         return parts[0]
-    flat = "" if is_tall else _flat((part.at(NEGATION) for part in parts), f" {sign} ")
+    flat = "" if is_tall else _join_flat((part.as_operand(NEGATION) for part in parts), f" {sign} ")
     return Box(flat, [[f"{sign} ", part] for part in parts], JUNCTION)

@@ -19,7 +19,7 @@ from tidegauge.checker._core.trace import Trace
 from tidegauge.checker._core.trace.reason import Reason
 from tidegauge.checker._explain.frames import timeline_of
 from tidegauge.checker._explain.story import heading
-from tidegauge.checker.spec._internal.meaning import shown_name
+from tidegauge.checker.spec._internal.meaning import spec_display_name
 from tidegauge.model.language.protocol import Predicate, Protocol
 from tidegauge.model.language.show import differences
 
@@ -41,13 +41,15 @@ def model_document(explorer: Explorer, begin: Walk) -> dict[str, Any]:
 def view_document(explorer: Explorer, walk: Walk) -> dict[str, Any]:
     """The last state of a walk, what can be done there, and the sentences of all its steps."""
     view = explorer.view(walk)
-    timeline = timeline_of(explorer.trace_to_save(walk), shown_name(explorer.spec))  # which knows what is violated
+    timeline = timeline_of(
+        explorer.trace_to_save(walk), spec_display_name(explorer.spec)
+    )  # which knows what is violated
     diagram = timeline._space_time
     last_frame = timeline.frames[-1]
     cause = view._cause
     timeline = replace(timeline, cause=cause, turning_step=cause.step if cause else None)
     in_flight = diagram.in_flight(last_frame.number) if diagram else []
-    other_starts = [] if walk.steps else _beginnings(view.trace.protocol, walk)
+    other_starts = [] if walk.steps else _list_other_starts(view.trace.protocol, walk)
     cause_fields: list[object] = []
     if cause:
         cause_fields = [cause.step, cause.heading, cause.texts]
@@ -62,25 +64,25 @@ def view_document(explorer: Explorer, walk: Walk) -> dict[str, Any]:
         "signs": timeline.signs,
         "steps": [[frame.step, frame.sentence] for frame in timeline.frames[1:]],
         "beginnings": other_starts,
-        "actions": [_action(action) for action in view.actions],
-        "invariants": [_standing(status) for status in view.invariants],
-        "witnesses": [_standing(status) for status in view.witnesses],
-        "progress": [_standing(status) for status in view.progress],
+        "actions": [_encode_action(action) for action in view.actions],
+        "invariants": [_encode_status(status) for status in view.invariants],
+        "witnesses": [_encode_status(status) for status in view.witnesses],
+        "progress": [_encode_status(status) for status in view.progress],
         "seen": "" if view.seen_at is None or view.endless else as_before(view.seen_at),
         "cause": cause_fields,
         "broken": [
             *(
-                _broken(reason, invariants)
+                _encode_violation(reason, invariants)
                 for reason, invariants in view.broken.items()
                 if not explorer.featured or any(invariant.name in explorer.featured for invariant in invariants)
             ),
-            *(_endless(lasso, shown_name(explorer.spec)) for lasso in view.endless),
+            *(_encode_lasso(lasso, spec_display_name(explorer.spec)) for lasso in view.endless),
         ],
     }
     return {name: visible(value) for name, value in document.items()}
 
 
-def _beginnings(protocol: Protocol, walk: Walk) -> list[list[Any]]:
+def _list_other_starts(protocol: Protocol, walk: Walk) -> list[list[Any]]:
     """Describe the other initial states by how they differ from the walk's."""
     current_start = protocol.initial[walk.start]
     others = [number for number in range(len(protocol.initial)) if number != walk.start][:MOST_BEGINNINGS]
@@ -90,17 +92,17 @@ def _beginnings(protocol: Protocol, walk: Walk) -> list[list[Any]]:
     ]
 
 
-def _action(action_view: ActionHere) -> dict[str, Any]:
+def _encode_action(action_view: ActionHere) -> dict[str, Any]:
     return {
         "name": action_view.action.name,
         "summary": action_view.action.summary,
-        "choices": [_choice(choice) for choice in action_view.choices],
+        "choices": [_encode_choice(choice) for choice in action_view.choices],
         "impossible": action_view.impossible,
-        "obstacles": [[obstacle.text, _reason(obstacle.reason)] for obstacle in action_view.obstacles],
+        "obstacles": [[obstacle.text, _encode_reason(obstacle.reason)] for obstacle in action_view.obstacles],
     }
 
 
-def _choice(choice: Choice) -> dict[str, Any]:
+def _encode_choice(choice: Choice) -> dict[str, Any]:
     return {
         "step": choice.step.number,
         "text": choice.text,
@@ -111,7 +113,7 @@ def _choice(choice: Choice) -> dict[str, Any]:
     }
 
 
-def _standing(standing: Standing) -> dict[str, Any]:
+def _encode_status(standing: Standing) -> dict[str, Any]:
     return {
         "name": standing.predicate.name,
         "summary": standing.predicate.summary,
@@ -120,15 +122,15 @@ def _standing(standing: Standing) -> dict[str, Any]:
     }
 
 
-def _broken(reason: Reason, invariants: list[Predicate]) -> list[Any]:
-    return [broken_here(invariants), [invariant.summary for invariant in invariants], _reason(reason), ""]
+def _encode_violation(reason: Reason, invariants: list[Predicate]) -> list[Any]:
+    return [broken_here(invariants), [invariant.summary for invariant in invariants], _encode_reason(reason), ""]
 
 
-def _endless(lasso: Trace, about: str) -> list[Any]:
-    return [heading([lasso], about), [lasso.predicate.summary], _reason(lasso.reason()), lasso.ending]
+def _encode_lasso(lasso: Trace, about: str) -> list[Any]:
+    return [heading([lasso], about), [lasso.predicate.summary], _encode_reason(lasso.reason()), lasso.ending]
 
 
-def _reason(reason: Reason) -> dict[str, Any]:
+def _encode_reason(reason: Reason) -> dict[str, Any]:
     return {
         "bindings": reason.bindings_text,
         "condition": reason.condition,

@@ -16,7 +16,7 @@ from tidegauge.checker._commands.web.view import View, lassos, view_of
 from tidegauge.checker._core.trace import WALK, Trace, replay
 from tidegauge.checker._core.trace.trace_file import file_name, load_within
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec._internal.one_state import formula_in, shown_in
+from tidegauge.checker.spec._internal.one_state import format_value_in, stage_for_state
 from tidegauge.model.errors import TraceError, UsageError
 from tidegauge.model.language.protocol import Predicate, Protocol
 
@@ -62,16 +62,19 @@ class Explorer:
     def view(self, walk: Walk) -> View:
         """The view of the walk's last state."""
         view = view_of(self.trace_of(walk))
-        return replace(view, invariants=tuple(sorted(view.invariants, key=lambda status: self._rank(status.predicate))))
+        return replace(
+            view,
+            invariants=tuple(sorted(view.invariants, key=lambda status: self._rank_featured_first(status.predicate))),
+        )
 
-    def _rank(self, predicate: Predicate) -> int:
+    def _rank_featured_first(self, predicate: Predicate) -> int:
         return (*self.featured, predicate.name).index(predicate.name)
 
     def ways(self) -> dict[str, Walk]:
         """A walk to a violation of each property, and to each witness, where one is stored."""
-        return dict(self._ways())
+        return dict(self._load_stored_walks())
 
-    def _ways(self) -> Iterator[tuple[str, Walk]]:
+    def _load_stored_walks(self) -> Iterator[tuple[str, Walk]]:
         protocol = self.protocol
         for name in (predicate.name for predicate in (*protocol.invariants, *protocol.progress, *protocol.witnesses)):
             paths = [folder / file_name(self.spec, name) for folder in self.folders]
@@ -86,10 +89,10 @@ class Explorer:
         value_texts = []
 
         def record_value(value: object) -> bool:  # `formula_in` expects a condition
-            value_texts.append(shown_in(state, value))
+            value_texts.append(format_value_in(state, value))
             return True
 
-        formula_in(state, self.spec, text, "eval", record_value)
+        stage_for_state(state, self.spec, text, "eval", record_value)
         return value_texts[-1]
 
     def trace_to_save(self, walk: Walk) -> Trace:
@@ -101,7 +104,7 @@ class Explorer:
             for invariant in self.protocol.invariants
             if replace(replayed_trace, predicate=invariant).is_counterexample
         )
-        predicate = min(violated, key=self._rank, default=None)
+        predicate = min(violated, key=self._rank_featured_first, default=None)
         if predicate is None and (lasso := next(lassos(replayed_trace), None)):
             return lasso
         return replay(self.protocol, predicate or WALK, replayed_trace.states[0], replayed_trace.steps)

@@ -26,7 +26,7 @@ from tidegauge.checker._commands.export.template import filled
 from tidegauge.checker._commands.web.document import model_document, view_document
 from tidegauge.checker._commands.web.explorer import Explorer, Walk
 from tidegauge.checker._core.trace.trace_file import StoredTrace, file_name, render
-from tidegauge.checker.spec._internal.meaning import shown_name
+from tidegauge.checker.spec._internal.meaning import spec_display_name
 from tidegauge.checker.spec.wording import explaining, within_and_source
 from tidegauge.model.errors import TidegaugeError, UsageError
 
@@ -79,7 +79,7 @@ class Site(ThreadingHTTPServer):
 
     def serve(self) -> None:
         """Serve until interrupted."""
-        with _room_for_depth():
+        with _large_thread_stacks():
             self.serve_forever()
 
     def handle_error(self, request: Any, client_address: Any) -> None:
@@ -94,7 +94,7 @@ def has_screen() -> bool:
 
 
 @contextmanager
-def _room_for_depth() -> Iterator[None]:
+def _large_thread_stacks() -> Iterator[None]:
     """Threads that are started inside can evaluate conditions as deep as the main thread can."""
     old_size = threading.stack_size(STACK_BYTES)
     try:
@@ -108,29 +108,35 @@ class _Request(BaseHTTPRequestHandler):
     timeout = 60.0  # seconds for a browser to say what it wants
 
     def do_GET(self) -> None:  # the name that http.server looks for
-        if self._is_for("", self.server.once):
+        if self._matches_route("", self.server.once):
             self.server.once = secrets.token_urlsafe(24)
-            self._answer(HTTPStatus.SEE_OTHER, {"Location": f"/{self.server.token}/"})
-        elif self._is_for("", self.server.token):
-            self._work(lambda: _page(self.server.explorer, self.server.begin), "text/html; charset=utf-8")
+            self._respond(HTTPStatus.SEE_OTHER, {"Location": f"/{self.server.token}/"})
+        elif self._matches_route("", self.server.token):
+            self._compute_and_respond(
+                lambda: _render_page(self.server.explorer, self.server.begin), "text/html; charset=utf-8"
+            )
         else:
             self._refuse()
 
     def do_POST(self) -> None:
-        answer = next((handler for name, handler in ANSWERS.items() if self._is_for(name, self.server.token)), None)
+        answer = next(
+            (handler for name, handler in ANSWERS.items() if self._matches_route(name, self.server.token)), None
+        )
         if answer is None:
             self._refuse()
             return
         length = self.headers.get("Content-Length", "")
         request_body = self.rfile.read(int(length)) if length.isdecimal() and int(length) <= LONGEST_QUESTION else b""
-        self._work(lambda: json.dumps(answer(self.server.explorer, walk_of(request_body))), "application/json")
+        self._compute_and_respond(
+            lambda: json.dumps(answer(self.server.explorer, walk_of(request_body))), "application/json"
+        )
 
-    def _is_for(self, name: str, token: str) -> bool:
+    def _matches_route(self, name: str, token: str) -> bool:
         has_valid_host = self.headers.get_all("Host") in [[host] for host in self.server.hosts]
         has_valid_token = secrets.compare_digest(self.path.encode(errors="replace"), f"/{token}/{name}".encode())
         return has_valid_host and has_valid_token
 
-    def _work(self, answer: Callable[[], str], kind: str) -> None:
+    def _compute_and_respond(self, answer: Callable[[], str], content_type: str) -> None:
         """Send the response, or a one-sentence error."""
         status = HTTPStatus.OK
         try:
@@ -143,12 +149,12 @@ class _Request(BaseHTTPRequestHandler):
             what = f"This is a bug in tidegauge, please report it: {type(error).__name__}: {error}"
             status = HTTPStatus.INTERNAL_SERVER_ERROR
             text = json.dumps({"error": what})
-        self._answer(status, {"Content-Type": kind}, text)
+        self._respond(status, {"Content-Type": content_type}, text)
 
     def _refuse(self) -> None:
-        self._answer(HTTPStatus.FORBIDDEN, {})
+        self._respond(HTTPStatus.FORBIDDEN, {})
 
-    def _answer(self, status: HTTPStatus, headers: dict[str, str], text: str = "") -> None:
+    def _respond(self, status: HTTPStatus, headers: dict[str, str], text: str = "") -> None:
         body = text.encode(errors="replace")
         self.send_response_only(status)
         for name, value in {**HEADERS, **headers, "Content-Length": str(len(body))}.items():
@@ -158,7 +164,7 @@ class _Request(BaseHTTPRequestHandler):
 
     def send_error(self, code: int, message: str | None = None, explain: str | None = None) -> None:  # noqa: ARG002
         """An unrecognised request gets the same empty refusal as the rest."""
-        self._answer(HTTPStatus(code), {})
+        self._respond(HTTPStatus(code), {})
 
     def log_message(self, format: str, *args: Any) -> None:  # noqa: A002  # http.server's own name
         """Do not log requests to the terminal."""
@@ -179,25 +185,25 @@ def walk_of(text: bytes) -> Walk:
     return Walk(start, tuple(steps))
 
 
-def _page(explorer: Explorer, begin: Walk) -> str:
+def _render_page(explorer: Explorer, begin: Walk) -> str:
     spec = explorer.spec
     return filled(
         "web/page.html",
-        name=shown_name(spec),
+        name=spec_display_name(spec),
         spec=spec,
         about=within_and_source(spec),
         data=model_document(explorer, begin),
     )
 
 
-def _trace_file(explorer: Explorer, walk: Walk) -> dict[str, str]:
+def _export_trace_file(explorer: Explorer, walk: Walk) -> dict[str, str]:
     spec = explorer.spec
     name = file_name(spec, "walk")
     confirmation = f"Saved. Print it with {explaining(spec, Path(name))}"
     return {"name": name, "text": render(explorer.trace_to_save(walk), spec), "then": confirmation}
 
 
-def _story(explorer: Explorer, walk: Walk) -> dict[str, str]:
+def _export_page(explorer: Explorer, walk: Walk) -> dict[str, str]:
     """The walk as a standalone page that needs no server."""
     name = file_name(explorer.spec, "walk").removesuffix(".json")
     text = page(StoredTrace(explorer.trace_to_save(walk), explorer.spec, ""))
@@ -206,6 +212,6 @@ def _story(explorer: Explorer, walk: Walk) -> dict[str, str]:
 
 ANSWERS: Final[dict[str, Callable[[Explorer, Walk], Any]]] = {
     "view": view_document,
-    "trace": _trace_file,
-    "story": _story,
+    "trace": _export_trace_file,
+    "story": _export_page,
 }

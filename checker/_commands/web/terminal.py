@@ -29,13 +29,13 @@ from tidegauge.checker._base.text import (
 )
 from tidegauge.checker._commands.web.explorer import Explorer, Walk
 from tidegauge.checker._commands.web.view import Choice, Standing, View, as_before, broken_here
-from tidegauge.checker._core.trace.compact import step_named
-from tidegauge.checker._core.trace.reason import Reason, obstacle_as_written
+from tidegauge.checker._core.trace.compact import parse_step
+from tidegauge.checker._core.trace.reason import Reason, explain_guard_as_written
 from tidegauge.checker._core.trace.trace_file import render
 from tidegauge.checker._explain.frames import DrawnLane, Timeline, without_diagram
 from tidegauge.checker._explain.lanes import Lanes
 from tidegauge.checker._explain.story import heading
-from tidegauge.checker.spec._internal.meaning import shown_name
+from tidegauge.checker.spec._internal.meaning import spec_display_name
 from tidegauge.checker.spec.wording import checking, explaining, within_and_source
 from tidegauge.model.errors import TidegaugeError, UsageError, nearest
 from tidegauge.model.language.evaluate import step_text
@@ -63,13 +63,13 @@ class Terminal:
     def begin(self) -> Iterator[Line]:
         """Where the walk starts."""
         spec = self.explorer.spec
-        yield line(shown_name(spec), Style.HEADING)
+        yield line(spec_display_name(spec), Style.HEADING)
         yield from wrapped(spec.title, self.width)
         yield from wrapped(within_and_source(spec), self.width, Style.FAINT)
         yield from wrapped("Type a step number, or help.", self.width, Style.FAINT)
         yield BLANK
         yield from Lanes(self._timeline, self.width).legend()
-        yield from self._here()
+        yield from self._show_state()
 
     def answer(self, typed: str) -> Iterable[Line]:
         """The output for a line of input. Raises `UsageError` if the line is not valid here, `OutputError` for a file
@@ -78,9 +78,11 @@ class Terminal:
         if not word or word.startswith("#"):
             return ()
         if word.isdecimal():
-            return self._take(self._view.choices[_number(typed.strip(), len(self._view.choices), "step") - 1].step)
+            return self._take_step(
+                self._view.choices[_parse_number(typed.strip(), len(self._view.choices), "step") - 1].step
+            )
         if "(" in word:
-            return self._take(step_named(self.explorer.protocol, typed.strip()))
+            return self._take_step(parse_step(self.explorer.protocol, typed.strip()))
         word = "properties" if "promises".startswith(word) else word  # the released name
         matches = [word] if word in COMMANDS else [name for name in COMMANDS if name.startswith(word)]
         if len(matches) != 1:
@@ -92,20 +94,20 @@ class Terminal:
 
     # Going somewhere
 
-    def _take(self, step: Step) -> Iterable[Line]:
+    def _take_step(self, step: Step) -> Iterable[Line]:
         undone: tuple[int, ...] = ()
         if self.undone[:1] == (step.number,):  # the same as a redo
             undone = self.undone[1:]
-        return self._go(replace(self.walk, steps=(*self.walk.steps, step.number)), undone)
+        return self._switch_to(replace(self.walk, steps=(*self.walk.steps, step.number)), undone)
 
     def _undo(self, argument: str) -> Iterable[Line]:
-        new_length = len(self.walk.steps) - _number(argument or "1", len(self.walk.steps), "step to undo")
+        new_length = len(self.walk.steps) - _parse_number(argument or "1", len(self.walk.steps), "step to undo")
         undone = (*self.walk.steps[new_length:], *self.undone)
-        return self._go(replace(self.walk, steps=self.walk.steps[:new_length]), undone)
+        return self._switch_to(replace(self.walk, steps=self.walk.steps[:new_length]), undone)
 
     def _redo(self, argument: str) -> Iterable[Line]:
-        count = _number(argument or "1", len(self.undone), "step to redo")
-        return self._go(replace(self.walk, steps=(*self.walk.steps, *self.undone[:count])), self.undone[count:])
+        count = _parse_number(argument or "1", len(self.undone), "step to redo")
+        return self._switch_to(replace(self.walk, steps=(*self.walk.steps, *self.undone[:count])), self.undone[count:])
 
     def _jump(self, argument: str) -> Iterable[Line]:
         stored_walks = self.explorer.ways()
@@ -113,12 +115,12 @@ class Terminal:
             check = f"`{checking(self.explorer.spec)}` stores what it finds"
             what = f"no trace to {argument or 'that'} is stored"
             raise UsageError(what, instead=nearest(argument, stored_walks) if stored_walks else check)
-        return self._go(stored_walks[argument])
+        return self._switch_to(stored_walks[argument])
 
-    def _begin(self, argument: str) -> Iterable[Line]:
-        return self._go(Walk(_number(argument, len(self.explorer.protocol.initial), "initial state") - 1))
+    def _restart(self, argument: str) -> Iterable[Line]:
+        return self._switch_to(Walk(_parse_number(argument, len(self.explorer.protocol.initial), "initial state") - 1))
 
-    def _go(self, walk: Walk, undone: tuple[int, ...] = ()) -> Iterable[Line]:
+    def _switch_to(self, walk: Walk, undone: tuple[int, ...] = ()) -> Iterable[Line]:
         """Go to the end of another walk. The current walk is kept unless the other passes through it."""
         self._view = self.explorer.view(walk)
         old = replace(self.walk, steps=(*self.walk.steps, *self.undone))
@@ -128,18 +130,18 @@ class Terminal:
         self.left = [abandoned_walk for abandoned_walk in self.left if abandoned_walk != new]
         self.walk = walk
         self.undone = undone
-        return self._here()
+        return self._show_state()
 
     # Output
 
     @property
     def _timeline(self) -> Timeline:
-        return without_diagram(self._view.trace, shown_name(self.explorer.spec))
+        return without_diagram(self._view.trace, spec_display_name(self.explorer.spec))
 
-    def _here(self) -> Iterator[Line]:
+    def _show_state(self) -> Iterator[Line]:
         timeline = self._timeline
         last_frame = timeline.frames[-1]
-        yield from _numbered(last_frame.number, last_frame.sentence, self.width, Style.FAINT)
+        yield from _format_numbered(last_frame.number, last_frame.sentence, self.width, Style.FAINT)
         for drawn in last_frame.lanes:
             if drawn.lane.cells is None and (drawn.lane.badges or drawn.lane.facts):
                 yield from wrapped(_facts_text(drawn), self.width, margin=MARGIN)
@@ -147,18 +149,18 @@ class Terminal:
         yield from grid(
             [[faint(change.path), plain(f"{change.before} -> {change.after}")] for change in last_frame.changes], MARGIN
         )
-        yield from self._broken()
+        yield from self._show_violations()
         yield BLANK
-        yield from self._choices()
+        yield from self._show_choices()
 
-    def _broken(self) -> Iterator[Line]:
+    def _show_violations(self) -> Iterator[Line]:
         for reason, invariants in self._view.broken.items():
             yield from wrapped(f"{broken_here(invariants)}:", self.width, Style.BAD, MARGIN)
-            yield from _why(reason, self.width)
+            yield from _format_reason(reason, self.width)
         if self._view.seen_at is not None and not self._view.endless:
             yield from wrapped(as_before(self._view.seen_at), self.width, Style.FAINT, MARGIN)
         for lasso in self._view.endless:
-            yield from wrapped(heading([lasso], shown_name(self.explorer.spec)), self.width, Style.BAD, MARGIN)
+            yield from wrapped(heading([lasso], spec_display_name(self.explorer.spec)), self.width, Style.BAD, MARGIN)
             yield from wrapped(lasso.ending, self.width, Style.FAINT, DEEPER)
         if cause := self._view._cause:
             yield from wrapped(cause.heading, self.width, Style.WARNING, MARGIN)
@@ -166,9 +168,9 @@ class Terminal:
                 text_line for text in cause.texts for text_line in wrapped(text, self.width, Style.FAINT, DEEPER)
             )
 
-    def _choices(self) -> Iterator[Line]:
+    def _show_choices(self) -> Iterator[Line]:
         for number, choice in enumerate(self._view.choices, start=1):
-            yield from _numbered(number, _choice(choice), self.width, Style.GOOD)
+            yield from _format_numbered(number, _describe_choice(choice), self.width, Style.GOOD)
         if not self._view.choices:
             yield line("No step is enabled.", Style.WARNING)
         for choice in self._view.faults:
@@ -178,49 +180,51 @@ class Terminal:
             text = f"This is initial state {self.walk.start + 1} of {initial:,}; begin N takes another."
             yield from wrapped(text, self.width, Style.FAINT)
 
-    def _obstacles(self, argument: str) -> Iterator[Line]:
+    def _show_disabled_steps(self, argument: str) -> Iterator[Line]:
         """For each action, the step that is nearest to being enabled; for a named action, all steps."""
         actions = {action_view.action.name: action_view.obstacles for action_view in self._view.actions}
         if argument and argument not in actions:
             raise UsageError(f"there is no action {argument!r}", instead=nearest(argument, actions))
         for name, obstacles in actions.items():
             if obstacles and not argument:
-                yield from _entry(name, _values(self._reason(obstacles[0].text)), self.width)
+                yield from _format_entry(
+                    name, _describe_values(self._explain_disabled_step(obstacles[0].text)), self.width
+                )
         for obstacle in actions.get(argument, ()):
             yield from wrapped(obstacle.text, self.width)
-            yield from _why(self._reason(obstacle.text), self.width)
+            yield from _format_reason(self._explain_disabled_step(obstacle.text), self.width)
 
-    def _reason(self, step: str) -> Reason:
+    def _explain_disabled_step(self, step: str) -> Reason:
         protocol = self.explorer.protocol
-        return obstacle_as_written(protocol, step_named(protocol, step), self._view.trace.states[-1])
+        return explain_guard_as_written(protocol, parse_step(protocol, step), self._view.trace.states[-1])
 
-    def _properties(self, _argument: str) -> Iterable[Line]:
-        rows = [(_invariant(status), status.predicate.name, "broken") for status in self._view.invariants]
-        rows += [(_progress(status), status.predicate.name, "broken") for status in self._view.progress]
-        rows += [(_witness(status), status.predicate.name, "reached") for status in self._view.witnesses]
+    def _show_properties(self, _argument: str) -> Iterable[Line]:
+        rows = [(_label_invariant(status), status.predicate.name, "broken") for status in self._view.invariants]
+        rows += [(_label_liveness(status), status.predicate.name, "broken") for status in self._view.progress]
+        rows += [(_label_witness(status), status.predicate.name, "reached") for status in self._view.witnesses]
         lengths = {name: steps_text(len(walk.steps)) for name, walk in self.explorer.ways().items()}
         jumps = {name: f"jump {name}: {goal} after {lengths[name]}" for _, name, goal in rows if name in lengths}
         return grid([[state, plain(name), faint(jumps.get(name, ""))] for state, name, _ in rows], "")
 
-    def _steps(self, _argument: str) -> Iterator[Line]:
+    def _show_steps(self, _argument: str) -> Iterator[Line]:
         for number, sentence in enumerate(self._view.trace.sentences(), start=1):
-            yield from _numbered(number, sentence, self.width, Style.FAINT)
+            yield from _format_numbered(number, sentence, self.width, Style.FAINT)
         if self.undone:
             yield line(f"redo takes {steps_text(len(self.undone))} more.", Style.FAINT)
 
-    def _walks(self, argument: str) -> Iterable[Line]:
+    def _list_or_resume_walk(self, argument: str) -> Iterable[Line]:
         if argument:
-            return self._go(self.left[_number(argument, len(self.left), "walk") - 1])
-        return self._others()
+            return self._switch_to(self.left[_parse_number(argument, len(self.left), "walk") - 1])
+        return self._show_abandoned_walks()
 
-    def _others(self) -> Iterator[Line]:
+    def _show_abandoned_walks(self) -> Iterator[Line]:
         for number, walk in enumerate(self.left, start=1):
             text = f"{steps_text(len(walk.steps))}; the last: {self.explorer.trace_of(walk).sentences()[-1]}"
-            yield from _numbered(number, text, self.width, Style.GOOD)
+            yield from _format_numbered(number, text, self.width, Style.GOOD)
         if not self.left:
             yield line("There are no other branches yet: undo, then take a different step.")
 
-    def _variables(self, _argument: str) -> Iterable[Line]:
+    def _show_variables(self, _argument: str) -> Iterable[Line]:
         return grid([[faint(path), plain(value)] for path, value in self._timeline.frames[-1].values], "")
 
     def _save(self, argument: str) -> Iterable[Line]:
@@ -239,7 +243,7 @@ class Terminal:
         rows = [[faint(name), plain(value)] for name, value in self._timeline.frames[-1].values if path.match(name)]
         return grid(rows, "") if rows else [line(self.explorer.value(self.walk, argument))]
 
-    def _scenario(self, argument: str) -> Iterable[Line]:
+    def _show_as_scenario(self, argument: str) -> Iterable[Line]:
         if not re.fullmatch(r"[\w-]*", argument, re.ASCII):
             raise UsageError(f"{argument!r} cannot name a scenario", instead="Use only letters, digits, _ and -")
         steps = (f'  "{step_text(self.explorer.protocol, step)}",' for step in self._view.trace.steps)
@@ -273,15 +277,15 @@ class Command:
 COMMANDS: Final = {
     "undo": Command("[N]", "go back one step, or N steps", Terminal._undo),
     "redo": Command("[N]", "repeat steps that were undone", Terminal._redo),
-    "why": Command("[ACTION]", "list disabled steps and their failing guards", Terminal._obstacles),
-    "properties": Command("", "show properties, witnesses and jump targets", Terminal._properties),
+    "why": Command("[ACTION]", "list disabled steps and their failing guards", Terminal._show_disabled_steps),
+    "properties": Command("", "show properties, witnesses and jump targets", Terminal._show_properties),
     "jump": Command("NAME", "load a stored counterexample", Terminal._jump),
-    "steps": Command("", "print the trace so far", Terminal._steps),
-    "walks": Command("[N]", "list abandoned branches, or return to one", Terminal._walks),
-    "begin": Command("N", "start again, in another initial state", Terminal._begin),
-    "state": Command("", "every variable with its value", Terminal._variables),
+    "steps": Command("", "print the trace so far", Terminal._show_steps),
+    "walks": Command("[N]", "list abandoned branches, or return to one", Terminal._list_or_resume_walk),
+    "begin": Command("N", "start again, in another initial state", Terminal._restart),
+    "state": Command("", "every variable with its value", Terminal._show_variables),
     "eval": Command("EXPR", "the value of an expression over state", Terminal._evaluate),
-    "scenario": Command("[NAME]", "print the trace as a scenario for the spec", Terminal._scenario),
+    "scenario": Command("[NAME]", "print the trace as a scenario for the spec", Terminal._show_as_scenario),
     "save": Command("FILE", "save the trace for explain, replay and explore", Terminal._save),
     "help": Command("", "show this help", Terminal._help),
     "quit": Command("", "exit (or Ctrl-D)", Terminal._quit),
@@ -308,20 +312,20 @@ def converse(terminal: Terminal, typed: Iterable[str], show: Callable[[Iterable[
 # Parts of the output
 
 
-def _number(text: str, most: int, noun: str) -> int:
+def _parse_number(text: str, maximum: int, noun: str) -> int:
     """Parse a number from 1 to `maximum`. Raise `UsageError` for anything else."""
-    if text.isdecimal() and 1 <= int(text) <= most:
+    if text.isdecimal() and 1 <= int(text) <= maximum:
         return int(text)
-    raise UsageError(f"{text!r} is not a valid {noun}", instead=f"Choose from 1 to {most}" if most else "")
+    raise UsageError(f"{text!r} is not a valid {noun}", instead=f"Choose from 1 to {maximum}" if maximum else "")
 
 
-def _numbered(number: int, text: str, width: int, style: Style) -> Iterator[Line]:
+def _format_numbered(number: int, text: str, width: int, style: Style) -> Iterator[Line]:
     head, *rest = wrapped(text, width, margin="    ")
     yield Line(((f"{number:2}  ", style), *head.pieces[1:]))
     yield from rest
 
 
-def _entry(name: str, text: str, width: int) -> Iterator[Line]:
+def _format_entry(name: str, text: str, width: int) -> Iterator[Line]:
     """`write: …`, with further lines behind a margin."""
     head, *rest = wrap(f"{name}: {text}", width - len(MARGIN))
     yield Line(((name, Style.HEADING), plain(head.removeprefix(name))))
@@ -336,31 +340,31 @@ def _facts_text(drawn: DrawnLane) -> str:
     return f"{lane.name}  {', '.join(parts)}"
 
 
-def _choice(choice: Choice) -> str:
+def _describe_choice(choice: Choice) -> str:
     verbs = (("violates", choice.breaks), ("reaches", choice.reaches))
     effects = ", ".join(f"{verb} {listed(names)}" for verb, names in verbs if names)
     return f"{choice.sentence} ({effects})" if effects else choice.sentence
 
 
-def _invariant(standing: Standing) -> Piece:
+def _label_invariant(standing: Standing) -> Piece:
     return ("holds", Style.GOOD) if standing.is_true else ("violated", Style.BAD)
 
 
-def _progress(standing: Standing) -> Piece:
+def _label_liveness(standing: Standing) -> Piece:
     return ("not pending", Style.GOOD) if standing.is_true else ("pending", Style.WARNING)
 
 
-def _witness(standing: Standing) -> Piece:
+def _label_witness(standing: Standing) -> Piece:
     return faint("not reached") if standing.since is None else ("reached", Style.GOOD)
 
 
-def _values(reason: Reason) -> str:
+def _describe_values(reason: Reason) -> str:
     """The obstacle: the comparison that is false, or else the values that the condition reads."""
     return reason.comparison or ", ".join(f"{reading.path} = {reading.value}" for reading in reason.readings)
 
 
-def _why(reason: Reason, width: int) -> Iterator[Line]:
+def _format_reason(reason: Reason, width: int) -> Iterator[Line]:
     bindings = f"fails for {reason.bindings_text}" if reason.bindings else ""
     condition = f"{reason.condition} in {reason.where}" if reason.where else ""
-    for text in (bindings, condition, _values(reason)):
+    for text in (bindings, condition, _describe_values(reason)):
         yield from wrapped(text, width, Style.FAINT, DEEPER)

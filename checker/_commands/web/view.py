@@ -131,14 +131,14 @@ def view_of(trace: Trace) -> View:
     """The view of a walk's last state."""
     protocol = trace.protocol
     memos = [Memo() for _ in trace.states]
-    invariants = tuple(_standing(trace, invariant, memos, wanted=False) for invariant in protocol.invariants)
-    witnesses = tuple(_standing(trace, witness, memos, wanted=True) for witness in protocol.witnesses)
+    invariants = tuple(_compute_status(trace, invariant, memos, wanted=False) for invariant in protocol.invariants)
+    witnesses = tuple(_compute_status(trace, witness, memos, wanted=True) for witness in protocol.witnesses)
     holding = [
         status.predicate for status in invariants if status.is_true or isinstance(status.predicate, StepInvariant)
     ]
     unreached = [status.predicate for status in witnesses if status.since is None]
-    inspector = _Here(protocol, trace.states[-1], memos[-1], holding, unreached)
-    progress = tuple(_awaited(trace, liveness) for liveness in protocol.progress)
+    inspector = _StateInspector(protocol, trace.states[-1], memos[-1], holding, unreached)
+    progress = tuple(_compute_liveness_status(trace, liveness) for liveness in protocol.progress)
     return View(trace, tuple(inspector.actions()), invariants, witnesses, progress, tuple(lassos(trace)))
 
 
@@ -155,7 +155,7 @@ def lassos(trace: Trace) -> Iterator[Trace]:
         loop_starts: Sequence[int | None] = []
         if liveness.wants_fairness:
             loop_starts = loops
-        elif _is_over(protocol, states[-1]):
+        elif _is_terminal(protocol, states[-1]):
             loop_starts = [None]
         for loop in [
             start
@@ -169,13 +169,13 @@ def lassos(trace: Trace) -> Iterator[Trace]:
                 yield stuck
 
 
-def _is_over(protocol: Protocol, state: State) -> bool:
+def _is_terminal(protocol: Protocol, state: State) -> bool:
     return not any(changes(protocol, step, state) for step in protocol.steps)
 
 
-def _awaited(trace: Trace, liveness: LivenessProperty) -> Standing:
+def _compute_liveness_status(trace: Trace, liveness: LivenessProperty) -> Standing:
     if liveness.further:
-        waits = [_awaited(trace, conjunct).since for conjunct in liveness.conjuncts]
+        waits = [_compute_liveness_status(trace, conjunct).since for conjunct in liveness.conjuncts]
         earliest = min((since for since in waits if since is not None), default=None)
         return Standing(liveness, earliest is None, earliest)
     since = None
@@ -187,7 +187,7 @@ def _awaited(trace: Trace, liveness: LivenessProperty) -> Standing:
     return Standing(liveness, since is None, since)
 
 
-def _standing(trace: Trace, predicate: Predicate, memos: list[Memo], wanted: bool) -> Standing:
+def _compute_status(trace: Trace, predicate: Predicate, memos: list[Memo], wanted: bool) -> Standing:
     """Find where a predicate first has the value `wanted`, which is False for an invariant and True for a witness."""
     predecessors = (None, *trace.states[:-1])
     truths = [holds_on_arrival(predicate, *arrival) for arrival in zip(predecessors, trace.states, memos, strict=True)]
@@ -198,31 +198,31 @@ def _standing(trace: Trace, predicate: Predicate, memos: list[Memo], wanted: boo
 
 
 @dataclass(frozen=True, slots=True)
-class _Here:
+class _StateInspector:
     """A state, with the invariants that hold in it and the witnesses that are still to be reached."""
 
     protocol: Protocol
     state: State
     memo: Memo
-    kept: list[Predicate]
-    missing: list[Predicate]
+    holding_invariants: list[Predicate]
+    unreached_witnesses: list[Predicate]
 
     def actions(self) -> Iterator[ActionHere]:
         enabled_choices: dict[str, list[Choice]] = {action.name: [] for action in self.protocol.actions}
         disabled_steps: dict[str, list[Step]] = {action.name: [] for action in self.protocol.actions}
         for step in self.protocol.steps:
             if enabled(step, self.state, self.memo):
-                enabled_choices[step.action].append(self._choice(step))
+                enabled_choices[step.action].append(self._preview_step(step))
             else:
                 disabled_steps[step.action].append(step)
         for action in self.protocol.actions:
             blocked = disabled_steps[action.name]
-            nearest = sorted(blocked, key=self._met, reverse=True)[:MOST_OBSTACLES]
+            nearest = sorted(blocked, key=self._count_true_guards, reverse=True)[:MOST_OBSTACLES]
             yield ActionHere(
-                action, tuple(enabled_choices[action.name]), len(blocked), tuple(map(self._obstacle, nearest))
+                action, tuple(enabled_choices[action.name]), len(blocked), tuple(map(self._explain_disabled, nearest))
             )
 
-    def _choice(self, step: Step) -> Choice:
+    def _preview_step(self, step: Step) -> Choice:
         text = step_text(self.protocol, step)
         try:
             after = apply(self.protocol, step, self.state, self.memo)
@@ -234,15 +234,19 @@ class _Here:
             text,
             sentence(self.protocol, step, self.state, after),
             breaks=tuple(
-                predicate.name for predicate in self.kept if not holds_on_arrival(predicate, self.state, after, memo)
+                predicate.name
+                for predicate in self.holding_invariants
+                if not holds_on_arrival(predicate, self.state, after, memo)
             ),
-            reaches=tuple(predicate.name for predicate in self.missing if evaluate(predicate.expr, after, memo)),
+            reaches=tuple(
+                predicate.name for predicate in self.unreached_witnesses if evaluate(predicate.expr, after, memo)
+            ),
         )
 
-    def _met(self, step: Step) -> int:
+    def _count_true_guards(self, step: Step) -> int:
         """How many conditions are met before the first that is not."""
         truths = [evaluate(condition.expr, self.state, self.memo) for condition in step.guard]
         return truths.index(0)
 
-    def _obstacle(self, step: Step) -> Obstacle:
+    def _explain_disabled(self, step: Step) -> Obstacle:
         return Obstacle(step_text(self.protocol, step), obstacle(self.protocol, step, self.state))

@@ -21,12 +21,12 @@ _RELATIONS: Final = {"==": "eq", "!=": "ne", "<": "{}lt", "<=": "{}le", ">": "{}
 def constant(kind: ir.Type, value: int) -> ir.Constant:
     """Return an integer constant. For a vector type, every lane has the value."""
     if isinstance(kind, ir.VectorType):
-        return _constant(kind.element.width, kind.count, value)
-    return _constant(kind.width, 0, value)
+        return _make_constant(kind.element.width, kind.count, value)
+    return _make_constant(kind.width, 0, value)
 
 
 @lru_cache(maxsize=2**12)
-def _constant(bits: int, lanes: int, value: int) -> ir.Constant:
+def _make_constant(bits: int, lanes: int, value: int) -> ir.Constant:
     """Return an integer that is `bits` wide, or a vector of equal integers if `lanes` is not 0."""
     ir_type = ir.IntType(bits)
     if not lanes:
@@ -41,8 +41,8 @@ class _Instruction:
 
     __slots__ = ("_reference", "_text", "type")
 
-    def __init__(self, kind: ir.Type, reference: str, text: str) -> None:
-        self.type = kind
+    def __init__(self, ir_type: ir.Type, reference: str, text: str) -> None:
+        self.type = ir_type
         self._reference = reference
         self._text = text
 
@@ -53,42 +53,42 @@ class _Instruction:
         return f"{self._reference} = {self._text}"
 
 
-def _binary(operation: str) -> Callable[..., ir.Value]:
+def _make_binary_method(operation: str) -> Callable[..., ir.Value]:
     """Make the method for an operation on two values of one type, such as `add`."""
 
     def write(self: Builder, left: ir.Value, right: ir.Value, flags: Sequence[str] = ()) -> ir.Value:
         operands = f"{left.type} {left.get_reference()}, {right.get_reference()}"
-        return self._pure(left.type, " ".join((operation, *flags, operands)))
+        return self._append_pure(left.type, " ".join((operation, *flags, operands)))
 
     return write
 
 
-def _comparison(sign: str) -> Callable[..., ir.Value]:
+def _make_comparison_method(sign: str) -> Callable[..., ir.Value]:
     """Make the method that compares signed (`s`) or unsigned (`u`) numbers."""
     llvm_names = {relation: name.format(sign) for relation, name in _RELATIONS.items()}
 
     def write(self: Builder, relation: str, left: ir.Value, right: ir.Value) -> ir.Value:
-        ir_type = _bits(left.type.count) if isinstance(left.type, ir.VectorType) else _BIT
-        return self._pure(
+        ir_type = _bit_vector_type(left.type.count) if isinstance(left.type, ir.VectorType) else _BIT
+        return self._append_pure(
             ir_type, f"icmp {llvm_names[relation]} {left.type} {left.get_reference()}, {right.get_reference()}"
         )
 
     return write
 
 
-def _conversion(operation: str) -> Callable[..., ir.Value]:
+def _make_conversion_method(operation: str) -> Callable[..., ir.Value]:
     """Make the method that narrows (`trunc`) or widens (`zext`) a number."""
 
-    def write(self: Builder, value: ir.Value, kind: ir.Type) -> ir.Value:
-        if value.type == kind:
+    def write(self: Builder, value: ir.Value, ir_type: ir.Type) -> ir.Value:
+        if value.type == ir_type:
             return value
-        return self._pure(kind, f"{operation} {value.type} {value.get_reference()} to {kind}")
+        return self._append_pure(ir_type, f"{operation} {value.type} {value.get_reference()} to {ir_type}")
 
     return write
 
 
 @cache
-def _bits(lanes: int) -> ir.VectorType:
+def _bit_vector_type(lanes: int) -> ir.VectorType:
     """Return the result type of a comparison of two vectors, which has a bit for each lane."""
     return ir.VectorType(_BIT, lanes)
 
@@ -98,20 +98,20 @@ class Builder(ir.IRBuilder):  # type: ignore[misc]  # llvmlite has no annotation
 
     def __init__(self, block: ir.Block) -> None:
         super().__init__(block)
-        self._written: dict[tuple[ir.Block, str], _Instruction] = {}
+        self._pure_instructions: dict[tuple[ir.Block, str], _Instruction] = {}
 
-    add = _binary("add")
-    sub = _binary("sub")
-    mul = _binary("mul")
-    and_ = _binary("and")
-    or_ = _binary("or")
-    xor = _binary("xor")
-    shl = _binary("shl")
-    lshr = _binary("lshr")
-    icmp_signed = _comparison("s")
-    icmp_unsigned = _comparison("u")
-    trunc = _conversion("trunc")
-    zext = _conversion("zext")
+    add = _make_binary_method("add")
+    sub = _make_binary_method("sub")
+    mul = _make_binary_method("mul")
+    and_ = _make_binary_method("and")
+    or_ = _make_binary_method("or")
+    xor = _make_binary_method("xor")
+    shl = _make_binary_method("shl")
+    lshr = _make_binary_method("lshr")
+    icmp_signed = _make_comparison_method("s")
+    icmp_unsigned = _make_comparison_method("u")
+    trunc = _make_conversion_method("trunc")
+    zext = _make_conversion_method("zext")
 
     def not_(self, value: ir.Value) -> ir.Value:
         return self.xor(value, constant(value.type, -1))
@@ -129,14 +129,16 @@ class Builder(ir.IRBuilder):  # type: ignore[misc]  # llvmlite has no annotation
     def select(self, condition: ir.Value, then: ir.Value, otherwise: ir.Value) -> ir.Value:
         ir_type = then.type
         operands = f"{ir_type} {then.get_reference()}, {ir_type} {otherwise.get_reference()}"
-        return self._pure(ir_type, f"select {condition.type} {condition.get_reference()}, {operands}")
+        return self._append_pure(ir_type, f"select {condition.type} {condition.get_reference()}, {operands}")
 
-    def _pure(self, kind: ir.Type, text: str) -> ir.Value:
+    def _append_pure(self, ir_type: ir.Type, text: str) -> ir.Value:
         """Append an instruction without side effects, unless this block already has the same one."""
         key = self._block, text
-        instruction = self._written.get(key)
+        instruction = self._pure_instructions.get(key)
         if instruction is None:
-            instruction = self._written[key] = _Instruction(kind, f"%v{len(self._written)}", text)
+            instruction = self._pure_instructions[key] = _Instruction(
+                ir_type, f"%v{len(self._pure_instructions)}", text
+            )
             self._insert(instruction)
         return instruction
 

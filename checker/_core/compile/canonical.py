@@ -46,7 +46,7 @@ NAME = "canonical"
 
 # Odd numbers without a pattern (fractional digits of the square roots of 2, 3, 5, 7 and 11). A key of several words is
 # hashed by multiplying each word by a factor, and adding the products.
-_MIX = (0x6A09E667F3BCC909, 0xBB67AE8584CAA73B, 0x3C6EF372FE94F82B, 0xA54FF53A5F1D36F1, 0x510E527FADE682D1)
+_HASH_FACTORS = (0x6A09E667F3BCC909, 0xBB67AE8584CAA73B, 0x3C6EF372FE94F82B, 0xA54FF53A5F1D36F1, 0x510E527FADE682D1)
 
 
 def emit_canonical(module: ir.Module, orbits: Orbits) -> None:
@@ -56,24 +56,26 @@ def emit_canonical(module: ir.Module, orbits: Orbits) -> None:
 
 def emit_representative(module: ir.Module, packing: Packing, orbits: Orbits | None, rewrites: Sequence[Step]) -> None:
     """Add `canonical` for a protocol that may be reduced: it applies the `rewrites` first, and may have no symmetry."""
-    builder, state, out = _begin(module, NAME)
+    builder, state, out = _begin_function(module, NAME)
     words = emit_rewrites(builder, packing, load_words(builder, state, packing.words), rewrites)
     if orbits is None:
         store_words(builder, out, words)
         builder.ret_void()
     else:
-        _arrange(builder, orbits, words, out)
+        _emit_canonical_form(builder, orbits, words, out)
 
 
-def emit_many(module: ir.Module, packing: Packing, orbits: Orbits | None, rewrites: Sequence[Step]) -> None:
+def emit_canonical_many_simd(
+    module: ir.Module, packing: Packing, orbits: Orbits | None, rewrites: Sequence[Step]
+) -> None:
     """Add `canonical_many` as vector code, after `emit_representative`."""
-    function = _declare_many(module)
+    function = _declare_canonical_many(module)
     word_count = packing.words
     # The scalar function that finishes a state whose order is still open.
     break_ties = module.get_global(NAME)
     if orbits is not None and rewrites:  # `canonical` would apply them a second time
-        builder, state, out = _begin(module, "untie")
-        _arrange(builder, orbits, load_words(builder, state, word_count), out)
+        builder, state, out = _begin_function(module, "untie")
+        _emit_canonical_form(builder, orbits, load_words(builder, state, word_count), out)
         break_ties = builder.function
 
     def emit_body(builder: ir.IRBuilder, index: ir.Value) -> None:
@@ -82,10 +84,10 @@ def emit_many(module: ir.Module, packing: Packing, orbits: Orbits | None, rewrit
         if orbits is None:
             store_lanes(builder, states, words)
             return
-        words, ties = _sorted(builder, orbits, words)
+        words, ties = _emit_sort_by_key(builder, orbits, words)
         store_lanes(builder, states, words)
         swaps = [swap for sorting in orbits.sortings for swap in sorting.swaps]
-        with each_lane(builder, _still_open(builder, words, swaps, ties)) as lane:
+        with each_lane(builder, _emit_unresolved_lanes(builder, words, swaps, ties)) as lane:
             # The last vector may have lanes beyond the count.
             is_in_range = builder.icmp_unsigned("<", builder.add(index, lane), function.args[1])
             with builder.if_then(is_in_range):
@@ -95,7 +97,7 @@ def emit_many(module: ir.Module, packing: Packing, orbits: Orbits | None, rewrit
     loop(function, VECTOR_LANES, emit_body)
 
 
-def _still_open(
+def _emit_unresolved_lanes(
     builder: ir.IRBuilder, words: Sequence[ir.Value], swaps: Sequence[Swap], ties: Sequence[ir.Value]
 ) -> ir.Value:
     """Return the lanes in which a swap of tied neighbours changes the state. Skip a swap that ties in no lane."""
@@ -111,9 +113,9 @@ def _still_open(
     return reduce(builder.or_, open_lanes)
 
 
-def emit_one_by_one(module: ir.Module, packing: Packing) -> None:
+def emit_canonical_many_scalar(module: ir.Module, packing: Packing) -> None:
     """Add `canonical_many` as a loop over `canonical`, which takes no time to compile."""
-    function = _declare_many(module)
+    function = _declare_canonical_many(module)
 
     def emit_body(builder: ir.IRBuilder, index: ir.Value) -> None:
         state = state_at(builder, function.args[0], index, packing.words)
@@ -122,24 +124,26 @@ def emit_one_by_one(module: ir.Module, packing: Packing) -> None:
     loop(function, 1, emit_body)
 
 
-def _declare_many(module: ir.Module) -> ir.Function:
+def _declare_canonical_many(module: ir.Module) -> ir.Function:
     return ir.Function(module, ir.FunctionType(ir.VoidType(), [ir.PointerType(), WORD]), CANONICAL_MANY)
 
 
-def _begin(module: ir.Module, name: str) -> tuple[ir.IRBuilder, ir.Value, ir.Value]:
+def _begin_function(module: ir.Module, name: str) -> tuple[ir.IRBuilder, ir.Value, ir.Value]:
     """Start a function that takes a state and an output address. Return its builder and these two arguments."""
     function = ir.Function(module, ir.FunctionType(ir.VoidType(), [ir.PointerType()] * 2), name)
     state, out = function.args
     return Builder(function.append_basic_block("entry")), state, out
 
 
-def _arrange(builder: ir.IRBuilder, orbits: Orbits, words: list[ir.Value], out: ir.Value) -> None:
+def _emit_canonical_form(builder: ir.IRBuilder, orbits: Orbits, words: list[ir.Value], out: ir.Value) -> None:
     """Emit steps 1 to 3, and write the result to `out`."""
-    words, ties = _sorted(builder, orbits, words)
+    words, ties = _emit_sort_by_key(builder, orbits, words)
     Arrangements(SwapWriter(builder), orbits.sortings, words).emit(ties, out)
 
 
-def _sorted(builder: ir.IRBuilder, orbits: Orbits, words: list[ir.Value]) -> tuple[list[ir.Value], list[ir.Value]]:
+def _emit_sort_by_key(
+    builder: ir.IRBuilder, orbits: Orbits, words: list[ir.Value]
+) -> tuple[list[ir.Value], list[ir.Value]]:
     """Emit steps 1 and 2. Return the words of the sorted state, and for each swap whether its members' keys tie."""
     ties: list[ir.Value] = []
     # All keys are computed before any swap, since they read the unsorted state.
@@ -162,48 +166,52 @@ class KeyWriter:
 
     def key(self, parts: Sequence[KeyWord]) -> ir.Value:
         """Emit one member's key. A key of several words is hashed to a single word."""
-        values = [self._key_word(part) for part in parts]
+        values = [self._emit_key_word(part) for part in parts]
         if not values:
-            return self._word(0)
+            return self._word_constant(0)
         if len(values) == 1:
             return values[0]
         products = []
         for i, value in enumerate(values):
-            factor = _MIX[i % len(_MIX)] + 2 * i  # odd, and different for each word
-            products.append(self.builder.mul(value, self._word(factor)))
+            factor = _HASH_FACTORS[i % len(_HASH_FACTORS)] + 2 * i  # odd, and different for each word
+            products.append(self.builder.mul(value, self._word_constant(factor)))
         return reduce(self.builder.add, products)
 
-    def _word(self, value: int) -> ir.Value:
+    def _word_constant(self, value: int) -> ir.Value:
         return constant(self.words[0].type, value)
 
-    def _key_word(self, part: KeyWord) -> ir.Value:
+    def _emit_key_word(self, part: KeyWord) -> ir.Value:
         """Emit one word of a key, from bits that are copied from the state and from counts of set bits."""
         builder = self.builder
         copied_bits = [
-            builder.and_(move(builder, self._source(bit_field.source), bit_field.distance), self._word(bit_field.mask))
+            builder.and_(
+                move(builder, self._get_source_word(bit_field.source), bit_field.distance),
+                self._word_constant(bit_field.mask),
+            )
             for bit_field in part.gathered
         ]
-        counted = [move(builder, self._count(counted), counted.shift) for counted in part.counted]
+        counted = [move(builder, self._emit_bit_count(counted), counted.shift) for counted in part.counted]
         return reduce(builder.or_, [*copied_bits, *counted])
 
-    def _count(self, counted: Counted) -> ir.Value:
+    def _emit_bit_count(self, counted: Counted) -> ir.Value:
         builder = self.builder
         bit_counts = (
-            builder.ctpop(builder.and_(self._source(source), self._word(mask))) for source, mask in counted.sources
+            builder.ctpop(builder.and_(self._get_source_word(source), self._word_constant(mask)))
+            for source, mask in counted.sources
         )
         return reduce(builder.add, bit_counts)
 
-    def _source(self, source: Source) -> ir.Value:
+    def _get_source_word(self, source: Source) -> ir.Value:
         """Return the word that a part of a key reads. That is a word of the state, or a mask from
         `_emit_naming_mask`.
         """
         if not isinstance(source, Naming):
             return self.words[source]
         if source not in self._namings:
-            self._namings[source] = self._naming(source)
+            self._namings[source] = self._emit_naming_mask(source)
         return self._namings[source]
 
-    def _naming(self, naming: Naming) -> ir.Value:
+    def _emit_naming_mask(self, naming: Naming) -> ir.Value:
         """Emit a word in which the lowest bit of each field is set if that field names the member, as in `leader ==
         A`.
         """
@@ -215,5 +223,5 @@ class KeyWriter:
         state_word = self.words[naming.word]
         differing_masks = [differing(self.builder, state_word, field, naming.member) for field in fields]
         return self.builder.xor(
-            reduce(self.builder.or_, differing_masks), self._word(sum(field.lowest for field in fields))
+            reduce(self.builder.or_, differing_masks), self._word_constant(sum(field.lowest for field in fields))
         )

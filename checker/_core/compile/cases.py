@@ -13,20 +13,20 @@ from dataclasses import dataclass
 from typing import Final, TypeAlias
 
 from tidegauge.model.language import expr as ex
-from tidegauge.model.language._internal.step_invariants import rebuilt
+from tidegauge.model.language._internal.step_invariants import rebuild_node
 from tidegauge.model.language.expr import Expr, Op
 
 #: Pairs of a cell's number and its new value.
 Updates: TypeAlias = Sequence[tuple[int, Expr]]
 
 #: With fewer updates that test the index, a branch costs more than it saves.
-_FEWEST: Final = 8
+_MIN_TESTING_UPDATES: Final = 8
 #: Each case is rebuilt from all updates, so the time to compile grows with the square of this.
-_MOST_CASES: Final = 8
+_MAX_CASES: Final = 8
 
 
 @dataclass(frozen=True, slots=True)
-class Split:
+class CaseSplit:
     """A step's updates, divided into the `common` updates and the `cases` for each value of the `index`."""
 
     index: Expr
@@ -34,11 +34,11 @@ class Split:
     cases: dict[int, Updates]
 
 
-def split(updates: Updates) -> Split | None:
+def split(updates: Updates) -> CaseSplit | None:
     """Split the updates by the index that most of them test. Return None if that would not pay."""
-    test_counts = Counter(index for _, value in updates for index in dict.fromkeys(_indexes(value)))
+    test_counts = Counter(index for _, value in updates for index in dict.fromkeys(_iter_tested_indexes(value)))
     index, test_count = max(test_counts.items(), key=lambda index_and_count: index_and_count[1], default=(ex.TRUE, 0))
-    if test_count < _FEWEST or index.high - index.low >= _MOST_CASES:
+    if test_count < _MIN_TESTING_UPDATES or index.high - index.low >= _MAX_CASES:
         return None
     dependent_nodes = {index: None}  # an ordered set, in which each node follows its arguments
     for node in ex.walk(value for _, value in updates):
@@ -49,16 +49,16 @@ def split(updates: Updates) -> Split | None:
     for index_value in range(index.low, index.high + 1):
         simplified = {index: ex.constant(index_value, index.sort)}
         for node in list(dependent_nodes)[1:]:
-            simplified[node] = rebuilt(node, tuple(simplified.get(arg, arg) for arg in node.args))
+            simplified[node] = rebuild_node(node, tuple(simplified.get(arg, arg) for arg in node.args))
         cases[index_value] = [(cell, simplified[value]) for cell, value in updates if value in simplified]
-    return Split(index, [(cell, value) for cell, value in updates if value not in dependent_nodes], cases)
+    return CaseSplit(index, [(cell, value) for cell, value in updates if value not in dependent_nodes], cases)
 
 
-def _indexes(value: Expr) -> Iterator[Expr]:
+def _iter_tested_indexes(value: Expr) -> Iterator[Expr]:
     """Yield the subexpressions that the outermost conditions of `value` compare with a constant."""
     if value.op is Op.EQUAL and value.args[1].is_constant:
         yield value.args[0]
     elif value.op in (Op.IF, Op.NOT, Op.AND, Op.OR):
         for condition in value.args[:1] if value.op is Op.IF else value.args:  # an IF's branches are no conditions
             if condition.op in (Op.EQUAL, Op.NOT):
-                yield from _indexes(condition)
+                yield from _iter_tested_indexes(condition)

@@ -71,20 +71,20 @@ class Conjunction:
     def add(self, test: Test) -> None:
         match test:
             case Bits():
-                _merge(self.bits, test)
+                _merge_or_append(self.bits, test)
             case Copies():
-                _merge(self.copies, test)
+                _merge_or_append(self.copies, test)
             case Expr():
                 self.others.append(test)
 
 
-def _merge(known: list[_Mergeable], new_test: _Mergeable) -> None:
+def _merge_or_append(tests: list[_Mergeable], new_test: _Mergeable) -> None:
     """Merge the new test into the first test that it fits, or else append it."""
-    for index, old_test in enumerate(known):
+    for index, old_test in enumerate(tests):
         if old_test.fits(new_test):
-            known[index] = old_test | new_test
+            tests[index] = old_test | new_test
             return
-    known.append(new_test)
+    tests.append(new_test)
 
 
 def conjunction_of(conjuncts: Iterable[Expr], packing: Packing) -> Conjunction:
@@ -115,21 +115,21 @@ def test_of(expr: Expr, packing: Packing) -> Test:
             position = packing.positions[expr.value]
             return Bits(position.word, position.mask, position.mask)
         case Op.NOT:
-            return _opposite(test_of(expr.args[0], packing), expr)
+            return _negate_bit_test(test_of(expr.args[0], packing), expr)
         case Op.EQUAL if expr.args[0].op is Op.READ:
-            return _equal(expr, packing)
+            return _convert_equality(expr, packing)
         case _:
             return expr
 
 
-def _opposite(test: Test, fallback: Expr) -> Test:
+def _negate_bit_test(test: Test, fallback: Expr) -> Test:
     """Return the negation of a test of a single bit. For any other test, return the fallback."""
     if isinstance(test, Bits) and test.mask.bit_count() == 1:
         return Bits(test.word, test.mask, test.mask ^ test.bits)
     return fallback
 
 
-def _equal(expr: Expr, packing: Packing) -> Test:
+def _convert_equality(expr: Expr, packing: Packing) -> Test:
     """Return the test that a cell equals a constant, or a cell with the same encoding. Otherwise return `expr`."""
     left, right = expr.args
     position = packing.positions[left.value]

@@ -73,7 +73,7 @@ def compile_coverage(
         for component, component_swaps in enumerate(swaps)
     ]
     all_names = list(chain(*names))
-    ir_text = _source(packing, guards, dict(zip(all_names, chain(*swaps), strict=True)))
+    ir_text = _build_ir(packing, guards, dict(zip(all_names, chain(*swaps), strict=True)))
     # The code sees every permutation of each stored state.
     permuted_states = (
         None if stored is None else stored * prod(factorial(len(component_swaps) + 1) for component_swaps in swaps)
@@ -84,9 +84,9 @@ def compile_coverage(
     return NativeCoverage(packing.words, loaded.addresses[NAME], addresses, time.perf_counter() - start_time, loaded)
 
 
-def _source(packing: Packing, guards: Sequence[ActionGuards], swaps: dict[str, Swap]) -> str:
+def _build_ir(packing: Packing, guards: Sequence[ActionGuards], swaps: dict[str, Swap]) -> str:
     module = ir.Module("coverage")
-    _emit_count(module, packing, guards)
+    _emit_coverage_function(module, packing, guards)
     for name, swap in swaps.items():
         _emit_swap(module, name, swap, packing.words)
     return str(module)
@@ -102,7 +102,7 @@ def _emit_swap(module: ir.Module, name: str, swap: Swap, words: int) -> None:
     loop(function, 1, body)
 
 
-def _emit_count(module: ir.Module, packing: Packing, guards: Sequence[ActionGuards]) -> None:
+def _emit_coverage_function(module: ir.Module, packing: Packing, guards: Sequence[ActionGuards]) -> None:
     arguments = [ir.PointerType(), WORD, ir.PointerType()]
     function = ir.Function(module, ir.FunctionType(ir.VoidType(), arguments), NAME)
     states, count, counters = function.args
@@ -112,7 +112,7 @@ def _emit_count(module: ir.Module, packing: Packing, guards: Sequence[ActionGuar
         roots = [expr for action in guards for step in action.steps for expr in step.values()]
         roots += [expr for action in guards for step in action.chosen for exprs in step.values() for expr in exprs]
         emitter = Emitter(builder, packing, number_type(roots), words)
-        _Count(builder, emitter, _lanes_in_use(builder, index, count), counters).emit(guards)
+        _CounterWriter(builder, emitter, _lanes_in_use(builder, index, count), counters).emit(guards)
 
     loop(function, LANES, body)
 
@@ -125,21 +125,21 @@ def _lanes_in_use(builder: ir.IRBuilder, index: ir.Value, count: ir.Value) -> ir
     return builder.trunc(builder.select(is_full_vector, word((1 << LANES) - 1), low_bits), _LANE_MASK)
 
 
-class _Count:
+class _CounterWriter:
     """Emits the code that adds the counts of eight states to the counters."""
 
     def __init__(self, builder: ir.IRBuilder, emitter: Emitter, lanes: ir.Value, counters: ir.Value) -> None:
         self.builder = builder
         self.emitter = emitter
-        self.lanes = lanes
+        self.used_lanes = lanes
         self.counters = counters
-        self.next = 0
+        self.next_counter = 0
 
     def emit(self, guards: Sequence[ActionGuards]) -> None:
         for action_guards in guards:
-            self._action(action_guards)
+            self._count_action(action_guards)
 
-    def _action(self, guards: ActionGuards) -> None:
+    def _count_action(self, guards: ActionGuards) -> None:
         """Emit the counts of one action, in the order in which `coverage_of` reads them."""
         builder = self.builder
         enabled_masks: list[ir.Value] = []
@@ -147,33 +147,33 @@ class _Count:
         false_masks: list[list[ir.Value]] = [[] for _ in guards.conjuncts]
         sole_blocker_masks: list[list[ir.Value]] = [[] for _ in guards.conjuncts]
         for step in guards.steps:
-            truths = {number: self._truth(expr) for number, expr in step.items()}
+            truths = {number: self._emit_lane_mask(expr) for number, expr in step.items()}
             all_true, one_false = self._all_and_all_but_one(list(truths.values()))
             enabled_masks.append(all_true)
             for number, is_true in truths.items():
                 is_false = builder.not_(is_true)
-                false_masks[number].append(builder.and_(self.lanes, is_false))
+                false_masks[number].append(builder.and_(self.used_lanes, is_false))
                 sole_blocker_masks[number].append(builder.and_(one_false, is_false))
         in_any_step = []
         if enabled_masks:
             in_any_step.append(reduce(builder.or_, enabled_masks))
-        self._add(in_any_step)
-        self._add(enabled_masks)
+        self._add_to_next_counter(in_any_step)
+        self._add_to_next_counter(enabled_masks)
         self._add_pairs(false_masks, sole_blocker_masks)
-        self._choices(guards, enabled_masks)
+        self._count_choices(guards, enabled_masks)
 
-    def _choices(self, guards: ActionGuards, enabled: Sequence[ir.Value]) -> None:
+    def _count_choices(self, guards: ActionGuards, enabled_masks: Sequence[ir.Value]) -> None:
         """Count how often each choice is true, and how often false, where its step is enabled."""
         true_masks: list[list[ir.Value]] = [[] for _ in guards.choices]
         false_masks: list[list[ir.Value]] = [[] for _ in guards.choices]
-        for is_enabled, step_choices in zip(enabled, guards.chosen, strict=True):
+        for is_enabled, step_choices in zip(enabled_masks, guards.chosen, strict=True):
             for number, exprs in step_choices.items():
-                truths = [self._truth(expr) for expr in exprs]
+                truths = [self._emit_lane_mask(expr) for expr in exprs]
                 true_masks[number] += [self.builder.and_(is_enabled, truth) for truth in truths]
                 false_masks[number] += [self.builder.and_(is_enabled, self.builder.not_(truth)) for truth in truths]
         self._add_pairs(true_masks, false_masks)
 
-    def _truth(self, expr: Expr) -> ir.Value:
+    def _emit_lane_mask(self, expr: Expr) -> ir.Value:
         """Emit the value of a condition, as a bit for each state."""
         return self.builder.bitcast(self.emitter.value(expr), _LANE_MASK)
 
@@ -182,7 +182,7 @@ class _Count:
         false.
         """
         builder = self.builder
-        all_true = self.lanes
+        all_true = self.used_lanes
         one_false = _LANE_MASK(0)
         for is_true in truths:
             first_false = builder.and_(all_true, builder.not_(is_true))
@@ -193,13 +193,13 @@ class _Count:
     def _add_pairs(self, firsts: list[list[ir.Value]], seconds: list[list[ir.Value]]) -> None:
         """Emit two counters for each conjunct or choice: one for its entry in each list."""
         for first, second in zip(firsts, seconds, strict=True):
-            self._add(first)
-            self._add(second)
+            self._add_to_next_counter(first)
+            self._add_to_next_counter(second)
 
-    def _add(self, masks: Sequence[ir.Value]) -> None:
+    def _add_to_next_counter(self, masks: Sequence[ir.Value]) -> None:
         """Add the number of set bits in these masks to the next counter."""
         counts = (self.builder.zext(self.builder.ctpop(mask), WORD) for mask in masks)
         total = reduce(self.builder.add, counts, word(0))
-        address = self.builder.gep(self.counters, [word(self.next)], source_etype=WORD)
+        address = self.builder.gep(self.counters, [word(self.next_counter)], source_etype=WORD)
         self.builder.store(self.builder.add(self.builder.load(address, typ=WORD), total), address)
-        self.next += 1
+        self.next_counter += 1

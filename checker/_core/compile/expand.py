@@ -50,10 +50,10 @@ def emit_expand(module: ir.Module, protocol: Protocol, packing: Packing, *, _to_
     for argument, name in zip(function.args, ("state", "successors", "step_ids"), strict=True):
         argument.name = name
         argument.add_attribute("noalias")
-    _Expand(function, protocol, packing, _to_optimise).emit()
+    _ExpandWriter(function, protocol, packing, _to_optimise).emit()
 
 
-class _Expand:
+class _ExpandWriter:
     """Emits the body of `expand`. Its methods pass along `count`, the IR value of the number of successors so far."""
 
     def __init__(self, function: ir.Function, protocol: Protocol, packing: Packing, to_optimise: bool) -> None:
@@ -67,25 +67,25 @@ class _Expand:
         expressions = [expr for step in protocol.steps for expr in step.expressions()]
         self.emitter = Emitter(self.builder, packing, number_type(expressions, assigned_domains), self.words)
         self.writer = WordWriter(self.emitter)
-        self.fault = function.append_basic_block("fault")
-        self.faults: dict[ir.Block, ir.Value] = {}  # by the block that may jump to `error_block`
+        self.error_block = function.append_basic_block("fault")
+        self.error_codes: dict[ir.Block, ir.Value] = {}  # by the block that may jump to `error_block`
 
     def emit(self) -> None:
-        count = self._nodes(plan(self.protocol.steps), word(0))
+        count = self._emit_nodes(plan(self.protocol.steps), word(0))
         self.builder.ret(count)
-        self.builder.position_at_end(self.fault)
-        if self.faults:
-            self.builder.ret(joined(self.builder, self.faults))
+        self.builder.position_at_end(self.error_block)
+        if self.error_codes:
+            self.builder.ret(joined(self.builder, self.error_codes))
         else:
             self.builder.unreachable()
 
-    def _nodes(self, nodes: Iterable[Node], count: ir.Value) -> ir.Value:
+    def _emit_nodes(self, nodes: Iterable[Node], count: ir.Value) -> ir.Value:
         """Emit these parts of the tree in turn. Return the number of successors after them."""
         for node in nodes:
-            count = self._branch(node, count)
+            count = self._emit_guarded_node(node, count)
         return count
 
-    def _branch(self, node: Node, count: ir.Value) -> ir.Value:
+    def _emit_guarded_node(self, node: Node, count: ir.Value) -> ir.Value:
         """Emit the test of a node's conditions, and what they guard. Return the number of successors after it."""
         condition = self.emitter.all_of(node.conditions)
         block_before = self.builder.block
@@ -94,45 +94,47 @@ class _Expand:
         self.builder.cbranch(condition, block_inside, block_after)
         self.builder.position_at_end(block_inside)
         with self.emitter.branch():
-            count_inside = self._nodes(node.inside, count) if isinstance(node, Branch) else self._leaf(node, count)
+            count_inside = (
+                self._emit_nodes(node.inside, count) if isinstance(node, Branch) else self._emit_step(node, count)
+            )
         last_block = self.builder.block
         self.builder.branch(block_after)
         self.builder.position_at_end(block_after)
         return joined(self.builder, {block_before: count, last_block: count_inside})
 
-    def _leaf(self, leaf: Leaf, count: ir.Value) -> ir.Value:
+    def _emit_step(self, leaf: Leaf, count: ir.Value) -> ir.Value:
         """Emit one enabled step. Return the number of successors after it."""
         step = leaf.step
-        self._check(step)
-        self._write(step, count)
+        self._emit_range_checks(step)
+        self._store_successor(step, count)
         return self.builder.add(count, word(1))
 
-    def _check(self, step: Step) -> None:
+    def _emit_range_checks(self, step: Step) -> None:
         """Emit a range check for each assignment that is not already proved to stay in its domain."""
         for update in step.updates:
             if not update.proved and update.value.sort != BOOL:
-                self._check_one(step, update)
+                self._emit_range_check(step, update)
 
-    def _check_one(self, step: Step, update: Update) -> None:
+    def _emit_range_check(self, step: Step, update: Update) -> None:
         domain = self.protocol.cells[update.cell].domain
         value = self.emitter.value(update.value)
         ir_type = self.emitter.number
         code = self.builder.sub(value, ir.Constant(ir_type, domain.low))
         # As an unsigned number, a value below the domain is too large as well.
         is_outside = self.builder.icmp_unsigned(">", code, ir.Constant(ir_type, domain.high - domain.low))
-        self.faults[self.builder.block] = word(-(step.number + 1))
+        self.error_codes[self.builder.block] = word(-(step.number + 1))
         block_inside = self.builder.append_basic_block()
-        self.builder.cbranch(is_outside, self.fault, block_inside)
+        self.builder.cbranch(is_outside, self.error_block, block_inside)
         self.builder.position_at_end(block_inside)
 
-    def _updated(self, words: Sequence[ir.Value], updates: Updates) -> list[ir.Value]:
+    def _emit_updates(self, words: Sequence[ir.Value], updates: Updates) -> list[ir.Value]:
         """Return the words after the updates. Optimised code switches on an index that many updates test (cases.py)."""
         if not self.to_optimise:
-            return self.writer._words_changed(words, updates, choices=1)
+            return self.writer._update_words(words, updates, choices=1)
         case_split = split(updates)
         if case_split is None:
             return self.writer.words_changed(words, updates)
-        words = self._updated(words, case_split.common)
+        words = self._emit_updates(words, case_split.common)
         index = self.emitter.value(case_split.index)
         blocks = {number: self.builder.append_basic_block() for number in case_split.cases}
         switch = self.builder.switch(index, blocks[case_split.index.high])
@@ -150,9 +152,9 @@ class _Expand:
             for i in range(len(words))
         ]
 
-    def _write(self, step: Step, count: ir.Value) -> None:
+    def _store_successor(self, step: Step, count: ir.Value) -> None:
         """Store the step's successor and its number at position `count`."""
-        words = self._updated(self.words, [(update.cell, update.value) for update in step.updates])
+        words = self._emit_updates(self.words, [(update.cell, update.value) for update in step.updates])
         word_offset = self.builder.mul(count, word(self.packing.words))
         store_words(self.builder, self.builder.gep(self.successors, [word_offset], source_etype=WORD), words)
         step_address = self.builder.gep(self.step_ids, [count], source_etype=_STEP_ID)
@@ -169,9 +171,9 @@ class WordWriter:
 
     def words_changed(self, words: Sequence[ir.Value], updates: Updates) -> list[ir.Value]:
         """Return all words of a state after the updates."""
-        return self._words_changed(words, updates, MOST_CHOICES)
+        return self._update_words(words, updates, MOST_CHOICES)
 
-    def _words_changed(self, words: Sequence[ir.Value], updates: Updates, choices: int) -> list[ir.Value]:
+    def _update_words(self, words: Sequence[ir.Value], updates: Updates, choices: int) -> list[ir.Value]:
         new_words = []
         for number, old_word in enumerate(words):
             word_updates = [(cell, value) for cell, value in updates if self.packing.positions[cell].word == number]
@@ -185,16 +187,16 @@ class WordWriter:
         a single `select`.
         """
         changes = Changes(self.packing, updates, may_choose=choices > 0)
-        new_word = self._plain(base, changes)
+        new_word = self._apply_unconditional(base, changes)
         for condition, (then, otherwise) in changes.choices.items():
             sides = [self.changed(new_word, side, choices - 1) for side in (then, otherwise)]
             new_word = self.builder.select(self.emitter.value(condition), *sides)
         return new_word
 
-    def _plain(self, base: ir.Value, changes: Changes) -> ir.Value:
+    def _apply_unconditional(self, old_word: ir.Value, changes: Changes) -> ir.Value:
         builder = self.builder
-        new_word = base
-        ir_type = base.type
+        new_word = old_word
+        ir_type = old_word.type
         if changes.cleared:
             new_word = builder.and_(new_word, constant(ir_type, ~changes.cleared & ((1 << WORD_BITS) - 1)))
         if changes.constant:
@@ -204,12 +206,12 @@ class WordWriter:
                 new_word, builder.and_(self.emitter.shifted(source, distance), constant(ir_type, mask))
             )
         for cell, value in changes.computed:
-            new_word = builder.or_(new_word, self._placed(cell, value))
+            new_word = builder.or_(new_word, self._encode_in_position(cell, value))
         if changes.increment:
             new_word = builder.add(new_word, constant(ir_type, changes.increment))
         return new_word
 
-    def _placed(self, cell: int, expr: Expr) -> ir.Value:
+    def _encode_in_position(self, cell: int, expr: Expr) -> ir.Value:
         """Emit a value as the cell stores it: minus the lowest value of its domain, and shifted to its position."""
         builder = self.builder
         position = self.packing.positions[cell]
@@ -241,9 +243,9 @@ class Changes:
         self.computed: list[tuple[int, Expr]] = []
         self.choices: dict[Expr, tuple[list[tuple[int, Expr]], list[tuple[int, Expr]]]] = {}
         for cell, value in updates:
-            self._add(cell, value)
+            self._classify_update(cell, value)
 
-    def _add(self, cell: int, value: Expr) -> None:
+    def _classify_update(self, cell: int, value: Expr) -> None:
         position = self.packing.positions[cell]
         low = self.packing.protocol.cells[cell].domain.low
         match value.op:
@@ -255,7 +257,7 @@ class Changes:
                 sides[0].append((cell, then))
                 sides[1].append((cell, otherwise))
                 return
-            case Op.ADD if _reads(value.args[0], cell) and value.args[1].is_constant:
+            case Op.ADD if _is_read_of(value.args[0], cell) and value.args[1].is_constant:
                 self.increment += value.args[1].value << position.shift
                 return
             case Op.CONSTANT:
@@ -270,5 +272,5 @@ class Changes:
         self.cleared |= position.mask
 
 
-def _reads(expr: Expr, cell: int) -> bool:
+def _is_read_of(expr: Expr, cell: int) -> bool:
     return expr.op is Op.READ and expr.value == cell

@@ -70,32 +70,32 @@ class Emitter:
         self.packing = packing
         self.words = words
         self.word = words[0].type
-        self.bit = self._lanes(BIT)
-        self.number = self._lanes(number)
-        self._known: dict[Expr, ir.Value] = {}
+        self.bit = self._vectorise_type(BIT)
+        self.number = self._vectorise_type(number)
+        self._value_by_expr: dict[Expr, ir.Value] = {}
 
-    def _lanes(self, kind: ir.IntType) -> ir.Type:
+    def _vectorise_type(self, scalar_type: ir.IntType) -> ir.Type:
         """Return the type itself when emitting for one state, or a vector of it for several states."""
-        return ir.VectorType(kind, self.word.count) if isinstance(self.word, ir.VectorType) else kind
+        return ir.VectorType(scalar_type, self.word.count) if isinstance(self.word, ir.VectorType) else scalar_type
 
     @contextmanager
     def branch(self) -> Iterator[None]:
         """Forget afterwards what is computed inside the `with` block."""
-        size_before = len(self._known)
+        size_before = len(self._value_by_expr)
         yield
-        while len(self._known) > size_before:
-            self._known.popitem()
+        while len(self._value_by_expr) > size_before:
+            self._value_by_expr.popitem()
 
     def value(self, expr: Expr) -> ir.Value:
         """Return the value of an expression, emitting its instructions unless they can be reused."""
-        ir_value = self._known.get(expr)
+        ir_value = self._value_by_expr.get(expr)
         if ir_value is None:
-            ir_value = self._known[expr] = self._computed(expr)
+            ir_value = self._value_by_expr[expr] = self._emit_node(expr)
         return ir_value
 
     def all_of(self, conjuncts: Iterable[Expr]) -> ir.Value:
         """Return a bit that says whether every conjunct is true."""
-        return self._junction(conjunction_of(conjuncts, self.packing), "and")
+        return self._emit_and_or(conjunction_of(conjuncts, self.packing), "and")
 
     def shifted(self, source: int, distance: int) -> ir.Value:
         """Return the state's word number `source`, shifted left by `distance` bits, or right if that is negative."""
@@ -103,21 +103,21 @@ class Emitter:
 
     # One node
 
-    def _computed(self, expr: Expr) -> ir.Value:
+    def _emit_node(self, expr: Expr) -> ir.Value:
         builder = self.builder
         match expr.op:
             case Op.CONSTANT:
                 return constant(self.bit if expr.sort == BOOL else self.number, expr.value)
             case Op.READ:
-                return self._read(expr)
+                return self._emit_cell_read(expr)
             case Op.NOT:
                 return builder.not_(self.value(expr.args[0]))
             case Op.AND:
                 return self.all_of([expr])
             case Op.OR:
-                return self._junction(conjunction_of([negate(expr)], self.packing), "or")
+                return self._emit_and_or(conjunction_of([negate(expr)], self.packing), "or")
             case Op.EQUAL:
-                return self._equal(expr)
+                return self._emit_equality(expr)
             case Op.LESS:
                 return builder.icmp_signed("<", *map(self.value, expr.args))
             case Op.ADD:
@@ -131,11 +131,11 @@ class Emitter:
             case _:
                 assert_never(expr.op)
 
-    def _read(self, expr: Expr) -> ir.Value:
+    def _emit_cell_read(self, expr: Expr) -> ir.Value:
         """Extract a cell from its word. It is stored as its value minus the lowest of its domain."""
         position = self.packing.positions[expr.value]
         if expr.sort == BOOL:
-            return self._bits(Bits(position.word, position.mask, position.mask))
+            return self._emit_bits_test(Bits(position.word, position.mask, position.mask))
         low = self.packing.protocol.cells[expr.value].domain.low
         shifted_word = move(self.builder, self.words[position.word], -position.shift)
         if self.number != self.word:
@@ -145,34 +145,34 @@ class Emitter:
             return code
         return self.builder.add(code, constant(self.number, low), flags=["nsw"])
 
-    def _equal(self, expr: Expr) -> ir.Value:
+    def _emit_equality(self, expr: Expr) -> ir.Value:
         match test_of(expr, self.packing):
             case Bits() as bits:
-                return self._bits(bits)
+                return self._emit_bits_test(bits)
             case _:
                 return self.builder.icmp_signed("==", *map(self.value, expr.args))
 
     # Conjunctions and disjunctions
 
-    def _junction(self, parts: Conjunction, kind: str) -> ir.Value:
+    def _emit_and_or(self, parts: Conjunction, operator: str) -> ir.Value:
         """Emit whether all parts are true (`and`), or whether some part is false (`or`, whose caller negates the
         parts).
         """
-        is_and = kind == "and"
+        is_and = operator == "and"
         relation = "==" if is_and else "!="
-        test_bits = [self._bits(bits, relation) for bits in parts.bits]
-        test_bits += [self._copies(copies, relation) for copies in parts.copies]
+        test_bits = [self._emit_bits_test(bits, relation) for bits in parts.bits]
+        test_bits += [self._emit_copies_test(copies, relation) for copies in parts.copies]
         test_bits += [self.value(part if is_and else negate(part)) for part in parts.others]
         if not test_bits:
             return constant(self.bit, is_and)
         return reduce(self.builder.and_ if is_and else self.builder.or_, test_bits)
 
-    def _bits(self, bits: Bits, relation: str = "==") -> ir.Value:
+    def _emit_bits_test(self, bits: Bits, relation: str = "==") -> ir.Value:
         """Compare the masked bits of a word with a constant, by `==` or `!=`."""
         masked = self.builder.and_(self.words[bits.word], constant(self.word, bits.mask))
         return self.builder.icmp_unsigned(relation, masked, constant(self.word, bits.bits))
 
-    def _copies(self, copies: Copies, relation: str = "==") -> ir.Value:
+    def _emit_copies_test(self, copies: Copies, relation: str = "==") -> ir.Value:
         """Compare the masked bits of a word with those of another, shifted word."""
         shifted_word = self.shifted(copies.source, copies.distance)
         difference = self.builder.xor(shifted_word, self.words[copies.word])

@@ -47,14 +47,14 @@ Node: TypeAlias = "Leaf | Branch"
 
 def plan(steps: Iterable[Step]) -> tuple[Node, ...]:
     """Return the top-level nodes of the decision tree for these steps."""
-    leaves = [Leaf(step, _conjuncts(step)) for step in steps]
+    leaves = [Leaf(step, _list_guard_conjuncts(step)) for step in steps]
     conjuncts = {condition for leaf in leaves for condition in leaf.conditions}
     probabilities = likelihoods(conjuncts)
     worth = {conjunct: (1 - probabilities[conjunct]) / cost(conjunct) for conjunct in conjuncts}
-    return _Planner(worth).arranged(leaves)
+    return _Planner(worth).build_tree(leaves)
 
 
-def _conjuncts(step: Step) -> tuple[Expr, ...]:
+def _list_guard_conjuncts(step: Step) -> tuple[Expr, ...]:
     parts = (part for condition in step.guard for part in conjuncts_of(condition.expr))
     return tuple(dict.fromkeys(parts))
 
@@ -69,22 +69,22 @@ def likelihoods(roots: Iterable[Expr]) -> dict[Expr, float]:
     probabilities: dict[Expr, float] = {}
     for node in walk(roots):
         if node.sort == BOOL:
-            probabilities[node] = _likelihood(node, probabilities)
+            probabilities[node] = _estimate_probability(node, probabilities)
     return probabilities
 
 
-def _likelihood(expr: Expr, known: Mapping[Expr, float]) -> float:
+def _estimate_probability(expr: Expr, probabilities: Mapping[Expr, float]) -> float:
     """Estimate how often the expression is true, as if all values were equally frequent and independent."""
     args = expr.args
     match expr.op:
         case Op.CONSTANT:
             return float(expr.value)
         case Op.NOT:
-            return 1 - known[args[0]]
+            return 1 - probabilities[args[0]]
         case Op.AND:
-            return prod(known[arg] for arg in args)
+            return prod(probabilities[arg] for arg in args)
         case Op.OR:
-            return 1 - prod(1 - known[arg] for arg in args)
+            return 1 - prod(1 - probabilities[arg] for arg in args)
         case Op.EQUAL:
             return 1 / max(arg.high - arg.low + 1 for arg in args)
         case _:
@@ -97,36 +97,38 @@ class _Planner:
     def __init__(self, worth: dict[Expr, float]) -> None:
         self.worth = worth
 
-    def arranged(self, leaves: Sequence[Leaf]) -> tuple[Node, ...]:
+    def build_tree(self, leaves: Sequence[Leaf]) -> tuple[Node, ...]:
         """Group the steps under the most useful shared conjunct, and repeat with the others."""
         nodes: list[Node] = []
         while leaves:
-            shared_conjunct = self._most_useful(leaves)
+            shared_conjunct = self._choose_shared_conjunct(leaves)
             if shared_conjunct is None:
-                return (*nodes, *map(_split, leaves))
-            nodes.append(self._branch(shared_conjunct, [leaf for leaf in leaves if shared_conjunct in leaf.conditions]))
+                return (*nodes, *map(_test_cheap_first, leaves))
+            nodes.append(
+                self._build_branch(shared_conjunct, [leaf for leaf in leaves if shared_conjunct in leaf.conditions])
+            )
             leaves = [leaf for leaf in leaves if shared_conjunct not in leaf.conditions]
         return tuple(nodes)
 
-    def _most_useful(self, leaves: Sequence[Leaf]) -> Expr | None:
+    def _choose_shared_conjunct(self, leaves: Sequence[Leaf]) -> Expr | None:
         """Return the shared conjunct that saves the most work (the first among equals), or None if none is shared."""
         counts = Counter(condition for leaf in leaves for condition in leaf.conditions)
         shared_conjuncts = [condition for condition, count in counts.items() if count > 1]
         return max(shared_conjuncts, key=lambda condition: self.worth[condition] * counts[condition], default=None)
 
-    def _branch(self, shared_conjunct: Expr, leaves: Sequence[Leaf]) -> Branch:
+    def _build_branch(self, shared_conjunct: Expr, leaves: Sequence[Leaf]) -> Branch:
         """Return a branch that tests the shared conjunct, and any cheap conjuncts that all these steps have too."""
         common_tests = [test for test in leaves[0].conditions if all(test in leaf.conditions for leaf in leaves)]
         branch_tests = tuple(test for test in common_tests if test is shared_conjunct or cost(test) <= CHEAP)
-        return Branch(branch_tests, self.arranged([_without(leaf, branch_tests) for leaf in leaves]))
+        return Branch(branch_tests, self.build_tree([_remove_conditions(leaf, branch_tests) for leaf in leaves]))
 
 
-def _without(leaf: Leaf, already_tested: Sequence[Expr]) -> Leaf:
+def _remove_conditions(leaf: Leaf, already_tested: Sequence[Expr]) -> Leaf:
     return Leaf(leaf.step, tuple(condition for condition in leaf.conditions if condition not in already_tested))
 
 
-def _split(leaf: Leaf) -> Node:
+def _test_cheap_first(leaf: Leaf) -> Node:
     """Put a step's expensive conditions behind a branch on its cheap ones."""
     cheap_conditions = tuple(condition for condition in leaf.conditions if cost(condition) <= CHEAP)
-    expensive_leaf = _without(leaf, cheap_conditions)
+    expensive_leaf = _remove_conditions(leaf, cheap_conditions)
     return Branch(cheap_conditions, (expensive_leaf,)) if cheap_conditions and expensive_leaf.conditions else leaf

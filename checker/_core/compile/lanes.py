@@ -26,7 +26,8 @@ def load_lanes(builder: ir.IRBuilder, states: ir.Value, count: int, lanes: int) 
     """Load `lanes` states of `count` words each, and return a vector for each word."""
     all_words = builder.load(states, typ=ir.VectorType(WORD, lanes * count), align=_ALIGNMENT)
     return [
-        _picked(builder, all_words, all_words, range(word_index, lanes * count, count)) for word_index in range(count)
+        _shuffle_lanes(builder, all_words, all_words, range(word_index, lanes * count, count))
+        for word_index in range(count)
     ]
 
 
@@ -39,19 +40,21 @@ def store_lanes(builder: ir.IRBuilder, states: ir.Value, words: Sequence[ir.Valu
             vectors.append(vectors[-1])
         pairs = zip(vectors[::2], vectors[1::2], strict=True)
         vectors = [
-            _picked(builder, first_vector, second_vector, range(2 * first_vector.type.count))
+            _shuffle_lanes(builder, first_vector, second_vector, range(2 * first_vector.type.count))
             for first_vector, second_vector in pairs
         ]
     # `vectors[0]` now has all vectors end to end. Pick its lanes state by state.
     order = (word_index * lanes + lane for lane in range(lanes) for word_index in range(len(words)))
-    builder.store(_picked(builder, vectors[0], vectors[0], order), states, align=_ALIGNMENT)
+    builder.store(_shuffle_lanes(builder, vectors[0], vectors[0], order), states, align=_ALIGNMENT)
 
 
-def _picked(builder: ir.IRBuilder, first_vector: ir.Value, other: ir.Value, order: Iterable[int]) -> ir.Value:
+def _shuffle_lanes(
+    builder: ir.IRBuilder, first_vector: ir.Value, second_vector: ir.Value, order: Iterable[int]
+) -> ir.Value:
     """Return a vector of the lanes in `order`. The lanes of the second vector are numbered after those of the first."""
     indices = list(order)
     return builder.shuffle_vector(
-        first_vector, other, ir.Constant(ir.VectorType(ir.IntType(32), len(indices)), indices)
+        first_vector, second_vector, ir.Constant(ir.VectorType(ir.IntType(32), len(indices)), indices)
     )
 
 

@@ -36,7 +36,7 @@ CACHE_KIND = "native"
 
 #: Stored states, or steps of walks, after which unoptimised code has lost about as much time as optimising takes. Both
 #: grow with the size of the protocol. The unreduced search before a reduced one stops just short of this.
-_WORTH_OPTIMISING = 2**20
+_OPTIMISE_AFTER_STATES = 2**20
 
 
 @dataclass(frozen=True, slots=True)
@@ -73,8 +73,8 @@ class PortableProtocol:
         """Compile optimised machine code for this host."""
         start_time = time.perf_counter()
         object_file, was_cached = kept_object(cache, CACHE_KIND, self.identity, lambda: self.source)
-        loaded = load_object(object_file, _functions(self.symmetric))
-        return _native(loaded, self.words, self.max_successors, was_cached, start_time)
+        loaded = load_object(object_file, _list_signatures(self.symmetric))
+        return _wrap_loaded_code(loaded, self.words, self.max_successors, was_cached, start_time)
 
 
 def compile_native(protocol: Protocol, packing: Packing, group: Group | None, cache: Cache) -> NativeProtocol:
@@ -83,37 +83,37 @@ def compile_native(protocol: Protocol, packing: Packing, group: Group | None, ca
     This does not check that the permutations are symmetries. A search takes the group from a proof's certificate.
     """
     start_time = time.perf_counter()
-    orbits = _orbits(packing, group)
-    identity = tuple(_identity(protocol, packing, orbits))
-    signatures = _functions(_merges(protocol, orbits))
-    build_ir = partial(_source, protocol, packing, orbits)
-    loaded, was_cached = tiered(cache, CACHE_KIND, identity, build_ir, signatures, _WORTH_OPTIMISING)
-    return _native(loaded, packing.words, len(protocol.steps), was_cached, start_time)
+    orbits = _plan_canonical_form(packing, group)
+    identity = tuple(_iter_cache_key_parts(protocol, packing, orbits))
+    signatures = _list_signatures(_needs_canonical(protocol, orbits))
+    build_ir = partial(_build_ir, protocol, packing, orbits)
+    loaded, was_cached = tiered(cache, CACHE_KIND, identity, build_ir, signatures, _OPTIMISE_AFTER_STATES)
+    return _wrap_loaded_code(loaded, packing.words, len(protocol.steps), was_cached, start_time)
 
 
 def portable(protocol: Protocol, packing: Packing, group: Group | None) -> PortableProtocol:
     """Prepare the functions of `compile_native` to be compiled on another host."""
-    orbits = _orbits(packing, group)
+    orbits = _plan_canonical_form(packing, group)
     return PortableProtocol(
-        identity=tuple(_identity(protocol, packing, orbits)),
+        identity=tuple(_iter_cache_key_parts(protocol, packing, orbits)),
         source=source(protocol, packing, orbits),
         words=packing.words,
         max_successors=len(protocol.steps),
-        symmetric=_merges(protocol, orbits),
+        symmetric=_needs_canonical(protocol, orbits),
     )
 
 
-def _merges(protocol: Protocol, orbits: Orbits | None) -> bool:
+def _needs_canonical(protocol: Protocol, orbits: Orbits | None) -> bool:
     """Return whether one stored state stands for several, through symmetry or a reduction's rewrites."""
     return orbits is not None or bool(protocol.rewrites)
 
 
-def _orbits(packing: Packing, group: Group | None) -> Orbits | None:
+def _plan_canonical_form(packing: Packing, group: Group | None) -> Orbits | None:
     """Return the masks and shifts that `canonical` needs, or None if there is nothing to permute."""
     return None if group is None or group.is_trivial else Orbits(packing, group)
 
 
-def _functions(has_canonical: bool) -> dict[str, Signature]:
+def _list_signatures(has_canonical: bool) -> dict[str, Signature]:
     signatures = {
         native_expand.NAME: Signature("i64", ("ptr", "ptr", "ptr")),
         native_predicates.NAME: Signature("i64", ("ptr",)),
@@ -125,7 +125,9 @@ def _functions(has_canonical: bool) -> dict[str, Signature]:
     return signatures
 
 
-def _native(loaded: LoadedObject, words: int, max_successors: int, cached: bool, start: float) -> NativeProtocol:
+def _wrap_loaded_code(
+    loaded: LoadedObject, words: int, max_successors: int, was_cached: bool, start_time: float
+) -> NativeProtocol:
     return NativeProtocol(
         words=words,
         max_successors=max_successors,
@@ -133,32 +135,32 @@ def _native(loaded: LoadedObject, words: int, max_successors: int, cached: bool,
         violated=loaded.addresses[native_predicates.NAME],
         violated_by_any=loaded.addresses[native_predicates.NAME_OF_MANY],
         canonical=loaded.addresses.get(native_canonical.NAME, 0),
-        seconds=time.perf_counter() - start,
-        cached=cached,
+        seconds=time.perf_counter() - start_time,
+        cached=was_cached,
         loaded=loaded,
     )
 
 
 def source(protocol: Protocol, packing: Packing, orbits: Orbits | None) -> str:
     """Return the LLVM IR of the functions, in the form that is meant to be optimised."""
-    return _source(protocol, packing, orbits, to_optimise=True)
+    return _build_ir(protocol, packing, orbits, to_optimise=True)
 
 
-def _source(protocol: Protocol, packing: Packing, orbits: Orbits | None, to_optimise: bool) -> str:
+def _build_ir(protocol: Protocol, packing: Packing, orbits: Orbits | None, to_optimise: bool) -> str:
     """Return the functions' IR. Unoptimised code gets a scalar `canonical_many`, since vector code compiles slowly."""
     module = ir.Module("tidegauge")
     native_expand.emit_expand(module, protocol, packing, _to_optimise=to_optimise)
     native_predicates.emit_predicates(module, protocol, packing)
-    if _merges(protocol, orbits):
+    if _needs_canonical(protocol, orbits):
         native_canonical.emit_representative(module, packing, orbits, protocol.rewrites)
         if to_optimise:
-            native_canonical.emit_many(module, packing, orbits, protocol.rewrites)
+            native_canonical.emit_canonical_many_simd(module, packing, orbits, protocol.rewrites)
         else:
-            native_canonical.emit_one_by_one(module, packing)
+            native_canonical.emit_canonical_many_scalar(module, packing)
     return str(module)
 
 
-def _identity(protocol: Protocol, packing: Packing, orbits: Orbits | None) -> Iterator[str]:
+def _iter_cache_key_parts(protocol: Protocol, packing: Packing, orbits: Orbits | None) -> Iterator[str]:
     """Yield everything that the machine code depends on, except the processor."""
     yield from (protocol.content_hash, code_hash(__name__), repr(packing.positions))
     yield str([(step.number, [update.proved for update in step.updates]) for step in protocol.steps])

@@ -137,7 +137,7 @@ class Orbits:
     @cached_property
     def sortings(self) -> tuple[Sorting, ...]:
         return tuple(
-            Sorting(component.members, tuple(self._swaps(component)), _Keys(self, number).planned())
+            Sorting(component.members, tuple(self._plan_swaps(component)), _KeyPlanner(self, number).plan_keys())
             for number, component in enumerate(self.group.components)
         )
 
@@ -162,7 +162,7 @@ class Orbits:
                 return number
         return None
 
-    def _swaps(self, component: Component) -> Iterator[Swap]:
+    def _plan_swaps(self, component: Component) -> Iterator[Swap]:
         count = next(
             scalarset.count for scalarset in self.packing.protocol.scalarsets if scalarset.name == component.scalarset
         )
@@ -182,69 +182,69 @@ def exchanges(packing: Packing, permutation: Permutation) -> tuple[Exchange, ...
     In the second case, `view[A].isr[B]` goes to `view[B].isr[B]` and then to `view[B].isr[A]`. The first pass moves
     whole blocks, and the second pass moves neighbouring bits of all sets alike.
     """
-    planner = _Mover(packing, permutation)
-    direct_exchanges = planner.at_once()
-    stepwise_exchanges = planner.in_turn()
+    planner = _ExchangePlanner(packing, permutation)
+    direct_exchanges = planner.plan_directly()
+    stepwise_exchanges = planner.plan_index_by_index()
     return tuple(direct_exchanges if len(direct_exchanges) <= len(stepwise_exchanges) else stepwise_exchanges)
 
 
-class _Mover:
+class _ExchangePlanner:
     """Plans the exchanges for a permutation that swaps two members."""
 
     def __init__(self, packing: Packing, permutation: Permutation) -> None:
         self.packing = packing
         self.permutation = permutation
         self.cells = packing.protocol.cells
-        self.numbers = {cell.path: cell.number for cell in self.cells}
+        self.cell_number_by_path = {cell.path: cell.number for cell in self.cells}
 
-    def at_once(self) -> list[Exchange]:
+    def plan_directly(self) -> list[Exchange]:
         """Return the exchanges that take each cell straight to its image under the permutation."""
-        return self._exchanges({cell.number: self.permutation.path(cell.path) for cell in self.cells})
+        return self._group_into_exchanges({cell.number: self.permutation.path(cell.path) for cell in self.cells})
 
-    def in_turn(self) -> list[Exchange]:
+    def plan_index_by_index(self) -> list[Exchange]:
         """Return the exchanges that change one index of the paths in each pass."""
-        max_indices = max((len(self._places(cell)) for cell in self.cells), default=0)
+        max_indices = max((len(self._find_member_indices(cell)) for cell in self.cells), default=0)
         passes: list[dict[int, Path]] = [{} for _ in range(max_indices)]
         for cell in self.cells:
-            if len(self._places(cell)) > 1:
-                for pass_index, image in enumerate(self._single_changes(cell)):
+            if len(self._find_member_indices(cell)) > 1:
+                for pass_index, image in enumerate(self._permute_each_index(cell)):
                     passes[pass_index][cell.number] = image
-        moves_by_pass = [{self._way(number, image) for number, image in images.items()} for images in passes]
+        moves_by_pass = [{self._find_move(number, image) for number, image in images.items()} for images in passes]
         # A cell with only one index may move in any pass, so it joins a pass in which other cells make the same move.
         for cell in self.cells:
-            if len(self._places(cell)) == 1:
-                (image,) = self._single_changes(cell)
-                move = self._way(cell.number, image)
+            if len(self._find_member_indices(cell)) == 1:
+                (image,) = self._permute_each_index(cell)
+                move = self._find_move(cell.number, image)
                 shared_pass = next((pass_index for pass_index, moves in enumerate(moves_by_pass) if move in moves), 0)
                 passes[shared_pass][cell.number] = image
-        return [exchange for images in passes for exchange in self._exchanges(images)]
+        return [exchange for images in passes for exchange in self._group_into_exchanges(images)]
 
-    def _exchanges(self, images: Mapping[int, Path]) -> list[Exchange]:
+    def _group_into_exchanges(self, images: Mapping[int, Path]) -> list[Exchange]:
         """Return the exchanges that swap these cells with their images. Cells that make the same move share an
         exchange.
         """
         masks: dict[Way, int] = defaultdict(int)
         for number, image in images.items():
-            move = self._way(number, image)
+            move = self._find_move(number, image)
             if move is not None:
-                masks[move] |= self._target(image).mask
+                masks[move] |= self._get_position(image).mask
         return [Exchange(*move, mask) for move, mask in masks.items()]
 
-    def _way(self, number: int, image: Path) -> Way | None:
+    def _find_move(self, number: int, image: Path) -> Way | None:
         """Return the move that takes a cell to its image.
 
         Return None if the cell stays, or if it is the upper cell of its pair, since the lower cell's move covers both.
         """
         position = self.packing.positions[number]
-        target = self._target(image)
+        target = self._get_position(image)
         if position.bits and (position.word, position.shift) < (target.word, target.shift):
             return position.word, target.word, target.shift - position.shift
         return None
 
-    def _target(self, image: Path) -> Position:
-        return self.packing.positions[self.numbers[image]]
+    def _get_position(self, image: Path) -> Position:
+        return self.packing.positions[self.cell_number_by_path[image]]
 
-    def _places(self, cell: Cell) -> list[int]:
+    def _find_member_indices(self, cell: Cell) -> list[int]:
         """Return the indices of the parts of the cell's path that are members of the permuted scalarset."""
         individuals = ((index, individual(part)) for index, part in enumerate(cell.path.parts))
         # `individual` returns a scalarset's name and a member, or None for a part such as a field.
@@ -254,11 +254,11 @@ class _Mover:
             if scalarset_member is not None and scalarset_member[0] == self.permutation.scalarset
         ]
 
-    def _single_changes(self, cell: Cell) -> Iterator[Path]:
+    def _permute_each_index(self, cell: Cell) -> Iterator[Path]:
         """Yield the cell's path with just one of its members permuted, for each in turn."""
         parts = cell.path.parts
         image = self.permutation.path(cell.path).parts
-        for index in self._places(cell):
+        for index in self._find_member_indices(cell):
             yield Path((*parts[:index], image[index], *parts[index + 1 :]))
 
 
@@ -278,7 +278,7 @@ class Anyone:
 Pattern: TypeAlias = "tuple[Part | Anyone, ...]"
 
 
-class _Keys:
+class _KeyPlanner:
     """Plans the keys of one component's members."""
 
     def __init__(self, orbits: Orbits, component: int) -> None:
@@ -286,33 +286,33 @@ class _Keys:
         self.component = component
         self.scalarset = orbits.group.components[component].scalarset
         self.members = orbits.group.components[component].members
-        self.patterns = {member: self._by_pattern(member) for member in self.members}
+        self.cells_by_pattern = {member: self._group_cells_by_pattern(member) for member in self.members}
 
-    def planned(self) -> tuple[tuple[KeyWord, ...], ...]:
+    def plan_keys(self) -> tuple[tuple[KeyWord, ...], ...]:
         """Return each member's key. Counters go into the bits that the copied cells leave free."""
-        gathered = [self._gathered(member) for member in self.members]
+        gathered = [self._plan_copied_bits(member) for member in self.members]
         used_bits: dict[int, int] = defaultdict(int)
         for key_word, part in gathered[0]:
             used_bits[key_word] |= part.mask
-        counted = [self._counted(member) for member in self.members]
-        counter_positions = [_claimed(_counter_bits(sources), used_bits) for sources in counted[0]]
+        counted = [self._plan_counters(member) for member in self.members]
+        counter_positions = [_allocate_key_bits(_counter_bits(sources), used_bits) for sources in counted[0]]
         return tuple(
-            _key_words(copied_parts, list(zip(counter_positions, counters, strict=True)))
+            _assemble_key_words(copied_parts, list(zip(counter_positions, counters, strict=True)))
             for copied_parts, counters in zip(gathered, counted, strict=True)
         )
 
-    def _by_pattern(self, member: int) -> dict[Pattern, list[Cell]]:
+    def _group_cells_by_pattern(self, member: int) -> dict[Pattern, list[Cell]]:
         """Group the cells by what their paths look like from this member."""
         cells: dict[Pattern, list[Cell]] = defaultdict(list)
         for cell in self.orbits.packing.protocol.cells:
-            if self._position(cell).bits:
-                cells[self._pattern(cell.path, member)].append(cell)
+            if self._get_position(cell).bits:
+                cells[self._make_pattern(cell.path, member)].append(cell)
         return cells
 
-    def _pattern(self, path: Path, member: int) -> Pattern:
-        return tuple(self._opened(part, member) for part in path.parts)
+    def _make_pattern(self, path: Path, member: int) -> Pattern:
+        return tuple(self._to_wildcard(part, member) for part in path.parts)
 
-    def _opened(self, part: Part, member: int) -> Part | Anyone:
+    def _to_wildcard(self, part: Part, member: int) -> Part | Anyone:
         """Return a wildcard if the group moves this part of a path, and otherwise the part itself."""
         scalarset_member = individual(part)
         component = None if scalarset_member is None else self.orbits.component_of(*scalarset_member)
@@ -320,35 +320,35 @@ class _Keys:
             return part
         return Anyone(component, scalarset_member == (self.scalarset, member))
 
-    def _position(self, cell: Cell) -> Position:
+    def _get_position(self, cell: Cell) -> Position:
         return self.orbits.packing.positions[cell.number]
 
     # Patterns that match one cell, whose bits are copied into the key
 
-    def _gathered(self, member: int) -> list[tuple[int, Gathered]]:
+    def _plan_copied_bits(self, member: int) -> list[tuple[int, Gathered]]:
         """Return the parts of a member's key that are copied from the state, each with its word in the key.
 
         Bits go where the first member has them, so that the keys of all members have the same layout.
         """
         masks: dict[tuple[int, Source, int], int] = defaultdict(int)
-        for pattern, (first_members_cell, *_) in self.patterns[self.members[0]].items():
-            if _is_single(pattern):
-                (cell,) = self.patterns[member][pattern]
-                for source, position, target in self._bits_of(
-                    cell, pattern, member, self._position(first_members_cell)
+        for pattern, (first_members_cell, *_) in self.cells_by_pattern[self.members[0]].items():
+            if _matches_one_cell(pattern):
+                (cell,) = self.cells_by_pattern[member][pattern]
+                for source, position, target in self._iter_key_bits(
+                    cell, pattern, member, self._get_position(first_members_cell)
                 ):
                     masks[target.word, source, target.shift - position.shift] |= target.mask
         return [(word, Gathered(source, distance, mask)) for (word, source, distance), mask in masks.items()]
 
-    def _bits_of(
+    def _iter_key_bits(
         self, cell: Cell, pattern: Pattern, member: int, key_position: Position
     ) -> Iterator[tuple[Source, Position, Position]]:
         """Yield the bits that a cell adds to a member's key: their source, their position there and in the key."""
-        position = self._position(cell)
+        position = self._get_position(cell)
         named_scalarset = named_by(cell.domain)
-        belongs_to_member = _is_own(pattern)
+        belongs_to_member = _mentions_member(pattern)
         lowest_bit = Position(position.word, position.shift, 1)
-        if named_scalarset is None or not self._is_moved(named_scalarset):
+        if named_scalarset is None or not self._is_permuted(named_scalarset):
             if belongs_to_member:
                 yield position.word, position, key_position
             return
@@ -366,44 +366,46 @@ class _Keys:
                 Position(key_position.word, key_position.shift + 1, 1),
             )
 
-    def _is_moved(self, scalarset: str) -> bool:
+    def _is_permuted(self, scalarset: str) -> bool:
         return any(component.scalarset == scalarset for component in self.orbits.group.components)
 
     # Patterns that match several cells, whose bits are counted
 
-    def _counted(self, member: int) -> list[tuple[tuple[Source, int], ...]]:
+    def _plan_counters(self, member: int) -> list[tuple[tuple[Source, int], ...]]:
         """Return the counters of a member's key, each as its sources with their masks."""
         counters = []
-        for pattern in self.patterns[self.members[0]]:
-            if not _is_single(pattern):
-                cells = self.patterns[member][pattern]
-                counters += [tuple(sources.items()) for sources in self._counts(cells, pattern, member)]
+        for pattern in self.cells_by_pattern[self.members[0]]:
+            if not _matches_one_cell(pattern):
+                cells = self.cells_by_pattern[member][pattern]
+                counters += [tuple(sources.items()) for sources in self._iter_counter_masks(cells, pattern, member)]
         return counters
 
-    def _counts(self, cells: Sequence[Cell], pattern: Pattern, member: int) -> Iterator[dict[Source, int]]:
+    def _iter_counter_masks(self, cells: Sequence[Cell], pattern: Pattern, member: int) -> Iterator[dict[Source, int]]:
         """Yield what to count over a pattern's cells: how many name the member, or else each bit of their codes."""
         named_scalarset = named_by(cells[0].domain)
         if named_scalarset == self.scalarset:
-            yield _masks(
+            yield _merge_masks(
                 (Naming(named_scalarset, member, position.word), 1 << position.shift)
-                for position in map(self._position, cells)
+                for position in map(self._get_position, cells)
             )
-        elif _is_own(pattern) and not (named_scalarset and self._is_moved(named_scalarset)):
+        elif _mentions_member(pattern) and not (named_scalarset and self._is_permuted(named_scalarset)):
             for bit in range(cells[0].domain.bits):
-                yield _masks((position.word, 1 << (position.shift + bit)) for position in map(self._position, cells))
+                yield _merge_masks(
+                    (position.word, 1 << (position.shift + bit)) for position in map(self._get_position, cells)
+                )
 
 
-def _is_single(pattern: Pattern) -> bool:
+def _matches_one_cell(pattern: Pattern) -> bool:
     """Return whether the pattern has no wildcard for another member."""
     return all(part.itself for part in pattern if isinstance(part, Anyone))
 
 
-def _is_own(pattern: Pattern) -> bool:
+def _mentions_member(pattern: Pattern) -> bool:
     """Return whether the pattern contains the member whose key is being planned."""
     return any(part.itself for part in pattern if isinstance(part, Anyone))
 
 
-def _masks(bits: Iterable[tuple[Source, int]]) -> dict[Source, int]:
+def _merge_masks(bits: Iterable[tuple[Source, int]]) -> dict[Source, int]:
     """Merge the masks of each source."""
     masks: dict[Source, int] = defaultdict(int)
     for source, mask in bits:
@@ -416,7 +418,7 @@ def _counter_bits(sources: Iterable[tuple[Source, int]]) -> int:
     return sum(mask.bit_count() for _, mask in sources).bit_length()
 
 
-def _claimed(size: int, used_bits: dict[int, int]) -> tuple[int, int]:
+def _allocate_key_bits(size: int, used_bits: dict[int, int]) -> tuple[int, int]:
     """Mark `size` free bits of the key as used, and return their word and shift."""
     for word in [*sorted(used_bits), max(used_bits, default=-1) + 1]:
         for shift in range(WORD_BITS - size + 1):
@@ -427,7 +429,7 @@ def _claimed(size: int, used_bits: dict[int, int]) -> tuple[int, int]:
     raise AssertionError("an empty word has room for a counter")
 
 
-def _key_words(
+def _assemble_key_words(
     gathered: Iterable[tuple[int, Gathered]],
     counted: Iterable[tuple[tuple[int, int], tuple[tuple[Source, int], ...]]],
 ) -> tuple[KeyWord, ...]:

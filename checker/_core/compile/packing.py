@@ -58,7 +58,7 @@ class Packing:
     def positions(self) -> tuple[Position, ...]:
         """The position of each cell, in the order of the cells."""
         by_cell: dict[int, Position] = {}
-        for word, chunks in enumerate(_fewest_words(self.protocol.cells)):
+        for word, chunks in enumerate(_pack_into_words(self.protocol.cells)):
             shift = 0
             for cell in itertools.chain.from_iterable(chunks):
                 by_cell[cell.number] = Position(word, shift, cell.domain.bits)
@@ -94,17 +94,20 @@ class Packing:
 
     def table(self) -> str:
         """Return the layout as text, with a line for each cell: its word, first and last bit, path and domain."""
-        rows = sorted(zip(self.positions, self.protocol.cells, strict=True), key=_by_place)
-        lines = [f"{position.word:>4}  {_span(position):>5}  {cell.path}: {cell.domain}" for position, cell in rows]
+        rows = sorted(zip(self.positions, self.protocol.cells, strict=True), key=_position_sort_key)
+        lines = [
+            f"{position.word:>4}  {_format_bit_range(position):>5}  {cell.path}: {cell.domain}"
+            for position, cell in rows
+        ]
         return "\n".join(["word   bits  cell", *lines])
 
 
-def _by_place(row: tuple[Position, Cell]) -> tuple[int, int, int]:
+def _position_sort_key(row: tuple[Position, Cell]) -> tuple[int, int, int]:
     position, cell = row
     return position.word, position.shift, cell.number
 
 
-def _span(position: Position) -> str:
+def _format_bit_range(position: Position) -> str:
     last_bit = position.shift + position.bits - 1
     if position.bits == 0:
         return "-"
@@ -116,16 +119,16 @@ def _span(position: Position) -> str:
 # Which cells share a word
 
 
-def _fewest_words(cells: Sequence[Cell]) -> list[list[Chunk]]:
+def _pack_into_words(cells: Sequence[Cell]) -> list[list[Chunk]]:
     """Distribute the cells over words. Groups are cut into the fewest pieces that give the fewest words."""
-    groups = _groups(cells)
-    min_words = -(-_bits(cells) // WORD_BITS)  # rounded up; no packing has fewer words
+    groups = _group_cells(cells)
+    min_words = -(-_count_bits(cells) // WORD_BITS)  # rounded up; no packing has fewer words
     best_layout: list[list[Chunk]] | None = None
     for piece_count in range(1, max(map(len, groups), default=0) + 1):
-        chunks = [piece for group in groups for piece in _cut(group, piece_count)]
-        if max(map(_bits, chunks)) > WORD_BITS:
+        chunks = [piece for group in groups for piece in _cut_group(group, piece_count)]
+        if max(map(_count_bits, chunks)) > WORD_BITS:
             continue
-        layout = _first_fit(chunks)
+        layout = _pack_first_fit(chunks)
         if best_layout is None or len(layout) < len(best_layout):
             best_layout = layout
         if len(best_layout) <= min_words:
@@ -133,18 +136,18 @@ def _fewest_words(cells: Sequence[Cell]) -> list[list[Chunk]]:
     return best_layout or []
 
 
-def _groups(cells: Sequence[Cell]) -> list[Chunk]:
+def _group_cells(cells: Sequence[Cell]) -> list[Chunk]:
     """Group the cells that should stay side by side. Those with only one value take no bits, and are left out."""
     groups: dict[object, list[Cell]] = {}
     for cell in cells:
         if cell.domain.bits > WORD_BITS:
             raise ModelError(f"{cell.path} has too many values for a machine word: {cell.domain}")
         if cell.domain.bits:
-            groups.setdefault(_group_of(cell), []).append(cell)
+            groups.setdefault(_find_group_key(cell), []).append(cell)
     return [tuple(group) for group in groups.values()]
 
 
-def _group_of(cell: Cell) -> object:
+def _find_group_key(cell: Cell) -> object:
     """Return the scalarset member that owns the cell, or else the record that contains it. A set is never divided."""
     parts: tuple[Part, ...] = cell.path.parts
     if isinstance(parts[-1], Key) and isinstance(cell.domain, Bool):  # a member of a set, such as `isr[B]`
@@ -172,19 +175,19 @@ def named_by(domain: Scalar) -> str | None:
     return base_domain.name if isinstance(base_domain, Scalarset) else None
 
 
-def _cut(group: Chunk, piece_count: int) -> Iterator[Chunk]:
+def _cut_group(group: Chunk, piece_count: int) -> Iterator[Chunk]:
     """Yield the group in at most `piece_count` consecutive pieces, with about the same number of cells in each."""
     size = -(-len(group) // piece_count)  # rounded up
     for start in range(0, len(group), size):
         yield group[start : start + size]
 
 
-def _first_fit(chunks: Sequence[Chunk]) -> list[list[Chunk]]:
+def _pack_first_fit(chunks: Sequence[Chunk]) -> list[list[Chunk]]:
     """Place each chunk in the first word that has room, the largest chunks first, and equal ones in the given order."""
     words: list[list[Chunk]] = []
     free_bits: list[int] = []
-    for chunk in sorted(chunks, key=_bits, reverse=True):
-        size = _bits(chunk)
+    for chunk in sorted(chunks, key=_count_bits, reverse=True):
+        size = _count_bits(chunk)
         word = next((number for number, free in enumerate(free_bits) if free >= size), len(words))
         if word == len(words):
             words.append([])
@@ -194,5 +197,5 @@ def _first_fit(chunks: Sequence[Chunk]) -> list[list[Chunk]]:
     return words
 
 
-def _bits(cells: Iterable[Cell]) -> int:
+def _count_bits(cells: Iterable[Cell]) -> int:
     return sum(cell.domain.bits for cell in cells)

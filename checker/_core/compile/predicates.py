@@ -36,13 +36,13 @@ def emit_predicates(module: ir.Module, protocol: Protocol, packing: Packing) -> 
     function_type = ir.FunctionType(WORD, [ir.PointerType()])
     violated_by_any = ir.Function(module, function_type, NAME_OF_MANY)
     violated = ir.Function(module, function_type, NAME)
-    _emit_many(violated_by_any, protocol, packing)
-    _emit_one(violated, violated_by_any, packing.words)
+    _emit_violated_by_any(violated_by_any, protocol, packing)
+    _emit_violated(violated, violated_by_any, packing.words)
 
 
-def _emit_many(function: ir.Function, protocol: Protocol, packing: Packing) -> None:
+def _emit_violated_by_any(function: ir.Function, protocol: Protocol, packing: Packing) -> None:
     builder = Builder(function.append_basic_block("entry"))
-    conditions = list(_conditions(protocol))
+    conditions = list(_iter_bit_conditions(protocol))
     lane_mask_type = ir.IntType(LANES)
     mask = word(0)
     words = words_of_many(builder, function.args[0], packing.words)
@@ -60,16 +60,16 @@ def words_of_many(builder: ir.IRBuilder, states: ir.Value, count: int) -> list[i
     return load_lanes(builder, states, count, LANES)
 
 
-def _emit_one(function: ir.Function, violated_by_any: ir.Function, count: int) -> None:
+def _emit_violated(function: ir.Function, violated_by_any: ir.Function, word_count: int) -> None:
     """Emit `violated`, which passes eight copies of the state to `violated_by_any`."""
     builder = Builder(function.append_basic_block("entry"))
-    states = builder.alloca(WORD, LANES * count)
-    words = load_words(builder, function.args[0], count)
+    states = builder.alloca(WORD, LANES * word_count)
+    words = load_words(builder, function.args[0], word_count)
     store_words(builder, states, words * LANES)
     builder.ret(builder.call(violated_by_any, [states]))
 
 
-def _conditions(protocol: Protocol) -> Iterator[Expr]:
+def _iter_bit_conditions(protocol: Protocol) -> Iterator[Expr]:
     """Yield the condition for each bit: the invariants negated, and then the witnesses."""
     yield from (negate(invariant.expr) for invariant in protocol.invariants)
     yield from (witness.expr for witness in protocol.witnesses)

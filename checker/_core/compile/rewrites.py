@@ -17,7 +17,7 @@ from tidegauge.checker._core.compile.packing import Packing
 from tidegauge.model.language.protocol import Step
 
 #: Computing a few values in vain costs less than a mispredicted branch.
-_MOST_WITHOUT_BRANCH = 8
+_MAX_BRANCHLESS_UPDATES = 8
 
 
 def emit_rewrites(
@@ -31,14 +31,14 @@ def emit_rewrites(
         emitter = Emitter(builder, packing, WORD if is_vector else integer_type, words)  # converting vectors is slow
         guard_holds = emitter.all_of(condition.expr for condition in rewrite.guard)
         computed_count = sum(not update.value.is_constant for update in rewrite.updates)
-        if is_vector or computed_count <= _MOST_WITHOUT_BRANCH:
+        if is_vector or computed_count <= _MAX_BRANCHLESS_UPDATES:
             # Compute the new words in any case, and select. The lanes of a vector cannot take different branches.
-            pairs = zip(_updated(emitter, rewrite), words, strict=True)
+            pairs = zip(_emit_updates(emitter, rewrite), words, strict=True)
             words = [old if new is old else builder.select(guard_holds, new, old) for new, old in pairs]
             continue
         block_before = builder.block
         with builder.if_then(guard_holds):
-            new_words = _updated(emitter, rewrite)
+            new_words = _emit_updates(emitter, rewrite)
             block_inside = builder.block
         words = [
             joined(builder, {block_before: old, block_inside: new}) for new, old in zip(new_words, words, strict=True)
@@ -46,6 +46,6 @@ def emit_rewrites(
     return words
 
 
-def _updated(emitter: Emitter, rewrite: Step) -> list[ir.Value]:
+def _emit_updates(emitter: Emitter, rewrite: Step) -> list[ir.Value]:
     """Emit a rewrite's updates, without its guard, and return the new words."""
     return WordWriter(emitter).words_changed(emitter.words, [(update.cell, update.value) for update in rewrite.updates])

@@ -45,17 +45,19 @@ class SwapWriter:
         new_words = list(words)
         for last in range(len(keys) - 1, 0, -1):
             for index in range(last):
-                new_words = self._sort_two(new_words, sorting.swaps[index], keys, index)
+                new_words = self._compare_and_swap(new_words, sorting.swaps[index], keys, index)
         return new_words
 
-    def _sort_two(self, words: Sequence[ir.Value], swap: Swap, keys: list[ir.Value], place: int) -> list[ir.Value]:
+    def _compare_and_swap(
+        self, words: Sequence[ir.Value], swap: Swap, keys: list[ir.Value], index: int
+    ) -> list[ir.Value]:
         """Swap the members at `index` and `index + 1`, and their keys, if they are out of order."""
         builder = self.builder
         block_before = builder.block
-        left_key, right_key = keys[place : place + 2]
+        left_key, right_key = keys[index : index + 2]
         is_out_of_order = builder.icmp_unsigned(">", left_key, right_key)
         if isinstance(left_key.type, ir.VectorType):
-            keys[place : place + 2] = (
+            keys[index : index + 2] = (
                 builder.select(is_out_of_order, right_key, left_key),
                 builder.select(is_out_of_order, left_key, right_key),
             )
@@ -68,7 +70,7 @@ class SwapWriter:
         swapped_words = self.swapped(words, swap)
         builder.branch(block_after)
         builder.position_at_end(block_after)
-        keys[place : place + 2] = [
+        keys[index : index + 2] = [
             joined(builder, {block_before: left_key, swap_block: right_key}),
             joined(builder, {block_before: right_key, swap_block: left_key}),
         ]
@@ -88,12 +90,12 @@ class SwapWriter:
         """Return the words of the state after the swap."""
         new_words = list(words)
         for exchange in swap.exchanges:
-            self._exchange(new_words, exchange)
+            self._exchange_bits(new_words, exchange)
         for fields in swap.names:
-            new_words[fields.word] = self._renamed(new_words[fields.word], fields, swap)
+            new_words[fields.word] = self._swap_names(new_words[fields.word], fields, swap)
         return new_words
 
-    def _exchange(self, words: list[ir.Value], exchange: Exchange) -> None:
+    def _exchange_bits(self, words: list[ir.Value], exchange: Exchange) -> None:
         """Exchange two runs of bits in place, by XOR with their difference."""
         builder = self.builder
         distance = exchange.distance
@@ -104,7 +106,7 @@ class SwapWriter:
         words[exchange.upper] = builder.xor(words[exchange.upper], difference)
         words[exchange.lower] = builder.xor(words[exchange.lower], move(builder, difference, -distance))
 
-    def _renamed(self, value: ir.Value, fields: Fields, swap: Swap) -> ir.Value:
+    def _swap_names(self, value: ir.Value, fields: Fields, swap: Swap) -> ir.Value:
         """Return the word in which each field that named one of the two members names the other member."""
         builder = self.builder
         names_neither = reduce(

@@ -14,10 +14,10 @@ from dataclasses import dataclass, field
 from typing import Final, NamedTuple
 
 from tidegauge.checker._base.cache import Cache
-from tidegauge.checker._core.compile.toolchain import LoadedObject, kept_object, load_object, object_key
+from tidegauge.checker._core.compile.toolchain import LoadedObject, kept_object, load_object, make_object_key
 
 #: Code that reads each stored state only once, eight at a time, is worth optimising from this many states on.
-WORTH_OPTIMISING_A_SCAN: Final = 2**23
+MIN_STATES_TO_OPTIMISE_SCAN: Final = 2**23
 
 CANONICAL_MANY: Final = "canonical_many"  # the name of the function that applies symmetry to many states
 #: How many states `canonical_many` takes at once. It may overwrite memory up to the next multiple of this number. Eight
@@ -44,12 +44,12 @@ class Optimiser:
     compiled: Callable[[], LoadedObject]
     pointers: Mapping[str, int]
     optimised: LoadedObject | None = None
-    _states: int = 0
+    _state_count: int = 0
 
     def count(self, states: int) -> None:
         """Add to the count, and optimise once it is high enough. Call this only while the code is not running."""
-        self._states += states
-        if self._states >= self.enough:
+        self._state_count += states
+        if self._state_count >= self.enough:
             self.optimise()
 
     def optimise(self) -> None:
@@ -61,7 +61,7 @@ class Optimiser:
 
 
 @dataclass(frozen=True, slots=True)
-class _Stubs(LoadedObject):
+class _TieredObject(LoadedObject):
     """Loaded code whose addresses are those of stubs, together with its optimiser."""
 
     optimiser: Optimiser = field(repr=False)
@@ -69,7 +69,7 @@ class _Stubs(LoadedObject):
 
 def optimiser_of(code: object) -> Optimiser | None:
     """Return the optimiser of this code, or None if the code was optimised from the start."""
-    return code.optimiser if isinstance(code, _Stubs) else None
+    return code.optimiser if isinstance(code, _TieredObject) else None
 
 
 def canonical_many_of(code: object, canonical: int) -> int:
@@ -91,9 +91,9 @@ def tiered(
     They are optimised at once if the cache has that version, and otherwise after `enough` states. `source` returns
     their IR, given whether it is to be optimised.
     """
-    if (object_file := _kept_optimised(cache, kind, identity)) is not None:
+    if (object_file := _load_cached_optimised(cache, kind, identity)) is not None:
         return load_object(object_file, functions), True
-    stubs = "".join(_stub(name, signature) for name, signature in functions.items())
+    stubs = "".join(_build_stub_ir(name, signature) for name, signature in functions.items())
     object_file, was_cached = kept_object(cache, kind, identity, lambda: source(False) + stubs, speed_level=0)
     loaded = load_object(object_file, [f"{name}.stub" for name in functions])
 
@@ -102,21 +102,24 @@ def tiered(
 
     pointers = {name: loaded.engine.get_global_value_address(f"{name}.pointer") for name in functions}
     addresses = {name: loaded.addresses[f"{name}.stub"] for name in functions}
-    return _Stubs(addresses, loaded.engine, Optimiser(enough, compile_optimised, pointers)), was_cached
+    return _TieredObject(addresses, loaded.engine, Optimiser(enough, compile_optimised, pointers)), was_cached
 
 
 def object_for_scan(cache: Cache, kind: str, identity: Sequence[str], text: str, states: int | None) -> bytes:
     """Return the object file for code that reads each state once. Optimise it unless `states` is known to be small."""
-    if states is None or states >= WORTH_OPTIMISING_A_SCAN:
+    if states is None or states >= MIN_STATES_TO_OPTIMISE_SCAN:
         return kept_object(cache, kind, identity, lambda: text)[0]
-    return _kept_optimised(cache, kind, identity) or kept_object(cache, kind, identity, lambda: text, speed_level=0)[0]
+    return (
+        _load_cached_optimised(cache, kind, identity)
+        or kept_object(cache, kind, identity, lambda: text, speed_level=0)[0]
+    )
 
 
-def _kept_optimised(cache: Cache, kind: str, identity: Sequence[str]) -> bytes | None:
-    return cache.load(kind, object_key(identity, None))
+def _load_cached_optimised(cache: Cache, kind: str, identity: Sequence[str]) -> bytes | None:
+    return cache.load(kind, make_object_key(identity, None))
 
 
-def _stub(name: str, signature: Signature) -> str:
+def _build_stub_ir(name: str, signature: Signature) -> str:
     """Return the IR of a function that jumps through a global pointer, which at first points to `name`."""
     result_type = signature.result
     arguments = ", ".join(f"{ir_type} %a{number}" for number, ir_type in enumerate(signature.arguments))

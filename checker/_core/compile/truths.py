@@ -50,14 +50,14 @@ def compile_truths(
 ) -> NativeTruths:
     """Compile `truths` for these conditions. If the number of `stored` states is small, skip optimisation."""
     module = ir.Module(NAME)
-    _emit(module, packing, conditions)
+    _emit_truths(module, packing, conditions)
     ir_text = str(module)
     object_file = object_for_scan(cache, CACHE_KIND, (ir_text, code_hash(__name__)), ir_text, stored)
     loaded = load_object(object_file, [NAME])
     return NativeTruths(packing.words, len(conditions), loaded.addresses[NAME], loaded)
 
 
-def _emit(module: ir.Module, packing: Packing, conditions: Sequence[Expr]) -> None:
+def _emit_truths(module: ir.Module, packing: Packing, conditions: Sequence[Expr]) -> None:
     argument_types = [ir.PointerType(), WORD, ir.PointerType(), WORD]
     function = ir.Function(module, ir.FunctionType(ir.VoidType(), argument_types), NAME)
     states, _, bits, stride = function.args

@@ -27,9 +27,9 @@ from tidegauge.model.language._internal.recovery import Recovery
 from tidegauge.model.language.protocol import LivenessProperty, Predicate, Protocol
 
 if TYPE_CHECKING:
-    from tidegauge.checker._core.prove.all_sizes.attempt import SizelessCertificate
+    from tidegauge.checker._core.prove.all_sizes.attempt import AllSizesCertificate
     from tidegauge.checker._core.prove.induction import InductionCertificate
-    from tidegauge.checker._core.prove.recovery import RecoveryCertificate
+    from tidegauge.checker._core.prove.recovery_proof import RecoveryCertificate
 
 
 @dataclass(frozen=True)
@@ -48,7 +48,7 @@ class Evidence:
 
         A run that exists also exists in every wider scope. What is true of all runs is true in every narrower one.
         """
-        return self.scope <= scope if isinstance(self, Reached | Ran) else scope <= self.scope
+        return self.scope <= scope if isinstance(self, Reached | ActionsTaken) else scope <= self.scope
 
     def require_for(self, scope: Scope) -> None:
         if not self.carries_to(scope):
@@ -82,7 +82,7 @@ class Exhausted(Evidence):
 
 
 @dataclass(frozen=True)
-class Inductive(Evidence):
+class InductiveProof(Evidence):
     """A proof that the goals are true in every state that is reached without a model error.
 
     A model error is a step that fails, as by assigning a value outside its domain. `in_domains` says that no such error
@@ -92,14 +92,14 @@ class Inductive(Evidence):
     in_domains: bool
 
     @classmethod
-    def of(cls, certificate: InductionCertificate, protocol: Protocol, spec: Spec | None) -> Inductive:
+    def of(cls, certificate: InductionCertificate, protocol: Protocol, spec: Spec | None) -> InductiveProof:
         """The evidence of a proof at fixed bounds. Raises `InternalError` if it was made for another protocol."""
         certificate.require_for(protocol)
         # `window` gives any unlimited bounds of the spec finite values, since this proof covers only those.
         return cls(Scope.of(protocol, spec and spec.window()), certificate.proved, certificate.in_domains)
 
     @classmethod
-    def for_all_sizes(cls, certificate: SizelessCertificate, spec: Spec) -> Inductive:
+    def for_all_sizes(cls, certificate: AllSizesCertificate, spec: Spec) -> InductiveProof:
         """The evidence of a proof for all sizes.
 
         `spec` has the bounds at which the proof began, and the certificate says which of them the proof left unknown.
@@ -107,7 +107,7 @@ class Inductive(Evidence):
         with sized_for_proofs():
             if certificate.model_hash != spec.full_protocol().content_hash:
                 raise InternalError(f"the proof for all sizes was made for another protocol than that of {spec.name}")
-        return cls(Scope.of_any(certificate.unknown, spec), certificate.proved, in_domains=True)
+        return cls(Scope.of_any(certificate.symbolic_bounds, spec), certificate.proved, in_domains=True)
 
 
 @dataclass(frozen=True)
@@ -137,22 +137,22 @@ class Recovers(Evidence):
         return cls(Scope.of(certificate.protocol, spec), (goal,), tuple(provisos))
 
 
-class Receipt:
+class CachedProof:
     """What the cache keeps of a certificate.
 
     That is only the names of the proved goals, so the cache key must include their formulas."""
 
     def __init__(self, certificate: InductionCertificate, goals: Sequence[Predicate]) -> None:
         proved = {(claim.name, claim.expr) for claim in certificate.proved}
-        self._names = {goal.name for goal in goals if (goal.name, goal.expr) in proved}
+        self._proved_names = {goal.name for goal in goals if (goal.name, goal.expr) in proved}
         self._in_domains = certificate.in_domains
 
-    def proof(self, scope: Scope, goals: Sequence[Predicate]) -> Inductive:
-        return Inductive(scope, [goal for goal in goals if goal.name in self._names], self._in_domains)
+    def to_evidence(self, scope: Scope, goals: Sequence[Predicate]) -> InductiveProof:
+        return InductiveProof(scope, [goal for goal in goals if goal.name in self._proved_names], self._in_domains)
 
 
 @dataclass(frozen=True)
-class Ran(Evidence):
+class ActionsTaken(Evidence):
     """These actions were taken in reachable states."""
 
     actions: frozenset[str]
@@ -168,7 +168,7 @@ def judged(scope: Scope, goal: Predicate, evidence: Iterable[Evidence], up_to_er
     is_liveness = isinstance(goal, LivenessProperty)
     relevant = [fact for fact in evidence if _is_about(fact, goal, scope)]
     # Induction is about single states, so it says nothing about liveness.
-    proofs = [fact for fact in relevant if isinstance(fact, Inductive) and not is_liveness]
+    proofs = [fact for fact in relevant if isinstance(fact, InductiveProof) and not is_liveness]
     # A search cannot show recovery: its steps include faults, and it may run out of epochs for elections.
     exhaustive_kind = Recovers if isinstance(goal, Recovery) else Exhausted
     exhaustive: list[Evidence] = [fact for fact in relevant if isinstance(fact, exhaustive_kind)]
@@ -177,7 +177,9 @@ def judged(scope: Scope, goal: Predicate, evidence: Iterable[Evidence], up_to_er
         raise InternalError(f"{goal.name} has both a proof and a counterexample")
 
     complete_proofs = [*(proof for proof in proofs if proof.in_domains or up_to_errors), *exhaustive]
-    deciding_evidence = _best(traces) or next((proof for proof in complete_proofs if proof.carries_to(scope)), None)
+    deciding_evidence = _shortest_trace(traces) or next(
+        (proof for proof in complete_proofs if proof.carries_to(scope)), None
+    )
     # If the checker chose the bounds, the verdict states them. An inconclusive one states where the property holds.
     best_evidence = deciding_evidence or next(iter(complete_proofs), None)
     bounds: tuple[tuple[str, int | str], ...] = ()
@@ -216,9 +218,9 @@ def _is_about(evidence: Evidence, goal: Predicate, scope: Scope) -> bool:
 
 def best_trace(goal: Predicate, evidence: Iterable[Evidence]) -> Reached | None:
     """The best of the traces that the evidence has for this goal, if there is any."""
-    return _best([fact for fact in evidence if isinstance(fact, Reached) and fact.covers(goal)])
+    return _shortest_trace([fact for fact in evidence if isinstance(fact, Reached) and fact.covers(goal)])
 
 
-def _best(traces: Sequence[Reached]) -> Reached | None:
+def _shortest_trace(traces: Sequence[Reached]) -> Reached | None:
     """Return the shortest trace, and the latest of equals. A trace from breadth-first search beats all others."""
     return min(reversed(traces), key=lambda reached: (reached.method != SEARCH, len(reached.trace.steps)), default=None)

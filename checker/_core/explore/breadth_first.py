@@ -177,7 +177,7 @@ def explore(
         )
     elif workers > 1 or storage is not None:
         make_shared_store = partial(
-            _sharded, functions, most_states=max_states, threads=workers, storage=storage, cache=cache
+            _create_sharded_store, functions, most_states=max_states, threads=workers, storage=storage, cache=cache
         )
     # Created in the call below, since a variable here would keep it alive after a larger store has replaced it.
     make_store = partial(VisitedStore, functions, predicates, max_states, cache)
@@ -187,7 +187,7 @@ def explore(
         switch_at_states = 0  # the search is resumed, and only the shared store can read a checkpoint
     else:
         switch_at_states = WORTH_SHARING
-    reporter = _Watch(progress)
+    reporter = _ProgressReporter(progress)
     is_interrupted = interrupted or (lambda: False)
     optimiser = None if cluster else optimiser_of(functions.code)  # a cluster's hosts compile their own code
     return _Search(
@@ -203,7 +203,7 @@ def explore(
     ).run(initial_states)
 
 
-def _sharded(*arguments: Any, storage: Storage | None, **settings: Any) -> SharedStore | None:
+def _create_sharded_store(*arguments: Any, storage: Storage | None, **settings: Any) -> SharedStore | None:
     """Create a `ShardedStore`. Return None if the system lacks the memory for it, so that one worker must go on.
 
     It is imported only here, because it loads the code for threads and files.
@@ -218,25 +218,25 @@ def _sharded(*arguments: Any, storage: Storage | None, **settings: Any) -> Share
         return None
 
 
-class _Watch:
+class _ProgressReporter:
     """Times a search, and reports its progress."""
 
     def __init__(self, progress: Callable[[Progress], None] | None) -> None:
         self._progress = progress
-        self.kept = 0  # from a checkpoint
+        self.restored_states = 0  # from a checkpoint
         self.start()
 
     def start(self) -> None:
         """Start the clock, and note the memory that is in use before the search."""
-        self._started = time.perf_counter()
-        self._last = 0.0
-        self._distinct = 0
-        self._resident = resident_memory()
+        self._start_time = time.perf_counter()
+        self._last_report_time = 0.0
+        self._last_report_states = 0
+        self._initial_memory = resident_memory()
 
     @property
     def elapsed(self) -> float:
         """Seconds since the search began."""
-        return time.perf_counter() - self._started
+        return time.perf_counter() - self._start_time
 
     def report(self, store: Store, levels: Sequence[int], memory_limit: int | None) -> None:
         """Report progress, if there is a listener and a report is due.
@@ -245,20 +245,20 @@ class _Watch:
         """
         elapsed = self.elapsed
         state_count = len(store)
-        if self._progress is None or elapsed - self._last < PROGRESS_SECONDS:
+        if self._progress is None or elapsed - self._last_report_time < PROGRESS_SECONDS:
             return
-        rate = (state_count - max(self._distinct, self.kept)) / (elapsed - self._last)
-        self._last = elapsed
-        self._distinct = state_count
+        rate = (state_count - max(self._last_report_states, self.restored_states)) / (elapsed - self._last_report_time)
+        self._last_report_time = elapsed
+        self._last_report_states = state_count
         generated = sum(store.steps_taken)
         resident_bytes = resident_memory() + store.resident
         level_sizes = [end - start for start, end in pairwise(levels)]
         size_forecast = forecast(
             level_sizes,
             state_count,
-            kept=self.kept,
+            kept=self.restored_states,
             seconds=elapsed,
-            memory=max(0, resident_bytes - self._resident),
+            memory=max(0, resident_bytes - self._initial_memory),
             resident=resident_bytes,
             limit=memory_limit,
             disk=store.disk,
@@ -282,121 +282,133 @@ class _Search:
         limits: Limits,
         stop_mask: int,
         enough: int,
-        reporter: _Watch,
+        reporter: _ProgressReporter,
         interrupted: Callable[[], bool],
         make_shared_store: Callable[[VisitedStore, Sequence[int]], SharedStore | None] | None,
         switch_at_states: int,
         optimiser: Optimiser | None,
     ) -> None:
         self._optimiser = optimiser
-        self._counted = 0  # states that the optimiser knows of
-        self._compiling = 0.0
+        self._counted_states = 0  # states that the optimiser knows of
+        self._compile_seconds = 0.0
         self._store: Store = store
         self._limits = limits
         self._stop_mask = stop_mask
-        self._enough = enough
-        self._observer = reporter
+        self._enough_mask = enough
+        self._reporter = reporter
         self._interrupted = interrupted
-        self._slice = FIRST_SLICE
-        self._next_reading = 0.0  # when the container's spare memory is next read
-        self._taken_before: tuple[int, ...] | None = None  # each step's count, once that limit is reached
+        self._slice_states = FIRST_SLICE
+        self._next_memory_check = 0.0  # when the container's spare memory is next read
+        self._steps_at_depth_limit: tuple[int, ...] | None = None  # each step's count, once that limit is reached
         # Where each level starts among the states. The last entry is the level being generated.
-        self._levels = [0]
-        self._larger = make_shared_store
-        self._worth_it = switch_at_states
+        self._level_starts = [0]
+        self._make_shared_store = make_shared_store
+        self._switch_at_states = switch_at_states
 
     def run(self, initial_states: Sequence[Sequence[int]]) -> Exploration:
         """Search until no state is left, or until something stops the search."""
         try:
-            stop_reason = self._out_of_rows() if self._admit(initial_states) is Yielded.FULL else self._search()
+            stop_reason = (
+                self._explain_full_store()
+                if self._store_initial_states(initial_states) is Yielded.FULL
+                else self._expand_all_levels()
+            )
         except KeyboardInterrupt as interruption:
             stop_reason = reason_of(interruption)
         except MemoryError:
             stop_reason = Stopped.MEMORY_LIMIT
         except OSError as error:
             stop_reason = Stopped.MEMORY_LIMIT if error.errno == errno.ENOMEM else Stopped.DISK_FULL
-        return self._exploration(stop_reason)
+        return self._collect_results(stop_reason)
 
-    def _admit(self, initial_states: Sequence[Sequence[int]]) -> Yielded:
+    def _store_initial_states(self, initial_states: Sequence[Sequence[int]]) -> Yielded:
         """Compile the search loop, start the clock, and store the initial states."""
         assert isinstance(self._store, VisitedStore), "every search begins with one"
         self._store.compile()
-        self._observer.start()
+        self._reporter.start()
         return self._store.admit(initial_states)
 
-    def _search(self) -> Stopped | None:
+    def _expand_all_levels(self) -> Stopped | None:
         """Expand level after level. Return why the search stopped, or None if it is complete."""
         while self._store.cursor < len(self._store):
-            self._share_work()
-            stop_reason = self._found() or self._expand_level()
+            self._maybe_switch_store()
+            stop_reason = self._check_predicates() or self._expand_level()
             if stop_reason is not None:
                 return stop_reason
         return None
 
-    def _found(self) -> Stopped | None:
+    def _check_predicates(self) -> Stopped | None:
         """Return the reason to stop after this level, if the predicates that were met so far give a reason."""
         met_mask = self._store.seen
         if met_mask & self._stop_mask:
             return Stopped.FAIL_FAST
-        still_sought = self._enough & ~met_mask
-        if self._enough and not still_sought:
+        still_sought = self._enough_mask & ~met_mask
+        if self._enough_mask and not still_sought:
             return Stopped.ANSWERED
         return None
 
-    def _share_work(self) -> None:
+    def _maybe_switch_store(self) -> None:
         """At the end of a level: switch to several workers, or to rows on disk, once that pays off."""
         # `_make_shared_store` is None if there is no store to switch to, or once switching has been tried.
-        if self._larger and isinstance(self._store, VisitedStore) and len(self._store) >= self._worth_it:
+        if (
+            self._make_shared_store
+            and isinstance(self._store, VisitedStore)
+            and len(self._store) >= self._switch_at_states
+        ):
             states_before = len(self._store)
-            make_shared_store = self._larger
-            self._larger = None
-            shared_store = make_shared_store(self._store, self._levels)
+            make_shared_store = self._make_shared_store
+            self._make_shared_store = None
+            shared_store = make_shared_store(self._store, self._level_starts)
             if shared_store is None:
                 return
             self._store = shared_store  # no other reference may keep the old one, which is large
             if len(self._store) > states_before:
                 # The further states come from a checkpoint. The initial states do not count as work done here.
-                self._observer.kept = len(self._store) - (states_before if len(self._levels) > 1 else 0)
-            self._levels = list(self._store.levels)
+                self._reporter.restored_states = len(self._store) - (
+                    states_before if len(self._level_starts) > 1 else 0
+                )
+            self._level_starts = list(self._store.levels)
 
     def _expand_level(self) -> Stopped | None:
         """Expand the current level, slice by slice. Return what has stopped the search, if anything."""
         end = len(self._store)
-        if self._limits.depth is not None and len(self._levels) >= self._limits.depth:
-            self._look_beyond()
-        self._levels.append(end)
+        if self._limits.depth is not None and len(self._level_starts) >= self._limits.depth:
+            self._close_at_depth_limit()
+        self._level_starts.append(end)
         while self._store.cursor < end:
-            stop_reason = self._ended() or self._expand_slice(end)
+            stop_reason = self._check_limits() or self._expand_slice(end)
             if stop_reason is not None:
                 return stop_reason
-            self._observer.report(self._store, self._levels, None if self._store.on_disk else self._limits.memory_limit)
+            self._reporter.report(
+                self._store, self._level_starts, None if self._store.on_disk else self._limits.memory_limit
+            )
         return None
 
-    def _look_beyond(self) -> None:
+    def _close_at_depth_limit(self) -> None:
         """Stop storing states at the depth limit. The next level is generated only to see whether it has a new one."""
-        self._taken_before = self._store.steps_taken
+        self._steps_at_depth_limit = self._store.steps_taken
         self._store.close()
 
-    def _ended(self) -> Stopped | None:
+    def _check_limits(self) -> Stopped | None:
         """Return the interruption or limit that ends the search here, if any."""
         if self._interrupted():
             return Stopped.INTERRUPTED
-        if self._limits.time_limit is not None and self._observer.elapsed >= self._limits.time_limit:
+        if self._limits.time_limit is not None and self._reporter.elapsed >= self._limits.time_limit:
             return Stopped.TIME_LIMIT
-        return self._out_of_memory(MEMORY_OF_A_SLICE)
+        return self._check_memory(MEMORY_OF_A_SLICE)
 
-    def _out_of_memory(self, wanted: int) -> Stopped | None:
+    def _check_memory(self, needed_bytes: int) -> Stopped | None:
         """Return `MEMORY_LIMIT`, unless the needed bytes fit or the store can shrink to make room."""
         limit = self._limits.memory_limit
-        spare_bytes = self._spare_memory(wanted)
-        if spare_bytes is not None and spare_bytes < wanted:
+        spare_bytes = self._read_spare_memory(needed_bytes)
+        if spare_bytes is not None and spare_bytes < needed_bytes:
             limit = min(limit or sys.maxsize, resident_memory() + spare_bytes)
-        if limit is None or resident_memory() + wanted <= limit:
+        if limit is None or resident_memory() + needed_bytes <= limit:
             return None
         has_shrunk = self._store.make_do(limit - MEMORY_OF_A_SLICE)
         return None if has_shrunk else Stopped.MEMORY_LIMIT
 
-    def _spare_memory(self, wanted: int) -> int | None:
+    def _read_spare_memory(self, needed_bytes: int) -> int | None:
         """Return the bytes that the container has left, or None if that is unknown or was not read this time.
 
         Other processes, such as parallel checks, may have filled the container since the limit was chosen. Reading its
@@ -405,81 +417,81 @@ class _Search:
         current_time = time.monotonic()
         if len(self._store) < WORTH_SHARING:
             return None
-        if wanted <= MEMORY_OF_A_SLICE and current_time < self._next_reading:
+        if needed_bytes <= MEMORY_OF_A_SLICE and current_time < self._next_memory_check:
             return None
-        self._next_reading = current_time + SLICE_SECONDS / 2
+        self._next_memory_check = current_time + SLICE_SECONDS / 2
         return spare_memory()
 
-    def _out_of_rows(self) -> Stopped:
+    def _explain_full_store(self) -> Stopped:
         """Return why the store is full, which is either a limit on the number of states or this host's memory."""
         max_states = min(self._limits.max_states or MOST_STATES, MOST_STATES)
         return Stopped.MAX_STATES if len(self._store) >= max_states else Stopped.MEMORY_LIMIT
 
     def _expand_slice(self, end: int) -> Stopped | None:
         """Expand the next slice, at most up to state `end`. Return what has stopped the search, if anything."""
-        self._count_work()
+        self._notify_optimiser()
         cursor_before = self._store.cursor
         start_time = time.perf_counter()
-        status = self._store.advance(min(end, cursor_before + self._slice))
-        self._set_pace(self._store.cursor - cursor_before, time.perf_counter() - start_time)
+        status = self._store.advance(min(end, cursor_before + self._slice_states))
+        self._resize_slice(self._store.cursor - cursor_before, time.perf_counter() - start_time)
         match status:
             # Past the depth limit the store is closed, so either only shows that the search could go on.
-            case Yielded.FULL | Yielded.FAULT if self._taken_before is not None:
+            case Yielded.FULL | Yielded.FAULT if self._steps_at_depth_limit is not None:
                 return Stopped.DEPTH
             case Yielded.CROWDED:  # the hash table is too full
-                return self._grow()
+                return self._grow_table()
             case Yielded.FULL:
-                return self._out_of_rows()
+                return self._explain_full_store()
             case Yielded.FAULT:
                 return Stopped.FAULT
             case Yielded.DONE:
                 return None
 
-    def _count_work(self) -> None:
+    def _notify_optimiser(self) -> None:
         """Tell the optimiser about the new states, so that it optimises the code once that pays off.
 
         The states of a resumed search count, and so do those of earlier searches with the same code.
         """
         if self._optimiser is not None:
             start_time = time.perf_counter()
-            new_states = len(self._store) - self._counted
-            self._counted += new_states
+            new_states = len(self._store) - self._counted_states
+            self._counted_states += new_states
             self._optimiser.count(new_states)
-            self._compiling += time.perf_counter() - start_time
+            self._compile_seconds += time.perf_counter() - start_time
 
-    def _set_pace(self, expanded_states: int, seconds: float) -> None:
+    def _resize_slice(self, expanded_states: int, seconds: float) -> None:
         """Choose how many states make the next slice. It at most doubles, since one measurement may mislead."""
         if expanded_states:
             ideal_size = int(expanded_states * SLICE_SECONDS / max(seconds, 1e-9))
-            self._slice = max(1, min(2 * self._slice, ideal_size))
+            self._slice_states = max(1, min(2 * self._slice_states, ideal_size))
 
-    def _grow(self) -> Stopped | None:
+    def _grow_table(self) -> Stopped | None:
         """Grow the hash table. Return the limit or interruption that prevents it, if any."""
-        if stop_reason := self._out_of_memory(self._store.growth + MEMORY_OF_A_SLICE):
+        if stop_reason := self._check_memory(self._store.growth + MEMORY_OF_A_SLICE):
             return stop_reason
         try:
             for _ in self._store.grow():
-                if stop_reason := self._ended():
+                if stop_reason := self._check_limits():
                     return stop_reason
         except (MemoryError, OSError):
             return Stopped.MEMORY_LIMIT
         return None
 
-    def _exploration(self, stopped: Stopped | None) -> Exploration:
+    def _collect_results(self, stop_reason: Stopped | None) -> Exploration:
         """Collect the results. Steps that were taken beyond the depth limit do not count."""
         store = self._store
-        steps_within_limit = None if stopped is None else self._taken_before
-        level_bounds = pairwise([*self._levels, len(store)])
+        steps_within_limit = None if stop_reason is None else self._steps_at_depth_limit
+        level_bounds = pairwise([*self._level_starts, len(store)])
         return Exploration(
             level_sizes=tuple(end - start for start, end in level_bounds if end > start),
             steps_taken=store.steps_taken if steps_within_limit is None else steps_within_limit,
             first=tuple(self._first_hit(store.first(predicate)) for predicate in range(store.predicates)),
-            stopped=stopped,
-            fault=Fault(store.cursor, store.faulty_step) if stopped is Stopped.FAULT else None,
-            seconds=self._observer.elapsed - self._compiling,
+            stopped=stop_reason,
+            fault=Fault(store.cursor, store.faulty_step) if stop_reason is Stopped.FAULT else None,
+            seconds=self._reporter.elapsed - self._compile_seconds,
             store=store,
-            kept=self._observer.kept,
+            kept=self._reporter.restored_states,
         )
 
     def _first_hit(self, index: int | None) -> FirstHit | None:
-        return None if index is None else FirstHit(index, bisect_right(self._levels, index))
+        return None if index is None else FirstHit(index, bisect_right(self._level_starts, index))

@@ -62,7 +62,7 @@ class Found:
     def depth_of(self, predicate: str) -> int | None:
         """Return the level at which a predicate was first met, where the initial states are level 1."""
         state = self.first[predicate]
-        return None if state is None else len(self._path(state))
+        return None if state is None else len(self._path_to(state))
 
     def shortest(self, predicate: Predicate) -> Trace | None:
         """Return a shortest trace that meets a predicate, with symmetry's renamings undone, or None if there is
@@ -71,11 +71,11 @@ class Found:
         state = self.first[predicate.name]
         if state is None:
             return None
-        path = self._path(state)
+        path = self._path_to(state)
         start = next(initial for initial in self.protocol.initial if self.representative(initial) == path[0])
         return replay(self.protocol, predicate, start, unpermuted(self.protocol, path, self.representative))
 
-    def _path(self, state: State) -> list[State]:
+    def _path_to(self, state: State) -> list[State]:
         path = [state]
         while (origin := self.origins[path[-1]]) is not None:
             path.append(origin[0])
@@ -91,26 +91,26 @@ def search(protocol: Protocol, group: Group | None = None, enough: int | None = 
     exploration = Found(protocol, representative_under(protocol, group or Group()))
     exploration.steps_taken = [0] * len(protocol.steps)
     exploration.first = dict.fromkeys((*protocol.invariant_names, *protocol.witness_names))
-    level = [state for initial in protocol.initial for state in _kept(exploration, initial, None)]
+    level = [state for initial in protocol.initial for state in _store_if_new(exploration, initial, None)]
     while level:
         exploration.levels.append(level)
         if enough is not None and exploration.distinct > enough:
             return exploration
-        level = [successor for state in level for successor in _expanded(exploration, state)]
+        level = [successor for state in level for successor in _expand_state(exploration, state)]
     exploration.complete = True
     return exploration
 
 
-def _expanded(exploration: Found, state: State) -> list[State]:
+def _expand_state(exploration: Found, state: State) -> list[State]:
     """Take every enabled step, and return the successors that are new."""
     new_states = []
     for step, successor in successors(exploration.protocol, state):
         exploration.steps_taken[step.number] += 1
-        new_states += _kept(exploration, successor, (state, step))
+        new_states += _store_if_new(exploration, successor, (state, step))
     return new_states
 
 
-def _kept(exploration: Found, reached_state: State, origin: tuple[State, Step] | None) -> list[State]:
+def _store_if_new(exploration: Found, reached_state: State, origin: tuple[State, Step] | None) -> list[State]:
     """Store a state's representative unless it is known. Return a list with the stored state, or an empty one."""
     state = exploration.representative(reached_state)
     if state in exploration.origins:
@@ -139,10 +139,12 @@ def representative_under(protocol: Protocol, group: Group) -> Callable[[State], 
 
 def orbit_under(protocol: Protocol, group: Group) -> Callable[[State], set[State]]:
     """Return the function that maps a state to all its permutations under the group, itself included."""
-    renamings = [[_renaming(protocol, permutation) for permutation in element] for element in group.elements()]
+    renamings = [
+        [_tabulate_permutation(protocol, permutation) for permutation in element] for element in group.elements()
+    ]
 
     def orbit(state: State) -> set[State]:
-        return {_renamed(state, renaming) for renaming in renamings}
+        return {_apply_renamings(state, renaming) for renaming in renamings}
 
     return orbit
 
@@ -151,21 +153,23 @@ def orbit_under(protocol: Protocol, group: Group) -> Callable[[State], set[State
 _Renaming: TypeAlias = list[tuple[int, dict[int, int]]]
 
 
-def _renaming(protocol: Protocol, permutation: Permutation) -> _Renaming:
+def _tabulate_permutation(protocol: Protocol, permutation: Permutation) -> _Renaming:
     """Return a table that does the same as `Protocol.permuted`."""
     sources: dict[int, Cell] = dict(zip(protocol.moved_cells(permutation), protocol.cells, strict=True))
-    return [(sources[target].number, _renamed_values(sources[target], permutation)) for target in range(len(sources))]
+    return [
+        (sources[target].number, _map_renamed_values(sources[target], permutation)) for target in range(len(sources))
+    ]
 
 
-def _renamed_values(cell: Cell, permutation: Permutation) -> dict[int, int]:
+def _map_renamed_values(cell: Cell, permutation: Permutation) -> dict[int, int]:
     """For a cell that may name a permuted replica, return the value that each of its values becomes."""
     if named_by(cell.domain) != permutation.scalarset:
         return {}
     return {code: permutation.code(cell.domain, code) for code in cell.domain.codes()}
 
 
-def _renamed(state: State, parts: Sequence[_Renaming]) -> State:
+def _apply_renamings(state: State, renamings: Sequence[_Renaming]) -> State:
     """Apply one element of the group, which has a table for each set of interchangeable members."""
-    for renaming in parts:
+    for renaming in renamings:
         state = tuple([values.get(state[source], state[source]) for source, values in renaming])
     return state

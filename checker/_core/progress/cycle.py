@@ -40,24 +40,24 @@ class Part:
     def cycle(self, start: int) -> list[int]:
         """Return the edges of a fair cycle from a node back to itself."""
         path = self._path_back(start, start)
-        if self._neglected(start, path, is_cycle=True):
-            return self._tour(start)
+        if self._list_unsatisfied(start, path, is_cycle=True):
+            return self._build_cycle_in_stages(start)
         return path
 
-    def _tour(self, start: int) -> list[int]:
+    def _build_cycle_in_stages(self, start: int) -> list[int]:
         """Return a cycle that satisfies one fairness condition after another, and then returns to the start."""
         path: list[int] = []
-        while unsatisfied := self._neglected(start, path):
-            path += self._shortest_path(self._end(start, path), self._goals(unsatisfied))
+        while unsatisfied := self._list_unsatisfied(start, path):
+            path += self._shortest_path(self._last_node(start, path), self._mark_goals(unsatisfied))
             # If arriving here has satisfied nothing, a condition's step has to be taken.
-            if self._neglected(start, path) == unsatisfied:
-                path.append(self._edge_taking(unsatisfied, self._end(start, path)))
-        end = self._end(start, path)
+            if self._list_unsatisfied(start, path) == unsatisfied:
+                path.append(self._find_satisfying_edge(unsatisfied, self._last_node(start, path)))
+        end = self._last_node(start, path)
         if path and end == start:
             return path
         return path + self._path_back(end, start)
 
-    def _neglected(self, start: int, path: list[int], is_cycle: bool = False) -> list[int]:
+    def _list_unsatisfied(self, start: int, path: list[int], is_cycle: bool = False) -> list[int]:
         """Return the conditions that this path does not satisfy.
 
         A finished cycle may ignore a strong condition that is never enabled on it. An unfinished path may not, since
@@ -77,7 +77,7 @@ class Part:
                 unsatisfied.append(condition)
         return unsatisfied
 
-    def _goals(self, unsatisfied: list[int]) -> Marks:
+    def _mark_goals(self, unsatisfied: list[int]) -> Marks:
         """Mark the nodes that can satisfy any of these conditions, because its step can be taken or it is weak and
         disabled.
         """
@@ -90,7 +90,7 @@ class Part:
                 goals |= is_disabled
         return goals
 
-    def _edge_taking(self, unsatisfied: list[int], node: int) -> int:
+    def _find_satisfying_edge(self, unsatisfied: list[int], node: int) -> int:
         """Return an edge from the node that takes a step of any of these conditions."""
         first = self.inner.starts[node]
         end = self.inner.starts[node + 1]
@@ -102,7 +102,7 @@ class Part:
         precedes_start = np.zeros(len(self.nodes), np.bool_)
         precedes_start[self.inner.sources[closing_edges]] = True
         path = self._shortest_path(node, precedes_start)
-        end = self._end(node, path)
+        end = self._last_node(node, path)
         return [*path, int(closing_edges[self.inner.sources[closing_edges] == end][0])]
 
     def _shortest_path(self, node: int, goals: Marks) -> list[int]:
@@ -110,5 +110,5 @@ class Part:
         assert path is not None, "in a strongly connected part there is a way to everywhere"
         return path
 
-    def _end(self, start: int, path: list[int]) -> int:
+    def _last_node(self, start: int, path: list[int]) -> int:
         return int(self.inner.targets[path[-1]]) if path else start

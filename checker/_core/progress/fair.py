@@ -39,7 +39,7 @@ def fair_parts(region: Region, allowed: Marks) -> Nodes | None:
         is_remaining &= _in_candidate_component(labels, is_remaining, region.missed)
         if not is_remaining.any():
             return None
-        unfair_nodes = _unfair_nodes(region, labels, is_remaining)
+        unfair_nodes = _find_unfair_nodes(region, labels, is_remaining)
         has_unfair_node = np.zeros(len(labels), np.bool_)
         has_unfair_node[labels[unfair_nodes]] = True
         is_fair = is_remaining & ~has_unfair_node[labels]
@@ -56,7 +56,7 @@ def _in_candidate_component(labels: Nodes, is_remaining: Marks, is_goal_false: M
     return (sizes[labels] > 1) & misses_goal[labels]
 
 
-def _unfair_nodes(region: Region, labels: Nodes, is_remaining: Marks) -> Nodes:
+def _find_unfair_nodes(region: Region, labels: Nodes, is_remaining: Marks) -> Nodes:
     """Return the nodes that enable a step to which a run through all of the node's component would be unfair."""
     sources = region.whole.sources
     targets = region.whole.targets
@@ -65,18 +65,18 @@ def _unfair_nodes(region: Region, labels: Nodes, is_remaining: Marks) -> Nodes:
     nodes = sources[fair_edges]
     conditions = region.awaited[fair_edges]
     successors = targets[fair_edges]
-    component_of, sizes = _renumbered(labels, is_remaining)
+    component_of, sizes = _renumber_components(labels, is_remaining)
     keys = component_of[nodes] * len(region.is_strong) + conditions  # one for each component and condition
     is_taken = (successors != OUTSIDE) & is_remaining[successors] & (labels[successors] == labels[nodes])
     # Steps that share a fairness condition share a key, and their node must count only once.
-    counted_edges = _first_of_each(nodes, keys) if region.any_will_do else None
-    is_everywhere = _counted(keys, counted_edges) == sizes[component_of[nodes]]
-    is_never_taken = _counted(keys, is_taken) == 0
+    counted_edges = _mark_distinct_edges(nodes, keys) if region.any_will_do else None
+    is_everywhere = _count_equal_keys(keys, counted_edges) == sizes[component_of[nodes]]
+    is_never_taken = _count_equal_keys(keys, is_taken) == 0
     unfair_nodes: Nodes = nodes[is_never_taken & (region.is_strong[conditions] | is_everywhere)]
     return unfair_nodes
 
 
-def _first_of_each(nodes: Nodes, keys: NDArray[np.int64]) -> Marks:
+def _mark_distinct_edges(nodes: Nodes, keys: NDArray[np.int64]) -> Marks:
     """Mark one of each set of edges that have the same source and key."""
     order = np.lexsort((keys, nodes))
     is_first = np.ones(len(nodes), np.bool_)
@@ -84,7 +84,7 @@ def _first_of_each(nodes: Nodes, keys: NDArray[np.int64]) -> Marks:
     return is_first
 
 
-def _renumbered(labels: Nodes, is_remaining: Marks) -> tuple[NDArray[np.int64], NDArray[np.int64]]:
+def _renumber_components(labels: Nodes, is_remaining: Marks) -> tuple[NDArray[np.int64], NDArray[np.int64]]:
     """Number the remaining components from 0. Return the new number of each node's component, and the components'
     sizes.
     """
@@ -93,7 +93,7 @@ def _renumbered(labels: Nodes, is_remaining: Marks) -> tuple[NDArray[np.int64], 
     return numbers[labels], sizes[sizes > 0]
 
 
-def _counted(keys: NDArray[np.int64], mask: Marks | None = None) -> NDArray[np.int64]:
+def _count_equal_keys(keys: NDArray[np.int64], mask: Marks | None = None) -> NDArray[np.int64]:
     """For each entry of `keys`, count how often its value occurs among all entries, or among those that `mask`
     marks.
     """

@@ -34,7 +34,7 @@ from tidegauge.model.language.protocol import LivenessProperty
 
 #: For a property that is violated, a counterexample with the size of its trap. For one that holds, a remark for the
 #: report, which is usually empty.
-_Found: TypeAlias = tuple[Trace, int] | str
+_CheckResult: TypeAlias = tuple[Trace, int] | str
 
 
 def progress_outcomes(
@@ -45,7 +45,7 @@ def progress_outcomes(
     Raise `InternalError` if the evaluator rejects a counterexample.
     """
     scope = Scope.of(search.protocol)
-    evidence, reason = Findings(search, options.kept())._evidence(scope, clock)
+    evidence, reason = Findings(search, options.kept())._check_all(scope, clock)
     return [judged(scope, liveness, evidence) for liveness in search.protocol.progress], reason
 
 
@@ -59,9 +59,9 @@ class Findings:
     def outcome(self, liveness: LivenessProperty) -> InvariantOutcome:
         """Return the outcome of one property. Raise `InternalError` if the evaluator rejects its counterexample."""
         scope = Scope.of(self.search.protocol)
-        return judged(scope, liveness, [self._about(liveness, scope)])
+        return judged(scope, liveness, [self._check_property(liveness, scope)])
 
-    def _evidence(self, scope: Scope, clock: Clock) -> tuple[list[Evidence], InconclusiveReason | None]:
+    def _check_all(self, scope: Scope, clock: Clock) -> tuple[list[Evidence], InconclusiveReason | None]:
         """Return the evidence on each property, and the reason for any interruption. An incomplete search gives
         none.
         """
@@ -69,19 +69,19 @@ class Findings:
         if self.search.exploration.complete and self.search.protocol.progress:
             try:
                 with clock.phase("looking for progress"):
-                    evidence.extend(self._about(liveness, scope) for liveness in self.search.protocol.progress)
+                    evidence.extend(self._check_property(liveness, scope) for liveness in self.search.protocol.progress)
             except KeyboardInterrupt as interruption:
                 stop_reason = reason_of(interruption)
                 message = f"The liveness check is not complete: {stop_reason.text}."
                 return evidence, InconclusiveReason(ReasonKind.REQUEST, message, stop_reason)
         return evidence, None
 
-    def _about(self, liveness: LivenessProperty, scope: Scope) -> Evidence:
+    def _check_property(self, liveness: LivenessProperty, scope: Scope) -> Evidence:
         # Recovery asks about runs without further failures and with spare epochs, so this graph cannot decide it.
         if isinstance(liveness, Recovery):
             return Exhausted(scope, ())  # evidence that settles no property
         try:
-            result = self._of_conjuncts(liveness) if liveness.wants_fairness else self._of_reachability(liveness)
+            result = self._check_conjuncts(liveness) if liveness.wants_fairness else self._check_reachability(liveness)
         except StaleTraceError as error:
             message = f"the search says that {liveness.name} is violated, and the evaluator does not agree: {error}"
             raise InternalError(message) from error
@@ -95,10 +95,10 @@ class Findings:
         return StoredGraph(self.search.packing, self.search.exploration, self.cache)
 
     @cached_property
-    def _fair(self) -> FairSteps:
+    def _fairness(self) -> FairSteps:
         return FairSteps.of(self.search.protocol, self._graph)
 
-    def _of_reachability(self, liveness: LivenessProperty) -> _Found:
+    def _check_reachability(self, liveness: LivenessProperty) -> _CheckResult:
         """Check that the goal is reachable from every state. A counterexample leads to the nearest state where it
         is not.
         """
@@ -109,33 +109,33 @@ class Findings:
         nearest_state = int(stuck_states[0])
         return self.search.trace_to_state(liveness, nearest_state), trap_size(self._graph, stuck_states, nearest_state)
 
-    def _of_conjuncts(self, liveness: LivenessProperty) -> _Found:
+    def _check_conjuncts(self, liveness: LivenessProperty) -> _CheckResult:
         """Check each conjunct, up to the first violation. A remark is kept only if it is true of all of them."""
         remarks = set()
-        for result in map(self._of_runs, liveness.conjuncts):
+        for result in map(self._check_fair_runs, liveness.conjuncts):
             if not isinstance(result, str):
                 return result
             remarks.add(result)
         return remarks.pop() if len(remarks) == 1 else ""
 
-    def _of_runs(self, liveness: LivenessProperty) -> _Found:
+    def _check_fair_runs(self, liveness: LivenessProperty) -> _CheckResult:
         """Check that every fair run satisfies the property. A counterexample is a lasso."""
         # The region has the states in which a run can put the goal off. `goes_on` forbids stopping while a step is
         # enabled.
-        region = region_of(self._graph, liveness, self._fair, self.search.protocol.goes_on)
+        region = region_of(self._graph, liveness, self._fairness, self.search.protocol.goes_on)
         lasso = find_lasso(self._graph, region)
         if lasso is None:
-            return self._remark(liveness, region)
+            return self._choose_remark(liveness, region)
         protocol = self.search.protocol
         steps = [protocol.steps[number] for number in lasso.steps]
         initial = self.search.packing.unpack(lasso.initial)
         return replay(protocol, liveness, initial, steps, lasso.loop), lasso.size
 
-    def _remark(self, liveness: LivenessProperty, region: Region) -> str:
+    def _choose_remark(self, liveness: LivenessProperty, region: Region) -> str:
         """Return a remark on a property that holds, if it holds vacuously or needs less fairness than is declared."""
         if liveness.premise is not None and not region.premised.any():
             (has_premise,) = self._graph.marks([liveness.premise.expr])
             if not has_premise.any():
                 return "vacuous: its premise is true in no reachable state"
-        is_too_strong = self._fair.is_strong.any() and find_lasso(self._graph, region.with_weak_fairness) is None
+        is_too_strong = self._fairness.is_strong.any() and find_lasso(self._graph, region.with_weak_fairness) is None
         return "weak fairness is sufficient" if is_too_strong else ""

@@ -96,9 +96,9 @@ class Graph:
             level = new_nodes
         if not len(level):
             return None
-        return self._walked_back(int(level[goals[level]][0]), start, incoming_edge)
+        return self._trace_back(int(level[goals[level]][0]), start, incoming_edge)
 
-    def _walked_back(self, node: int, start: int, incoming_edge: NDArray[np.int64]) -> list[int]:
+    def _trace_back(self, node: int, start: int, incoming_edge: NDArray[np.int64]) -> list[int]:
         """Return the path from `start` to the node, given the edge by which each node was reached."""
         path: list[int] = []
         while node != start:

@@ -58,41 +58,41 @@ def find_lasso(graph: StoredGraph, region: Region) -> Lasso | None:
     """Return a fair run that violates the property, or None. Of a run that stops and one that cycles, choose the
     shorter.
     """
-    stems = _stems(graph, region)
+    stems = _find_stems(graph, region)
     has_stem = stems.distances >= 0
     # A run that stops violates the property if the goal is false there.
     is_bad_stop = has_stem & region.resting & region.missed
     if not is_bad_stop.any():
-        return _cycling_run(graph, region, stems)
-    initial, stem = _stem(graph, region, stems, _nearest(stems, is_bad_stop))
+        return _find_cycling_run(graph, region, stems)
+    initial, stem = _build_stem(graph, region, stems, _pick_nearest_node(stems, is_bad_stop))
     stopping_run = Lasso(initial, stem, loop=len(stem), size=1)
     if len(stem) > SHORTEST_ROUND:  # otherwise no run with a cycle is shorter
-        cycling_run = _cycling_run(graph, region, stems)
+        cycling_run = _find_cycling_run(graph, region, stems)
         if cycling_run and len(cycling_run.steps) < len(stem):
             return cycling_run
     return stopping_run
 
 
-def _cycling_run(graph: StoredGraph, region: Region, stems: Stems) -> Lasso | None:
+def _find_cycling_run(graph: StoredGraph, region: Region, stems: Stems) -> Lasso | None:
     """Return a fair run that ends in a cycle, or None if there is none."""
     component_labels = fair_parts(region, stems.distances >= 0)
     if component_labels is None:
         return None
-    start = _nearest(stems, (component_labels != OUTSIDE) & region.missed)
+    start = _pick_nearest_node(stems, (component_labels != OUTSIDE) & region.missed)
     in_component = component_labels == component_labels[start]
-    component, steps = _part(region, in_component)
-    initial, stem = _stem(graph, region, stems, start)
+    component, steps = _extract_component(region, in_component)
+    initial, stem = _build_stem(graph, region, stems, start)
     cycle = map(int, steps[component.cycle(start)])
     return Lasso(initial, (*stem, *cycle), loop=len(stem), size=int(in_component.sum()))
 
 
-def _nearest(stems: Stems, wanted: Marks) -> int:
+def _pick_nearest_node(stems: Stems, is_candidate: Marks) -> int:
     """Return the first of the candidate nodes that have the shortest stem."""
-    nodes = nodes_of(wanted)
+    nodes = nodes_of(is_candidate)
     return int(nodes[stems.distances[nodes].argmin()])
 
 
-def _stems(graph: StoredGraph, region: Region) -> Stems:
+def _find_stems(graph: StoredGraph, region: Region) -> Stems:
     """Find the stems by a breadth-first search in the region. A node with the premise joins it at its own depth."""
     depths = (np.searchsorted(graph.levels, region.states, side="right") - 1).astype(np.int32)
     last_edges = np.full(len(depths), OUTSIDE, np.int64)
@@ -120,7 +120,7 @@ def _stems(graph: StoredGraph, region: Region) -> Stems:
     return Stems(distances, last_edges)
 
 
-def _stem(graph: StoredGraph, region: Region, stems: Stems, node: int) -> tuple[Words, tuple[int, ...]]:
+def _build_stem(graph: StoredGraph, region: Region, stems: Stems, node: int) -> tuple[Words, tuple[int, ...]]:
     """Return the initial state and the steps from there to a node."""
     # Walk back within the region to a node with the premise. The path that the search stored leads to that one.
     final_steps: list[int] = []
@@ -132,7 +132,7 @@ def _stem(graph: StoredGraph, region: Region, stems: Stems, node: int) -> tuple[
     return path[0][0], (*(step for _, step in path if step is not None), *reversed(final_steps))
 
 
-def _part(region: Region, nodes: Marks) -> tuple[Part, NDArray[np.uint16]]:
+def _extract_component(region: Region, nodes: Marks) -> tuple[Part, NDArray[np.uint16]]:
     """Return the strongly connected component with these nodes, and the step of each of its edges."""
     sources = region.whole.sources
     targets = region.whole.targets

@@ -28,21 +28,21 @@ def lost_states(graph: StoredGraph, goal: Marks) -> StateIndices:
     can_reach = goal.copy()
     _mark_ancestors(graph, can_reach)
     has_converged = _mark_predecessors(graph, can_reach)
-    unmarked = _unmarked(can_reach)
-    return unmarked if has_converged else unmarked[_without_path(graph, unmarked, can_reach)]
+    unmarked = _list_unmarked(can_reach)
+    return unmarked if has_converged else unmarked[_search_backwards(graph, unmarked, can_reach)]
 
 
 def trap_size(graph: StoredGraph, lost: StateIndices, state: int) -> int:
     """Count the states that can be reached from `state`, itself included. It is among the `lost` states, and so are
     they.
     """
-    subgraph = _graph_of(graph.edges(lost), len(graph))
+    subgraph = _build_subgraph(graph.edges(lost), len(graph))
     start = np.searchsorted(lost, [state]).astype(np.int32)  # a state's node is its place in `lost`
     is_reachable = subgraph.ahead(start)
     return int(is_reachable.sum())
 
 
-def _unmarked(can_reach: Marks) -> StateIndices:
+def _list_unmarked(can_reach: Marks) -> StateIndices:
     return np.flatnonzero(~can_reach).astype(np.uint32)
 
 
@@ -51,7 +51,7 @@ def _mark_predecessors(graph: StoredGraph, can_reach: Marks) -> bool:
 
     Return whether a pass found nothing new, which shows that every state that can reach the goal is marked.
     """
-    edges = graph.edges(_unmarked(can_reach))
+    edges = graph.edges(_list_unmarked(can_reach))
     for pass_number in range(PASSES):
         newly_marked = mark_sources(edges, can_reach, graph.loop, backwards=pass_number % 2 == 0)
         if newly_marked == 0:
@@ -68,24 +68,24 @@ def _mark_ancestors(graph: StoredGraph, can_reach: Marks) -> None:
         can_reach[parents[start:end][can_reach[start:end]]] = True
 
 
-def _without_path(graph: StoredGraph, left: StateIndices, can_reach: Marks) -> Marks:
+def _search_backwards(graph: StoredGraph, unmarked: StateIndices, can_reach: Marks) -> Marks:
     """Return a mask of those `unmarked` states that have no path to a marked state."""
-    edges = graph.edges(left)
+    edges = graph.edges(unmarked)
     leads_to_marked = can_reach[edges.targets]  # for each edge
-    subgraph = _graph_of(edges, len(graph))
+    subgraph = _build_subgraph(edges, len(graph))
     # Begin with the states that have an edge to a marked state, and follow the other edges backwards from there.
-    has_marked_successor = np.zeros(len(left), np.bool_)
+    has_marked_successor = np.zeros(len(unmarked), np.bool_)
     has_marked_successor[subgraph.sources[leads_to_marked]] = True
     reversed_graph = subgraph.keeping(~leads_to_marked).reversed()
     has_path = reversed_graph.ahead(np.flatnonzero(has_marked_successor).astype(np.int32))
     return ~has_path
 
 
-def _graph_of(edges: Edges, size: int) -> Graph:
+def _build_subgraph(edges: Edges, state_count: int) -> Graph:
     """Return the graph of the edges' sources, renumbered from 0.
 
     An edge to any other state would wrongly lead to node 0. So a caller must have no such edge, or drop them.
     """
-    node_of_state = np.zeros(size, np.int32)
+    node_of_state = np.zeros(state_count, np.int32)
     node_of_state[edges.sources] = np.arange(len(edges.sources), dtype=np.int32)
     return Graph(edges.starts, node_of_state[edges.targets])

@@ -143,7 +143,7 @@ def region_of(graph: StoredGraph, liveness: LivenessProperty, fair: FairSteps, g
     is_pending = np.ones(len(graph), np.bool_) if liveness.course is Course.EVENTUALLY_ALWAYS else ~has_goal
     states = np.flatnonzero(is_pending).astype(np.uint32)
     edges = graph.edges(states)
-    region_graph = Graph(edges.starts, _renumbered(edges, is_pending))
+    region_graph = Graph(edges.starts, _renumber_targets(edges, is_pending))
     return Region(
         states=states,
         whole=region_graph,
@@ -159,7 +159,7 @@ def region_of(graph: StoredGraph, liveness: LivenessProperty, fair: FairSteps, g
     )
 
 
-def _renumbered(edges: Edges, is_pending: Marks) -> Nodes:
+def _renumber_targets(edges: Edges, is_pending: Marks) -> Nodes:
     """Return the edges' targets as nodes of the region, or `OUTSIDE`."""
     if len(edges.sources) == len(is_pending):  # the region has every state, so the numbers stay
         return edges.targets.view(np.int32)

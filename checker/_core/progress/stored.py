@@ -33,7 +33,7 @@ StateIndices: TypeAlias = "NDArray[np.uint32]"
 Some: TypeAlias = StateIndices  # the name that earlier releases used
 
 #: The signature of the compiled conditions: the states and their number, then the result and the bytes in each row.
-_TRUTHS: Final = ctypes.CFUNCTYPE(None, ctypes.c_void_p, ctypes.c_uint64, ctypes.c_void_p, ctypes.c_uint64)
+_TRUTHS_SIGNATURE: Final = ctypes.CFUNCTYPE(None, ctypes.c_void_p, ctypes.c_uint64, ctypes.c_void_p, ctypes.c_uint64)
 
 
 @dataclass(frozen=True)
@@ -72,10 +72,13 @@ class StoredGraph:
         bits = np.zeros((len(conditions), row_bytes), np.uint8)
         in_full_vectors = state_count // LANES * LANES
         # The machine code reads `LANES` states at a time, so the remainder is padded and passed separately.
-        for first, batch in ((0, states[:in_full_vectors]), (in_full_vectors, _padded(states[in_full_vectors:]))):
+        for first, batch in (
+            (0, states[:in_full_vectors]),
+            (in_full_vectors, _pad_to_vector(states[in_full_vectors:])),
+        ):
             if len(batch):
                 address = bits[:, first // LANES :].ctypes.data
-                _TRUTHS(native.truths)(batch.ctypes.data, len(batch), address, bits.shape[1])
+                _TRUTHS_SIGNATURE(native.truths)(batch.ctypes.data, len(batch), address, bits.shape[1])
         return [np.unpackbits(row, count=state_count, bitorder="little").view(np.bool_) for row in bits]
 
     def edges(self, sources: StateIndices, each: int | None = None) -> Edges:
@@ -83,7 +86,7 @@ class StoredGraph:
         return edges_of(self.store, sources, each, self.cache)
 
 
-def _padded(states: NDArray[np.uint64]) -> NDArray[np.uint64]:
+def _pad_to_vector(states: NDArray[np.uint64]) -> NDArray[np.uint64]:
     """Return the last few states, padded with zeros to a whole vector of `LANES` states."""
     if not len(states):
         return states

@@ -20,7 +20,7 @@ from typing import TYPE_CHECKING, Final, NamedTuple
 from tidegauge.checker._base.text import listed
 from tidegauge.checker._core.prove.certificate import Finding
 from tidegauge.checker._core.prove.group import Group
-from tidegauge.checker._core.prove.late_candidates import Candidate, candidates, is_shipped
+from tidegauge.checker._core.prove.late_candidates import Candidate, guess_declarations, is_shipped
 from tidegauge.checker._core.prove.places import custom_place
 from tidegauge.checker._core.prove.reductions.certificate import ReductionResult
 from tidegauge.checker._core.prove.suggestion import Suggestion
@@ -34,7 +34,7 @@ if TYPE_CHECKING:
     from tidegauge.checker._core.prove.reductions.obligations import Prover
 
 #: At most this many sets of declarations are put to the solver.
-_MOST_TRIALS: Final = 8
+_MAX_TRIALS: Final = 8
 
 
 def advised(
@@ -49,38 +49,42 @@ def advised(
         suggestion = None
         is_about_a_swap = result.kind == "late steps" and len(actions) == 2
         if is_about_a_swap and result.finding is Finding.REFUTED:
-            suggestion = _LateAdvice(protocol, declared, group, budget, proved_lemmas).suggestion(*actions)
+            suggestion = _DeclarationSearch(protocol, declared, group, budget, proved_lemmas).suggest(*actions)
         yield replace(result, place=location, suggestion=suggestion)
 
 
-class _Guess(NamedTuple):
+class _Trial(NamedTuple):
     """Some further declarations, and what the proof fails at with them. `stops_at` is None if the proof succeeds."""
 
-    chosen: tuple[Candidate, ...]
+    declarations: tuple[Candidate, ...]
     stops_at: str | None
 
 
-class _LateAdvice:
+class _DeclarationSearch:
     """Tries declarations for the user's action at which the proof stops, then for the next such action, and so on."""
 
-    def __init__(self, protocol: Protocol, declared: Declared, group: Group, budget: int, lemmas: set[str]) -> None:
+    def __init__(
+        self, protocol: Protocol, declared: Declared, group: Group, budget: int, proved_lemmas: set[str]
+    ) -> None:
         self._protocol = protocol
         self._declared = declared
         self._group = group
         self._budget = budget
-        self._lemmas = [lemma.expr for lemma in declared.lemmas if lemma.name in lemmas]
-        self._trials = 0
+        self._lemmas = [lemma.expr for lemma in declared.lemmas if lemma.name in proved_lemmas]
+        self._trial_count = 0
 
-    def suggestion(self, earlier_action: str, late: str) -> Suggestion:
+    def suggest(self, earlier_action: str, late_action: str) -> Suggestion:
         """Return advice for a proof in which `late_action` could not be moved before `earlier_action`."""
         cause = (
-            f"A late step of {late} cannot be moved before {self._named(earlier_action)}."
-            f"{self._conflict(earlier_action, late)}"
+            f"A late step of {late_action} cannot be moved before {self._describe_action(earlier_action)}."
+            f"{self._describe_conflict(earlier_action, late_action)}"
         )
-        trial = self._extended((), earlier_action)
+        trial = self._extend_declarations((), earlier_action)
         if trial is None:
             trials_note = (
-                f"None of the existing @late conditions could be proved for {earlier_action}. " if self._trials else ""
+                f"None of the existing @late conditions could be proved for {earlier_action}. "
+                if self._trial_count
+                else ""
             )
             hint = "Late steps are skipped only if the order of the two does not matter, or both are late."
             return Suggestion(f"{cause} {trials_note}{hint}")
@@ -89,7 +93,7 @@ class _LateAdvice:
         if stops_at:
             verdict = f"The declaration below is only a guess: with it, the proof stops at {stops_at}."
         sources = [declaration.source for declaration in declarations]
-        names = [declaration.mark.function.__name__ for declaration in declarations]
+        names = [declaration.declaration.function.__name__ for declaration in declarations]
         # The `_late_marks` are the existing declarations. If any is tidegauge's, the user's code is an extension of a
         # shipped model.
         if any(map(is_shipped, self._declared._late_marks)):
@@ -104,43 +108,45 @@ class _LateAdvice:
         declaration = textwrap.indent("\n\n".join(sources), "    ")
         return Suggestion(f"{cause} {verdict} {paste_instruction}", declaration, verified=stops_at is None)
 
-    def _extended(self, chosen: tuple[Candidate, ...], action: str) -> _Guess | None:
+    def _extend_declarations(self, declarations: tuple[Candidate, ...], action: str) -> _Trial | None:
         """Add a declaration for the action, and then for each action at which the proof stops.
 
         Return the first trial that completes the proof, or else the first that gets past this action, or else None.
         """
-        if not self._is_open(action, chosen):
+        if not self._is_undeclared_user_action(action, declarations):
             return None
         best_trial = None
-        for candidate in candidates(self._protocol, self._declared._late_marks, self._protocol.action_named[action]):
-            if self._trials == _MOST_TRIALS:
+        for candidate in guess_declarations(
+            self._protocol, self._declared._late_marks, self._protocol.action_named[action]
+        ):
+            if self._trial_count == _MAX_TRIALS:
                 break
             try:
-                trial = self._tried((*chosen, candidate))
+                trial = self._try_proof((*declarations, candidate))
             except ModelError:  # the copied condition is not valid for this action
                 continue
             if trial.stops_at is None:
                 return trial
             # `earlier_action` is empty unless a swap has failed.
             late_action, _, earlier_action = trial.stops_at.partition(" after ")
-            extended_trial = self._extended(trial.chosen, earlier_action)
+            extended_trial = self._extend_declarations(trial.declarations, earlier_action)
             if extended_trial and extended_trial.stops_at is None:
                 return extended_trial
             best_trial = best_trial or extended_trial
             # A failed swap of two other actions suggests that these declarations are right, and more are needed.
             stops_elsewhere = earlier_action and {late_action, earlier_action}.isdisjoint(
-                declaration.action for declaration in trial.chosen
+                declaration.action for declaration in trial.declarations
             )
             if not best_trial and stops_elsewhere:
                 best_trial = trial
         return best_trial
 
-    def _is_open(self, action: str, chosen: Sequence[Candidate]) -> bool:
+    def _is_undeclared_user_action(self, action: str, declarations: Sequence[Candidate]) -> bool:
         declared_actions = {name for existing in self._declared._late_marks for name in existing.actions}
-        is_declared = action in declared_actions or any(declaration.action == action for declaration in chosen)
+        is_declared = action in declared_actions or any(declaration.action == action for declaration in declarations)
         return not is_declared and bool(custom_place(self._protocol, action))
 
-    def _tried(self, chosen: tuple[Candidate, ...]) -> _Guess:
+    def _try_proof(self, declarations: tuple[Candidate, ...]) -> _Trial:
         """Try the proof with these further declarations. Raises `ModelError` if they cannot be translated to
         conditions.
         """
@@ -152,13 +158,13 @@ class _LateAdvice:
         try:
             late_conditions = {
                 **self._declared.late,
-                **self._declared._stage_late(declaration.mark for declaration in chosen),
+                **self._declared._stage_late(declaration.declaration for declaration in declarations),
             }
-            self._trials += 1
+            self._trial_count += 1
             LateSteps(self._prover, replace(self._declared, late=late_conditions), invariant).prove()
         except NotProved as failure:
-            return _Guess(chosen, failure.about)
-        return _Guess(chosen, stops_at=None)
+            return _Trial(declarations, failure.about)
+        return _Trial(declarations, stops_at=None)
 
     @cached_property
     def _prover(self) -> Prover:
@@ -166,22 +172,22 @@ class _LateAdvice:
 
         return Prover(self._protocol, self._group, self._budget)
 
-    def _named(self, action: str) -> str:
+    def _describe_action(self, action: str) -> str:
         """Return the action's name, with its line in the user's code if it has any."""
         location = custom_place(self._protocol, action)
         return f"{action} ({location})" if location else action
 
-    def _conflict(self, earlier_action: str, late: str) -> str:
+    def _describe_conflict(self, earlier_action: str, late_action: str) -> str:
         """Return a sentence on the variables that one action reads and the other writes, if they are few."""
-        for reader, writer in ((earlier_action, late), (late, earlier_action)):
-            names = self._shared(reader, writer)
+        for reader, writer in ((earlier_action, late_action), (late_action, earlier_action)):
+            names = self._conflicting_variables(reader, writer)
             if len(names) > 3:  # a long list would not help to find the conflict
                 return ""
             if names:
                 return f" {reader} reads {listed(names)}, which {writer} writes."
         return ""
 
-    def _shared(self, reader: str, writer: str) -> list[str]:
+    def _conflicting_variables(self, reader: str, writer: str) -> list[str]:
         """Return the names of the variables that the action `reader` reads and the action `writer` writes."""
         steps = self._protocol.steps
         exprs = (expr for step in steps if step.action == reader for expr in step.expressions())

@@ -31,7 +31,7 @@ class Unknown:
     reason: str
 
 
-class Unproved(Exception):
+class RecoveryNotProved(Exception):
     """There is no proof that the protocol can always recover from faults. The argument says why, as part of a
     sentence.
     """

@@ -79,7 +79,7 @@ def zero_or_one(literal: Literal) -> Integer:
     return Integer((0, 1), (TRUE, literal))
 
 
-def _integer(values: list[int], thresholds: list[Literal]) -> Integer:
+def _make_integer(values: list[int], thresholds: list[Literal]) -> Integer:
     """Make a number without its impossible values. A value is impossible if the next value has the same threshold."""
     next_thresholds = [*thresholds[1:], FALSE]
     is_possible = [*map(ne, thresholds, next_thresholds)]
@@ -91,7 +91,7 @@ class Circuit:
 
     def __init__(self) -> None:
         self.gates: list[Gate] = [(), (AND,)]  # 0 is no literal, and `TRUE` is the empty conjunction
-        self._numbers: dict[Gate, Literal] = {}
+        self._gate_numbers: dict[Gate, Literal] = {}
         self._comparisons: dict[tuple[Integer, Integer], Literal] = {}
         self._equalities: dict[tuple[Integer, Integer], Literal] = {}
 
@@ -99,23 +99,23 @@ class Circuit:
     def scratch(self) -> Iterator[None]:
         """Discard, at the end of the `with` block, every gate that is made inside it."""
         gate_count = len(self.gates)
-        saved_tables = dict(self._numbers), dict(self._comparisons), dict(self._equalities)
+        saved_tables = dict(self._gate_numbers), dict(self._comparisons), dict(self._equalities)
         try:
             yield
         finally:
             del self.gates[gate_count:]
-            self._numbers, self._comparisons, self._equalities = saved_tables
+            self._gate_numbers, self._comparisons, self._equalities = saved_tables
 
     def variable(self, implying: Literal = TRUE) -> Literal:
         """Return a new free literal, which can be true only where `implying` is."""
         self.gates.append((INPUT, implying))
         return len(self.gates) - 1
 
-    def _gate(self, gate: Gate) -> Literal:
+    def _intern_gate(self, gate: Gate) -> Literal:
         """Return the literal of a gate, which is added unless the circuit has it already."""
-        number = self._numbers.get(gate)
+        number = self._gate_numbers.get(gate)
         if number is None:
-            number = self._numbers[gate] = len(self.gates)
+            number = self._gate_numbers[gate] = len(self.gates)
             self.gates.append(gate)
         return number
 
@@ -127,7 +127,7 @@ class Circuit:
             return left
         if left in (FALSE, -right) or right == FALSE:
             return FALSE
-        return self._gate((AND, left, right) if left < right else (AND, right, left))
+        return self._intern_gate((AND, left, right) if left < right else (AND, right, left))
 
     def all_of(self, literals: Iterable[Literal]) -> Literal:
         parts = {TRUE, *literals}
@@ -136,7 +136,7 @@ class Circuit:
         parts.remove(TRUE)
         if len(parts) < 2:
             return parts.pop() if parts else TRUE
-        return self._gate((AND, *sorted(parts)))
+        return self._intern_gate((AND, *sorted(parts)))
 
     def any_of(self, literals: Iterable[Literal]) -> Literal:
         return -self.all_of(map(neg, literals))
@@ -167,8 +167,8 @@ class Circuit:
         if otherwise in (FALSE, condition):
             return self.both(condition, then)
         if then < 0:
-            return -self._gate((IF, condition, -then, -otherwise))
-        return self._gate((IF, condition, then, otherwise))
+            return -self._intern_gate((IF, condition, -then, -otherwise))
+        return self._intern_gate((IF, condition, then, otherwise))
 
     def conjuncts(self, literal: Literal) -> list[Literal]:
         """Split a literal into its conjuncts, none of which is a conjunction itself."""
@@ -226,7 +226,7 @@ class Circuit:
         if condition == FALSE:
             return otherwise
         values = sorted({*then.values, *otherwise.values})
-        return _integer(values, [self.where(condition, then.at_least(v), otherwise.at_least(v)) for v in values])
+        return _make_integer(values, [self.where(condition, then.at_least(v), otherwise.at_least(v)) for v in values])
 
     def maximum(self, left: Integer, right: Integer) -> Integer:
         """Return the larger of two numbers: it is below a value if both are.
@@ -239,7 +239,7 @@ class Circuit:
         below_conditions = (
             self.conjuncts(-left.at_least(value)) + self.conjuncts(-right.at_least(value)) for value in values
         )
-        return _integer(values, [-self.all_of(conditions) for conditions in below_conditions])
+        return _make_integer(values, [-self.all_of(conditions) for conditions in below_conditions])
 
     def add(self, left: Integer, right: Integer) -> Integer:
         """Return the sum. Raises `TooWide`.
@@ -250,44 +250,44 @@ class Circuit:
             left, right = right, left
         if len(left.values) == 1:
             return Integer(tuple(value + left.values[0] for value in right.values), right.thresholds)
-        _want_few(len(left.values) * len(right.values))
+        _require_few_pairs(len(left.values) * len(right.values))
         sums = sorted({a + b for a in left.values for b in right.values})
-        _want_few(len(left.values) * len(sums))
+        _require_few_pairs(len(left.values) * len(sums))
         cases_by_total = (
             [self.both(threshold, right.at_least(total - a)) for a, threshold in left.rungs()] for total in sums
         )
-        return _integer(sums, [self.any_of(cases) for cases in cases_by_total])
+        return _make_integer(sums, [self.any_of(cases) for cases in cases_by_total])
 
     def multiply(self, left: Integer, right: Integer) -> Integer:
         """Return the product, with a case for each pair of values. Raises `TooWide`."""
-        _want_few(len(left.values) * len(right.values))
+        _require_few_pairs(len(left.values) * len(right.values))
         cases_by_product: dict[int, list[Literal]] = {}
         for a in left.values:
             for b in right.values:
                 cases_by_product.setdefault(a * b, []).append(
                     self.both(self.within(left, a, a), self.within(right, b, b))
                 )
-        return self._by_cases({product: self.any_of(cases) for product, cases in cases_by_product.items()})
+        return self._integer_from_cases({product: self.any_of(cases) for product, cases in cases_by_product.items()})
 
     def renamed(self, number: Integer, image: Mapping[int, int]) -> Integer:
         """Return the number after a one-to-one change of its values."""
         cases = {image[value]: self.equal(number, constant(value)) for value in number.values}
-        renamed_number = self._by_cases(cases)
+        renamed_number = self._integer_from_cases(cases)
         for value, case in cases.items():  # so that symmetric conditions become the same gates
             self._equalities.setdefault((renamed_number, constant(value)), case)
         return renamed_number
 
-    def _by_cases(self, cases: Mapping[int, Literal]) -> Integer:
+    def _integer_from_cases(self, cases: Mapping[int, Literal]) -> Integer:
         """Return the number that has each value where its case holds. Exactly one case must hold."""
         values = sorted(cases)
         # From the top down: the number reaches a value if it reaches the next, or has this one.
         descending_thresholds = [FALSE]
         for value in reversed(values[1:]):
             descending_thresholds.append(self.any_of((descending_thresholds[-1], cases[value])))
-        return _integer(values, [TRUE, *reversed(descending_thresholds[1:])])
+        return _make_integer(values, [TRUE, *reversed(descending_thresholds[1:])])
 
 
-def _want_few(pairs: int) -> None:
+def _require_few_pairs(pairs: int) -> None:
     """Raise `TooWide` if an operation would need a gate for too many pairs of values."""
     if pairs > MOST_PAIRS:
         message = f"a sum or product has {pairs:,} cases, and a proof can encode at most {MOST_PAIRS:,}"

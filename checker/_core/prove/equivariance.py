@@ -26,7 +26,7 @@ from tidegauge.model.language.expr import Op, walk
 from tidegauge.model.language.protocol import Permutation, Protocol, State
 
 #: The most values of a number for which the order encoding is used. A sum in it grows with the square of its range.
-_MOST_VALUES: Final = 64
+_MAX_VALUES: Final = 64
 
 
 class Equivariance:
@@ -50,23 +50,23 @@ class Equivariance:
         start = time.perf_counter()
         if isinstance(self.states, InOrderEncoding):
             with suppress(TooWide):  # a number may have more values than `_is_narrow` saw
-                attempt = Attempt(permutation, self._obligations(permutation), time.perf_counter() - start)
+                attempt = Attempt(permutation, self._check_obligations(permutation), time.perf_counter() - start)
                 if attempt.finding is not Finding.UNKNOWN:
                     return attempt
             self.states = TypeCorrect(self.protocol, self._budget)
-        return Attempt(permutation, self._obligations(permutation), time.perf_counter() - start)
+        return Attempt(permutation, self._check_obligations(permutation), time.perf_counter() - start)
 
-    def _obligations(self, permutation: Permutation) -> tuple[Obligation, ...]:
+    def _check_obligations(self, permutation: Permutation) -> tuple[Obligation, ...]:
         terms = self.states.terms
         solver = self.states.solver(self._budget)
 
         def prove(claim: Term, *premises: Term) -> Answer:
             return solver.prove(terms.implies(terms.all_of(premises), claim))
 
-        trial = Trial(Renaming(self.protocol, permutation), self.states.state, prove, self._plainest)
+        trial = Trial(Renaming(self.protocol, permutation), self.states.state, prove, self._simplify_counterexample)
         return tuple(trial.obligations())
 
-    def _plainest(self, refutes_symmetry: Test, state: State) -> State:
+    def _simplify_counterexample(self, refutes_symmetry: Test, state: State) -> State:
         """Bring a state that refutes the symmetry as close as possible to the initial state, so that it is easy to
         read.
         """
@@ -81,4 +81,4 @@ def _is_narrow(protocol: Protocol) -> bool:
     arithmetic = (Op.ADD, Op.SUBTRACT, Op.MULTIPLY)
     spans = [cell.domain.high - cell.domain.low for cell in protocol.cells]
     spans += [node.high - node.low for node in walk(protocol.expressions()) if node.op in arithmetic]
-    return max(spans, default=0) < _MOST_VALUES
+    return max(spans, default=0) < _MAX_VALUES

@@ -24,54 +24,57 @@ if TYPE_CHECKING:
     from tidegauge.checker._core.prove.all_sizes.system import Step, System
 
 
-def _want(condition: bool, problem: str) -> None:
+def _require(condition: bool, problem: str) -> None:
     """Raise `ModelError` unless the condition is true. `problem` says what the history does otherwise."""
     if not condition:
         raise ModelError(f"the history that the proof adds {problem}")
 
 
-def want_erasable(plain: Protocol, extended: Protocol) -> None:
+def require_erasable(base: Protocol, extended: Protocol) -> None:
     """Raise `ModelError` unless `extended` only adds cells (scalar variables), which no guard and no base cell
     reads.
     """
-    base_cell_count = len(plain.cells)
-    _want(extended.cells[:base_cell_count] == plain.cells, "changes a variable")
-    _want({*plain.initial} <= {state[:base_cell_count] for state in extended.initial}, "removes an initial state")
-    _want(len(extended.steps) == len(plain.steps), "changes the number of steps")
+    base_cell_count = len(base.cells)
+    _require(extended.cells[:base_cell_count] == base.cells, "changes a variable")
+    _require({*base.initial} <= {state[:base_cell_count] for state in extended.initial}, "removes an initial state")
+    _require(len(extended.steps) == len(base.steps), "changes the number of steps")
 
     def base_updates(step: StagedStep) -> list[object]:
         return [(update.cell, update.value, update.proved) for update in step.updates if update.cell < base_cell_count]
 
-    for base_step, extended_step in zip(plain.steps, extended.steps, strict=False):
-        _want(extended_step.enabled is base_step.enabled, f"changes the guard of {base_step.action}")
-        _want(base_updates(extended_step) == base_updates(base_step), f"changes the effect of {base_step.action}")
+    for base_step, extended_step in zip(base.steps, extended.steps, strict=False):
+        _require(extended_step.enabled is base_step.enabled, f"changes the guard of {base_step.action}")
+        _require(base_updates(extended_step) == base_updates(base_step), f"changes the effect of {base_step.action}")
 
 
-def align(plain: System, extended: System) -> None:
+def align_history_steps(base: System, extended: System) -> None:
     """Check erasability with unknown bounds, and give each extended step its base step's conditions for model errors.
 
     The history itself needs no such conditions. Its formulas have a value in every state, and any value will do.
     """
-    from tidegauge.checker._core.prove.all_sizes.outline import Outline
+    from tidegauge.checker._core.prove.all_sizes.outline import SystemDigests
 
-    _want({*Outline.of(plain).types} <= {*Outline.of(extended).types}, "changes the type of a variable")
-    extended.starts = _twins(plain, plain.starts, extended.starts)
-    extended.steps = _twins(plain, plain.steps, extended.steps)
+    _require(
+        {*SystemDigests.from_system(base).types} <= {*SystemDigests.from_system(extended).types},
+        "changes the type of a variable",
+    )
+    extended.initial_steps = _match_steps(base, base.initial_steps, extended.initial_steps)
+    extended.steps = _match_steps(base, base.steps, extended.steps)
 
 
-def _twins(plain: System, steps: Sequence[Step], others: Sequence[Step]) -> list[Step]:
+def _match_steps(base: System, steps: Sequence[Step], extended_steps: Sequence[Step]) -> list[Step]:
     """Return the extended step that matches each base step."""
-    digest = plain.stored.of
-    steps_by_name = {str(step): step for step in others}
+    digest = base.proof_cache.digest_parts
+    steps_by_name = {str(step): step for step in extended_steps}
     matched_steps = []
     for step in steps:
-        _want(str(step) in steps_by_name, f"removes {step}")
+        _require(str(step) in steps_by_name, f"removes {step}")
         extended_step = steps_by_name[str(step)]
         # Each system has its own variables for arguments. Use the same variables in both steps, so that they compare.
         pairs = zip(step.arguments, extended_step.arguments, strict=True)
-        base_step = step.given({old: new for old, new in pairs if not isinstance(old, int)})  # type: ignore[misc]  # both are variables
-        base_variables_after = {name: extended_step.after[name] for name in plain.before}
-        _want(digest(extended_step.guard) == digest(base_step.guard), f"changes when {step} is enabled")
-        _want(digest(base_variables_after) == digest(base_step.after), f"changes what {step} does")
+        base_step = step.with_arguments({old: new for old, new in pairs if not isinstance(old, int)})  # type: ignore[misc]  # both are variables
+        base_variables_after = {name: extended_step.after[name] for name in base.before}
+        _require(digest(extended_step.guard) == digest(base_step.guard), f"changes when {step} is enabled")
+        _require(digest(base_variables_after) == digest(base_step.after), f"changes what {step} does")
         matched_steps.append(replace(extended_step, is_safe=base_step.is_safe, has_no_error=base_step.has_no_error))
     return matched_steps

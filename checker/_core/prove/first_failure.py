@@ -17,14 +17,14 @@ from tidegauge.model.language.expr import conjunction
 from tidegauge.model.language.protocol import Predicate, Protocol, Step
 
 
-def first_failure(
+def find_cti(
     protocol: Protocol, claims: Sequence[Predicate], steps: Sequence[Step], assumed: Sequence[Predicate] = ()
 ) -> Dropped | None:
     """Return the first counterexample to induction, if there is any."""
-    return next(failures(protocol, claims, steps, assumed), None)
+    return next(find_ctis(protocol, claims, steps, assumed), None)
 
 
-def failures(
+def find_ctis(
     protocol: Protocol, claims: Sequence[Predicate], steps: Sequence[Step], assumed: Sequence[Predicate] = ()
 ) -> Iterator[Dropped]:
     """Yield each claim that one of the steps may break, from a state in which the claims and `assumed` hold.

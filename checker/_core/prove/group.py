@@ -49,7 +49,7 @@ class Group:
         members = [(component.scalarset, member) for component in self.components for member in component.members]
         if len(set(members)) != len(members):
             raise InternalError(f"the components {self.components} overlap")
-        if any(component.members[-1] >= self._count(component.scalarset) for component in self.components):
+        if any(component.members[-1] >= self._count_members(component.scalarset) for component in self.components):
             raise InternalError(f"the components {self.components} name strangers")
 
     @property
@@ -68,13 +68,13 @@ class Group:
         It is `Sym(3)` for the whole of the only scalarset. Others are `Sym(B, C)`, `Sym(Replica: A, B) x Sym(Client)`
         and `trivial`.
         """
-        return " x ".join(f"Sym({self._part_name(component)})" for component in self.components) or "trivial"
+        return " x ".join(f"Sym({self._component_name(component)})" for component in self.components) or "trivial"
 
-    def _part_name(self, component: Component) -> str:
+    def _component_name(self, component: Component) -> str:
         has_one_scalarset = (
             len(self.scalarsets or {other_component.scalarset for other_component in self.components}) == 1
         )
-        count = self._count(component.scalarset)
+        count = self._count_members(component.scalarset)
         if len(component.members) == count:
             return str(count) if has_one_scalarset else component.scalarset
         members = Scalarset(component.scalarset, count).members
@@ -91,7 +91,7 @@ class Group:
     def transpositions(self) -> tuple[Permutation, ...]:
         """Return the swaps of consecutive members of each component. They generate the group."""
         return tuple(
-            swap(component.scalarset, self._count(component.scalarset), first, second)
+            swap(component.scalarset, self._count_members(component.scalarset), first, second)
             for component in self.components
             for first, second in pairwise(component.members)
         )
@@ -106,12 +106,12 @@ class Group:
     def _arrangements(self, component: Component) -> Iterator[Permutation]:
         """Yield each permutation that moves only members of this component."""
         for arrangement in permutations(component.members):
-            image = list(range(self._count(component.scalarset)))
+            image = list(range(self._count_members(component.scalarset)))
             for member, target in zip(component.members, arrangement, strict=True):
                 image[member] = target
             yield Permutation(component.scalarset, tuple(image))
 
-    def _count(self, scalarset: str) -> int:
+    def _count_members(self, scalarset: str) -> int:
         """Return the number of members of a scalarset, or 0 if the protocol has none of that name."""
         if self.scalarsets:
             return next((declared.count for declared in self.scalarsets if declared.name == scalarset), 0)

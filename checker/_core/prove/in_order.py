@@ -32,10 +32,10 @@ class InOrderEncoding(TypeCorrect):
         """The z3 context that all solvers share, since making a context takes as long as a small proof."""
         return z3.Context()
 
-    def _arbitrary(self, _further: Iterable[Expr], /) -> Any:
+    def _make_arbitrary_state(self, _further: Iterable[Expr], /) -> Any:
         return OrderTerms(self.protocol).arbitrary()
 
-    def _solver(self, assuming: Term, budget: int) -> Solver:
+    def _make_solver(self, assuming: Term, budget: int) -> Solver:
         return _ClauseSolver(self.state.symbolic, assuming, budget, self._context)
 
 
@@ -46,33 +46,33 @@ class _ClauseSolver(Solver):
     """
 
     def __init__(self, state: Symbolic, assuming: Literal, budget: int, context: Any) -> None:
-        self._symbolic = state
-        self._assuming = assuming
-        self._left = budget  # z3's resource units, from which the inherited `_check` subtracts
+        self._symbolic_state = state
+        self._assumption = assuming
+        self._remaining_budget = budget  # z3's resource units, from which the inherited `_check` subtracts
         self._context = context
 
     def prove(self, claim: Literal) -> Answer:
         # Every question costs something, even if building the circuit has already reduced it to `TRUE`.
-        self._left -= 1
-        if self._left < 1:
+        self._remaining_budget -= 1
+        if self._remaining_budget < 1:
             return Unknown(BUDGET_SPENT)
         if claim == TRUE:
             return Proved()
-        self._clauses = Clauses(self._symbolic.circuit)
+        self._clauses = Clauses(self._symbolic_state.circuit)
         lines = []
-        for fact in (-claim, self._assuming):
+        for fact in (-claim, self._assumption):
             # The clauses that define the fact, and then the unit clause that asserts it.
             # In DIMACS, a clause is a line of its literals that ends in 0.
             lines += [("%d " * len(clause) + "0\n") % clause for clause in self._clauses.below(fact)]
             lines.append(f"{self._clauses.names[fact]} 0\n")
         self._solver = z3.SolverFor("QF_FD", ctx=self._context)
         self._solver.from_string(f"p cnf {len(self._clauses.names) // 2} {len(lines)}\n{''.join(lines)}")
-        return self._answer(self._check())
+        return self._to_answer(self._check())
 
-    def _read(self, model: Any) -> State:
+    def _read_state(self, model: Any) -> State:
         """Read the state from a model. z3 names each variable of a DIMACS text by its number."""
         symbols = (
             z3.Z3_get_decl_name(self._context.ref(), variable.ast) for variable in model if z3.is_true(model[variable])
         )
         true_variables = {z3.Z3_get_symbol_int(self._context.ref(), symbol) for symbol in symbols}
-        return self._clauses.state(self._symbolic.values, true_variables)
+        return self._clauses.state(self._symbolic_state.values, true_variables)

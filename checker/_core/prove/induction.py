@@ -21,14 +21,14 @@ from typing import Final
 from tidegauge.checker._base.cache import NO_CACHE, Cache
 from tidegauge.checker._base.observer import SILENT, Observer
 from tidegauge.checker._core.prove.answers import Proved
-from tidegauge.checker._core.prove.erasure import want_erasable
+from tidegauge.checker._core.prove.erasure import require_erasable
 from tidegauge.checker._core.prove.group import Group
 from tidegauge.checker._core.prove.inductive_step import DOMAINS, Problem, StepPool
 from tidegauge.checker._core.prove.normal_form import normal_form
 from tidegauge.checker._core.prove.sat import BUDGET, SatSolver
 from tidegauge.checker._core.prove.step_cache import StepCache
 from tidegauge.checker._core.prove.symbolic import Symbolic, arbitrary
-from tidegauge.checker._core.prove.symmetry_cache import is_whole, symmetry_of
+from tidegauge.checker._core.prove.symmetry_cache import is_full_group, prove_symmetry_group
 from tidegauge.model.errors import InternalError, ModelFault
 from tidegauge.model.language._internal.step_invariants import StepInvariant
 from tidegauge.model.language.evaluate import Memo, apply, enabled, evaluate
@@ -127,11 +127,11 @@ def prove_inductive(
     """
     if given is not None:
         given.require_for(protocol)
-    already_proved = _claim("what is already proved", given.invariant if given else TRUE)
+    already_proved = _as_predicate("what is already proved", given.invariant if given else TRUE)
     # The normal form is a candidate like any other, so it is never assumed unproved.
-    normal_form_claim = _claim(NORMAL_FORM, normal_form(protocol.cells))
+    normal_form_claim = _as_predicate(NORMAL_FORM, normal_form(protocol.cells))
     candidates = tuple(candidates)
-    claims, false_initially = _true_initially(protocol, (normal_form_claim, *candidates))
+    claims, false_initially = _check_initial_states(protocol, (normal_form_claim, *candidates))
 
     # The hypothesis is encoded first, so that its gates have the same numbers here as in a worker.
     any_state = arbitrary(protocol.cells)
@@ -141,13 +141,15 @@ def prove_inductive(
     group = Group()
     if symmetry:
         with any_state.scratch():
-            group = symmetry_of(_to_prove_symmetric(protocol, given, already_proved, claims), budget, any_state, cache)
-        steps = one_of_each_orbit(protocol, group)
+            group = prove_symmetry_group(
+                _symmetry_problem(protocol, given, already_proved, claims), budget, any_state, cache
+            )
+        steps = orbit_representatives(protocol, group)
 
     problem = Problem.of(protocol.cells, steps, already_proved.expr, claims, budget)
     with StepPool(problem, workers, now=any_state) as pool:
         checker = StepCache(cache, problem, pool) if cache.directory else pool
-        surviving_claims, not_inductive, out_of_domain = _fixed_point(
+        surviving_claims, not_inductive, out_of_domain = _drop_until_inductive(
             protocol, steps, already_proved.expr, claims, checker, observer, _on_drop
         )
 
@@ -157,7 +159,9 @@ def prove_inductive(
     return InductionCertificate(
         protocol.content_hash,
         proved=(*given.proved, *proved) if given else proved,
-        dropped=tuple(_at_its_step(protocol, failure, candidates_by_name[failure.name]) for failure in failures),
+        dropped=tuple(
+            _point_to_violating_step(protocol, failure, candidates_by_name[failure.name]) for failure in failures
+        ),
         invariant=conjunction(claim.expr for claim in (already_proved, *surviving_claims)),
         normal_form=normal_form_claim in surviving_claims,
         out_of_domain=out_of_domain,
@@ -188,66 +192,69 @@ def with_consequences(
     return replace(given, proved=(*given.proved, *implied), issuer=_ISSUER)
 
 
-def without_history(
-    plain: Protocol, extended: Protocol, given: InductionCertificate, candidates: Iterable[Predicate]
+def erase_history(
+    base: Protocol, extended: Protocol, certificate: InductionCertificate, candidates: Iterable[Predicate]
 ) -> InductionCertificate | None:
     """Turn a proof about `extended`, which is `base` with added history variables, into a proof about `base`.
 
     The result has the candidates that the proof implies and that do not read the history. Return None if a value may
     leave its domain, since the history could then block a step.
     """
-    want_erasable(plain, extended)
-    given.require_for(extended)
-    if not given.in_domains:
+    require_erasable(base, extended)
+    certificate.require_for(extended)
+    if not certificate.in_domains:
         return None
     # A cell is a scalar state variable. The history's cells are numbered after all others.
-    base_cell_count = len(plain.cells)
-    normal_form_claim = _claim(NORMAL_FORM, normal_form(plain.cells))
+    base_cell_count = len(base.cells)
+    normal_form_claim = _as_predicate(NORMAL_FORM, normal_form(base.cells))
     base_claims = [
         claim
         for claim in (normal_form_claim, *candidates)
         if all(cell < base_cell_count for cell in cells_read(claim.expr))
     ]
     # Only what the proof does not have already needs a question to the solver.
-    proved_exprs = {claim.expr for claim in given.proved}
+    proved_exprs = {claim.expr for claim in certificate.proved}
     enlarged = with_consequences(
-        extended, given, [claim for claim in base_claims if claim.expr not in proved_exprs], _now=given._now
+        extended, certificate, [claim for claim in base_claims if claim.expr not in proved_exprs], _now=certificate._now
     )
     true_exprs = {claim.expr for claim in enlarged.proved}
     proved_claims = [claim for claim in base_claims if claim.expr in true_exprs]
     return InductionCertificate(
-        plain.content_hash,
+        base.content_hash,
         proved=tuple(claim for claim in proved_claims if claim is not normal_form_claim),
         dropped=(),
         invariant=conjunction(claim.expr for claim in proved_claims),
         normal_form=normal_form_claim in proved_claims,
         out_of_domain=None,
         group=Group(),
-        steps_checked=given.steps_checked,
+        steps_checked=certificate.steps_checked,
         issuer=_ISSUER,
     )
 
 
-def _claim(name: str, expr: Expr) -> Predicate:
+def _as_predicate(name: str, expr: Expr) -> Predicate:
     """Wrap an expression as a predicate without a source location."""
     return Predicate(name, Formula(Shape.ATOM, expr), None, "")
 
 
-def _to_prove_symmetric(
-    protocol: Protocol, given: InductionCertificate | None, known: Predicate, claims: Sequence[Predicate]
+def _symmetry_problem(
+    protocol: Protocol,
+    earlier_proof: InductionCertificate | None,
+    already_proved: Predicate,
+    claims: Sequence[Predicate],
 ) -> Protocol:
     """Return the protocol whose symmetries let one step stand for its orbit: the steps, with the hypothesis.
 
     Each claim must be symmetric by itself, so that any subset of them is too.
     """
-    with_hypothesis = replace(protocol, invariants=(known, *claims), witnesses=(), progress=())
-    if given and is_whole(protocol, given.group):
+    with_hypothesis = replace(protocol, invariants=(already_proved, *claims), witnesses=(), progress=())
+    if earlier_proof and is_full_group(protocol, earlier_proof.group):
         # The earlier proof has shown that every permutation preserves the steps and its own invariant.
         return replace(with_hypothesis, steps=(), invariants=tuple(claims))
     return with_hypothesis
 
 
-def _true_initially(protocol: Protocol, claims: Sequence[Predicate]) -> tuple[list[Predicate], list[Dropped]]:
+def _check_initial_states(protocol: Protocol, claims: Sequence[Predicate]) -> tuple[list[Predicate], list[Dropped]]:
     """Split the claims into those that hold in every initial state, and those that are dropped."""
     surviving_claims = list(claims)
     dropped = []
@@ -262,7 +269,7 @@ def _true_initially(protocol: Protocol, claims: Sequence[Predicate]) -> tuple[li
     return surviving_claims, dropped
 
 
-def one_of_each_orbit(protocol: Protocol, group: Group) -> tuple[Step, ...]:
+def orbit_representatives(protocol: Protocol, group: Group) -> tuple[Step, ...]:
     """Return the steps, without those that a swap of the group turns into an earlier one.
 
     The first step of an orbit is never left out, so every orbit keeps at least one.
@@ -276,10 +283,10 @@ def one_of_each_orbit(protocol: Protocol, group: Group) -> tuple[Step, ...]:
     return tuple(filter(is_first, protocol.steps))
 
 
-def _fixed_point(
+def _drop_until_inductive(
     protocol: Protocol,
     steps: Sequence[Step],
-    known: Expr,
+    already_proved: Expr,
     claims: Sequence[Predicate],
     pool: StepPool | StepCache,
     observer: Observer,
@@ -289,7 +296,7 @@ def _fixed_point(
 
     Return those claims, the dropped ones, and the first step that may leave a domain.
     """
-    order = _spread(steps)
+    order = _interleave_actions(steps)
     surviving = tuple(range(len(claims)))
     dropped: list[Dropped] = []
     out_of_domain = None
@@ -301,14 +308,14 @@ def _fixed_point(
             raise KeyboardInterrupt
         failures = pool.check(order[checked_count:], surviving)
         step = protocol.steps[order[checked_count]]
-        hypothesis = [known, *(claims[index].expr for index in surviving)]
+        hypothesis = [already_proved, *(claims[index].expr for index in surviving)]
         if DOMAINS in failures:
-            out_of_domain = out_of_domain or _confirmed(protocol, step, hypothesis, None, failures[DOMAINS])
+            out_of_domain = out_of_domain or _confirm_failure(protocol, step, hypothesis, None, failures[DOMAINS])
         if broken_indices := [index for index in surviving if index in failures]:
             if on_drop:
                 on_drop()
             dropped += [
-                _confirmed(protocol, step, hypothesis, claims[index], failures[index]) for index in broken_indices
+                _confirm_failure(protocol, step, hypothesis, claims[index], failures[index]) for index in broken_indices
             ]
             surviving = tuple(index for index in surviving if index not in failures)
             # The hypothesis is weaker now, so every step must be checked again. This one is likely to break more, so it
@@ -321,7 +328,7 @@ def _fixed_point(
     return [claims[index] for index in surviving], dropped, out_of_domain
 
 
-def _spread(steps: Sequence[Step]) -> list[int]:
+def _interleave_actions(steps: Sequence[Step]) -> list[int]:
     """Return the steps' numbers with the actions interleaved, so that an action that breaks a claim comes up soon."""
     by_action: dict[str, list[int]] = {}
     for step in steps:
@@ -329,7 +336,7 @@ def _spread(steps: Sequence[Step]) -> list[int]:
     return [number for row in zip_longest(*by_action.values()) for number in row if number is not None]
 
 
-def _confirmed(
+def _confirm_failure(
     protocol: Protocol, step: Step, hypothesis: Sequence[Expr], claim: Predicate | None, state: State | None
 ) -> Dropped:
     """Describe a failure, after checking the solver's `state` by evaluating the step in plain Python.
@@ -345,7 +352,7 @@ def _confirmed(
     return Dropped(name, Reason.NOT_INDUCTIVE, state, step.number, tuple(hypothesis))
 
 
-def _at_its_step(protocol: Protocol, dropped: Dropped, claim: Predicate) -> Dropped:
+def _point_to_violating_step(protocol: Protocol, dropped: Dropped, claim: Predicate) -> Dropped:
     """Make the failure of an invariant about steps (not states) point to the step that violates it.
 
     The solver sees such an invariant as "no step from this state violates it". So the invariant fails one step early,

@@ -75,52 +75,52 @@ class Problem:
         return pickle.dumps((list(walk(self.expressions())), self))
 
 
-class _Checker:
+class _StepChecker:
     """Checks one step at a time, from an arbitrary state in which the `surviving` claims hold."""
 
-    def __init__(self, problem: Problem, now: Symbolic | None = None) -> None:
+    def __init__(self, problem: Problem, state: Symbolic | None = None) -> None:
         self.problem = problem
-        self.now = now or arbitrary(problem.cells)
-        self._known = self.now.holds(problem.known)
-        self._claims = [self.now.holds(claim) for claim in problem.claims]
+        self.state = state or arbitrary(problem.cells)
+        self._proved_invariant = self.state.holds(problem.known)
+        self._claims = [self.state.holds(claim) for claim in problem.claims]
         self._hypotheses: dict[tuple[int, ...], Hypothesis] = {}
 
-    def check(self, step: int, kept: tuple[int, ...], left: Left) -> Failures:
+    def check(self, step: int, surviving: tuple[int, ...], uncached: Left) -> Failures:
         """Return what the step breaks.
 
         The quick check asks only about the `uncached` claims. If it fails, everything is asked, so that the states in
         the failures do not depend on the cache.
         """
-        goals = left[step] if left else (DOMAINS, *kept)
-        if self._confirms(step, kept, goals):
+        goals = uncached[step] if uncached else (DOMAINS, *surviving)
+        if self._is_quickly_proved(step, surviving, goals):
             return {}
-        return self._failures(step, kept)
+        return self._find_failures(step, surviving)
 
-    def _assumed(self, kept: tuple[int, ...]) -> list[Literal]:
-        return [self._known, *(self._claims[index] for index in kept)]
+    def _hypothesis_literals(self, surviving: tuple[int, ...]) -> list[Literal]:
+        return [self._proved_invariant, *(self._claims[index] for index in surviving)]
 
-    def _confirms(self, step: int, kept: tuple[int, ...], goals: Sequence[int]) -> bool:
+    def _is_quickly_proved(self, step: int, surviving: tuple[int, ...], goals: Sequence[int]) -> bool:
         """Whether MiniSat quickly shows that the goals hold after the step."""
-        state = self.now
+        state = self.state
         guard, updates = self.problem.steps[step]
-        if kept not in self._hypotheses:  # only the latest is worth keeping, since claims are never added
-            self._hypotheses = {kept: Hypothesis(state.circuit, self._assumed(kept))}
+        if surviving not in self._hypotheses:  # only the latest is worth keeping, since claims are never added
+            self._hypotheses = {surviving: Hypothesis(state.circuit, self._hypothesis_literals(surviving))}
         with state.scratch():
             after = state.after(updates)
             claims = self.problem.claims
             goal_literals = (after.in_domains() if index == DOMAINS else after.holds(claims[index]) for index in goals)
-            return self._hypotheses[kept].confirms(state.holds(guard), goal_literals, self.problem.budget)
+            return self._hypotheses[surviving].confirms(state.holds(guard), goal_literals, self.problem.budget)
 
-    def _failures(self, step: int, kept: tuple[int, ...]) -> Failures:
+    def _find_failures(self, step: int, surviving: tuple[int, ...]) -> Failures:
         """Ask CaDiCaL about the domains and each claim, and return those that are not proved."""
-        state = self.now
+        state = self.state
         guard, updates = self.problem.steps[step]
         with state.scratch(), SatSolver(state, self.problem.budget) as solver:
-            solver.assume(state.holds(guard), *self._assumed(kept))
+            solver.assume(state.holds(guard), *self._hypothesis_literals(surviving))
             after = state.after(updates)
             answers = {DOMAINS: solver.prove_each(after.in_domains())}
             solver.assume(after.in_domains())  # a step that leaves a domain has no successor
-            for index in kept:
+            for index in surviving:
                 answers[index] = solver.prove_each(after.holds(self.problem.claims[index]))
         return {
             index: answer.state if isinstance(answer, Refuted) else None
@@ -137,65 +137,67 @@ class StepPool:
     """
 
     def __init__(self, problem: Problem, workers: int, *, now: Symbolic | None = None) -> None:
-        self._local = _Checker(problem, now)
+        self._local_checker = _StepChecker(problem, now)
         self._workers = processes_for(len(problem.steps), workers)
-        self._team = Team(_check_in_worker, float("inf"))  # no time limit
-        self._asked: dict[_Question, int] = {}  # the number under which each question went to a worker
+        self._processes = Team(_check_in_worker, float("inf"))  # no time limit
+        self._question_numbers: dict[_Question, int] = {}  # the number under which each question went to a worker
         self._answers: dict[int, Failures] = {}  # by that number
 
     def __enter__(self) -> Self:
         return self
 
     def __exit__(self, *_: object) -> None:
-        self._team.kill()
+        self._processes.kill()
 
     def check(self, steps: Sequence[int], kept: tuple[int, ...], left: Left = None) -> Failures:
         """Return which of the surviving claims (`kept`) the first step breaks. Idle workers check the others."""
-        work = len(self._local.now.circuit.gates) * len(steps)
+        work = len(self._local_checker.state.circuit.gates) * len(steps)
         is_worth_sharing = work >= WORTH_SHARING and len(steps) > 1
         # Workers that have started stay in use. If a worker fails, `_workers` becomes 1, which ends the loop.
-        while self._workers > 1 and (self._asked or is_worth_sharing):
-            number = self._asked.get((steps[0], kept), -1)  # -1 until the question is handed out
+        while self._workers > 1 and (self._question_numbers or is_worth_sharing):
+            number = self._question_numbers.get((steps[0], kept), -1)  # -1 until the question is handed out
             if number in self._answers:
                 return self._answers[number]
-            self._hand_out(steps, kept, left)
-            self._collect()
-        return self._local.check(steps[0], kept, left)
+            self._assign_questions(steps, kept, left)
+            self._collect_answers()
+        return self._local_checker.check(steps[0], kept, left)
 
-    def _hand_out(self, steps: Sequence[int], kept: tuple[int, ...], left: Left) -> None:
+    def _assign_questions(self, steps: Sequence[int], surviving: tuple[int, ...], uncached: Left) -> None:
         """Give each idle worker the next question that has not been asked, and an equal share of the free memory."""
         limit = Lookout.current.most_memory if Lookout.current else None
         memory_share = None if limit is None else (limit - resident_memory()) // self._workers
         for step in steps:
-            if len(self._team.busy) >= self._workers:
+            if len(self._processes.busy) >= self._workers:
                 return
-            if (step, kept) not in self._asked:
-                number = self._asked[step, kept] = len(self._asked)
-                self._team.begin(number, (self._local.problem.pickled, step, kept, left, memory_share))
+            if (step, surviving) not in self._question_numbers:
+                number = self._question_numbers[step, surviving] = len(self._question_numbers)
+                self._processes.begin(
+                    number, (self._local_checker.problem.pickled, step, surviving, uncached, memory_share)
+                )
 
-    def _collect(self) -> None:
+    def _collect_answers(self) -> None:
         """Take the workers' answers. If one dies, fails or exceeds its memory, this process carries on alone."""
-        for number, result in list(self._team.finished()):
+        for number, result in list(self._processes.finished()):
             if result.value is None:
                 self._workers = 1
-                self._team.kill()
+                self._processes.kill()
             else:
                 self._answers[number] = result.value
 
 
 @lru_cache(maxsize=1)
-def _checker_for(pickled: bytes) -> _Checker:
+def _checker_for(pickled: bytes) -> _StepChecker:
     """Unpickle the problem, once for all the questions that a worker gets."""
     _nodes, problem = pickle.loads(pickled)
-    return _Checker(problem)
+    return _StepChecker(problem)
 
 
 def _check_in_worker(
-    pickled: bytes, step: int, kept: tuple[int, ...], left: Left, most_memory: int | None
+    pickled: bytes, step: int, surviving: tuple[int, ...], uncached: Left, most_memory: int | None
 ) -> Failures | None:
     """Answer one question in a worker. Return None if a number is too wide, which the parent then finds for itself."""
     try:
         with limited(Lookout(most_memory=most_memory, interrupted=Stopping.asked)):
-            return _checker_for(pickled).check(step, kept, left)
+            return _checker_for(pickled).check(step, surviving, uncached)
     except TooWide:
         return None

@@ -18,7 +18,7 @@ from dataclasses import dataclass
 from itertools import permutations
 from typing import Any
 
-from tidegauge.checker._core.prove.places import is_ours
+from tidegauge.checker._core.prove.places import is_library_code
 from tidegauge.model.language._internal.source_location import definition
 from tidegauge.model.language.protocol import Action, Protocol
 from tidegauge.model.language.reductions import Late, late
@@ -30,22 +30,22 @@ class Candidate:
 
     action: str
     source: str
-    mark: Late
+    declaration: Late
 
 
-def is_shipped(mark: Late) -> bool:
+def is_shipped(declaration: Late) -> bool:
     """Whether the declaration is part of tidegauge, and not of the user's code."""
-    return is_ours(definition(mark.function))
+    return is_library_code(definition(declaration.function))
 
 
-def candidates(protocol: Protocol, marks: Sequence[Late], action: Action) -> list[Candidate]:
+def guess_declarations(protocol: Protocol, declarations: Sequence[Late], action: Action) -> list[Candidate]:
     """Return the distinct ways to adapt the existing declarations to this action, in the order of the declarations."""
     by_source: dict[str, Candidate] = {}
-    for declaration in marks:
+    for declaration in declarations:
         if not declaration.actions:
             continue
         with suppress(Exception):  # not every function can be copied: a method, or a default from an outer scope
-            for function in _adapted(protocol, declaration, action):
+            for function in _adapt_to_action(protocol, declaration, action):
                 source = f'@late("{action.name}")\n{ast.unparse(function)}'
                 namespace = {**_visible_names(declaration), "late": late}
                 exec(source, namespace)
@@ -53,22 +53,24 @@ def candidates(protocol: Protocol, marks: Sequence[Late], action: Action) -> lis
     return list(by_source.values())
 
 
-def _visible_names(mark: Late) -> dict[str, Any]:
+def _visible_names(declaration: Late) -> dict[str, Any]:
     """Return the names that a copy of the condition could use once it is pasted.
 
     A user's condition is pasted beside the original. A shipped one goes into another file, without its helpers.
     """
-    if is_shipped(mark):
+    if is_shipped(declaration):
         return {}
-    closure = inspect.getclosurevars(mark.function)
-    return {**mark.function.__globals__, **closure.nonlocals}
+    closure = inspect.getclosurevars(declaration.function)
+    return {**declaration.function.__globals__, **closure.nonlocals}
 
 
-def _adapted(protocol: Protocol, mark: Late, action: Action) -> Iterator[ast.FunctionDef]:
+def _adapt_to_action(protocol: Protocol, declaration: Late, action: Action) -> Iterator[ast.FunctionDef]:
     """Yield a copy of the function for each way to rename its parameters to the action's, with the same domains."""
-    if (original := _syntax(mark)) is None:
+    if (original := _parse_declaration(declaration)) is None:
         return
-    domains = {parameter.name: parameter.domain for parameter in protocol.action_named[mark.actions[0]].parameters}
+    domains = {
+        parameter.name: parameter.domain for parameter in protocol.action_named[declaration.actions[0]].parameters
+    }
     old_names = [parameter.arg for parameter in original.args.args[1:]]  # the first is the state
     other_names = {node.id for node in ast.walk(original) if isinstance(node, ast.Name)} - set(old_names)
     for new_parameters in permutations(action.parameters, len(old_names)):
@@ -86,16 +88,16 @@ def _adapted(protocol: Protocol, mark: Late, action: Action) -> Iterator[ast.Fun
             yield function
 
 
-def _syntax(mark: Late) -> ast.FunctionDef | None:
+def _parse_declaration(declaration: Late) -> ast.FunctionDef | None:
     """Parse the function, and remove its decorators, annotations and docstring.
 
     Return None for a lambda, or if the source cannot be read.
     """
     try:
-        function = ast.parse(textwrap.dedent(inspect.getsource(mark.function))).body[0]
+        function = ast.parse(textwrap.dedent(inspect.getsource(declaration.function))).body[0]
     except (OSError, SyntaxError, TypeError):
         return None
-    if not isinstance(function, ast.FunctionDef) or function.name != mark.function.__name__:
+    if not isinstance(function, ast.FunctionDef) or function.name != declaration.function.__name__:
         return None
     function.decorator_list = []
     function.returns = None

@@ -30,10 +30,10 @@ class SequencePlace:
 
 def sequence_places(protocol: Protocol) -> Iterator[SequencePlace]:
     """Yield each cell of each slot of each sequence. A sequence within a sequence yields its cells twice."""
-    return _places(protocol.cells)
+    return _find_slot_cells(protocol.cells)
 
 
-def _places(cells: Sequence[Cell]) -> Iterator[SequencePlace]:
+def _find_slot_cells(cells: Sequence[Cell]) -> Iterator[SequencePlace]:
     cell_numbers = {cell.path: cell.number for cell in cells}
     for cell in cells:
         parts = cell.path.parts
@@ -46,9 +46,9 @@ def _places(cells: Sequence[Cell]) -> Iterator[SequencePlace]:
 def normal_form(cells: Sequence[Cell]) -> ex.Expr:
     """Return the condition that every sequence among these cells is in normal form."""
 
-    def used_or_lowest(place: SequencePlace) -> ex.Expr:
-        cell = cells[place.cell]
-        is_used = ex.less(ex.constant(place.index), cells[place.length].read())
+    def used_or_lowest(slot: SequencePlace) -> ex.Expr:
+        cell = cells[slot.cell]
+        is_used = ex.less(ex.constant(slot.index), cells[slot.length].read())
         return ex.disjunction((is_used, ex.equal(cell.read(), ex.constant(cell.domain.low, cell.domain.sort))))
 
-    return ex.conjunction(map(used_or_lowest, _places(cells)))
+    return ex.conjunction(map(used_or_lowest, _find_slot_cells(cells)))

@@ -13,9 +13,9 @@ from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language.protocol import Protocol
 
 
-def is_ours(place: SourceLocation | None) -> bool:
+def is_library_code(location: SourceLocation | None) -> bool:
     """Return whether the location is known, and is in tidegauge's own code."""
-    return place is not None and place.is_ours
+    return location is not None and location.is_ours
 
 
 def custom_place(protocol: Protocol, action: str) -> str:
@@ -24,11 +24,11 @@ def custom_place(protocol: Protocol, action: str) -> str:
 
     The result is empty if there is no such line.
     """
-    locations = dict.fromkeys(_places(protocol, action))
+    locations = dict.fromkeys(_action_locations(protocol, action))
     return next((location.portable for location in locations if location is not None and not location.is_ours), "")
 
 
-def _places(protocol: Protocol, action: str) -> Iterator[SourceLocation | None]:
+def _action_locations(protocol: Protocol, action: str) -> Iterator[SourceLocation | None]:
     """Yield the source locations of an action: its definition first, then the parts of each of its steps."""
     if action not in protocol.action_named:
         return

@@ -69,12 +69,12 @@ def prove_symmetry(
     proved. Raises `InternalError` if evaluating z3's counterexample in Python does not confirm it, and
     `KeyboardInterrupt` on Ctrl-C. Nothing is stored in either case.
     """
-    key = _key(protocol, budget)
-    cached = _loaded(protocol, cache.load("symmetry", key))
-    certificate = cached or _proved(protocol, budget, progress)
+    key = _cache_key(protocol, budget)
+    cached = _load_certificate(protocol, cache.load("symmetry", key))
+    certificate = cached or _run_proof(protocol, budget, progress)
     if cached is None:
-        cache.store("symmetry", key, _stored_form(certificate))
-    return _report(protocol, certificate, from_cache=cached is not None)
+        cache.store("symmetry", key, _serialise_certificate(certificate))
+    return _make_report(protocol, certificate, from_cache=cached is not None)
 
 
 def symmetry_by_sat(protocol: Protocol, budget: int, now: Symbolic | None = None) -> SymmetryCertificate:
@@ -85,16 +85,16 @@ def symmetry_by_sat(protocol: Protocol, budget: int, now: Symbolic | None = None
     """
     from tidegauge.checker._core.prove.sat_equivariance import SatEquivariance
 
-    attempts = _attempts(protocol, SatEquivariance(protocol, budget, now).attempt)
-    return _issued(protocol, normal_form=False, attempts=attempts)
+    attempts = _try_permutations(protocol, SatEquivariance(protocol, budget, now).attempt)
+    return _issue_certificate(protocol, normal_form=False, attempts=attempts)
 
 
 def unproved(protocol: Protocol, why: str) -> SymmetryReport:
     """Return the report for when there was no time for a proof: nothing may be permuted."""
-    return SymmetryReport(_issued(protocol, normal_form=False, attempts=()), (), (why,))
+    return SymmetryReport(_issue_certificate(protocol, normal_form=False, attempts=()), (), (why,))
 
 
-def _report(protocol: Protocol, certificate: SymmetryCertificate, from_cache: bool) -> SymmetryReport:
+def _make_report(protocol: Protocol, certificate: SymmetryCertificate, from_cache: bool) -> SymmetryReport:
     """Explain each permutation that was tried and is not in the group."""
     refutations = []
     unknowns = []
@@ -112,10 +112,10 @@ def _report(protocol: Protocol, certificate: SymmetryCertificate, from_cache: bo
     return SymmetryReport(certificate, tuple(refutations), tuple(unknowns), from_cache)
 
 
-def _proved(protocol: Protocol, budget: int, progress: Progress | None) -> SymmetryCertificate:
+def _run_proof(protocol: Protocol, budget: int, progress: Progress | None) -> SymmetryCertificate:
     """Run the proof. z3 is loaded only if there is something to permute."""
     if all(scalarset.count < 2 for scalarset in protocol.scalarsets):
-        return _issued(protocol, normal_form=False, attempts=())
+        return _issue_certificate(protocol, normal_form=False, attempts=())
     from tidegauge.checker._core.prove.equivariance import Equivariance
 
     equivariance = Equivariance(protocol, budget)
@@ -126,22 +126,22 @@ def _proved(protocol: Protocol, budget: int, progress: Progress | None) -> Symme
             progress(Renaming(protocol, permutation).doing)
         return equivariance.attempt(permutation)
 
-    attempts = _attempts(protocol, try_permutation)
-    return _issued(protocol, equivariance.states.normal_form, attempts)
+    attempts = _try_permutations(protocol, try_permutation)
+    return _issue_certificate(protocol, equivariance.states.normal_form, attempts)
 
 
-def _attempts(protocol: Protocol, try_permutation: Callable[[Permutation], Attempt]) -> tuple[Attempt, ...]:
+def _try_permutations(protocol: Protocol, try_permutation: Callable[[Permutation], Attempt]) -> tuple[Attempt, ...]:
     attempts = []
     for scalarset in protocol.scalarsets:
         findings: dict[Permutation, Finding] = {}
-        for permutation in _plan(scalarset, findings):
+        for permutation in _choose_permutations(scalarset, findings):
             attempt = try_permutation(permutation)
             findings[permutation] = attempt.finding
             attempts.append(attempt)
     return tuple(attempts)
 
 
-def _plan(scalarset: Scalarset, findings: dict[Permutation, Finding]) -> Iterator[Permutation]:
+def _choose_permutations(scalarset: Scalarset, findings: dict[Permutation, Finding]) -> Iterator[Permutation]:
     """Yield the generators until one is not proved, and then the swaps that do not follow from what is proved so far.
 
     The caller enters the result of each permutation in `findings` before it asks for the next.
@@ -159,17 +159,17 @@ def _plan(scalarset: Scalarset, findings: dict[Permutation, Finding]) -> Iterato
             break
     for pair in combinations(range(count), 2):
         candidate = swap(name, count, *pair)
-        if candidate not in findings and not _follows(scalarset, findings, pair):
+        if candidate not in findings and not _is_swap_generated(scalarset, findings, pair):
             yield candidate
 
 
-def _follows(scalarset: Scalarset, findings: dict[Permutation, Finding], pair: tuple[int, int]) -> bool:
+def _is_swap_generated(scalarset: Scalarset, findings: dict[Permutation, Finding], pair: tuple[int, int]) -> bool:
     """Whether the proved permutations already generate the swap of these two members."""
     proved = [permutation for permutation, finding in findings.items() if finding is Finding.PROVED]
     return any(set(pair) <= set(component.members) for component in components(scalarset, proved))
 
 
-def _issued(protocol: Protocol, normal_form: bool, attempts: tuple[Attempt, ...]) -> SymmetryCertificate:
+def _issue_certificate(protocol: Protocol, normal_form: bool, attempts: tuple[Attempt, ...]) -> SymmetryCertificate:
     """Make a certificate, with the seal that shows that it comes from the prover."""
     return SymmetryCertificate(protocol.content_hash, protocol.scalarsets, normal_form, attempts, SYMMETRY_SEAL)
 
@@ -177,7 +177,7 @@ def _issued(protocol: Protocol, normal_form: bool, attempts: tuple[Attempt, ...]
 # Certificates kept between runs. A stored one that fails any check is ignored, and the proof runs again.
 
 
-def _key(protocol: Protocol, budget: int) -> str:
+def _cache_key(protocol: Protocol, budget: int) -> str:
     """Return the cache key: the protocol, its parameters' domains, the prover's code, z3's version and the budget."""
     domains = [str((action.name, action.parameters)) for action in protocol.actions]
     return key_of(
@@ -190,44 +190,44 @@ def _key(protocol: Protocol, budget: int) -> str:
     )
 
 
-def _stored_form(certificate: SymmetryCertificate) -> bytes:
+def _serialise_certificate(certificate: SymmetryCertificate) -> bytes:
     attempts = attempts_to_json(certificate.attempts)
     return json.dumps({"normal_form": certificate.normal_form, "attempts": attempts}).encode()
 
 
-def _loaded(protocol: Protocol, content: bytes | None) -> SymmetryCertificate | None:
+def _load_certificate(protocol: Protocol, content: bytes | None) -> SymmetryCertificate | None:
     """Read a stored certificate. Return None if it is missing or damaged, or does not fit the protocol."""
     if content is None:
         return None
     try:
         stored = json.loads(content)
-        certificate = _issued(protocol, bool(stored["normal_form"]), attempts_from_json(stored["attempts"]))
-        return certificate if _fits(protocol, certificate.attempts) else None
+        certificate = _issue_certificate(protocol, bool(stored["normal_form"]), attempts_from_json(stored["attempts"]))
+        return certificate if _are_attempts_complete(protocol, certificate.attempts) else None
     except (IndexError, KeyError, TypeError, ValueError):
         return None
 
 
-def _fits(protocol: Protocol, attempts: tuple[Attempt, ...]) -> bool:
+def _are_attempts_complete(protocol: Protocol, attempts: tuple[Attempt, ...]) -> bool:
     """Whether the stored attempts are those that a proof would make, and each one covers the protocol."""
     stored = {attempt.permutation: attempt for attempt in attempts}
-    planned = _attempts(protocol, stored.__getitem__)  # raises KeyError if one is missing
-    return planned == attempts and all(_covers(protocol, attempt) for attempt in attempts)
+    planned = _try_permutations(protocol, stored.__getitem__)  # raises KeyError if one is missing
+    return planned == attempts and all(_covers_protocol(protocol, attempt) for attempt in attempts)
 
 
-def _covers(protocol: Protocol, attempt: Attempt) -> bool:
+def _covers_protocol(protocol: Protocol, attempt: Attempt) -> bool:
     """Return whether the attempt has an obligation for each part, and evaluation (`is_harm`) confirms its
     refutations.
     """
     covered_parts = [(obligation.kind, obligation.name, obligation.count) for obligation in attempt.obligations]
     refuted = [obligation for obligation in attempt.obligations if obligation.finding is Finding.REFUTED]
     renaming = Renaming(protocol, attempt.permutation)
-    required_parts = list(_parts(protocol))
+    required_parts = list(_protocol_parts(protocol))
     if attempt.obligations[:1] == tuple(refuted):  # the initial states refuted it, so nothing else was tried
         required_parts = required_parts[:1]
     return covered_parts == required_parts and all(is_harm(renaming, obligation) for obligation in refuted)
 
 
-def _parts(protocol: Protocol) -> Iterator[tuple[Kind, str, int]]:
+def _protocol_parts(protocol: Protocol) -> Iterator[tuple[Kind, str, int]]:
     """Yield the kind, name and count of each part of the protocol that a symmetry must preserve."""
     yield Kind.INITIAL, "", len(protocol.initial)
     for action in protocol.actions:

@@ -49,22 +49,22 @@ class Renaming:
     @cached_property
     def text(self) -> str:
         """The permutation as a phrase: `A and B swapped`, or `A renamed to B, B to C, C to A`."""
-        first, *others = self._pairs
+        first, *others = self._name_pairs
         if self._is_swap:
-            return f"{' and '.join(first)}{self._whose} swapped"
+            return f"{' and '.join(first)}{self._scalarset_suffix} swapped"
         tail = "".join(f", {old} to {new}" for old, new in others)
-        return f"{first[0]}{self._whose} renamed to {first[1]}{tail}"
+        return f"{first[0]}{self._scalarset_suffix} renamed to {first[1]}{tail}"
 
     @cached_property
     def doing(self) -> str:
         """The permutation as the subject of a sentence: `Swapping A and B`, or `Renaming A to B, B to C, C to A`."""
         if self._is_swap:
-            return f"Swapping {' and '.join(self._pairs[0])}{self._whose}"
-        moves = ", ".join(f"{old} to {new}" for old, new in self._pairs)
-        return f"Renaming {moves}{self._whose}"
+            return f"Swapping {' and '.join(self._name_pairs[0])}{self._scalarset_suffix}"
+        moves = ", ".join(f"{old} to {new}" for old, new in self._name_pairs)
+        return f"Renaming {moves}{self._scalarset_suffix}"
 
     @cached_property
-    def _pairs(self) -> tuple[tuple[str, str], ...]:
+    def _name_pairs(self) -> tuple[tuple[str, str], ...]:
         """The old and the new name of each member that moves."""
         names = self._scalarset.members
         moves = enumerate(self.permutation.image)
@@ -72,10 +72,10 @@ class Renaming:
 
     @property
     def _is_swap(self) -> bool:
-        return len(self._pairs) == 2
+        return len(self._name_pairs) == 2
 
     @property
-    def _whose(self) -> str:
+    def _scalarset_suffix(self) -> str:
         """The words that say which scalarset (set of interchangeable members) is permuted, if the protocol has
         several.
         """
@@ -150,7 +150,7 @@ def is_harm(renaming: Renaming, obligation: Obligation) -> bool:
         case Kind.ACTION:
             return obligation.step is not None and renaming.harms_step(protocol.steps[obligation.step], state)
         case Kind.INVARIANT | Kind.WITNESS:
-            return renaming.harms_predicate(_predicate(protocol, obligation.name), state)
+            return renaming.harms_predicate(_find_predicate(protocol, obligation.name), state)
         case _:
             assert_never(obligation.kind)
 
@@ -199,14 +199,14 @@ class Refutation:
     place: SourceLocation | None
 
     def __str__(self) -> str:
-        lines = [self.sentence, *self._table()]
+        lines = [self.sentence, *self._table_lines()]
         if self.hidden:
             lines.append(f"  ({self.hidden} more that are the same in both)")
         if self.place is not None:
             lines.append(f"  {self.place.portable}: {self.place.source()}".removesuffix(": "))
         return "\n".join(lines)
 
-    def _table(self) -> Iterator[str]:
+    def _table_lines(self) -> Iterator[str]:
         if not self.cells:
             return
         rows = [("", "this state", f"with {self.renaming}")]
@@ -223,21 +223,21 @@ def refutation_of(protocol: Protocol, permutation: Permutation, obligation: Obli
     assert state is not None
     match obligation.kind:
         case Kind.INITIAL:
-            explanation = _initial_finding(renaming, state)
+            explanation = _explain_initial_state(renaming, state)
         case Kind.ACTION:
             assert obligation.step is not None
-            explanation = _step_finding(renaming, protocol.steps[obligation.step], state)
+            explanation = _explain_step(renaming, protocol.steps[obligation.step], state)
         case Kind.INVARIANT | Kind.WITNESS:
-            explanation = _predicate_finding(renaming, obligation, state)
+            explanation = _explain_predicate(renaming, obligation, state)
         case _:
             assert_never(obligation.kind)
-    cells, hidden_count = _shown(renaming, state, explanation.cells)
+    cells, hidden_count = _select_rows(renaming, state, explanation.cells)
     sentence = f"{renaming.doing} is not a symmetry: {explanation.text}."
     return Refutation(permutation, obligation, sentence, renaming.text, cells, hidden_count, explanation.place)
 
 
 @dataclass(frozen=True, slots=True)
-class _Finding:
+class _Explanation:
     """What a message says about one refutation.
 
     `text` is the second half of its sentence. `cells` are those that matter, the most informative first, numbered as in
@@ -249,35 +249,35 @@ class _Finding:
     place: SourceLocation | None
 
 
-def _predicate(protocol: Protocol, name: str) -> Predicate:
+def _find_predicate(protocol: Protocol, name: str) -> Predicate:
     return next(predicate for predicate in (*protocol.properties, *protocol.witnesses) if predicate.name == name)
 
 
-def _initial_finding(renaming: Renaming, state: State) -> _Finding:
+def _explain_initial_state(renaming: Renaming, state: State) -> _Explanation:
     differing = tuple(cell for cell, value in enumerate(renaming.state(state)) if value != state[cell])
-    return _Finding("it turns this initial state into one that is not initial", differing[:TELLING_CELLS], None)
+    return _Explanation("it turns this initial state into one that is not initial", differing[:TELLING_CELLS], None)
 
 
-def _predicate_finding(renaming: Renaming, obligation: Obligation, state: State) -> _Finding:
-    predicate = _predicate(renaming.protocol, obligation.name)
+def _explain_predicate(renaming: Renaming, obligation: Obligation, state: State) -> _Explanation:
+    predicate = _find_predicate(renaming.protocol, obligation.name)
     truth, renamed_truth = ("true", "false") if evaluate(predicate.expr, state) else ("false", "true")
     text = (
         f"the {obligation.kind.value} {predicate.name} is {truth} in this state, "
         f"but {renamed_truth} in the same state with {renaming.text}"
     )
-    return _Finding(text, _read([predicate.expr]), predicate.formula.place or predicate.place)
+    return _Explanation(text, _cells_read_by([predicate.expr]), predicate.formula.place or predicate.place)
 
 
-def _step_finding(renaming: Renaming, step: Step, state: State) -> _Finding:
+def _explain_step(renaming: Renaming, step: Step, state: State) -> _Explanation:
     twin = renaming.twin(step)
     if twin is None:
-        return _missing_finding(renaming, step)
+        return _explain_missing_twin(renaming, step)
     if enabled(step, state) and enabled(twin, renaming.state(state)):
-        return _update_finding(renaming, step, twin, state)
-    return _guard_finding(renaming, step, twin, state)
+        return _explain_update(renaming, step, twin, state)
+    return _explain_guard(renaming, step, twin, state)
 
 
-def _missing_finding(renaming: Renaming, step: Step) -> _Finding:
+def _explain_missing_twin(renaming: Renaming, step: Step) -> _Explanation:
     """Describe a step that is enabled and has no twin."""
     protocol = renaming.protocol
     action = protocol.action_named[step.action]
@@ -285,10 +285,10 @@ def _missing_finding(renaming: Renaming, step: Step) -> _Finding:
     renamed = tuple(renaming.permutation.code(parameter.domain, code) for parameter, code in arguments)
     missing_step_text = step_text(protocol, replace(step, arguments=renamed))
     text = f"in this state {step_text(protocol, step)} is enabled, but {missing_step_text} is never possible"
-    return _Finding(text, _read(_guards(step)), action.place)
+    return _Explanation(text, _cells_read_by(_guards(step)), action.place)
 
 
-def _guard_finding(renaming: Renaming, step: Step, twin: Step, state: State) -> _Finding:
+def _explain_guard(renaming: Renaming, step: Step, twin: Step, state: State) -> _Explanation:
     """Describe a step and its twin of which only one is enabled."""
     protocol = renaming.protocol
     is_enabled = enabled(step, state)
@@ -303,10 +303,10 @@ def _guard_finding(renaming: Renaming, step: Step, twin: Step, state: State) -> 
     on_that_line = (
         condition.expr for condition in (*step.guard, *twin.guard) if condition.place == false_condition.place
     )
-    return _Finding(text, _read(on_that_line, _guards(step, twin)), false_condition.place)
+    return _Explanation(text, _cells_read_by(on_that_line, _guards(step, twin)), false_condition.place)
 
 
-def _update_finding(renaming: Renaming, step: Step, twin: Step, state: State) -> _Finding:
+def _explain_update(renaming: Renaming, step: Step, twin: Step, state: State) -> _Explanation:
     """Describe the first cell in which a step and its twin have different effects."""
     protocol = renaming.protocol
     target = renaming.parted_cells(step, twin, state)[0]
@@ -317,30 +317,30 @@ def _update_finding(renaming: Renaming, step: Step, twin: Step, state: State) ->
     expected_value = renaming.value(source, step_value)
     text = (
         f"from this state {step_text(protocol, step)} leads to "
-        f"{protocol.cells[source].path} = {_show(domain, step_value)}; from the same state with {renaming.text}, "
-        f"{step_text(protocol, twin)} should lead to {protocol.cells[target].path} = {_show(domain, expected_value)}, "
-        f"but leads to {_show(domain, twin_value)}"
+        f"{protocol.cells[source].path} = {_format_value(domain, step_value)}; from the same state with {renaming.text}, "
+        f"{step_text(protocol, twin)} should lead to {protocol.cells[target].path} = {_format_value(domain, expected_value)}, "
+        f"but leads to {_format_value(domain, twin_value)}"
     )
     writers = [update for update in step.updates if update.cell == source]
     writers += [update for update in twin.updates if update.cell == target]
-    cells = _read((update.value for update in writers), _guards(step, twin))
-    return _Finding(text, cells, writers[-1].place)
+    cells = _cells_read_by((update.value for update in writers), _guards(step, twin))
+    return _Explanation(text, cells, writers[-1].place)
 
 
 def _guards(*steps: Step) -> list[Expr]:
     return [condition.expr for step in steps for condition in step.guard]
 
 
-def _show(domain: Scalar, value: int) -> str:
+def _format_value(domain: Scalar, value: int) -> str:
     return domain.show(value) if domain.low <= value <= domain.high else str(value)
 
 
-def _read(*groups: Iterable[Expr]) -> tuple[int, ...]:
+def _cells_read_by(*groups: Iterable[Expr]) -> tuple[int, ...]:
     """Return the cells that the expressions read, each once, those of earlier groups first."""
     return tuple(dict.fromkeys(cell for exprs in groups for expr in exprs for cell in cells_read(expr)))
 
 
-def _shown(renaming: Renaming, state: State, cells: tuple[int, ...]) -> tuple[tuple[Shown, ...], int]:
+def _select_rows(renaming: Renaming, state: State, cells: tuple[int, ...]) -> tuple[tuple[Shown, ...], int]:
     """Return the rows of the table, in the order of the state, and how many cells were left out.
 
     All cells that differ between the two states are shown, and as many of the others as fit.
@@ -350,9 +350,9 @@ def _shown(renaming: Renaming, state: State, cells: tuple[int, ...]) -> tuple[tu
     unchanged = [cell for cell in cells if state[cell] == image[cell]]
     spare_rows = max(0, SHOWN_CELLS - len(differing))
     shown_cells = sorted(differing + unchanged[:spare_rows])
-    rows = (_row(renaming.protocol.cells[cell], state[cell], image[cell]) for cell in shown_cells)
+    rows = (_make_row(renaming.protocol.cells[cell], state[cell], image[cell]) for cell in shown_cells)
     return tuple(rows), len(cells) - len(shown_cells)
 
 
-def _row(cell: Cell, value: int, renamed: int) -> Shown:
+def _make_row(cell: Cell, value: int, renamed: int) -> Shown:
     return Shown(str(cell.path), cell.domain.show(value), cell.domain.show(renamed))

@@ -21,9 +21,9 @@ from itertools import count
 
 from tidegauge.checker._base.observer import Clock, Observer
 from tidegauge.checker._core.prove.answers import Proved
-from tidegauge.checker._core.prove.first_failure import first_failure
+from tidegauge.checker._core.prove.first_failure import find_cti
 from tidegauge.checker._core.prove.induction import InductionCertificate, prove_inductive, with_consequences
-from tidegauge.checker._core.prove.places import is_ours
+from tidegauge.checker._core.prove.places import is_library_code
 from tidegauge.checker._core.prove.sat import BUDGET, SatSolver
 from tidegauge.checker._core.prove.symbolic import arbitrary
 from tidegauge.checker.options import Options
@@ -31,7 +31,7 @@ from tidegauge.model.language.expr import Expr, cells_read
 from tidegauge.model.language.protocol import Predicate, Protocol
 
 
-def prove_as_asked(
+def prove_with_options(
     protocol: Protocol,
     candidates: Sequence[Predicate],
     options: Options,
@@ -55,12 +55,12 @@ def prove_as_asked(
     )
 
 
-class Setback(Exception):  # not an error: a bug has become likelier than a proof
+class InductionFailed(Exception):  # not an error: a bug has become likelier than a proof
     """Ends a fail-fast proof at the first candidate that a step breaks, so that a search for a bug can start sooner."""
 
 
-def _give_up() -> None:
-    raise Setback
+def _raise_induction_failed() -> None:
+    raise InductionFailed
 
 
 def certificates(
@@ -70,11 +70,11 @@ def certificates(
 
     With `is_hasty`, fail fast: raise `InductionFailed` as soon as a step breaks any candidate.
     """
-    on_drop = _give_up if is_hasty else None
-    prove = partial(prove_as_asked, protocol, options=options, observer=clock.observer, on_drop=on_drop)
+    on_drop = _raise_induction_failed if is_hasty else None
+    prove = partial(prove_with_options, protocol, options=options, observer=clock.observer, on_drop=on_drop)
     with clock.phase("proving lemmas"):
-        if is_hasty and _breaks_own_goal(protocol, goals):
-            raise Setback
+        if is_hasty and _user_goal_has_cti(protocol, goals):
+            raise InductionFailed
         lemma_proof = prove(protocol.lemmas)
         # Passing `_now` reuses the SAT encoding of the lemmas.
         first_round = with_consequences(protocol, lemma_proof, goals, _now=lemma_proof._now)
@@ -99,13 +99,13 @@ def certificates(
     yield second_round
 
 
-def _breaks_own_goal(protocol: Protocol, goals: Sequence[Predicate]) -> bool:
+def _user_goal_has_cti(protocol: Protocol, goals: Sequence[Predicate]) -> bool:
     """Return whether a quick test finds a counterexample to induction (CTI) for a goal that the user wrote.
 
     Shipped lemmas say little about a user's invariants, so this is worth asking before any lemma is proved. The test
     assumes all lemmas and tries only one step of each action, so False proves nothing.
     """
-    user_goals = [goal for goal in goals if not is_ours(goal.place)]
+    user_goals = [goal for goal in goals if not is_library_code(goal.place)]
     goal_cells = {cell for goal in user_goals for cell in cells_read(goal.expr)}
     # For each action, its last step that writes a cell (scalar variable) which those goals read
     step_by_action = {
@@ -113,16 +113,14 @@ def _breaks_own_goal(protocol: Protocol, goals: Sequence[Predicate]) -> bool:
     }
     if not step_by_action:
         return False
-    return (
-        first_failure(protocol, user_goals, [*step_by_action.values()], assumed=(*protocol.lemmas, *goals)) is not None
-    )
+    return find_cti(protocol, user_goals, [*step_by_action.values()], assumed=(*protocol.lemmas, *goals)) is not None
 
 
-def confirmed(
+def extend_with_learned_lemmas(
     protocol: Protocol,
     goals: Sequence[Predicate],
     certificate: InductionCertificate,
-    learned: Sequence[Predicate],
+    learned_lemmas: Sequence[Predicate],
     options: Options,
     clock: Clock,
 ) -> InductionCertificate:
@@ -135,7 +133,7 @@ def confirmed(
     numbered_names = (f"learned lemma {number}" for number in count(1))
     fresh_names = (name for name in numbered_names if name not in used_names)
     dropped_lemmas = [lemma for lemma in protocol.lemmas if lemma.name not in certificate.names]
-    learned_by_expr = {lemma.expr: lemma for lemma in learned}
+    learned_by_expr = {lemma.expr: lemma for lemma in learned_lemmas}
     new_lemmas = []
     for expr, learned_lemma in learned_by_expr.items():
         # If inference has found a declared lemma again, that lemma keeps its name.
@@ -144,16 +142,16 @@ def confirmed(
 
     unproved_goals = [goal for goal in goals if goal.name not in certificate.names]
     with clock.phase("proving learned lemmas"):
-        prove = partial(prove_as_asked, protocol, options=options, observer=clock.observer, given=certificate)
+        prove = partial(prove_with_options, protocol, options=options, observer=clock.observer, given=certificate)
         premises = [certificate.invariant, *(lemma.expr for lemma in new_lemmas)]
-        if unproved_goals and _would_follow(protocol, premises, unproved_goals):
+        if unproved_goals and _implies_goals(protocol, premises, unproved_goals):
             extended = with_consequences(protocol, prove(new_lemmas), unproved_goals)
             if all(goal.name in extended.names for goal in unproved_goals):
                 return extended
         return prove([*new_lemmas, *unproved_goals])
 
 
-def _would_follow(protocol: Protocol, premises: Sequence[Expr], goals: Sequence[Predicate]) -> bool:
+def _implies_goals(protocol: Protocol, premises: Sequence[Expr], goals: Sequence[Predicate]) -> bool:
     """Whether the premises, which are not proved yet, imply the goals.
 
     This proves nothing. It only says whether to try without the goals' own induction, which is half of the cost.

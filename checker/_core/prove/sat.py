@@ -25,10 +25,10 @@ from tidegauge.model.language.protocol import State
 BUDGET: Final = 1_000_000
 
 #: Conflicts between two chances for Python to notice Ctrl-C or the time limit.
-_SLICE: Final = 4_000
+_CONFLICTS_PER_SLICE: Final = 4_000
 
 #: Conflicts after which a question is too hard for MiniSat.
-_EASY: Final = 20_000
+_MAX_MINISAT_CONFLICTS: Final = 20_000
 
 
 class Hypothesis:
@@ -40,13 +40,13 @@ class Hypothesis:
 
     def __init__(self, circuit: Circuit, literals: Iterable[Literal]) -> None:
         self._circuit = circuit
-        self._done: set[Literal] = set()  # their clauses are in `_base_clauses`
-        self._facts = dict.fromkeys(self._parts(literals))
+        self._translated_literals: set[Literal] = set()  # their clauses are in `_base_clauses`
+        self._facts = dict.fromkeys(self._split_conjuncts(literals))
         units = [(literal,) for literal in self._facts]
         # `implied` returns the clauses that say what these literals imply.
-        self._translated = [*units, *implied(circuit, self._facts, self._done)]
+        self._base_clauses = [*units, *implied(circuit, self._facts, self._translated_literals)]
 
-    def _parts(self, literals: Iterable[Literal]) -> Iterator[Literal]:
+    def _split_conjuncts(self, literals: Iterable[Literal]) -> Iterator[Literal]:
         return chain.from_iterable(map(self._circuit.conjuncts, literals))
 
     def confirms(self, condition: Literal, claims: Iterable[Literal], budget: int) -> bool:
@@ -54,20 +54,20 @@ class Hypothesis:
 
         Each conjunct of a claim is asked as a separate goal. `budget` is in conflicts for each goal.
         """
-        translated_literals = {*self._done}
+        translated_literals = {*self._translated_literals}
         facts = {TRUE, *self._facts}
         add_clause = pysolvers.minisat22_add_cl
         # Clauses wait until a goal needs the solver. Often all goals are among the facts.
-        pending_clauses = [(condition,), *self._translated, *implied(self._circuit, [condition], translated_literals)]
+        pending_clauses = [(condition,), *self._base_clauses, *implied(self._circuit, [condition], translated_literals)]
         with Minisat22() as solver:
             handle = solver.minisat
-            for goal in self._parts(claims):
+            for goal in self._split_conjuncts(claims):
                 if goal in facts:
                     continue
                 for clause in (*pending_clauses, *implied(self._circuit, [-goal], translated_literals)):
                     add_clause(handle, clause)
                 want_time()
-                solver.conf_budget(min(_EASY, budget))
+                solver.conf_budget(min(_MAX_MINISAT_CONFLICTS, budget))
                 if budget < 1:  # MiniSat would read that as no limit
                     return False
                 # The zeros keep python-sat from handling SIGINT, and from expecting an interrupt.
@@ -92,7 +92,7 @@ class SatSolver:
         self._budget = budget
         self._solver = Cadical195()
         self._clauses = Clauses(state.circuit)
-        self._known = {TRUE}  # the literals that are assumed, or proved without premises
+        self._true_literals = {TRUE}  # the literals that are assumed, or proved without premises
 
     def __enter__(self) -> Self:
         return self
@@ -104,24 +104,24 @@ class SatSolver:
         """Assume these literals from now on. This is faster than `assuming` them in each question."""
         for literal in literals:
             for conjunct in self._circuit.conjuncts(literal):
-                if conjunct not in self._known:
-                    self._known.add(conjunct)
-                    self._solver.add_clause([self._loaded(conjunct)])
+                if conjunct not in self._true_literals:
+                    self._true_literals.add(conjunct)
+                    self._solver.add_clause([self._load_literal(conjunct)])
 
     def prove(self, claim: Literal, assuming: Iterable[Literal] = ()) -> Answer:
         """Decide whether the claim holds wherever the assumptions do. A proof is remembered for later questions."""
-        premises = [literal for literal in assuming if literal not in self._known]
-        if claim in self._known or claim in premises:
+        premises = [literal for literal in assuming if literal not in self._true_literals]
+        if claim in self._true_literals or claim in premises:
             return Proved()
-        question = [self._loaded(literal) for literal in (*premises, -claim)]
-        is_refuted = self._satisfiable(question)
+        question = [self._load_literal(literal) for literal in (*premises, -claim)]
+        is_refuted = self._is_satisfiable(question)
         if is_refuted is None:
             return Unknown(BUDGET_SPENT)
         if is_refuted:
-            return Refuted(self._model())
+            return Refuted(self._read_model())
         self._solver.add_clause([-literal for literal in question])  # the premises imply the claim
         if not premises:
-            self._known.add(claim)
+            self._true_literals.add(claim)
         return Proved()
 
     def prove_each(self, claim: Literal, assuming: Iterable[Literal] = ()) -> Answer:
@@ -133,47 +133,47 @@ class SatSolver:
                 return answer
         return Proved()
 
-    def _fewest(self, claim: Literal, candidates: list[Literal]) -> list[Literal] | None:
+    def _minimal_premises(self, claim: Literal, candidates: list[Literal]) -> list[Literal] | None:
         """Return a minimal set of the candidates that implies the claim, preferring earlier ones.
 
         Return None if all of them together are not shown to imply it. Other modules choose premises with this. It has
         an underscore because the class's public names are released.
         """
-        by_solver_literal = {self._loaded(literal): literal for literal in candidates}
-        required = [self._loaded(-claim)]
+        by_solver_literal = {self._load_literal(literal): literal for literal in candidates}
+        required = [self._load_literal(-claim)]
         untested = list(by_solver_literal)
-        if self._satisfiable(required + untested) is not False:
+        if self._is_satisfiable(required + untested) is not False:
             return None
         # Try to do without each candidate, from the last on. A candidate outside the unsat core needs no test.
-        core = self._core(required + untested)
+        core = self._unsat_core(required + untested)
         while untested := [literal for literal in untested if literal in core]:
             candidate = untested.pop()
-            if self._satisfiable(required + untested) is False:
-                core = self._core(required + untested)
+            if self._is_satisfiable(required + untested) is False:
+                core = self._unsat_core(required + untested)
             else:
                 required.append(candidate)
         return [by_solver_literal[literal] for literal in required[1:]]
 
-    def _core(self, question: list[int]) -> set[int]:
+    def _unsat_core(self, question: list[int]) -> set[int]:
         """Return the unsat core of the question that was just found unsatisfiable."""
         return set(pysolvers.cadical195_core(self._solver.cadical, question) or ())
 
-    def _satisfiable(self, question: list[int]) -> bool | None:
+    def _is_satisfiable(self, question: list[int]) -> bool | None:
         """Whether these literals of the solver can all be true. Return None if the budget runs out."""
-        for spent in range(0, self._budget, _SLICE):
+        for spent in range(0, self._budget, _CONFLICTS_PER_SLICE):
             want_time()
-            self._solver.conf_budget(min(_SLICE, self._budget - spent))
+            self._solver.conf_budget(min(_CONFLICTS_PER_SLICE, self._budget - spent))
             # Not solve_limited: that takes over SIGINT, and jumps out of the solver's C++ code on Ctrl-C.
             status = pysolvers.cadical195_solve_lim(self._solver.cadical, question, 0)
             if status:  # positive if satisfiable, negative if not, and 0 if undecided
                 return bool(status > 0)
         return None
 
-    def _model(self) -> State:
+    def _read_model(self) -> State:
         true_literals = set(pysolvers.cadical195_model(self._solver.cadical) or ())
         return self._clauses.state(self._state.values, true_literals)
 
-    def _loaded(self, root: Literal) -> int:
+    def _load_literal(self, root: Literal) -> int:
         """Give the solver the clauses of all gates below a literal, and return the solver's name for it."""
         add_clause = pysolvers.cadical195_add_cl
         solver = self._solver.cadical

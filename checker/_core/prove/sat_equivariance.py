@@ -30,14 +30,16 @@ class SatEquivariance:
         # These two classes encode numbers as threshold bits (the order encoding), with the interface that `Trial`
         # needs.
         if now:
-            self._here = OrderState(OrderTerms(protocol, now.circuit), now)
+            self._arbitrary_state = OrderState(OrderTerms(protocol, now.circuit), now)
         else:
-            self._here = OrderTerms(protocol).arbitrary()
+            self._arbitrary_state = OrderTerms(protocol).arbitrary()
 
     def attempt(self, permutation: Permutation) -> Attempt:
         """Check the obligations of a permutation, up to the first that is not proved."""
         results = []
-        for obligation in Trial(Renaming(self._protocol, permutation), self._here, self._prove).obligations():
+        for obligation in Trial(
+            Renaming(self._protocol, permutation), self._arbitrary_state, self._prove
+        ).obligations():
             results.append(obligation)
             if obligation.finding is not Finding.PROVED:
                 break
@@ -46,6 +48,6 @@ class SatEquivariance:
     def _prove(self, claim: Literal, *premises: Literal) -> Answer:
         if claim in premises:  # equal gates share a literal, so no solver is needed
             return Proved()
-        with SatSolver(self._here.symbolic, self._budget) as solver:
+        with SatSolver(self._arbitrary_state.symbolic, self._budget) as solver:
             solver.assume(*premises)
             return solver.prove_each(claim)

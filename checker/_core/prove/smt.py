@@ -103,19 +103,19 @@ class Terms:
         return renamed_value
 
     def all_of(self, terms: Iterable[Term]) -> Term:
-        return self._junction(z3.Z3_mk_and, terms, self.true)
+        return self._join_terms(z3.Z3_mk_and, terms, self.true)
 
     def any_of(self, terms: Iterable[Term]) -> Term:
-        return self._junction(z3.Z3_mk_or, terms, self.false)
+        return self._join_terms(z3.Z3_mk_or, terms, self.false)
 
-    def _junction(self, connective: Any, terms: Iterable[Term], neutral: Term) -> Term:
+    def _join_terms(self, connective: Any, terms: Iterable[Term], neutral: Term) -> Term:
         """Join terms with z3's AND or OR. `neutral` is the constant that changes nothing, and is left out."""
-        parts = [term for term in terms if not _identical(term, neutral)]
+        parts = [term for term in terms if not _are_identical(term, neutral)]
         if len(parts) > 1:
-            return self._connected(connective, parts)
+            return self._apply_connective(connective, parts)
         return parts[0] if parts else neutral
 
-    def _connected(self, connective: Any, parts: Sequence[Term]) -> Term:
+    def _apply_connective(self, connective: Any, parts: Sequence[Term]) -> Term:
         """Do what `z3.And` or `z3.Or` does, without their slow check whether a part needs converting."""
         asts = (z3.Ast * len(parts))(*(part.as_ast() for part in parts))
         return z3.BoolRef(connective(self.context.ref(), len(parts), asts), self.context)
@@ -124,20 +124,20 @@ class Terms:
         return z3.Not(term)
 
     def same(self, left: Term, right: Term) -> Term:
-        return self.true if _identical(left, right) else left == right
+        return self.true if _are_identical(left, right) else left == right
 
     def implies(self, premise: Term, conclusion: Term) -> Term:
-        return self.true if _identical(conclusion, self.true) else z3.Implies(premise, conclusion)
+        return self.true if _are_identical(conclusion, self.true) else z3.Implies(premise, conclusion)
 
     def lowered(self, expr: Expr, cells: tuple[Term, ...], memo: dict[Expr, Term]) -> Term:
         """Return the term for `expr` in a state whose cells have the given values."""
         term = memo.get(expr)
         if term is None:
-            term = memo[expr] = self._operation(expr, cells, memo)
+            term = memo[expr] = self._encode_operation(expr, cells, memo)
         return term
 
-    def _operation(self, expr: Expr, cells: tuple[Term, ...], memo: dict[Expr, Term]) -> Term:
-        if expr.sort != BOOL and not self._fits(expr):
+    def _encode_operation(self, expr: Expr, cells: tuple[Term, ...], memo: dict[Expr, Term]) -> Term:
+        if expr.sort != BOOL and not self._fits_width(expr):
             raise InternalError(f"{expr} needs more than {self.width} bits", instead="Name it when making the terms")
         args = [self.lowered(arg, cells, memo) for arg in expr.args]
         match expr.op:
@@ -148,9 +148,9 @@ class Terms:
             case Op.NOT:
                 return z3.Not(args[0])
             case Op.AND:
-                return self._connected(z3.Z3_mk_and, args)
+                return self._apply_connective(z3.Z3_mk_and, args)
             case Op.OR:
-                return self._connected(z3.Z3_mk_or, args)
+                return self._apply_connective(z3.Z3_mk_or, args)
             case Op.EQUAL:
                 return args[0] == args[1]
             case Op.LESS:
@@ -166,15 +166,15 @@ class Terms:
             case _:
                 assert_never(expr.op)
 
-    def _fits(self, expr: Expr) -> bool:
+    def _fits_width(self, expr: Expr) -> bool:
         """Whether every value of the expression fits the signed bit-vectors, so that nothing wraps."""
         half = 1 << (self.width - 1)
         return -half <= expr.low and expr.high < half
 
 
-def _identical(left: Term, right: Term) -> bool:
+def _are_identical(first: Term, second: Term) -> bool:
     """Whether two terms of one context are the same: z3 has each term once, so they have the same address."""
-    return bool(left.ast.value == right.ast.value)
+    return bool(first.ast.value == second.ast.value)
 
 
 class SymbolicState:
@@ -227,11 +227,11 @@ class SymbolicState:
             if changed is None or slot.cell in changed or slot.length in changed
         )
 
-    def _in_use_or_lowest(self, place: SequencePlace) -> Term:
+    def _in_use_or_lowest(self, slot: SequencePlace) -> Term:
         terms = self.terms
-        domain = terms.protocol.cells[place.cell].domain
-        in_use = terms.constant(place.index, INT) < self.cells[place.length]
-        return terms.any_of((in_use, terms.same(self.cells[place.cell], terms.constant(domain.low, domain.sort))))
+        domain = terms.protocol.cells[slot.cell].domain
+        in_use = terms.constant(slot.index, INT) < self.cells[slot.length]
+        return terms.any_of((in_use, terms.same(self.cells[slot.cell], terms.constant(domain.low, domain.sort))))
 
 
 class Solver:
@@ -245,48 +245,48 @@ class Solver:
         self._state = state
         self._solver = z3.SolverFor("QF_BV", ctx=state.terms.context)
         self._solver.add(assuming)
-        self._left = budget
+        self._remaining_budget = budget
 
     def prove(self, claim: Term) -> Answer:
         """Whether the claim holds in every such state."""
-        if self._left < 1:
+        if self._remaining_budget < 1:
             return Unknown(BUDGET_SPENT)
         self._solver.push()
         self._solver.add(z3.Not(claim))
         try:
-            return self._answer(self._check())
+            return self._to_answer(self._check())
         finally:
             self._solver.pop()
 
     def _check(self) -> Any:
         """Run z3 within what is left of the budget and the time limit, and subtract what it has spent."""
-        self._solver.set("rlimit", self._left)
+        self._solver.set("rlimit", self._remaining_budget)
         self._solver.set("ctrl_c", False)  # z3 would swallow it. Python gets it after the call, which `rlimit` bounds
         remaining_seconds = seconds_left()
         self._solver.set(
             "timeout", _NO_TIMEOUT if remaining_seconds is None else max(1, round(remaining_seconds * 1000))
         )
-        spent_before = self._spent()
+        spent_before = self._units_spent()
         result = self._solver.check()
-        self._left -= self._spent() - spent_before
+        self._remaining_budget -= self._units_spent() - spent_before
         return result
 
-    def _answer(self, result: Any) -> Answer:
+    def _to_answer(self, result: Any) -> Answer:
         """Turn z3's result into an answer. If the time limit has ended the question, raise instead."""
         if result == z3.unsat:
             return Proved()
         if result == z3.sat:
-            return Refuted(self._read(self._solver.model()))
+            return Refuted(self._read_state(self._solver.model()))
         want_time()
-        if self._left < 1:  # z3's own words for this vary with the place where it notices
+        if self._remaining_budget < 1:  # z3's own words for this vary with the place where it notices
             return Unknown(BUDGET_SPENT)
         return Unknown(self._solver.reason_unknown())
 
-    def _read(self, model: Any) -> State:
+    def _read_state(self, model: Any) -> State:
         values = (model.eval(cell, model_completion=True) for cell in self._state.cells)
         return tuple(value.as_signed_long() if z3.is_bv(value) else int(z3.is_true(value)) for value in values)
 
-    def _spent(self) -> int:
+    def _units_spent(self) -> int:
         # z3 counts for the whole context; the figure is missing until something has been counted.
         statistics = self._solver.statistics()
         return next((int(value) for name, value in statistics if name == "rlimit count"), 0)

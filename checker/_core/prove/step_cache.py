@@ -22,35 +22,35 @@ from tidegauge.checker._core.prove.inductive_step import DOMAINS, Failures, Prob
 from tidegauge.model.language.expr import Expr, Op, walk
 from tidegauge.model.language.protocol import Cell
 
-_KIND: Final = "steps"
+_CACHE_KIND: Final = "steps"
 #: The most entries of one step. Each round of a proof can add one, and then the oldest goes.
-_MOST_ENTRIES: Final = 32
+_MAX_ENTRIES: Final = 32
 
 
-class Digests:
+class ExprDigests:
     """Names expressions by their content, in a way that survives edits to the rest of a protocol.
 
     A cell (scalar state variable) counts by its path and not by its number, or by the `name` that the caller gives it.
     """
 
     def __init__(self, cells: Sequence[Cell], name: Callable[[Cell], str] | None = None) -> None:
-        self._cells: list[Any] = [*map(name, cells)] if name else [*_names(cells)]
-        self._known: dict[Expr, str] = {}
+        self._cell_names: list[Any] = [*map(name, cells)] if name else [*_name_cells(cells)]
+        self._digests: dict[Expr, str] = {}
 
-    def of(self, root: Expr) -> str:
+    def of_expr(self, root: Expr) -> str:
         """Return the digest of an expression."""
-        if root in self._known:
-            return self._known[root]
-        for node in walk([root], _known=self._known):
-            value = self._cells[node.value] if node.op is Op.READ else node.value
-            parts = (node.op.value, node.sort, value, [self._known[arg] for arg in node.args])
-            self._known[node] = sha256(repr(parts).encode()).hexdigest()[:32]
-        return self._known[root]
+        if root in self._digests:
+            return self._digests[root]
+        for node in walk([root], _known=self._digests):
+            value = self._cell_names[node.value] if node.op is Op.READ else node.value
+            parts = (node.op.value, node.sort, value, [self._digests[arg] for arg in node.args])
+            self._digests[node] = sha256(repr(parts).encode()).hexdigest()[:32]
+        return self._digests[root]
 
     def of_step(self, guard: Expr, updates: Mapping[int, Expr]) -> list[str]:
         """Return a text for the guard, and one for each update. Their order does not depend on the cells' numbers."""
-        assignments = (repr((self._cells[cell], self.of(value))) for cell, value in updates.items())
-        return [self.of(guard), *sorted(assignments)]
+        assignments = (repr((self._cell_names[cell], self.of_expr(value))) for cell, value in updates.items())
+        return [self.of_expr(guard), *sorted(assignments)]
 
 
 class StepCache:
@@ -63,52 +63,52 @@ class StepCache:
         self._cache = cache
         self._pool = pool
         prover_version = code_hash(__name__), version_of("python-sat"), str(problem.budget)
-        digest = Digests(problem.cells)
-        invariant_digest = digest.of(problem.known)
+        digest = ExprDigests(problem.cells)
+        invariant_digest = digest.of_expr(problem.known)
         self._keys = {
             step: key_of(*prover_version, invariant_digest, *digest.of_step(*exprs))
             for step, exprs in problem.steps.items()
         }
-        self._claims = {index: digest.of(claim) for index, claim in enumerate(problem.claims)}
-        self._claims[DOMAINS] = "domains"
-        self._entries = {step: self._loaded(step) for step in problem.steps}
+        self._claim_digests = {index: digest.of_expr(claim) for index, claim in enumerate(problem.claims)}
+        self._claim_digests[DOMAINS] = "domains"
+        self._entries = {step: self._load_entries(step) for step in problem.steps}
         # For each step, the goals that no entry covers. Only those for the latest set of claims are remembered.
-        self._left: dict[tuple[int, ...], dict[int, list[int]]] = {}
+        self._uncached_goals: dict[tuple[int, ...], dict[int, list[int]]] = {}
 
     def check(self, steps: Sequence[int], kept: tuple[int, ...]) -> Failures:
         """Return which of the surviving claims (`kept`) the first step breaks. If it breaks none, store that."""
         goals = (DOMAINS, *kept)
-        if kept not in self._left:
-            self._left = {kept: {step: self._unproved(step, goals) for step in self._entries}}
-        uncached = self._left[kept]
+        if kept not in self._uncached_goals:
+            self._uncached_goals = {kept: {step: self._find_uncached(step, goals) for step in self._entries}}
+        uncached = self._uncached_goals[kept]
         if not uncached[steps[0]]:
             return {}
         failures = self._pool.check([step for step in steps if uncached[step]], kept, uncached)
         if not failures:
-            self._keep(steps[0], goals)
+            self._store_entry(steps[0], goals)
         return failures
 
-    def _loaded(self, step: int) -> list[list[str]]:
-        stored = self._cache.load(_KIND, self._keys[step]) or b""
+    def _load_entries(self, step: int) -> list[list[str]]:
+        stored = self._cache.load(_CACHE_KIND, self._keys[step]) or b""
         return [line.split() for line in stored.decode(errors="replace").splitlines()]
 
-    def _unproved(self, step: int, goals: Sequence[int]) -> list[int]:
+    def _find_uncached(self, step: int, goals: Sequence[int]) -> list[int]:
         """Return the goals that no entry shows the step to preserve.
 
         An entry counts only if all that it assumes is assumed now.
         """
-        assumed = {self._claims[index] for index in goals}
+        assumed = {self._claim_digests[index] for index in goals}
         preserved = {digest for entry in self._entries[step] if assumed.issuperset(entry) for digest in entry}
-        return [index for index in goals if self._claims[index] not in preserved]
+        return [index for index in goals if self._claim_digests[index] not in preserved]
 
-    def _keep(self, step: int, goals: Sequence[int]) -> None:
+    def _store_entry(self, step: int, goals: Sequence[int]) -> None:
         """Store that the step preserves these goals, if all of them are assumed."""
-        entry = [self._claims[index] for index in goals]
-        self._entries[step] = [entry, *self._entries[step]][:_MOST_ENTRIES]
-        self._cache.store(_KIND, self._keys[step], "\n".join(map(" ".join, self._entries[step])).encode())
+        entry = [self._claim_digests[index] for index in goals]
+        self._entries[step] = [entry, *self._entries[step]][:_MAX_ENTRIES]
+        self._cache.store(_CACHE_KIND, self._keys[step], "\n".join(map(" ".join, self._entries[step])).encode())
 
 
-def _names(cells: Sequence[Cell]) -> Iterator[tuple[str, int, int, int]]:
+def _name_cells(cells: Sequence[Cell]) -> Iterator[tuple[str, int, int, int]]:
     """Yield a name for each cell: its path, a count, and the limits of its domain.
 
     Unlike a cell's number, its path survives a new variable. The count tells apart paths that print alike.

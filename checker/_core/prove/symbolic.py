@@ -27,7 +27,7 @@ from tidegauge.model.language.expr import Expr, Op, walk
 from tidegauge.model.language.protocol import Cell, Update
 
 #: The most terms of a sum that are sorted before they are added.
-_MOST_SUMMANDS = 9
+_MAX_SUMMANDS = 9
 
 
 def arbitrary(cells: Sequence[Cell], circuit: Circuit | None = None) -> Symbolic:
@@ -37,14 +37,14 @@ def arbitrary(cells: Sequence[Cell], circuit: Circuit | None = None) -> Symbolic
     return Symbolic(circuit, cells, values)
 
 
-def _summands(total: Expr) -> list[Expr]:
+def _split_sum(total: Expr) -> list[Expr]:
     """Return the terms of a sum. A sum with more than `_MAX_SUMMANDS` terms is split only into its two arguments.
 
     The caller adds the terms in sorted order, so that a count of replicas has the same gates under any renaming.
     """
     parts: list[Expr] = []
     rest = total
-    while rest.op is Op.ADD and len(parts) < _MOST_SUMMANDS - 1:
+    while rest.op is Op.ADD and len(parts) < _MAX_SUMMANDS - 1:
         rest, last = rest.args
         parts.append(last)
     if rest.op is Op.ADD:
@@ -67,8 +67,8 @@ class Symbolic:
         self.values = values
         self._parent = parent
         # Sets of cells are bit masks: those that differ from the parent's, and those that each expression reads.
-        self._changed = sum(1 << number for number in self.differing(parent)) if parent else 0
-        self._reads: dict[Expr, int] = parent._reads if parent else {}
+        self._changed_mask = sum(1 << number for number in self.differing(parent)) if parent else 0
+        self._read_masks: dict[Expr, int] = parent._read_masks if parent else {}
         self._memo: dict[Expr, Any] = {}  # a literal for a condition, an integer for anything else
 
     @contextmanager
@@ -87,12 +87,12 @@ class Symbolic:
 
     def holds(self, condition: Expr) -> Literal:
         """Return the literal of a condition. Raises `TooWide`."""
-        literal: Literal = self._lowered(condition)
+        literal: Literal = self._encode(condition)
         return literal
 
     def value(self, expr: Expr) -> Integer:
         """Return the value of any expression. That of a condition is 0 or 1. Raises `TooWide`."""
-        encoding = self._lowered(expr)
+        encoding = self._encode(expr)
         return zero_or_one(encoding) if expr.sort == BOOL else encoding
 
     def after(self, updates: Iterable[Update] | Mapping[int, Expr]) -> Symbolic:
@@ -131,7 +131,7 @@ class Symbolic:
         """
         return self.holds(normal_form(self.cells))
 
-    def _lowered(self, root: Expr) -> Any:
+    def _encode(self, root: Expr) -> Any:
         """Return the literal or integer of an expression, encoding its arguments first.
 
         This keeps its own stack, because a read from a long sequence nests deeper than Python's stack allows.
@@ -140,7 +140,7 @@ class Symbolic:
         if root in memo:
             return memo[root]
         parent = self._parent
-        read_masks = self._reads
+        read_masks = self._read_masks
         if parent and root not in read_masks:
             # Find the cells that each new node reads.
             for node in walk([root], _known=read_masks):
@@ -154,24 +154,24 @@ class Symbolic:
         while root not in memo:
             for arg in stack[-1][1]:
                 if arg not in memo:
-                    if not parent or read_masks[arg] & self._changed:  # it must be encoded in this state
+                    if not parent or read_masks[arg] & self._changed_mask:  # it must be encoded in this state
                         stack.append((arg, iter(arg.args)))
                         break
                     # It reads nothing that changed here, so an ancestor's result is valid.
-                    memo[arg] = parent._memo.get(arg) or parent._last_to_change(read_masks[arg])._lowered(arg)
+                    memo[arg] = parent._memo.get(arg) or parent._last_to_change(read_masks[arg])._encode(arg)
             else:  # all arguments are encoded
                 if (node := stack.pop()[0]) not in memo:
-                    memo[node] = self._operation(node, [*map(memo.__getitem__, node.args)])
+                    memo[node] = self._encode_operation(node, [*map(memo.__getitem__, node.args)])
         return memo[root]
 
     def _last_to_change(self, cells: int) -> Symbolic:
         """Return this state or its nearest ancestor that changed one of the `cells`, or else the first ancestor."""
         state = self
-        while state._parent and not state._changed & cells:
+        while state._parent and not state._changed_mask & cells:
             state = state._parent
         return state
 
-    def _operation(self, expr: Expr, args: list[Any]) -> Literal | Integer:
+    def _encode_operation(self, expr: Expr, args: list[Any]) -> Literal | Integer:
         """Encode one node, whose arguments are encoded already."""
         circuit = self.circuit
         match expr.op:
@@ -200,7 +200,7 @@ class Symbolic:
                 return self.values[expr.value].at_least(1) if expr.sort == BOOL else self.values[expr.value]
             case Op.ADD:
                 with suppress(TooWide):  # a sum may fit only in the order in which it is written
-                    return reduce(circuit.add, sorted(map(self.value, _summands(expr))))
+                    return reduce(circuit.add, sorted(map(self.value, _split_sum(expr))))
                 return circuit.add(*args)
             case Op.SUBTRACT:
                 return circuit.add(args[0], args[1].negated())

@@ -18,31 +18,35 @@ from typing import Final
 from tidegauge.checker._base.cache import Cache, code_hash, key_of, version_of
 from tidegauge.checker._core.prove.group import Group
 from tidegauge.checker._core.prove.prover import symmetry_by_sat
-from tidegauge.checker._core.prove.step_cache import Digests
+from tidegauge.checker._core.prove.step_cache import ExprDigests
 from tidegauge.checker._core.prove.symbolic import Symbolic
 from tidegauge.model.language.protocol import Action, Protocol
 
-_KIND: Final = "symmetric"
+_CACHE_KIND: Final = "symmetric"
 
 
-def is_whole(protocol: Protocol, group: Group) -> bool:
+def is_full_group(protocol: Protocol, group: Group) -> bool:
     """Whether the group has every permutation of the protocol's scalarsets."""
     return group.order == prod(factorial(scalarset.count) for scalarset in protocol.scalarsets)
 
 
-def symmetry_of(protocol: Protocol, budget: int, now: Symbolic, cache: Cache) -> Group:
+def prove_symmetry_group(protocol: Protocol, budget: int, any_state: Symbolic, cache: Cache) -> Group:
     """Return the group that `symmetry_by_sat` proves, asking it only about what has no cache entry.
 
     The proof reuses the circuit of `any_state`.
     """
     if not cache.directory:
-        return symmetry_by_sat(protocol, budget, now).group
+        return symmetry_by_sat(protocol, budget, any_state).group
     # A cell's path says where a permutation moves it, and its domain says how its value is renamed.
-    digest = Digests(protocol.cells, lambda cell: repr((cell.path, cell.domain)))
+    digest = ExprDigests(protocol.cells, lambda cell: repr((cell.path, cell.domain)))
     common_key = key_of(code_hash(__name__), version_of("python-sat"), str(budget), repr(protocol.scalarsets))
-    action_keys = {action.name: key_of(common_key, *_texts(protocol, action, digest)) for action in protocol.actions}
-    claim_keys = {claim.expr: key_of(common_key, digest.of(claim.expr)) for claim in protocol.invariants}
-    uncached_keys = {key for key in (*action_keys.values(), *claim_keys.values()) if cache.load(_KIND, key) is None}
+    action_keys = {
+        action.name: key_of(common_key, *_action_key_parts(protocol, action, digest)) for action in protocol.actions
+    }
+    claim_keys = {claim.expr: key_of(common_key, digest.of_expr(claim.expr)) for claim in protocol.invariants}
+    uncached_keys = {
+        key for key in (*action_keys.values(), *claim_keys.values()) if cache.load(_CACHE_KIND, key) is None
+    }
 
     steps = (step for step in protocol.steps if action_keys[step.action] in uncached_keys)
     uncached_protocol = replace(
@@ -50,14 +54,14 @@ def symmetry_of(protocol: Protocol, budget: int, now: Symbolic, cache: Cache) ->
         steps=tuple(replace(step, number=number) for number, step in enumerate(steps)),
         invariants=tuple(claim for claim in protocol.invariants if claim_keys[claim.expr] in uncached_keys),
     )
-    group = symmetry_by_sat(uncached_protocol, budget, now).group
-    if is_whole(protocol, group):  # an entry is about every permutation, so a smaller group stores nothing
+    group = symmetry_by_sat(uncached_protocol, budget, any_state).group
+    if is_full_group(protocol, group):  # an entry is about every permutation, so a smaller group stores nothing
         for key in uncached_keys:
-            cache.store(_KIND, key, b"")
+            cache.store(_CACHE_KIND, key, b"")
     return group
 
 
-def _texts(protocol: Protocol, action: Action, digest: Digests) -> Iterable[str]:
+def _action_key_parts(protocol: Protocol, action: Action, digest: ExprDigests) -> Iterable[str]:
     """Yield all that an action's symmetry depends on. Its parameters' domains say how a permutation maps its steps."""
     yield repr([parameter.domain for parameter in action.parameters])
     for step in protocol.steps:

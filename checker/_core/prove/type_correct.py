@@ -28,57 +28,57 @@ class TypeCorrect:
 
     def __init__(self, protocol: Protocol, budget: int, further: Iterable[Expr] = ()) -> None:
         self.protocol = protocol
-        self.state = self._arbitrary(further)
+        self.state = self._make_arbitrary_state(further)
         self.terms = self.state.terms
         self._budget = budget
 
-    def _arbitrary(self, further: Iterable[Expr], /) -> Any:
+    def _make_arbitrary_state(self, further: Iterable[Expr], /) -> Any:
         """Encode the state in bit-vectors. A subclass overrides this and `_make_solver` to use another encoding."""
         return Terms(self.protocol, further).arbitrary()
 
-    def _solver(self, assuming: Term, budget: int) -> Solver:
+    def _make_solver(self, assuming: Term, budget: int) -> Solver:
         return Solver(self.state, assuming, budget)
 
     def solver(self, budget: int) -> Solver:
         """Return a solver whose claims are about all type-correct states."""
-        return self._solver(self._assumed, budget)
+        return self._make_solver(self._assumptions, budget)
 
     def admits(self, state: State) -> bool:
         """Whether a concrete state is type-correct."""
         cells = zip(self.protocol.cells, state, strict=True)
         in_domains = all(cell.domain.low <= value <= cell.domain.high for cell, value in cells)
-        return in_domains and (self._is_normal(state) or not self.normal_form)
+        return in_domains and (self._is_in_normal_form(state) or not self.normal_form)
 
     @cached_property
     def normal_form(self) -> bool:
         """Whether unused slots of sequences provably hold the lowest value in every reachable state."""
-        if not all(self._is_normal(state) for state in self.protocol.initial):
+        if not all(self._is_in_normal_form(state) for state in self.protocol.initial):
             return False
         # `places` lists the slots of all sequences. Without any, there is nothing to prove.
         if not self.terms.places:
             return True
         # The inductive step: from a state in normal form, every step leads to another.
-        claim = self.terms.all_of(map(self._kept_by, self.protocol.steps))
-        return isinstance(self._solver(self._normal, self._budget).prove(claim), Proved)
+        claim = self.terms.all_of(map(self._preserves_normal_form, self.protocol.steps))
+        return isinstance(self._make_solver(self._normal_form_claim, self._budget).prove(claim), Proved)
 
     @cached_property
-    def _assumed(self) -> Term:
+    def _assumptions(self) -> Term:
         """What the solver may assume of `state`. That includes the normal form only if it is proved."""
-        return self._normal if self.normal_form else self.state.in_domains()
+        return self._normal_form_claim if self.normal_form else self.state.in_domains()
 
     @cached_property
-    def _normal(self) -> Term:
+    def _normal_form_claim(self) -> Term:
         """The claim that `state` is within its domains and in normal form."""
         return self.terms.all_of((self.state.in_domains(), self.state.in_normal_form()))
 
-    def _kept_by(self, step: Step) -> Term:
+    def _preserves_normal_form(self, step: Step) -> Term:
         """Return the claim that the step, if taken without a model error, keeps the normal form."""
         updates = self.state.updates(step)
         after = self.state.with_cells(updates)
         is_taken = self.terms.all_of((self.state.enabled(step), after.in_domains(updates)))
         return self.terms.implies(is_taken, after.in_normal_form(updates))
 
-    def _is_normal(self, state: State) -> bool:
+    def _is_in_normal_form(self, state: State) -> bool:
         """Return whether a concrete state has the lowest value in each unused slot."""
         cells = self.protocol.cells
         return all(

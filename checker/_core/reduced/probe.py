@@ -47,7 +47,7 @@ def probe(protocol: Protocol, symmetry: SymmetryCertificate | None, options: Opt
     cached_entry = options.kept().load(_CACHE_KIND, key)
     if cached_entry is not None:
         with suppress(LookupError, TypeError, ValueError, StaleTraceError):  # a damaged entry is ignored
-            return _restored(protocol, json.loads(cached_entry))
+            return _restore_from_cache(protocol, json.loads(cached_entry))
     scratch = None if options.cluster else options.scratch  # on a Ray cluster, the folder is for its hosts
     probe_options = replace(options, max_states=options.reduce_above, scratch=scratch, checkpoint=None, resume=None)
     if options.checkpoint or options.resume:
@@ -79,7 +79,7 @@ def settled_by(found: Search | Large) -> Mapping[str, Trace]:
     return {trace.predicate.name: trace for trace in traces if trace}
 
 
-def _restored(protocol: Protocol, paths: Mapping[str, list[list[int]]]) -> Large:
+def _restore_from_cache(protocol: Protocol, paths: Mapping[str, list[list[int]]]) -> Large:
     """Rebuild a cached result. Each trace is replayed and confirmed, so the cache is not trusted for them."""
     predicates = {predicate.name: predicate for predicate in (*protocol.invariants, *protocol.witnesses)}
     return Large(

@@ -13,7 +13,7 @@ from __future__ import annotations
 from collections.abc import Collection
 from dataclasses import replace
 
-from tidegauge.checker._core.explore.origin.origin import begun_with
+from tidegauge.checker._core.explore.origin.origin import read_recorded_reductions
 from tidegauge.checker._core.prove.certificate import SymmetryCertificate
 from tidegauge.checker._core.prove.reductions.certificate import LATE_STEPS
 from tidegauge.checker._core.prove.reductions.stage import Reduced, reduce_protocol
@@ -42,7 +42,7 @@ def reduced_as_begun(
     declarations = protocol.reductions() if protocol.reductions else Declared()
     if options.resume is None:
         return prove_and_apply(declarations)
-    is_revised, recorded_names = begun_with(options.resume)
+    is_revised, recorded_names = read_recorded_reductions(options.resume)
     # If a release has revised the model's declarations since the search began, go back to the earlier declarations.
     if declarations._unrevised and not is_revised:
         declarations = declarations._unrevised()

@@ -106,7 +106,7 @@ def best_search(
         # The protocol is small, but the probe used neither the checkpoint nor the cluster, so search again.
         del probe_result  # frees its memory
         return search_unreduced()
-    if _ends_in_this_level(protocol, probe_result.settled, probe_options):
+    if _has_probe_found_enough(protocol, probe_result.settled, probe_options):
         return search_unreduced()
     try:
         with clock.phase(PROVING):
@@ -119,7 +119,7 @@ def best_search(
     )
 
 
-def _ends_in_this_level(protocol: Protocol, settled: Mapping[str, Trace], options: Options) -> bool:
+def _has_probe_found_enough(protocol: Protocol, settled: Mapping[str, Trace], options: Options) -> bool:
     """Return whether the probe has found all that the search is waiting for.
 
     An unreduced search then only has to finish the probe's last level, so reductions would not pay.

@@ -27,10 +27,10 @@ from tidegauge.checker._base.observer import Clock
 from tidegauge.checker._base.verdict import Stopped
 from tidegauge.checker._core.prove.certificate import SymmetryCertificate
 from tidegauge.checker._core.prove.reductions.stage import Reduced
-from tidegauge.checker._core.reduced.advice import proof_advice
 from tidegauge.checker._core.reduced.probe import interruption_of, probe, settled_by
 from tidegauge.checker._core.reduced.resumed import reduced_as_begun
 from tidegauge.checker._core.reduced.search import PROVING, ReducedSearch, may_reduce, search_reduced
+from tidegauge.checker._core.reduced.suggest_proof import proof_advice
 from tidegauge.checker._core.results.exercise import with_situations
 from tidegauge.checker._core.search import symmetry_report
 from tidegauge.checker._core.trace import Trace, replay
@@ -72,9 +72,9 @@ def unbounded_search(
     # The reason, if one is known in advance, why this search can find a trace but never be complete.
     incomplete_reason = None
     if spec.code or spec.queries:  # a proof sees only the window, and these may treat larger numbers differently
-        incomplete_reason = _announced(Stopped.CUSTOM_CODE, spec, clock)
-    probe_traces = _probed(protocol, symmetry, options, clock)
-    settled = _plain_witnesses(spec, probe_traces)
+        incomplete_reason = _warn_incomplete(Stopped.CUSTOM_CODE, spec, clock)
+    probe_traces = _run_probe(protocol, symmetry, options, clock)
+    settled = _select_witness_traces(spec, probe_traces)
     # Further proofs wait if a counterexample is likely, or if they could use up a limit before one is found.
     is_limited = clock.deadline is not None or options.memory_limit is not None
     should_defer_proof = (
@@ -86,7 +86,7 @@ def unbounded_search(
         prove_wider_window = partial(_is_proved_beyond_window, spec, reduced, settled, options, clock)
         may_be_complete = not incomplete_reason and reduced.budgets and (should_defer_proof or prove_wider_window())
         if not (incomplete_reason or may_be_complete):
-            incomplete_reason = _announced(Stopped.UNPROVED, spec, clock)
+            incomplete_reason = _warn_incomplete(Stopped.UNPROVED, spec, clock)
     except KeyboardInterrupt as interruption:
         raise LimitReached(reason_of(interruption), PROVING) from interruption
     if not reduced.budgets:
@@ -114,10 +114,10 @@ def settled_witnesses(
     spec: Spec, protocol: Protocol, symmetry: SymmetryCertificate | None, options: Options, clock: Clock
 ) -> Mapping[str, Trace]:
     """Return traces to the witnesses that a short unreduced search of the window reaches."""
-    return _plain_witnesses(spec, _probed(protocol, symmetry, options, clock))
+    return _select_witness_traces(spec, _run_probe(protocol, symmetry, options, clock))
 
 
-def _probed(
+def _run_probe(
     protocol: Protocol, symmetry: SymmetryCertificate | None, options: Options, clock: Clock
 ) -> Mapping[str, Trace]:
     """Return the traces that a short unreduced search finds, by name. Raise `LimitReached` if it is interrupted."""
@@ -127,12 +127,12 @@ def _probed(
     return settled_by(probe_result)
 
 
-def _plain_witnesses(spec: Spec, probed: Mapping[str, Trace]) -> Mapping[str, Trace]:
+def _select_witness_traces(spec: Spec, probe_traces: Mapping[str, Trace]) -> Mapping[str, Trace]:
     """Return the traces to witnesses other than queries.
 
     Violations and queries are left to the unbounded search, which may find a shorter trace.
     """
-    return {name: trace for name, trace in probed.items() if trace.is_of_witness and name not in spec.sought}
+    return {name: trace for name, trace in probe_traces.items() if trace.is_of_witness and name not in spec.sought}
 
 
 def _is_proved_beyond_window(
@@ -159,7 +159,7 @@ def _is_proved_beyond_window(
     return used_reductions == wide_reductions and reduced.certificate.group == wide_reduced.certificate.group
 
 
-def _announced(incomplete_reason: Stopped, spec: Spec, clock: Clock) -> Stopped:
+def _warn_incomplete(incomplete_reason: Stopped, spec: Spec, clock: Clock) -> Stopped:
     """Warn that this search cannot be complete, and return the reason."""
     impossible = "end in `holds`" if spec.invariants else "show that a state is unreachable"
     message = f"{spec.name}: this search can find a trace but cannot {impossible}: {incomplete_reason.text}."
@@ -178,19 +178,23 @@ class WindowSearch(ReducedSearch):
 
         Return None for a violation that exists only because of the window's size. Such a search is never complete.
         """
-        start, steps, units_used = self._walk([self.packing.unpack(words) for words, _ in self.exploration.path(index)])
+        start, steps, units_used = self._follow_stored_path(
+            [self.packing.unpack(words) for words, _ in self.exploration.path(index)]
+        )
         # In these cases the window's size may matter, so the run must also exist at bounds above it.
         if not self.reduced.budgets or self.spec.code or self.spec.queries:
             window = self.spec.all_bounds()
             larger_bounds = {name: max(window[name], units_used.get(name, 0)) + 1 for name in self.spec.unbounded}
-            return self._replayed(predicate.name, start, steps, larger_bounds)
+            return self._replay_at_bounds(predicate.name, start, steps, larger_bounds)
         for spare in (0, 1):  # some invariants apply only while another election is possible
             bounds = {name: max(1, units + spare) for name, units in units_used.items()}
-            if trace := self._replayed(predicate.name, start, steps, bounds):
+            if trace := self._replay_at_bounds(predicate.name, start, steps, bounds):
                 return trace
         raise InternalError(f"the unbounded search meets {predicate.name}, and the evaluator finds no such run")
 
-    def _replayed(self, name: str, start: int, steps: Sequence[Step], bounds: Mapping[str, int]) -> Trace | None:
+    def _replay_at_bounds(
+        self, name: str, start: int, steps: Sequence[Step], bounds: Mapping[str, int]
+    ) -> Trace | None:
         """Replay the steps at these bounds, and return the trace if it violates or reaches the predicate `name`.
 
         The stored steps have renumbered arguments, such as epochs, so every value is tried for those.
@@ -202,14 +206,14 @@ class WindowSearch(ReducedSearch):
         for goal in (*protocol.invariants, *protocol.witnesses):
             if goal.name != name:
                 continue
-            for run in _runs_like(protocol, initial_state, steps, renumbered_parameters):
+            for run in _iter_matching_runs(protocol, initial_state, steps, renumbered_parameters):
                 trace = completed(replay(protocol, goal, initial_state, run))
                 # An invariant must be false at the end, and a witness true.
                 if trace.is_counterexample != trace.is_of_witness:
                     return replace(trace, bounds=tuple(bounds.items()))
         return None
 
-    def _walk(self, path: Sequence[State]) -> tuple[int, list[Step], dict[str, int]]:
+    def _follow_stored_path(self, path: Sequence[State]) -> tuple[int, list[Step], dict[str, int]]:
         """Follow a stored path without permuting the replicas.
 
         Return the index of its initial state, its steps, and how much of each bound it uses.
@@ -242,7 +246,9 @@ class WindowSearch(ReducedSearch):
         return start, steps, units_used
 
 
-def _runs_like(protocol: Protocol, state: State, pattern: Sequence[Step], renamed: set[str]) -> Iterator[list[Step]]:
+def _iter_matching_runs(
+    protocol: Protocol, state: State, pattern: Sequence[Step], renamed: set[str]
+) -> Iterator[list[Step]]:
     """Yield the runs that differ from the pattern only in the `renamed` parameters, with the highest values first."""
     if not pattern:
         yield []
@@ -260,5 +266,5 @@ def _runs_like(protocol: Protocol, state: State, pattern: Sequence[Step], rename
             continue
         step = protocol.steps[number]
         if enabled(step, state):
-            for rest in _runs_like(protocol, apply(protocol, step, state), pattern[1:], renamed):
+            for rest in _iter_matching_runs(protocol, apply(protocol, step, state), pattern[1:], renamed):
                 yield [step, *rest]

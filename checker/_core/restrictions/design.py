@@ -22,13 +22,19 @@ from tidegauge.checker._base.limits import room_for_depth
 from tidegauge.checker._base.text import listed
 from tidegauge.checker._base.verdict import Stopped
 from tidegauge.checker._core.restrictions.difference import BLOCKS, CHANGES, REMOVES, REPLACES, WEAKENS, Difference
-from tidegauge.checker._core.restrictions.lines import with_edited_lines, with_users_lines
+from tidegauge.checker._core.restrictions.lines import locate_in_edits, locate_in_user_files
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind, Shown
+from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind, CaveatPlacement
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec._internal.edits import Edits
 from tidegauge.checker.spec._internal.keys import DURABLE, MERGED_REQUEST, RESTRICTS, START
-from tidegauge.checker.spec._internal.meaning import assuming_text, assumption_of, caveats_of, declaring, own_line
+from tidegauge.checker.spec._internal.meaning import (
+    assuming_text,
+    assumption_of,
+    caveats_of,
+    declaration_advice,
+    line_in_own_file,
+)
 from tidegauge.checker.spec._internal.symbolic import symbolic_form
 from tidegauge.checker.spec.proof import SIZES
 from tidegauge.checker.spec.protocol_source import prints_aside, sized_for_proofs
@@ -51,7 +57,7 @@ class Findings:
     declared: Sequence[str] = ()  # the names under the spec's key `restricts`
     line: SourceLocation | None = None  # where that key is
 
-    def caveats(self, *kinds: CaveatKind | Shown) -> list[Caveat]:
+    def caveats(self, *kinds: CaveatKind | CaveatPlacement) -> list[Caveat]:
         """Return the caveats of these kinds, or shown in these parts of a report, in the order of `CaveatKind`."""
         selected_kinds = (kind for kind in CaveatKind if kind in kinds or kind.shown in kinds)
         caveats = [
@@ -66,7 +72,7 @@ class Findings:
         """Whether this is an unproved shortcut that the spec accepts. It is then stated, but is no warning."""
         return finding.kind is CaveatKind.UNPROVED_SHORTCUT and finding.name in self.declared
 
-    def text(self, *kinds: CaveatKind | Shown, name: str | None = None) -> str:
+    def text(self, *kinds: CaveatKind | CaveatPlacement, name: str | None = None) -> str:
         """Return the sentences of those caveats. With a `name`, return only those that have it."""
         return " ".join(str(caveat) for caveat in self.caveats(*kinds) if name in (None, caveat.name))
 
@@ -75,7 +81,7 @@ class Findings:
         return [finding for finding in self.found if isinstance(finding, Difference)]
 
     @property
-    def _by_cause(self) -> list[Difference]:
+    def _grouped_restrictions(self) -> list[Difference]:
         """The restrictions, with one entry for each merged request.
 
         An action may merge a request with its handling in one step, as Kafka's fetch does, and so use several variables
@@ -83,7 +89,7 @@ class Findings:
         """
         causes = []
         merged: dict[str, list[Difference]] = {}  # by action
-        for difference in _restrictions(self.differences):
+        for difference in _select_restrictions(self.differences):
             if difference.is_merged and difference.name not in self.declared:
                 merged.setdefault(difference.action, []).append(difference)
             else:
@@ -97,7 +103,7 @@ class Findings:
     @property
     def restricted(self) -> list[str]:
         """The names that `restricts` would have to list."""
-        return list(dict.fromkeys(difference.name for difference in self._by_cause))
+        return list(dict.fromkeys(difference.name for difference in self._grouped_restrictions))
 
     @property
     def undeclared(self) -> list[str]:
@@ -115,20 +121,22 @@ class Findings:
     def restrictions(self, names: Collection[str]) -> dict[Difference, str]:
         """Return a sentence for each line that restricts some of these actions, by its first difference."""
         by_line: dict[Difference, list[Difference]] = {}
-        for difference in self._by_cause:
+        for difference in self._grouped_restrictions:
             if difference.name in names:
                 # Restrictions that differ only in their action share a sentence.
                 by_line.setdefault(difference._replace(action=""), []).append(difference)
         return {
-            group[0]: _sentence(group[0], listed([difference.action for difference in group]))
+            group[0]: _describe_restriction(group[0], listed([difference.action for difference in group]))
             for group in by_line.values()
         }
 
     @property
     def advice(self) -> str:
         """How to avoid or declare the undeclared restrictions."""
-        declare = declaring(RESTRICTS, [*self.declared, *self.undeclared], self.line)
-        if any(difference.is_remote and difference.name not in self.declared for difference in self._by_cause):
+        declare = declaration_advice(RESTRICTS, [*self.declared, *self.undeclared], self.line)
+        if any(
+            difference.is_remote and difference.name not in self.declared for difference in self._grouped_restrictions
+        ):
             send = "No actor can use another's variables, so send a message instead."
             return f"That can hide a loss. {send} To declare what remains, {declare}."
         return f"That can hide a loss. If you mean it, {declare}."
@@ -141,11 +149,11 @@ class Findings:
             warnings.append(f"{undeclared} {self.advice}")
         if not_compared := self.text(CaveatKind.NOT_COMPARED):
             warnings.append(not_compared)
-        return [*warnings, *map(str, self.caveats(Shown.ASIDE))]
+        return [*warnings, *map(str, self.caveats(CaveatPlacement.ASIDE))]
 
     @property
     def warnings(self) -> list[str]:
-        return [*map(str, self.caveats(Shown.WARNING)), *self.code_warnings]
+        return [*map(str, self.caveats(CaveatPlacement.WARNING)), *self.code_warnings]
 
     @property
     def intended(self) -> str:
@@ -183,18 +191,18 @@ class Findings:
                 "line": difference.place.line,
                 "declared": difference.name not in self.undeclared,
             }
-            for difference in self._by_cause
+            for difference in self._grouped_restrictions
             if difference.place
         ]
         return {"restrictions": restrictions, "changed_effects": self.effects} if self.differences else {}
 
 
-def _restrictions(differences: Iterable[Difference]) -> list[Difference]:
+def _select_restrictions(differences: Iterable[Difference]) -> list[Difference]:
     """Return the differences that take behaviour away, which are all but the changed effects."""
     return [difference for difference in differences if difference.kind != CHANGES]
 
 
-def _sentence(cause: Difference, names: str) -> str:
+def _describe_restriction(cause: Difference, names: str) -> str:
     """Say what the line of a restriction does to the actions with these names."""
     line = cause.place.portable if cause.place else "Custom code"
     if cause.what:
@@ -208,7 +216,7 @@ def _sentence(cause: Difference, names: str) -> str:
     return f"{line} {cause.text or by_kind[cause.kind]}."
 
 
-def findings_of(spec: Spec, stopped: Stopped | None = None, any_size: Collection[str] = ()) -> Findings:
+def collect_findings(spec: Spec, stopped: Stopped | None = None, any_size: Collection[str] = ()) -> Findings:
     """List the caveats of the spec, and then what `design_of` finds."""
     design = design_of(spec, stopped, any_size)
     caveats = caveats_of(spec)
@@ -227,13 +235,13 @@ def design_of(spec: Spec, stopped: Stopped | None = None, any_size: Collection[s
     try:
         with prints_aside(), sized_for_proofs(), room_for_depth():
             # `window` gives any unlimited bounds of the spec finite values.
-            findings = tuple(_compared(spec.window(), stopped, {*any_size, *spec.unbounded}))
+            findings = tuple(_compare_with_base(spec.window(), stopped, {*any_size, *spec.unbounded}))
     except TidegaugeError as error:
         findings = (Caveat(CaveatKind.NOT_COMPARED, f"{_NOT_COMPARED}: {error}", RESTRICTS),)
-    return Findings(findings, spec.document.data.get(RESTRICTS, ()), own_line(spec, RESTRICTS))
+    return Findings(findings, spec.document.data.get(RESTRICTS, ()), line_in_own_file(spec, RESTRICTS))
 
 
-def assumed_by(spec: Spec, without: Collection[str] = ()) -> dict[str, str]:
+def describe_assumptions(spec: Spec, without: Collection[str] = ()) -> dict[str, str]:
     """Describe what an edited machine restricts, and what it takes a crash to keep or drop.
 
     The keys are sentences. The value is the action if the sentence is about a blocked or removed action, and else "".
@@ -242,29 +250,31 @@ def assumed_by(spec: Spec, without: Collection[str] = ()) -> dict[str, str]:
     with prints_aside(), sized_for_proofs(), room_for_depth():
         edits = traits_of(spec.protocol_source).edits()
         assert edits is not None
-        restrictions = _restrictions_of(spec, edits, _differences(spec, without))
+        restrictions = _machine_restrictions(spec, edits, _find_differences(spec, without))
         restrictions = [difference for difference in restrictions if difference.action not in without]
         sentences = {
-            _sentence(difference, difference.action): difference.action if difference.kind in (BLOCKS, REMOVES) else ""
+            _describe_restriction(difference, difference.action): difference.action
+            if difference.kind in (BLOCKS, REMOVES)
+            else ""
             for difference in restrictions
         }
-        sentences |= {f"A crash drops each {name} for its broker.": "" for name in edits.world().dropped_kinds()}
-        return sentences | {f"A crash keeps or reads {name}.": "" for name in edits.world().on_disk()}
+        sentences |= {f"A crash drops each {name} for its broker.": "" for name in edits.fault_model().dropped_kinds()}
+        return sentences | {f"A crash keeps or reads {name}.": "" for name in edits.fault_model().durable_variables()}
 
 
 def changes_effects(spec: Spec) -> bool:
     """Whether custom code changes what one of Kafka's steps does, at the spec's bounds. `design_of` asks far more."""
-    from tidegauge.checker._core.restrictions.steps import differences
+    from tidegauge.checker._core.restrictions.steps import compare_steps
 
     traits = traits_of(spec.window().protocol_source)
     with suppress(TidegaugeError), prints_aside(), sized_for_proofs(), room_for_depth():
         if base := traits.without_code(spec.document):
-            step_differences = differences(spec.window().full_protocol(), base.protocol(), traits.bookkeeping)
+            step_differences = compare_steps(spec.window().full_protocol(), base.protocol(), traits.bookkeeping)
             return any(difference.kind == CHANGES for difference in step_differences)
     return False
 
 
-def above_its_numbers(spec: Spec, names: Collection[str]) -> Spec:
+def raise_bounds_above_constants(spec: Spec, names: Collection[str]) -> Spec:
     """Raise these bounds above the constants in the actions, so that a guard such as `offset > 4` can take effect."""
     if not names:
         return spec
@@ -281,56 +291,59 @@ def above_its_numbers(spec: Spec, names: Collection[str]) -> Spec:
     return spec._resized({name: max(spec.all_bounds()[name], minimum_bound) for name in names})
 
 
-def _compared(spec: Spec, stopped: Stopped | None, any_size: Collection[str]) -> Iterable[Difference | Caveat]:
+def _compare_with_base(spec: Spec, stopped: Stopped | None, any_size: Collection[str]) -> Iterable[Difference | Caveat]:
     """Return what `design_of` finds: the restrictions, the changed effects, and a machine's assumptions."""
     # The traits answer questions that depend on the kind of model, such as what it is without the user's code.
     traits = traits_of(spec.protocol_source)
     if traits.without_code(spec.document) is None:  # no code can restrict a step, but some may replace a property
         if spec.user_invariants and traits.is_shipped:
-            return _replaced(spec.full_protocol(), spec.protocol_source.protocol(), spec.invariants)
+            return _find_replacements(spec.full_protocol(), spec.protocol_source.protocol(), spec.invariants)
         return ()
     if stopped is Stopped.INTERRUPTED or stopped is Stopped.TIME_LIMIT:
         return [Caveat(CaveatKind.NOT_COMPARED, f"{_NOT_COMPARED}: {stopped.text}.", RESTRICTS)]
-    larger_spec = above_its_numbers(spec, any_size)
-    all_differences = _differences(larger_spec)
+    larger_spec = raise_bounds_above_constants(spec, any_size)
+    all_differences = _find_differences(larger_spec)
     changes = [difference for difference in all_differences if difference.kind == CHANGES]
     if edits := traits_of(larger_spec.protocol_source).edits():
-        caveats = [*_undeclared_on_disk(larger_spec, edits.world().on_disk())]
+        caveats = [*_check_durable_declared(larger_spec, edits.fault_model().durable_variables())]
         assumption = assumption_of(larger_spec)
         if assumption != assumption_of(spec):
             caveats.append(Caveat(CaveatKind.ASSUMES, assumption))
-        return [*_restrictions_of(larger_spec, edits, all_differences), *changes, *caveats]
+        return [*_machine_restrictions(larger_spec, edits, all_differences), *changes, *caveats]
     return [
-        *with_users_lines(
-            _restrictions(all_differences), larger_spec.full_protocol(), larger_spec.protocol_source.code
+        *locate_in_user_files(
+            _select_restrictions(all_differences), larger_spec.full_protocol(), larger_spec.protocol_source.code
         ),
         *changes,
     ]
 
 
-def _differences(spec: Spec, without: Collection[str] = ()) -> list[Difference]:
+def _find_differences(spec: Spec, without: Collection[str] = ()) -> list[Difference]:
     """Compare the initial states, the properties and the steps with those of the spec without its code."""
-    from tidegauge.checker._core.restrictions.steps import differences
+    from tidegauge.checker._core.restrictions.steps import compare_steps
 
     traits = traits_of(spec.protocol_source)
     base_source = traits.without_code(spec.document)
     assert base_source is not None
     design = spec.full_protocol()
     base = base_source.protocol()
-    return [*_replaced(design, base, spec.invariants), *differences(design, base, traits.bookkeeping, without)]
-
-
-def _restrictions_of(spec: Spec, edits: Edits, all_differences: Iterable[Difference]) -> list[Difference]:
-    """Return an edited machine's restrictions with their lines, and the modelling rules that it may break."""
-    from tidegauge.checker._core.restrictions.steps import weakened
-
     return [
-        *with_edited_lines(_restrictions(all_differences), edits),
-        *weakened(spec.full_protocol(), edits.weakenings()),
+        *_find_replacements(design, base, spec.invariants),
+        *compare_steps(design, base, traits.bookkeeping, without),
     ]
 
 
-def _undeclared_on_disk(spec: Spec, variables: Sequence[str]) -> Iterator[Caveat]:
+def _machine_restrictions(spec: Spec, edits: Edits, all_differences: Iterable[Difference]) -> list[Difference]:
+    """Return an edited machine's restrictions with their lines, and the modelling rules that it may break."""
+    from tidegauge.checker._core.restrictions.steps import find_broken_assumptions
+
+    return [
+        *locate_in_edits(_select_restrictions(all_differences), edits),
+        *find_broken_assumptions(spec.full_protocol(), edits.assumption_changes()),
+    ]
+
+
+def _check_durable_declared(spec: Spec, variables: Sequence[str]) -> Iterator[Caveat]:
     """Yield a caveat if the spec's key `durable` lacks some of these variables, which a crash keeps or reads.
 
     The key may list `replicas.flushed` as `flushed`.
@@ -339,12 +352,12 @@ def _undeclared_on_disk(spec: Spec, variables: Sequence[str]) -> Iterator[Caveat
     missing = [name for name in variables if name not in declared and name.partition(".")[2] not in declared]
     if missing:
         problem = f"A crash keeps or reads {listed(missing)}, as if every change were on disk at once."
-        advice = f"Reset it in lose_power, or {declaring(DURABLE, [*declared, *missing], own_line(spec, DURABLE))}."
+        advice = f"Reset it in lose_power, or {declaration_advice(DURABLE, [*declared, *missing], line_in_own_file(spec, DURABLE))}."
         belief = "It then stands for the disk itself, so keep what a broker believes of the disk in a second variable."
         yield Caveat(CaveatKind.UNDECLARED, f"{problem} {advice} {belief}", DURABLE)
 
 
-def _replaced(design: Protocol, base: Protocol, selected: Collection[str]) -> Iterator[Difference]:
+def _find_replacements(design: Protocol, base: Protocol, selected: Collection[str]) -> Iterator[Difference]:
     """Yield a difference if an initial state is dropped, and for each user's property with a shipped one's name."""
     shared_paths = {str(cell.path) for cell in base.cells} & {str(cell.path) for cell in design.cells}
 

@@ -27,10 +27,12 @@ from tidegauge.model.language._plain.flow import Flow
 from tidegauge.model.language.protocol import Protocol
 
 #: In place of a guard's line, the key of the user's line that ran last.
-_LAST: Final = None
+_LAST_USER_LINE: Final = None
 
 
-def with_users_lines(differences: Sequence[Difference], design: Protocol, files: Sequence[Path]) -> list[Difference]:
+def locate_in_user_files(
+    differences: Sequence[Difference], design: Protocol, files: Sequence[Path]
+) -> list[Difference]:
     """Give each difference a line in the user's `files`, and drop those that are then equal."""
 
     @cache
@@ -38,7 +40,7 @@ def with_users_lines(differences: Sequence[Difference], design: Protocol, files:
         """Return the user's lines behind this action's guards. `_stagers` has the function that stages each action."""
         if name not in design._stagers:
             return {}
-        return _behind_guards(design._stagers[name], {path.resolve() for path in files})
+        return _trace_user_lines(design._stagers[name], {path.resolve() for path in files})
 
     def find_line(difference: Difference) -> SourceLocation:
         """Prefer the difference's own line, then the user's line behind its guard, the last that ran, and a guess."""
@@ -46,21 +48,27 @@ def with_users_lines(differences: Sequence[Difference], design: Protocol, files:
             return difference.place
         is_initial = difference.action == START and difference.kind == REPLACES
         by_guard = user_lines_of(INITIAL if is_initial else difference.action)
-        return by_guard.get(difference.place) or by_guard.get(_LAST) or _mention(difference.action, files)
+        return (
+            by_guard.get(difference.place)
+            or by_guard.get(_LAST_USER_LINE)
+            or _guess_line_from_text(difference.action, files)
+        )
 
     return list(dict.fromkeys(difference._replace(place=find_line(difference)) for difference in differences))
 
 
-def with_edited_lines(differences: Sequence[Difference], edits: Edits) -> list[Difference]:
+def locate_in_edits(differences: Sequence[Difference], edits: Edits) -> list[Difference]:
     """Do the same for an edited copy of a shipped model, in which `edits` knows the changed lines."""
 
     def find_line(difference: Difference) -> SourceLocation:
-        return edits.line("initial" if difference.action == START else difference.action, difference.place)
+        return edits.responsible_edit("initial" if difference.action == START else difference.action, difference.place)
 
     return list(dict.fromkeys(difference._replace(place=find_line(difference)) for difference in differences))
 
 
-def _behind_guards(stage_action: Callable[[], object], files: set[Path]) -> dict[SourceLocation | None, SourceLocation]:
+def _trace_user_lines(
+    stage_action: Callable[[], object], files: set[Path]
+) -> dict[SourceLocation | None, SourceLocation]:
     """Stage an action again, and watch its calls.
 
     The result maps the line of each guard to the user's line that was running then, or had run last. The key
@@ -76,23 +84,23 @@ def _behind_guards(stage_action: Callable[[], object], files: set[Path]) -> dict
         """Note each return from the user's code, each call from it, and each `require`. This is Python's profiler."""
         caller = frame.f_back
         if event == "return" and is_user_file(frame.f_code.co_filename):
-            user_lines[_LAST] = location_of(frame)
+            user_lines[_LAST_USER_LINE] = location_of(frame)
             # A local `Flow` marks a function that was rewritten so that staging runs all its branches. Its last
             # `return` need not be the branch that blocks, so the line of its `def` is named.
             if any(isinstance(local, Flow) for local in frame.f_locals.values()):
-                user_lines[_LAST] = SourceLocation(frame.f_code.co_filename, frame.f_code.co_firstlineno)
+                user_lines[_LAST_USER_LINE] = SourceLocation(frame.f_code.co_filename, frame.f_code.co_firstlineno)
         elif event == "call" and caller:
             if is_user_file(caller.f_code.co_filename):
-                user_lines[_LAST] = location_of(caller)
-            if frame.f_code is require.__code__ and _LAST in user_lines:
-                user_lines[location_of(caller)] = user_lines[_LAST]
+                user_lines[_LAST_USER_LINE] = location_of(caller)
+            if frame.f_code is require.__code__ and _LAST_USER_LINE in user_lines:
+                user_lines[location_of(caller)] = user_lines[_LAST_USER_LINE]
 
     with watched_by(observe):
         stage_action()
     return user_lines
 
 
-def _mention(name: str, files: Sequence[Path]) -> SourceLocation:
+def _guess_line_from_text(name: str, files: Sequence[Path]) -> SourceLocation:
     """Guess the line from the text, since no code runs for an action that is gone, or for a rule that is a number.
 
     That is the first line with the name in quotes, or else with a replacement, or else with a definition.

@@ -19,14 +19,14 @@ from tidegauge.checker._core.prove.circuit import FALSE, TRUE, Literal, constant
 from tidegauge.checker._core.prove.sat import SatSolver
 from tidegauge.checker._core.prove.symbolic import Symbolic, arbitrary
 from tidegauge.checker._core.restrictions.difference import BLOCKS, CHANGES, REMOVES, WEAKENS, Difference
-from tidegauge.checker.spec._internal.edits import Weakening
+from tidegauge.checker.spec._internal.edits import ChangedAssumption
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language.protocol import Protocol, Step
 
-_NEW: Final = ""  # no action has this name
+_NEW_ACTIONS: Final = ""  # no action has this name
 
 
-def differences(
+def compare_steps(
     design: Protocol, base: Protocol, bookkeeping: Mapping[str, str], without: Collection[str] = ()
 ) -> list[Difference]:
     """Compare the steps of all of the base's actions but those in `without`.
@@ -38,11 +38,11 @@ def differences(
     steps = [step for step in base.steps if step.action not in without]
     state = arbitrary(design.cells)
     with SatSolver(state) as solver:
-        comparison = _Pair(design, base, bookkeeping, state, solver)
-        return list(dict.fromkeys(difference for step in steps for difference in comparison.compared(step)))
+        comparison = _StepComparison(design, base, bookkeeping, state, solver)
+        return list(dict.fromkeys(difference for step in steps for difference in comparison.compare_step(step)))
 
 
-def weakened(design: Protocol, candidates: Iterable[Weakening]) -> list[Difference]:
+def find_broken_assumptions(design: Protocol, candidates: Iterable[ChangedAssumption]) -> list[Difference]:
     """Return for each action and variable the first candidate that the solver does not rule out.
 
     A candidate is a modelling rule that an edited step may break, as by reading another broker's variable, with the
@@ -62,7 +62,7 @@ def weakened(design: Protocol, candidates: Iterable[Weakening]) -> list[Differen
     return list(first_by_key.values())
 
 
-class _Pair:
+class _StepComparison:
     """Compares steps from one arbitrary state, which the two protocols read as `_in_design` and `_in_base`.
 
     A `step` is the base's, and its design steps have the same action and arguments. A state has a value for each cell
@@ -70,33 +70,35 @@ class _Pair:
     """
 
     def __init__(
-        self, design: Protocol, base: Protocol, bookkeeping: Mapping[str, str], now: Symbolic, solver: SatSolver
+        self, design: Protocol, base: Protocol, bookkeeping: Mapping[str, str], state: Symbolic, solver: SatSolver
     ) -> None:
         self._design = design
         self._base = base
         self._bookkeeping = bookkeeping
-        self._in_design = now
-        self._circuit = now.circuit
+        self._in_design = state
+        self._circuit = state.circuit
         self._solver = solver
         numbers = {str(cell.path): cell.number for cell in design.cells}
         #: By the number of a cell of the base, its number in the design.
-        self._shared = {cell.number: numbers[str(cell.path)] for cell in base.cells if str(cell.path) in numbers}
+        self._design_cells = {cell.number: numbers[str(cell.path)] for cell in base.cells if str(cell.path) in numbers}
         # A cell that the design lacks has its initial value.
         values = (
-            now.values[self._shared[number]] if number in self._shared else constant(initial)
+            state.values[self._design_cells[number]] if number in self._design_cells else constant(initial)
             for number, initial in enumerate(base.initial[0])
         )
-        self._in_base = Symbolic(now.circuit, base.cells, tuple(values))
+        self._in_base = Symbolic(state.circuit, base.cells, tuple(values))
         #: The design's steps by action. The steps of all new actions are under `_NEW_ACTIONS`.
         self._steps: dict[str, list[Step]] = defaultdict(list)
         for step in design.steps:
-            self._steps[step.action if step.action in base.action_named else _NEW].append(step)
+            self._steps[step.action if step.action in base.action_named else _NEW_ACTIONS].append(step)
 
-    def compared(self, step: Step) -> Iterator[Difference]:
+    def compare_step(self, step: Step) -> Iterator[Difference]:
         """Yield the ways in which the design removes, blocks or changes a step of the base."""
         was_enabled = self._in_base.holds(step.enabled)
         if step.action not in self._design.action_named:
-            if self._is_possible(was_enabled, *(-self._stands_in(new_step, step) for new_step in self._steps[_NEW])):
+            if self._is_possible(
+                was_enabled, *(-self._replaces_step(new_step, step) for new_step in self._steps[_NEW_ACTIONS])
+            ):
                 yield Difference(step.action, REMOVES)
             return
         # A replacement may have more parameters, or fewer. `map` compares as many arguments as both have.
@@ -115,12 +117,12 @@ class _Pair:
                 if self._is_possible(was_enabled, is_blocked, -self._in_design.holds(condition.expr))
             ]
             yield from (Difference(step.action, BLOCKS, location) for location in locations or [None])
-        effects = [effect for design_step in design_steps for effect in self._effects(design_step, step)]
-        if effects and self._is_ignored(step, design_steps):
+        effects = [effect for design_step in design_steps for effect in self._compare_effects(design_step, step)]
+        if effects and self._can_become_no_op(step, design_steps):
             yield Difference(step.action, BLOCKS)
         yield from effects
 
-    def _is_ignored(self, step: Step, twins: list[Step]) -> bool:
+    def _can_become_no_op(self, step: Step, design_steps: list[Step]) -> bool:
         """Return whether the design steps can run and do nothing where the step did something. That amounts to
         blocking it.
         """
@@ -129,25 +131,25 @@ class _Pair:
 
         def has_effect(design_step: Step) -> Literal:
             """Return the literal that says that the design step runs, and changes one of the base's variables."""
-            after = design.after(update for update in design_step.updates if update.cell in self._shared.values())
+            after = design.after(update for update in design_step.updates if update.cell in self._design_cells.values())
             return self._circuit.all_of((design.holds(design_step.enabled), -design.same_state(after)))
 
-        is_taken = self._circuit.any_of(design.holds(design_step.enabled) for design_step in twins)
+        is_taken = self._circuit.any_of(design.holds(design_step.enabled) for design_step in design_steps)
         used_to_act = base.holds(step.enabled), -base.same_state(base.after(step.updates))
-        return self._is_possible(*used_to_act, is_taken, *(-has_effect(design_step) for design_step in twins))
+        return self._is_possible(*used_to_act, is_taken, *(-has_effect(design_step) for design_step in design_steps))
 
-    def _stands_in(self, new_step: Step, step: Step) -> Literal:
+    def _replaces_step(self, new_step: Step, step: Step) -> Literal:
         """Return the literal that says that a step of a new action runs, and does just what the removed one did."""
         base_values = self._in_base.after(step.updates).values
         design_values = self._in_design.after(new_step.updates).values
         equalities = (
             self._circuit.equal(base_values[a], design_values[b])
-            for a, b in self._shared.items()
+            for a, b in self._design_cells.items()
             if base_values[a] != design_values[b]
         )
         return self._circuit.all_of((self._in_design.holds(new_step.enabled), *equalities))
 
-    def _effects(self, design_step: Step, step: Step) -> Iterator[Difference]:
+    def _compare_effects(self, design_step: Step, step: Step) -> Iterator[Difference]:
         """Yield a change for each cell in which the two can differ, and a restriction if that can lose behaviour."""
         circuit = self._circuit
         base_values = self._in_base.after(step.updates).values
@@ -157,7 +159,7 @@ class _Pair:
         both_run = circuit.all_of(
             (self._in_base.holds(step.enabled), self._in_design.holds(design_step.enabled), *has_no_error)
         )
-        for base_cell, design_cell in self._shared.items():
+        for base_cell, design_cell in self._design_cells.items():
             base_value = base_values[base_cell]
             design_value = design_values[design_cell]
             if base_value == design_value:  # by construction
@@ -166,7 +168,7 @@ class _Pair:
             if not self._is_possible(both_run, differs):
                 continue
             cell = self._base.cells[base_cell]
-            line = _users_assignment(design_step, design_cell)
+            line = _find_user_assignment(design_step, design_cell)
             # For each word of `bookkeeping`, the condition that the change is of that sort.
             change_conditions = {
                 "raised": circuit.at_most(base_value, design_value),
@@ -189,7 +191,7 @@ class _Pair:
         return never != TRUE and not isinstance(self._solver.prove(never), Proved)
 
 
-def _users_assignment(step: Step, cell: int) -> SourceLocation | None:
+def _find_user_assignment(step: Step, cell: int) -> SourceLocation | None:
     """Return the first of the user's lines that assigns the cell in this step, even if a later line overwrites that."""
     assignments = (*step._overwritten, *((update.cell, update.place) for update in step.updates))
     return next(

@@ -59,16 +59,16 @@ class ActionGuards:
 
 def guards_of(protocol: Protocol) -> tuple[ActionGuards, ...]:
     """List the conditions to count, for each action. Those that a step's parameters already decide are left out."""
-    return tuple(_guards_of(protocol, action) for action in protocol.actions)
+    return tuple(_collect_action_guards(protocol, action) for action in protocol.actions)
 
 
-def _guards_of(protocol: Protocol, action: Action) -> ActionGuards:
+def _collect_action_guards(protocol: Protocol, action: Action) -> ActionGuards:
     """Number the action's conjuncts in the order in which its steps have them."""
     conjunct_numbers: dict[Conjunct, int] = {}
     steps: list[dict[int, Expr]] = []
     for step in protocol.steps:
         if step.action == action.name:
-            parts = {_conjunct(protocol, step, key, expr): expr for key, expr in _parts(step).items()}
+            parts = {_make_conjunct(protocol, step, key, expr): expr for key, expr in _index_conjuncts(step).items()}
             steps.append(
                 {conjunct_numbers.setdefault(conjunct, len(conjunct_numbers)): expr for conjunct, expr in parts.items()}
             )
@@ -76,10 +76,10 @@ def _guards_of(protocol: Protocol, action: Action) -> ActionGuards:
     conjuncts = (
         replace(conjunct, is_one_of_several=count_by_line[conjunct.place] > 1) for conjunct in conjunct_numbers
     )
-    return ActionGuards(action, tuple(conjuncts), tuple(steps), *_choices_of(protocol, action))
+    return ActionGuards(action, tuple(conjuncts), tuple(steps), *_collect_choices(protocol, action))
 
 
-def _choices_of(
+def _collect_choices(
     protocol: Protocol, action: Action
 ) -> tuple[tuple[Conjunct, ...], tuple[dict[int, tuple[Expr, ...]], ...]]:
     """Return an action's calls of `where`, in the order of their lines, and each step's conditions for them."""
@@ -115,12 +115,12 @@ def _source_order(place: SourceLocation | None, site: tuple[int, int]) -> tuple[
 
 
 #: A conjunct's line, and its number among those on that line.
-_Key: TypeAlias = "tuple[SourceLocation | None, int]"
+_ConjunctKey: TypeAlias = "tuple[SourceLocation | None, int]"
 
 
-def _parts(step: Step) -> dict[_Key, Expr]:
+def _index_conjuncts(step: Step) -> dict[_ConjunctKey, Expr]:
     """Return the distinct conditions of a guard, by their source line and their number on that line."""
-    with_line: dict[_Key, Expr] = {
+    with_line: dict[_ConjunctKey, Expr] = {
         (place, number): expr for _, parts in numbered_parts(step) for expr, place, number in parts
     }
     exprs_with_line = set(with_line.values())
@@ -130,7 +130,7 @@ def _parts(step: Step) -> dict[_Key, Expr]:
     return {**with_line, **{(None, number): expr for number, expr in enumerate(without_line, start=1)}}
 
 
-def _conjunct(protocol: Protocol, step: Step, key: _Key, expr: Expr) -> Conjunct:
+def _make_conjunct(protocol: Protocol, step: Step, key: _ConjunctKey, expr: Expr) -> Conjunct:
     return Conjunct(step.action, *key, show_expr(protocol, expr, LONGEST_SHOWN))
 
 
@@ -222,10 +222,10 @@ def coverage_of(guards: Sequence[ActionGuards], counters: Sequence[int], states:
     (true, false) for each choice.
     """
     remaining = iter(counters)
-    return Coverage(states, tuple(_action_count(action, remaining, states) for action in guards), complete)
+    return Coverage(states, tuple(_read_action_counters(action, remaining, states) for action in guards), complete)
 
 
-def _action_count(guards: ActionGuards, counters: Iterator[int], states: int) -> ActionCount:
+def _read_action_counters(guards: ActionGuards, counters: Iterator[int], states: int) -> ActionCount:
     enabled_count = next(counters)
     taken_count = next(counters)
     step_counts = Counter(number for step in guards.steps for number in step)

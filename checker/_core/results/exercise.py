@@ -56,7 +56,7 @@ def with_exercise(outcome: Outcome, protocol: Protocol, searched: Protocol) -> O
     # An incomplete search does not show that a situation is unreachable.
     reachability = {expr: is_met for expr, is_met in is_met_by_expr.items() if is_met or outcome.explored.complete}
     reachability |= {TRUE: True, FALSE: False}
-    exercises = {invariant.name: _exercise(invariant, reachability) for invariant in protocol.invariants}
+    exercises = {invariant.name: _judge_exercise(invariant, reachability) for invariant in protocol.invariants}
 
     def rebase_trace(trace: Trace) -> Trace:
         """Return the trace with the caller's `protocol` in place of the searched protocol."""
@@ -91,7 +91,7 @@ def with_thresholds(outcome: Outcome, missing: Mapping[str, Exercise]) -> Outcom
     return replace(outcome, invariants=tuple(invariants))
 
 
-def _exercise(invariant: Predicate, reachability: Mapping[Expr, bool]) -> Exercise | None:
+def _judge_exercise(invariant: Predicate, reachability: Mapping[Expr, bool]) -> Exercise | None:
     """Whether all situations of the invariant were reached. None if that is unknown, or if it declares none."""
     for situation in invariant.situations:
         if reachability.get(situation.expr) is False:

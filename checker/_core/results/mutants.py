@@ -29,7 +29,7 @@ from tidegauge.model.language.formula import Formula, Shape
 from tidegauge.model.language.protocol import Condition, Protocol, State, Step, Update
 from tidegauge.model.language.show import show_expr
 
-_HEAD: Final = re.compile(r"(?P<indent> *)(?:async )?def (?P<name>\w+)\(")
+_DEF_LINE: Final = re.compile(r"(?P<indent> *)(?:async )?def (?P<name>\w+)\(")
 
 #: The variable that says which mutant it is.
 SELECTOR: Final = "mutant"
@@ -72,16 +72,16 @@ class Mutant:
         """The name of the function that contains the line, or an empty string if the file cannot be read."""
         lines = source_text(self.place.file).split("\n")[: self.place.line]
         indent = len(lines[-1]) - len(lines[-1].lstrip()) if lines else 0
-        matches = (_HEAD.match(line) for line in reversed(lines[:-1]))
+        matches = (_DEF_LINE.match(line) for line in reversed(lines[:-1]))
         # The nearest `def` above the line that is indented less.
         return next((match["name"] for match in matches if match and len(match["indent"]) < indent), "")
 
 
 #: What a mutant of an action changes: the line, how, and the number of the part on that line. An assignment is part 1.
-_Spot: TypeAlias = "tuple[SourceLocation, Change, int]"
+_MutationKey: TypeAlias = "tuple[SourceLocation, Change, int]"
 
 #: A part of a guard, its place, and its number among the parts on that line.
-_Numbered: TypeAlias = "tuple[Expr, SourceLocation, int]"
+_NumberedPart: TypeAlias = "tuple[Expr, SourceLocation, int]"
 
 
 def mutants_of(protocol: Protocol) -> tuple[Mutant, ...]:
@@ -112,7 +112,7 @@ def _mutants_of_step(step: Step) -> Iterator[tuple[Mutant, Expr | None]]:
             yield Mutant(step.action, update.place, Change.FORGOTTEN), None
 
 
-def numbered_parts(step: Step) -> Iterator[tuple[Condition, list[_Numbered]]]:
+def numbered_parts(step: Step) -> Iterator[tuple[Condition, list[_NumberedPart]]]:
     """Yield each condition of a step that has a place, with its parts. Each part has its place and its number there.
 
     Parts that the step's parameters make true are left out but still counted, so numbers mean the same in every step. A
@@ -124,7 +124,7 @@ def numbered_parts(step: Step) -> Iterator[tuple[Condition, list[_Numbered]]]:
         if condition.place is None:
             continue
         parts = []
-        for part in _parts(condition.formula or Formula(Shape.ATOM, condition.expr)):
+        for part in _split_conjuncts(condition.formula or Formula(Shape.ATOM, condition.expr)):
             place = part.place or condition.place
             counts[place] += 1
             if part.expr is not ex.TRUE:
@@ -132,11 +132,11 @@ def numbered_parts(step: Step) -> Iterator[tuple[Condition, list[_Numbered]]]:
         yield condition, parts
 
 
-def _parts(formula: Formula) -> Iterator[Formula]:
+def _split_conjuncts(formula: Formula) -> Iterator[Formula]:
     """Yield the conjuncts of a formula. A quantifier counts as one, although it has been expanded to a conjunction."""
     if formula.shape is Shape.ALL and not any(part.bindings for part in formula.parts):
         for part in formula.parts:
-            yield from _parts(part)
+            yield from _split_conjuncts(part)
     else:
         yield formula
 
@@ -147,11 +147,11 @@ def _parts(formula: Formula) -> Iterator[Formula]:
 def mutant_schema(protocol: Protocol, mutants: Sequence[Mutant]) -> Protocol:
     """Combine the protocol and its mutants. `initial_states_of` says where each mutant starts."""
     selector = ex.read(len(protocol.cells), INT, 0, len(mutants))
-    by_action: dict[str, dict[_Spot, Expr]] = {}
+    by_action: dict[str, dict[_MutationKey, Expr]] = {}
     for number, mutant in enumerate(mutants, start=1):
         selected_when = by_action.setdefault(mutant.action, {})
         selected_when[mutant.place, mutant.change, mutant.part] = ex.equal(selector, ex.constant(number))
-    steps = tuple(_with_mutants(protocol, step, by_action.get(step.action, {})) for step in protocol.steps)
+    steps = tuple(_mutate_step(protocol, step, by_action.get(step.action, {})) for step in protocol.steps)
     return replace(
         protocol,
         variables={**protocol.variables, SELECTOR: Range(0, len(mutants))},
@@ -166,29 +166,31 @@ def initial_states_of(schema: Protocol, number: int) -> tuple[State, ...]:
     return tuple(state for state in schema.initial if state[-1] == number)
 
 
-def _with_mutants(protocol: Protocol, step: Step, selected_when: Mapping[_Spot, Expr]) -> Step:
+def _mutate_step(protocol: Protocol, step: Step, selected_when: Mapping[_MutationKey, Expr]) -> Step:
     """Add all mutations to a step. `selected_when` has the condition on the selector for each mutation."""
     if not selected_when:
         return step
     mutated_conditions = {
-        id(condition): _guarded(condition, parts, selected_when) for condition, parts in numbered_parts(step)
+        id(condition): _mutate_condition(condition, parts, selected_when) for condition, parts in numbered_parts(step)
     }
     # Ranges were proved with the whole guard, so with less of it every assignment has to be checked again.
     return replace(
         step,
         guard=tuple(mutated_conditions.get(id(condition), condition) for condition in step.guard),
-        updates=tuple(_assigned(protocol, update, selected_when) for update in step.updates),
+        updates=tuple(_mutate_assignment(protocol, update, selected_when) for update in step.updates),
     )
 
 
-def _guarded(condition: Condition, parts: Sequence[_Numbered], selected_when: Mapping[_Spot, Expr]) -> Condition:
-    weakened_parts = [_weakened(part, place, number, selected_when) for part, place, number in parts]
+def _mutate_condition(
+    condition: Condition, parts: Sequence[_NumberedPart], selected_when: Mapping[_MutationKey, Expr]
+) -> Condition:
+    weakened_parts = [_mutate_part(part, place, number, selected_when) for part, place, number in parts]
     if all(new is part for new, (part, _, _) in zip(weakened_parts, parts, strict=True)):
         return condition
     return Condition(ex.conjunction(weakened_parts), condition.place)
 
 
-def _weakened(part: Expr, place: SourceLocation, number: int, selected_when: Mapping[_Spot, Expr]) -> Expr:
+def _mutate_part(part: Expr, place: SourceLocation, number: int, selected_when: Mapping[_MutationKey, Expr]) -> Expr:
     """Make the part true where the selector drops it, and turn `<` into `<=` where the selector loosens it."""
     is_dropped = selected_when.get((place, Change.DROPPED, number), ex.FALSE)
     is_loosened = selected_when.get((place, Change.LOOSENED, number), ex.FALSE)
@@ -197,7 +199,7 @@ def _weakened(part: Expr, place: SourceLocation, number: int, selected_when: Map
     return ex.disjunction((is_dropped, part))
 
 
-def _assigned(protocol: Protocol, update: Update, selected_when: Mapping[_Spot, Expr]) -> Update:
+def _mutate_assignment(protocol: Protocol, update: Update, selected_when: Mapping[_MutationKey, Expr]) -> Update:
     """Keep the old value where the selector omits the assignment, and mark its range as no longer `proved`."""
     if update.place is None:
         return replace(update, proved=False)

@@ -19,7 +19,7 @@ from typing import TYPE_CHECKING, Final, NamedTuple
 
 from tidegauge.checker._base.text import agreeing, listed
 from tidegauge.checker._base.verdict import InconclusiveReason, ReasonKind, Stopped, Verdict
-from tidegauge.checker._core.restrictions.design import Findings, findings_of
+from tidegauge.checker._core.restrictions.design import Findings, collect_findings
 from tidegauge.checker._core.restrictions.difference import Difference
 from tidegauge.checker._core.results.account import KNOWN, LAST, SCENARIO, Account
 from tidegauge.checker._core.trace import Trace
@@ -27,7 +27,7 @@ from tidegauge.checker.options import QUICK, SEARCH
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind
 from tidegauge.checker.spec._internal.keys import RESTRICTS
-from tidegauge.checker.spec._internal.meaning import idle_caveats, own_line
+from tidegauge.checker.spec._internal.meaning import line_in_own_file, unused_action_caveats
 from tidegauge.model.errors import ExitCode, ModelFault, SourceLocation
 
 if TYPE_CHECKING:
@@ -216,32 +216,32 @@ class Outcome:
 
     def _findings(self, spec: Spec) -> Findings:
         """Return all that qualifies the verdicts, beside the spec's declarations. Reports and gates read only this."""
-        findings = *self._about(spec).found, *self._noted, *self._vacuity()
+        findings = *self._spec_findings(spec).found, *self._noted, *self._vacuity_caveats()
         return Findings(
-            tuple(dict.fromkeys(findings)), spec.document.data.get(RESTRICTS, ()), own_line(spec, RESTRICTS)
+            tuple(dict.fromkeys(findings)), spec.document.data.get(RESTRICTS, ()), line_in_own_file(spec, RESTRICTS)
         )
 
-    def _about(self, spec: Spec) -> Findings:
+    def _spec_findings(self, spec: Spec) -> Findings:
         """Return the findings about the spec and its custom code.
 
         A finished check has stored them. For an outcome that a program has built, this must run the solver.
         """
         stopped = Stopped.INTERRUPTED if self.was_interrupted else self.explored.stopped
-        return self._found or findings_of(self._spec or spec, stopped)
+        return self._found or collect_findings(self._spec or spec, stopped)
 
-    def _vacuity(self) -> Iterator[Caveat]:
+    def _vacuity_caveats(self) -> Iterator[Caveat]:
         """Yield a caveat for each of the public fields that can make `holds` vacuous."""
         if names := [invariant.name for invariant in self.invariants if invariant.unexercised]:
             text = f"{listed(names)} {agreeing(len(names), 'are')} not exercised at these bounds."
             yield Caveat(CaveatKind.UNEXERCISED, text)
-        yield from idle_caveats(self.never_enabled, self._unseen)
+        yield from unused_action_caveats(self.never_enabled, self._unseen)
         if self.never_written:
             yield Caveat(CaveatKind.NEVER_WRITTEN, f"no step changes {listed(self.never_written)}.")
         if self.cannot_fail:
             names_text = listed(self.cannot_fail)
             yield Caveat(CaveatKind.CANNOT_FAIL, f"{names_text} cannot fail, whatever the state.", names_text)
 
-    def _noting(self, *caveats: Caveat | Difference) -> Outcome:
+    def _with_findings(self, *caveats: Caveat | Difference) -> Outcome:
         """Return the outcome with these further findings, apart from those without a text."""
         return replace(self, _noted=(*self._noted, *(caveat for caveat in caveats if caveat.text)))
 
@@ -257,16 +257,16 @@ class Outcome:
         is_refuted = self.unreachable or any(scenario.failure for scenario in self._scenarios)
         if is_refuted or any(invariant.verdict is Verdict.VIOLATED for invariant in self.invariants):
             return Verdict.VIOLATED
-        return Verdict.INCONCLUSIVE if self._is_open else Verdict.HOLDS
+        return Verdict.INCONCLUSIVE if self._is_undecided else Verdict.HOLDS
 
     @property
-    def _is_open(self) -> bool:
+    def _is_undecided(self) -> bool:
         return any(invariant.verdict is Verdict.INCONCLUSIVE for invariant in self.invariants) or bool(self.reasons)
 
     @property
     def _is_reusable(self) -> bool:
         """Whether a later run may take this outcome from a cache. Learned lemmas are always proved again."""
-        return not (self._is_open or self.fault or self._account.learned)
+        return not (self._is_undecided or self.fault or self._account.learned)
 
     def _is_sampled(self, name: str) -> bool:
         """Whether this counterexample is from a partial search or a known run, so that its length means nothing."""

@@ -21,9 +21,9 @@ from itertools import groupby, islice
 from typing import Final, NamedTuple
 
 from tidegauge.checker._base.text import listed
-from tidegauge.checker._core.trace.own_lines import Usual
-from tidegauge.checker._core.trace.reason import deciding, deciding_paths, quoted
-from tidegauge.checker._core.trace.stuck import MOST_STATES, Runs, Stall, conjuncts
+from tidegauge.checker._core.trace.kafka_comparison import Usual
+from tidegauge.checker._core.trace.reason import deciding_paths, find_deciding_cells, quote_expression
+from tidegauge.checker._core.trace.stuck import MOST_STATES, FaultFreeRuns, Stall, conjuncts
 from tidegauge.model.errors import ModelFault, SourceLocation, UndecidedTraceError
 from tidegauge.model.language._internal.recovery import Clause
 from tidegauge.model.language.evaluate import evaluate, step_text
@@ -32,13 +32,13 @@ from tidegauge.model.language.formula import Formula, Shape
 from tidegauge.model.language.protocol import LivenessProperty, Protocol, State, Step
 from tidegauge.model.language.show import sentence, show_state
 
-_EXAMINED: Final = 60
-_TRIED: Final = 60  # among those of equal priority
-_EACH_TRY: Final = 150
-_MOST_VALUES: Final = 4  # values, or lines, that a sentence lists
-_MOST_UNMET: Final = 2  # false conditions of a suspect's guard
+_MAX_EXAMINED_STATES: Final = 60
+_MAX_SUSPECTS_TRIED: Final = 60  # among those of equal priority
+_MAX_STATES_PER_TRY: Final = 150
+_MAX_LISTED_VALUES: Final = 4  # values, or lines, that a sentence lists
+_MAX_FALSE_CONDITIONS: Final = 2  # false conditions of a suspect's guard
 #: A guard that is registered as a lambda is quoted by its body.
-_HANDLER = r"^model\.\w+\(.*lambda [^:]*: (.*)\)$"
+_LAMBDA_GUARD = r"^model\.\w+\(.*lambda [^:]*: (.*)\)$"
 
 
 class _Suspect(NamedTuple):
@@ -73,19 +73,19 @@ def stall_of_cycle(protocol: Protocol, liveness: LivenessProperty, states: Seque
     # The fair steps stand in for the fault-free steps, each where it is fair. Without fairness, all steps do.
     fair_steps = tuple((step, step.fair_where) for group in protocol.awaited for step in group)
     steps = fair_steps if liveness.wants_fairness and fair_steps else tuple((step, TRUE) for step in protocol.steps)
-    runs = Runs(protocol, Clause((liveness,), steps))
-    return Stall(runs, {state: runs.height(state) for state in states})
+    runs = FaultFreeRuns(protocol, Clause((liveness,), steps))
+    return Stall(runs, {state: runs.rank(state) for state in states})
 
 
 def never_text(stall: Stall) -> str:
     """Describe a stall, as in `Even if faults stop, B never rejoins the ISR.` Add any futile or helpful step."""
     runs = stall.runs
-    state = _furthest(stall)[0]
+    state = _sort_by_progress(stall)[0]
     missed_subgoal = runs.clause.milestones[stall.states[state]]
     # An `unmarked` step is the user's, and is not counted as benign here since it is not marked fair.
     suspects = (_Suspect(step, state) for step in runs.clause.unmarked if evaluate(step.enabled, state))
     helpful_actions = (
-        suspect.step.action for suspect in suspects if _distance(runs, state, stall.states[state], suspect)
+        suspect.step.action for suspect in suspects if _distance_to_progress(runs, state, stall.states[state], suspect)
     )
     text = f"{runs.clause.setting}, {missed_subgoal.summary}.{futile_text(stall)}"
     if name := next(helpful_actions, None):
@@ -95,7 +95,7 @@ def never_text(stall: Stall) -> str:
 
 def futile_text(stall: Stall) -> str:
     """Return a sentence on a step that should help but changes nothing, with a leading space, or else ""."""
-    futile_steps = _futile(stall)
+    futile_steps = _find_futile_steps(stall)
     if not futile_steps:
         return ""
     protocol = stall.runs.protocol
@@ -105,16 +105,16 @@ def futile_text(stall: Stall) -> str:
     return f" Changes nothing: {text.rstrip('.')}."
 
 
-def _futile(stall: Stall) -> list[_Suspect]:
+def _find_futile_steps(stall: Stall) -> list[_Suspect]:
     """Return the steps that assign what the next subgoal needs but change nothing, in the state nearest to recovery."""
     runs = stall.runs
-    state = _furthest(stall)[0]
-    cells = deciding(runs.clause.milestones[stall.states[state]].expr, state)
-    no_op_steps = (step for step in runs.enabled(state) if runs.after(step, state) == state)
+    state = _sort_by_progress(stall)[0]
+    cells = find_deciding_cells(runs.clause.milestones[stall.states[state]].expr, state)
+    no_op_steps = (step for step in runs.enabled_steps(state) if runs.apply_step(step, state) == state)
     return [_Suspect(step, state) for step in no_op_steps if any(update.cell in cells for update in step.updates)]
 
 
-def point_of_no_return(stall: Stall, states: Sequence[State]) -> tuple[int, bool]:
+def find_point_of_no_return(stall: Stall, states: Sequence[State]) -> tuple[int, bool]:
     """Return the step after which every state of the trace is stuck, and whether the one before is known not to be."""
     stuck_states = set(stall.states)
     for number in range(len(states) - 1, 0, -1):
@@ -122,7 +122,7 @@ def point_of_no_return(stall: Stall, states: Sequence[State]) -> tuple[int, bool
             before = states[number - 1]
             if not evaluate(stall.runs.clause.qualifies, before):  # recovery is not required from there
                 return number, True
-            new_stuck_states = stall.runs.trap(before, stuck_states)
+            new_stuck_states = stall.runs.find_stuck_states(before, stuck_states)
             if new_stuck_states is None:  # it can recover
                 return number, True
         except (UndecidedTraceError, ModelFault):
@@ -136,50 +136,50 @@ def obstacles(stall: Stall, steps: Sequence[Step], history: Sequence[State], usu
 
     `steps` and `history` are those of the trace. It ends in a stuck state if `is_stuck`, and otherwise in a cycle.
     """
-    culprit = next(_blamed(stall, [*map(_Suspect, steps, history)], usual), None)
+    culprit = next(_find_culprits(stall, [*map(_Suspect, steps, history)], usual), None)
     is_in_stall = culprit and culprit.state in stall.states  # and not only in the trace before the stall
-    target_state = culprit.state if culprit and is_in_stall else _furthest(stall)[0]
+    target_state = culprit.state if culprit and is_in_stall else _sort_by_progress(stall)[0]
     attempt: tuple[Step, ...] = ()
     if is_stuck:
-        attempt = _benign_path(stall.runs, history[-1], target_state)
+        attempt = _find_fault_free_path(stall.runs, history[-1], target_state)
     if culprit is None:
         return Obstacle("", attempt)
-    text, remarks = _text(stall.runs, culprit, history, usual)
+    text, remarks = _describe_obstacle(stall.runs, culprit, history, usual)
     if not culprit.unmet:  # its effect is to blame
         if is_in_stall and is_stuck:
             attempt += (culprit.step,)
         return Obstacle(text, attempt, changed=culprit.step)
     place = culprit.place if usual.is_users(culprit.place) else None
     if usual.edits and usual.takes(culprit.step, culprit.state):
-        place = usual.edits.line(culprit.step.action, culprit.place)
+        place = usual.edits.responsible_edit(culprit.step.action, culprit.place)
     return Obstacle(text, attempt, culprit.step, place, remarks=remarks)
 
 
-def _benign_path(runs: Runs, start: State, goal: State) -> tuple[Step, ...]:
+def _find_fault_free_path(runs: FaultFreeRuns, start: State, goal: State) -> tuple[Step, ...]:
     """Return the steps of a shortest fault-free run from `start` to `goal`, or none if no run is found."""
     paths: dict[State, tuple[Step, ...]] = {start: ()}
     queue = [start]
     for state in queue:
         if goal in paths or len(paths) > MOST_STATES:
             break
-        for step in runs.enabled(state):
-            successor = runs.after(step, state)
+        for step in runs.enabled_steps(state):
+            successor = runs.apply_step(step, state)
             if successor not in paths:
                 paths[successor] = (*paths[state], step)
                 queue.append(successor)
     return paths.get(goal, ())
 
 
-def _blamed(stall: Stall, trace_steps: Sequence[_Suspect], kafka: Usual) -> Iterator[_Suspect]:
+def _find_culprits(stall: Stall, trace_steps: Sequence[_Suspect], kafka: Usual) -> Iterator[_Suspect]:
     """Yield the steps that may be to blame for the stall, the likeliest first.
 
     The last subgoal is that a write is possible. If only that is missing, the refused writes come first. Next are the
     steps that would help if they had Kafka's effect, and last the disabled steps that would help if they were enabled.
     """
     runs = stall.runs
-    states = _furthest(stall)
+    states = _sort_by_progress(stall)
     top_rank = max(stall.states.values())
-    if top_rank == len(runs.clause.milestones) or _distance(runs, states[0], top_rank):
+    if top_rank == len(runs.clause.milestones) or _distance_to_progress(runs, states[0], top_rank):
         return  # nothing is in the way, and the run only avoids the goal
 
     def is_disabled_by_user(suspect: _Suspect) -> bool:
@@ -187,25 +187,25 @@ def _blamed(stall: Stall, trace_steps: Sequence[_Suspect], kafka: Usual) -> Iter
         return kafka.is_users(suspect.place) or kafka.takes(suspect.step, suspect.state)
 
     if top_rank == len(runs.clause.milestones) - 1:
-        refused_writes = _suspects(runs, states[:1], runs.clause.writes, kafka)
+        refused_writes = _find_nearly_enabled(runs, states[:1], runs.clause.writes, kafka)
         yield from sorted(refused_writes, key=lambda suspect: (not is_disabled_by_user(suspect), len(suspect.unmet)))
-    states = states[:: 1 + len(states) // _EXAMINED]  # an even sample
-    futile_steps = _futile(stall)
-    enabled_steps = (_Suspect(step, state) for state in states for step in runs.enabled(state))
+    states = states[:: 1 + len(states) // _MAX_EXAMINED_STATES]  # an even sample
+    futile_steps = _find_futile_steps(stall)
+    enabled_steps = (_Suspect(step, state) for state in states for step in runs.enabled_steps(state))
     # An effect is to blame if it differs from Kafka's, and the step is futile or only Kafka's leads higher.
     for suspect in (*futile_steps, *enabled_steps, *trace_steps[::-1]):
-        in_design = runs.after(suspect.step, suspect.state)
+        in_design = runs.apply_step(suspect.step, suspect.state)
         in_kafka = kafka.after(suspect.step, suspect.state, in_design) or in_design
         if in_kafka == in_design:
             continue
         if suspect in futile_steps or (
-            _distance(runs, in_kafka, top_rank) and not _distance(runs, in_design, top_rank)
+            _distance_to_progress(runs, in_kafka, top_rank) and not _distance_to_progress(runs, in_design, top_rank)
         ):
             yield suspect
 
     # The cells (positions in a state) that decide each subgoal that is met, and the next subgoal.
     *cells_of_met, cells_of_missed = (
-        deciding(subgoal.expr, states[0]) for subgoal in runs.clause.milestones[: top_rank + 1]
+        find_deciding_cells(subgoal.expr, states[0]) for subgoal in runs.clause.milestones[: top_rank + 1]
     )
 
     def priority(suspect: _Suspect) -> tuple[int, ...]:
@@ -221,37 +221,40 @@ def _blamed(stall: Stall, trace_steps: Sequence[_Suspect], kafka: Usual) -> Iter
     only_user_guards = futile_steps or kafka.other.action_named.keys() - kafka.own.action_named.keys()
     suspects = (
         suspect
-        for suspect in _suspects(runs, states, runs.clause.benign, kafka)
+        for suspect in _find_nearly_enabled(runs, states, runs.clause.benign, kafka)
         if not only_user_guards or is_disabled_by_user(suspect)
     )
     # Among suspects of equal priority, prefer those after which the search reaches a higher rank soonest.
     for _, tied_suspects in groupby(sorted(suspects, key=priority), priority):
         trials = (
-            (_distance(runs, suspect.state, top_rank, suspect), suspect) for suspect in islice(tied_suspects, _TRIED)
+            (_distance_to_progress(runs, suspect.state, top_rank, suspect), suspect)
+            for suspect in islice(tied_suspects, _MAX_SUSPECTS_TRIED)
         )
         yield from (suspect for distance, suspect in sorted(trials, key=lambda pair: pair[0]) if distance)
 
 
-def _furthest(stall: Stall) -> list[State]:
+def _sort_by_progress(stall: Stall) -> list[State]:
     """The states of the stall, beginning with those that are nearest to recovery."""
-    tests = [stall.runs.value(subgoal.expr) for subgoal in stall.runs.clause.milestones]
+    tests = [stall.runs.evaluator_for(subgoal.expr) for subgoal in stall.runs.clause.milestones]
     return sorted(stall.states, key=lambda state: [test(state) for test in tests])[::-1]
 
 
-def _suspects(runs: Runs, states: list[State], steps: Sequence[tuple[Step, Expr]], kafka: Usual) -> Iterator[_Suspect]:
+def _find_nearly_enabled(
+    runs: FaultFreeRuns, states: list[State], steps: Sequence[tuple[Step, Expr]], kafka: Usual
+) -> Iterator[_Suspect]:
     """Yield the steps that only one or two conditions disable in one of these states, once for each such set."""
     seen = set()
     for step, is_fault_free in steps:
         parts = {part: condition for condition in step.guard for part in conjuncts(condition.expr)}
-        for state in filter(runs.value(is_fault_free), states):
-            unmet = tuple(part for part in parts if not runs.value(part)(state))
-            if 0 < len(unmet) <= _MOST_UNMET and (step.number, unmet) not in seen:
+        for state in filter(runs.evaluator_for(is_fault_free), states):
+            unmet = tuple(part for part in parts if not runs.evaluator_for(part)(state))
+            if 0 < len(unmet) <= _MAX_FALSE_CONDITIONS and (step.number, unmet) not in seen:
                 seen.add((step.number, unmet))
-                places = [_custom_line(parts[part].formula, state, kafka) or parts[part].place for part in unmet]
+                places = [_find_user_line(parts[part].formula, state, kafka) or parts[part].place for part in unmet]
                 yield _Suspect(step, state, unmet, min(places, key=kafka.is_users))
 
 
-def _distance(runs: Runs, start: State, height: int, forced: _Suspect | None = None) -> int:
+def _distance_to_progress(runs: FaultFreeRuns, start: State, rank: int, forced: _Suspect | None = None) -> int:
     """Return how many states a search from `start` visits until it gets above `rank`, or 0 if it does not.
 
     A `forced` step is taken first, and its false conditions are ignored from then on.
@@ -259,14 +262,14 @@ def _distance(runs: Runs, start: State, height: int, forced: _Suspect | None = N
     with suppress(ModelFault):
         ignored_conditions: tuple[Expr, ...] = ()
         if forced:
-            start = runs.after(forced.step, start)
+            start = runs.apply_step(forced.step, start)
             ignored_conditions = forced.unmet
-        visits = enumerate(islice(runs.reach([start], waived=ignored_conditions), _EACH_TRY), start=1)
-        return next((count for count, (_, new_rank) in visits if new_rank > height), 0)
+        visits = enumerate(islice(runs.explore([start], waived=ignored_conditions), _MAX_STATES_PER_TRY), start=1)
+        return next((count for count, (_, new_rank) in visits if new_rank > rank), 0)
     return 0
 
 
-def _custom_line(formula: Formula | None, state: State, kafka: Usual) -> SourceLocation | None:
+def _find_user_line(formula: Formula | None, state: State, kafka: Usual) -> SourceLocation | None:
     """The innermost line of the user's among the parts that give a formula its value."""
     if formula is None:
         return None
@@ -274,11 +277,13 @@ def _custom_line(formula: Formula | None, state: State, kafka: Usual) -> SourceL
     value = evaluate(formula.expr, state)
     if formula.shape in (Shape.ALL, Shape.ANY):
         parts = tuple(part for part in parts if evaluate(part.expr, state) == value)
-    inner_line = next(filter(None, (_custom_line(part, state, kafka) for part in parts)), None)
+    inner_line = next(filter(None, (_find_user_line(part, state, kafka) for part in parts)), None)
     return inner_line or (formula.place if kafka.is_users(formula.place) else None)
 
 
-def _text(runs: Runs, suspect: _Suspect, history: Sequence[State], kafka: Usual) -> tuple[str, str]:
+def _describe_obstacle(
+    runs: FaultFreeRuns, suspect: _Suspect, history: Sequence[State], kafka: Usual
+) -> tuple[str, str]:
     """Describe an obstacle, and return the remarks at the end of that text too.
 
     For example: fetch(follower=B), which is disabled by `require(~own.failed)` in mine.py:9, where replicas[B].failed =
@@ -288,7 +293,7 @@ def _text(runs: Runs, suspect: _Suspect, history: Sequence[State], kafka: Usual)
     step, state, unmet, place = suspect
     current_values = dict(show_state(protocol, state))
     past_values = [dict(show_state(protocol, past_state)) for past_state in history]
-    cells = sorted({cell for condition in unmet for cell in deciding(condition, state)})
+    cells = sorted({cell for condition in unmet for cell in find_deciding_cells(condition, state)})
     assigning_lines = {
         update.place for other_step, _ in runs.clause.benign for update in other_step.updates if update.cell in cells
     }
@@ -302,7 +307,7 @@ def _text(runs: Runs, suspect: _Suspect, history: Sequence[State], kafka: Usual)
 
     # List the values that changed last. If there are too many, drop those that never changed.
     paths = sorted(deciding_paths(protocol, state, unmet), key=last_change)
-    if len(paths) > _MOST_VALUES:
+    if len(paths) > _MAX_LISTED_VALUES:
         paths = [*filter(last_change, paths)] or paths
     values = []
     for path in paths:
@@ -316,14 +321,14 @@ def _text(runs: Runs, suspect: _Suspect, history: Sequence[State], kafka: Usual)
     if unmet:
         text += ", which is disabled"
     if place and not difference:
-        guard = re.sub(_HANDLER, r"\1", quoted(place))
+        guard = re.sub(_LAMBDA_GUARD, r"\1", quote_expression(place))
         text += f" by `{guard}` in {place.portable}"
     if values:
-        text += f", where {listed(values[-_MOST_VALUES:])} before the step"
+        text += f", where {listed(values[-_MAX_LISTED_VALUES:])} before the step"
     text += "."
 
     user_lines = listed(
-        sorted(line.portable for line in assigning_lines if line and kafka.is_users(line))[:_MOST_VALUES]
+        sorted(line.portable for line in assigning_lines if line and kafka.is_users(line))[:_MAX_LISTED_VALUES]
     )
     remarks = ""
     if difference:

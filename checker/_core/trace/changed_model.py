@@ -21,7 +21,7 @@ def replay_changed(protocol: Protocol, start: object, follow: Callable[[State], 
     apart from new fields. Otherwise it is an `UndecidedTraceError`. For a *lasso*, a trace that ends in a cycle, a
     failure is always undecided, since a new variable may merely have made the cycle longer.
     """
-    matching_states = [state for state in protocol.initial if _extends(to_json(protocol, state), start)]
+    matching_states = [state for state in protocol.initial if _is_extension_of(to_json(protocol, state), start)]
     failures = []
     for state in matching_states or protocol.initial:
         try:
@@ -33,10 +33,10 @@ def replay_changed(protocol: Protocol, start: object, follow: Callable[[State], 
     raise UndecidedTraceError(f"the model's variables or initial states have changed, and {failures[0].what}")
 
 
-def _extends(current: object, stored: object) -> bool:
+def _is_extension_of(current: object, stored: object) -> bool:
     """Whether the two are equal, apart from fields that only `current` has."""
     if isinstance(current, dict) and isinstance(stored, dict):
-        return all(key in current and _extends(current[key], value) for key, value in stored.items())
+        return all(key in current and _is_extension_of(current[key], value) for key, value in stored.items())
     if isinstance(current, list) and isinstance(stored, list):
-        return len(current) == len(stored) and all(map(_extends, current, stored))
+        return len(current) == len(stored) and all(map(_is_extension_of, current, stored))
     return current == stored

@@ -38,7 +38,7 @@ def run_of(trace: Trace) -> tuple[str, ...]:
     return tuple(step_text(trace.protocol, step) for step in trace.steps)
 
 
-def in_order(protocol: Protocol, text: str) -> str:
+def sort_step_arguments(protocol: Protocol, text: str) -> str:
     """Put the arguments of a step in the order in which `step_text` has them. Any other text stays as it is."""
     call = re.fullmatch(r"\s*(\w+)\s*\((.*)\)\s*", text)
     if not call or call[1] not in protocol.action_named:
@@ -52,12 +52,12 @@ def in_order(protocol: Protocol, text: str) -> str:
     return f"{action}({', '.join(arguments)})"
 
 
-def step_named(protocol: Protocol, text: str) -> Step:
+def parse_step(protocol: Protocol, text: str) -> Step:
     """Find the step that a text names, whatever its spaces and the order of its arguments.
 
     Raises `UsageError` if there is none. The protocol also lacks steps whose arguments alone make the guard false.
     """
-    sorted_text = in_order(protocol, text)
+    sorted_text = sort_step_arguments(protocol, text)
     steps = {step_text(protocol, step): step for step in protocol.steps}
     for name, step in steps.items():
         if name.replace(" ", "") == sorted_text.replace(" ", ""):
@@ -93,7 +93,7 @@ def replayed(document: dict[str, Any], protocol: Protocol, predicate: Predicate)
     if loop is not None and (type(loop) is not int or not 0 <= loop <= len(texts)):
         raise TraceError(f"loop is {loop!r}, which is not the index of a state")
     steps = {step_text(protocol, step): step for step in protocol.steps}
-    texts = [in_order(protocol, text) for text in texts]
+    texts = [sort_step_arguments(protocol, text) for text in texts]
     for position, text in enumerate(texts, start=1):
         if text not in steps:
             raise TraceError(f"step {position}, {text!r}, is not a step of the model", instead=nearest(text, steps))

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from tidegauge.checker._core.trace.last_step import violating_step
 from tidegauge.checker._core.trace.trace import Trace, replay
-from tidegauge.checker.spec._internal.taken import Taken
+from tidegauge.checker.spec._internal.action_witness import ActionWitness
 from tidegauge.model.language._internal.step_invariants import StepInvariant
 from tidegauge.model.language.evaluate import enabled
 
@@ -16,7 +16,7 @@ from tidegauge.model.language.evaluate import enabled
 def completed(trace: Trace) -> Trace:
     """Add the step that violates a step invariant, or that takes the wanted action. Other traces stay as they are."""
     invariant = trace.predicate
-    if isinstance(invariant, Taken) and trace.is_counterexample:
+    if isinstance(invariant, ActionWitness) and trace.is_counterexample:
         # The goal is that an action is taken, so add its first enabled step.
         enabled_steps = [
             step for step in trace.protocol.steps if step.action == invariant.name and enabled(step, trace.states[-1])

@@ -50,7 +50,9 @@ def refutes(
         return False
     if liveness.course is Course.EVENTUALLY_ALWAYS:
         return any(misses_goal[loop:])
-    return all(misses_goal[loop:]) and (liveness.premise is None or _is_pending(liveness, states, misses_goal))
+    return all(misses_goal[loop:]) and (
+        liveness.premise is None or _has_unanswered_premise(liveness, states, misses_goal)
+    )
 
 
 def _is_trap(protocol: Protocol, liveness: LivenessProperty, state: State) -> bool:
@@ -67,7 +69,7 @@ def _is_trap(protocol: Protocol, liveness: LivenessProperty, state: State) -> bo
     return not any(evaluate(liveness.expr, state) for state in frontier)
 
 
-def _is_pending(liveness: LivenessProperty, states: Sequence[State], misses_goal: Sequence[bool]) -> bool:
+def _has_unanswered_premise(liveness: LivenessProperty, states: Sequence[State], misses_goal: Sequence[bool]) -> bool:
     """Whether the premise holds in a state after which the goal is never met."""
     last_met = max((number for number, is_missed in enumerate(misses_goal) if not is_missed), default=-1)
     premise = liveness.premise
@@ -116,16 +118,16 @@ def left_undone(
         elif not liveness.undisturbed and all(changes(protocol, step, state) for state in states):
             unfair_steps.append(step)
     if unfair_steps:
-        yield f"Continuously enabled, but not fair: {_named(protocol, unfair_steps)}."
+        yield f"Continuously enabled, but not fair: {_format_steps(protocol, unfair_steps)}."
     if bypassed_steps:
-        step_list = _named(protocol, bypassed_steps)
+        step_list = _format_steps(protocol, bypassed_steps)
         yield f"Enabled, but fairness is satisfied by other steps of the same action: {step_list}."
     if intermittent_steps:
-        step_list = _named(protocol, intermittent_steps)
+        step_list = _format_steps(protocol, intermittent_steps)
         yield f"Enabled infinitely often but not continuously, so only strong fairness would force it: {step_list}."
 
 
-def _named(protocol: Protocol, steps: Sequence[Step]) -> str:
+def _format_steps(protocol: Protocol, steps: Sequence[Step]) -> str:
     """List the steps by action. An action's only step is shown with its parameters."""
     by_action = {step.action: [other for other in steps if other.action == step.action] for step in steps}
     return listed([step_text(protocol, group[0]) if len(group) == 1 else name for name, group in by_action.items()])

@@ -6,7 +6,7 @@ evaluated on the last two states.
 
 from __future__ import annotations
 
-from tidegauge.checker.spec._internal.taken import Taken
+from tidegauge.checker.spec._internal.action_witness import ActionWitness
 from tidegauge.model.language._internal.step_invariants import StepInvariant
 from tidegauge.model.language.evaluate import Memo, evaluate
 from tidegauge.model.language.protocol import Predicate, Protocol, State, Step
@@ -20,7 +20,7 @@ def holds_on_arrival(predicate: Predicate, before: State | None, state: State, m
     if isinstance(predicate, StepInvariant):
         return before is None or bool(evaluate(predicate.relation.expr, predicate.pair(before, state)))
     # The goal that an action is taken. Its formula is the action's guard, so it is about the state before.
-    if isinstance(predicate, Taken):
+    if isinstance(predicate, ActionWitness):
         return before is not None and bool(evaluate(predicate.expr, before))
     return bool(evaluate(predicate.expr, state, memo))
 

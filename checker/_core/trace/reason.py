@@ -20,7 +20,7 @@ from dataclasses import dataclass, replace
 from functools import lru_cache
 from typing import Final, assert_never
 
-from tidegauge.checker._core.trace.own_names import OwnNames, chosen
+from tidegauge.checker._core.trace.source_names import SourceNames, resolve_conditionals
 from tidegauge.model._sources import source_text
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language._internal.step_invariants import StepInvariant
@@ -80,34 +80,37 @@ def reason_for(protocol: Protocol, predicate: Predicate, state: State, before: S
         return reason_for(pair_protocol, relation, predicate.pair(before, state))
     if evaluate(predicate.expr, state):
         raise ValueError(f"{predicate.name} holds in this state")
-    reason = _reason(protocol, predicate.formula, predicate.place, state)
+    reason = _explain_formula(protocol, predicate.formula, predicate.place, state)
     if predicate.name == NO_DEADLOCK:
-        return replace(reason, missing=tuple(_missing(protocol, state)))
+        return replace(reason, missing=tuple(_explain_deadlock(protocol, state)))
     return reason
 
 
 def obstacle(protocol: Protocol, step: Step, state: State) -> Reason:
     """Explain why a step is disabled in a state, by the first false condition of its guard."""
-    condition = _unmet(step, state)
+    condition = _first_false_condition(step, state)
     formula = condition.formula or Formula(Shape.ATOM, condition.expr)
-    return _reason(protocol, replace(formula, place=condition.place), condition.place, state)
+    return _explain_formula(protocol, replace(formula, place=condition.place), condition.place, state)
 
 
-def obstacle_as_written(protocol: Protocol, step: Step, state: State) -> Reason:
+def explain_guard_as_written(protocol: Protocol, step: Step, state: State) -> Reason:
     """Like `obstacle`, but for a user's edited state machine, use the local names of its file.
 
     Finding those names takes some milliseconds.
     """
     reason = obstacle(protocol, step, state)
-    condition = _unmet(step, state)
+    condition = _first_false_condition(step, state)
     if not (protocol._edited_step and condition.place):
         return reason
-    names = OwnNames(protocol, step, state, [condition.expr])
-    values = ", ".join(values_behind(protocol, state, [condition.expr], names))
-    return replace(reason, comparison=f"`{_argument(quoted(condition.place), names.argument)}` is false: {values}")
+    names = SourceNames(protocol, step, state, [condition.expr])
+    values = ", ".join(describe_deciding_values(protocol, state, [condition.expr], names))
+    return replace(
+        reason,
+        comparison=f"`{_extract_require_argument(quote_expression(condition.place), names.argument_index)}` is false: {values}",
+    )
 
 
-def _argument(call: str, number: int) -> str:
+def _extract_require_argument(call: str, number: int) -> str:
     """Return one condition of a call of `require`, or all the text if it is no such call."""
     with suppress(SyntaxError):
         match ast.parse(call, mode="eval").body:
@@ -116,37 +119,39 @@ def _argument(call: str, number: int) -> str:
     return call
 
 
-def values_behind(protocol: Protocol, state: State, conditions: Iterable[Expr], names: OwnNames) -> list[str]:
+def describe_deciding_values(
+    protocol: Protocol, state: State, conditions: Iterable[Expr], names: SourceNames
+) -> list[str]:
     """Return the locals and the variables that decide these conditions, each with its value."""
     shown_values = dict(show_state(protocol, state))
     return [
-        *names.numbers,
-        *(names.value(path, shown_values[path]) for path in deciding_paths(protocol, state, conditions)),
+        *names.number_phrases,
+        *(names.describe_value(path, shown_values[path]) for path in deciding_paths(protocol, state, conditions)),
     ]
 
 
 def deciding_paths(protocol: Protocol, state: State, conditions: Iterable[Expr]) -> list[str]:
     """Return the variables that decide these conditions in this state, as `show_state` names them."""
     shown_values = dict(show_state(protocol, state))
-    cells = sorted({cell for condition in conditions for cell in deciding(condition, state)})
-    return [*dict.fromkeys(unit_of(str(protocol.cells[cell].path), shown_values) for cell in cells)]
+    cells = sorted({cell for condition in conditions for cell in find_deciding_cells(condition, state)})
+    return [*dict.fromkeys(find_enclosing_path(str(protocol.cells[cell].path), shown_values) for cell in cells)]
 
 
-def _reason(protocol: Protocol, formula: Formula, start: SourceLocation | None, state: State) -> Reason:
+def _explain_formula(protocol: Protocol, formula: Formula, start: SourceLocation | None, state: State) -> Reason:
     """Why the formula that was written at `start` is false."""
-    bindings, premises, scope, part = descend(formula, state)
-    place = _readable(scope, part, start)
+    bindings, premises, scope, part = descend_to_false_part(formula, state)
+    place = _choose_quoted_line(scope, part, start)
     return Reason(
         bindings=bindings,
         where=place.portable if place else "",
         text=place.source() if place else "",
-        condition=quoted(place) if place else "",
-        comparison=_comparison(protocol, part.expr, state),
-        readings=_readings(protocol, [*premises, scope], state),
+        condition=quote_expression(place) if place else "",
+        comparison=_describe_comparison(protocol, part.expr, state),
+        readings=_list_values_read(protocol, [*premises, scope], state),
     )
 
 
-def _missing(protocol: Protocol, state: State) -> Iterator[str]:
+def _explain_deadlock(protocol: Protocol, state: State) -> Iterator[str]:
     """For each action, what disables it, judged by its step that is nearest to being enabled."""
     nearest_steps: dict[str, tuple[int, Step]] = {}
     for step in protocol.steps:
@@ -154,34 +159,36 @@ def _missing(protocol: Protocol, state: State) -> Iterator[str]:
         if step.action not in nearest_steps or false_count < nearest_steps[step.action][0]:
             nearest_steps[step.action] = false_count, step
     for _, step in nearest_steps.values():
-        condition = _unmet(step, state)
-        requirement = quoted(condition.place) if condition.place else "a condition that has no line"
-        if comparison := _comparison(protocol, condition.expr, state):
+        condition = _first_false_condition(step, state)
+        requirement = quote_expression(condition.place) if condition.place else "a condition that has no line"
+        if comparison := _describe_comparison(protocol, condition.expr, state):
             requirement += f"; false condition: {comparison}"
         yield f"{step_text(protocol, step)}: {requirement}"
 
 
 def unmet_requirement(protocol: Protocol, step: Step, state: State) -> str:
     """A sentence on why a step is disabled: its first false condition, with its line and its false comparison."""
-    condition = _unmet(step, state)
+    condition = _first_false_condition(step, state)
     message_kinds = protocol.action_named[step.action]._messages.values()
     # The language adds the condition that a message is there, so that has no line.
     if condition.place is None and any(kind.per_pair for kind in message_kinds):
         return "No such message is in flight"
-    comparison = _comparison(protocol, condition.expr, state)
+    comparison = _describe_comparison(protocol, condition.expr, state)
     parts = []
     if condition.place:
-        parts.append(f"The failing guard is {quoted(condition.place)} in {condition.place.portable}")
+        parts.append(f"The failing guard is {quote_expression(condition.place)} in {condition.place.portable}")
     if comparison:
         parts.append(f"false condition: {comparison}")
     return ", ".join(parts)
 
 
-def _unmet(step: Step, state: State) -> Condition:
+def _first_false_condition(step: Step, state: State) -> Condition:
     return next(condition for condition in step.guard if not evaluate(condition.expr, state))
 
 
-def descend(formula: Formula, state: State) -> tuple[tuple[Binding, ...], list[Formula], Formula, Formula]:
+def descend_to_false_part(
+    formula: Formula, state: State
+) -> tuple[tuple[Binding, ...], list[Formula], Formula, Formula]:
     """Walk down to the innermost part that makes a formula false.
 
     Returns the bindings on the way, the premises above the first binding, the scope, and that innermost part. Without
@@ -200,7 +207,7 @@ def descend(formula: Formula, state: State) -> tuple[tuple[Binding, ...], list[F
     return tuple(bindings), premises, scope if bindings else formula, formula
 
 
-def _readable(scope: Formula, part: Formula, start: SourceLocation | None) -> SourceLocation | None:
+def _choose_quoted_line(scope: Formula, part: Formula, start: SourceLocation | None) -> SourceLocation | None:
     """Choose the line to quote: that of the failing part, if it is in the same file as the whole condition.
 
     Otherwise it is that of the enclosing scope or of the whole, since a helper's line has names that the reader has not
@@ -226,18 +233,18 @@ def _failing_part(formula: Formula, state: State) -> Formula | None:
             assert_never(formula.shape)
 
 
-def _readings(protocol: Protocol, parts: list[Formula], state: State) -> tuple[Reading, ...]:
+def _list_values_read(protocol: Protocol, parts: list[Formula], state: State) -> tuple[Reading, ...]:
     """The variables that the parts read, with their values. A sequence or set is always shown whole."""
     shown_values = dict(show_state(protocol, state))
-    cells = {cell for part in parts for expr in _looked_at(part) for cell in cells_read(expr)}
-    variable_paths = {unit_of(str(protocol.cells[cell].path), shown_values) for cell in cells}
+    cells = {cell for part in parts for expr in _exprs_worth_listing(part) for cell in cells_read(expr)}
+    variable_paths = {find_enclosing_path(str(protocol.cells[cell].path), shown_values) for cell in cells}
     return tuple(Reading(path, value) for path, value in shown_values.items() if path in variable_paths)
 
 
-def _looked_at(formula: Formula) -> Iterator[Expr]:
+def _exprs_worth_listing(formula: Formula) -> Iterator[Expr]:
     """Yield the formula's expressions, except those about enabled steps, which read nearly every variable."""
     if _asks_about_steps(formula):
-        yield from (expr for part in formula.parts for expr in _looked_at(part))
+        yield from (expr for part in formula.parts for expr in _exprs_worth_listing(part))
     else:
         yield formula.expr
 
@@ -246,7 +253,7 @@ def _asks_about_steps(formula: Formula) -> bool:
     return formula.shape is Shape.STEPS or any(map(_asks_about_steps, formula.parts))
 
 
-def deciding(root: Expr, state: State) -> frozenset[int]:
+def find_deciding_cells(root: Expr, state: State) -> frozenset[int]:
     """A small set of cells whose values alone determine the expression's value in this state.
 
     One false conjunct decides a conjunction, one true disjunct a disjunction, and only the branch that is taken counts.
@@ -268,7 +275,7 @@ def deciding(root: Expr, state: State) -> frozenset[int]:
     return cells[root]
 
 
-def unit_of(path: str, variable_paths: Iterable[str]) -> str:
+def find_enclosing_path(path: str, variable_paths: Iterable[str]) -> str:
     """Return the path of the variable, such as a whole set or sequence, to which the cell at `path` belongs."""
     return max(
         (prefix for prefix in variable_paths if path == prefix or path.startswith((f"{prefix}[", f"{prefix}."))),
@@ -279,10 +286,10 @@ def unit_of(path: str, variable_paths: Iterable[str]) -> str:
 # The condition as it was written
 
 
-def quoted(place: SourceLocation) -> str:
+def quote_expression(place: SourceLocation) -> str:
     """The source of the expression that begins on this line, joined into one line. Without one, the line itself."""
     try:
-        text = _written_at(source_text(place.file), place.line)
+        text = _unparse_expression_at(source_text(place.file), place.line)
     except (ValueError, SyntaxError):  # the file has changed since the call that staged it
         text = ""
     text = text or place.source()
@@ -291,7 +298,7 @@ def quoted(place: SourceLocation) -> str:
 
 
 @lru_cache(maxsize=256)  # explaining twenty disabled steps reads the same few files repeatedly
-def _written_at(text: str, line: int) -> str:
+def _unparse_expression_at(text: str, line: int) -> str:
     """The outermost expression that begins with a line; empty if none does."""
     return next(map(ast.unparse, _expressions_at(text, line)), "")
 
@@ -314,28 +321,28 @@ def _expressions_at(text: str, line: int) -> Iterator[ast.expr]:
 #: By an operation and the value that it should have, the relation that should hold.
 _RELATIONS: Final = {(Op.EQUAL, True): "=", (Op.EQUAL, False): "≠", (Op.LESS, True): "<", (Op.LESS, False): "≥"}
 #: The same with its sides exchanged.
-_TURNED: Final = {"<": ">", "≥": "≤"}
+_MIRRORED_RELATIONS: Final = {"<": ">", "≥": "≤"}
 
 
-def _comparison(protocol: Protocol, expr: Expr, state: State) -> str:
+def _describe_comparison(protocol: Protocol, expr: Expr, state: State) -> str:
     """Describe the false comparison in an expression: `replicas[B].log.length > 0, which would be 0 > 0`."""
-    expr, expected = _blamed(expr, state)
+    expr, expected = _find_blamed_part(expr, state)
     if expr.op is Op.READ:
         return f"{show_expr(protocol, expr)} is {'false' if expected else 'true'}, but must be {str(expected).lower()}"
     relation = _RELATIONS.get((expr.op, expected))
     if relation is None:
         return ""
-    left, right = (chosen(side, state) for side in expr.args)
+    left, right = (resolve_conditionals(side, state) for side in expr.args)
     if left.op is right.op is Op.CONSTANT:
         return ""
-    if relation in _TURNED and left.op is Op.CONSTANT:  # what varies is what a reader looks for
+    if relation in _MIRRORED_RELATIONS and left.op is Op.CONSTANT:  # what varies is what a reader looks for
         left, right = right, left
-        relation = _TURNED[relation]
-    text = f"{_side(protocol, left, right)} {relation} {_side(protocol, right, left)}"
-    return f"{text}, which would be {_value(protocol, left, state)} {relation} {_value(protocol, right, state, left)}"
+        relation = _MIRRORED_RELATIONS[relation]
+    text = f"{_format_operand(protocol, left, right)} {relation} {_format_operand(protocol, right, left)}"
+    return f"{text}, which would be {_format_operand_value(protocol, left, state)} {relation} {_format_operand_value(protocol, right, state, left)}"
 
 
-def _blamed(expr: Expr, state: State) -> tuple[Expr, bool]:
+def _find_blamed_part(expr: Expr, state: State) -> tuple[Expr, bool]:
     """The smallest part that alone makes the whole false, and whether it should be true."""
     expected = True
     # One part is to blame for a conjunction that should be true, or for a disjunction that should be false.
@@ -348,7 +355,7 @@ def _blamed(expr: Expr, state: State) -> tuple[Expr, bool]:
     return expr, expected
 
 
-def _side(protocol: Protocol, expr: Expr, other: Expr) -> str:
+def _format_operand(protocol: Protocol, expr: Expr, other: Expr) -> str:
     """One side of a comparison. A constant is named as the variable that it is compared with would be."""
     if expr.op is Op.CONSTANT and other.op is Op.READ:
         domain = protocol.cells[other.value].domain
@@ -357,9 +364,9 @@ def _side(protocol: Protocol, expr: Expr, other: Expr) -> str:
     return show_expr(protocol, expr)
 
 
-def _value(protocol: Protocol, expr: Expr, state: State, other: Expr | None = None) -> str:
+def _format_operand_value(protocol: Protocol, expr: Expr, state: State, other: Expr | None = None) -> str:
     """The value of one side of a comparison, named as the variable on either side would name it."""
     value = evaluate(expr, state)
     if expr.op is Op.READ:
         return protocol.cells[expr.value].domain.show(value)
-    return _side(protocol, constant(value, expr.sort), other or expr)
+    return _format_operand(protocol, constant(value, expr.sort), other or expr)

@@ -39,7 +39,7 @@ def conjuncts(condition: Expr) -> tuple[Expr, ...]:
     return (condition,)
 
 
-def _remembering(expr: Expr) -> Callable[[State], int]:
+def _make_cached_evaluator(expr: Expr) -> Callable[[State], int]:
     """Return a function that evaluates the expression in a state, once for each combination of the values it reads."""
     read_inputs = itemgetter(*cells_read(expr) or (0,))  # `itemgetter` needs at least one index
     value_cache = dict[object, int]()
@@ -54,28 +54,33 @@ def _remembering(expr: Expr) -> Callable[[State], int]:
     return evaluate_cached
 
 
-class Runs:
+class FaultFreeRuns:
     """Explores the fault-free runs under one clause of `Recoverability`."""
 
     def __init__(self, protocol: Protocol, clause: Clause) -> None:
         self.protocol = protocol
         self.clause = clause
         #: `evaluator_for(expr)(state)` evaluates an expression, and caches the result.
-        self.value = cache(_remembering)
+        self.evaluator_for = cache(_make_cached_evaluator)
         #: Each fault-free step, the test of whether it counts, and each condition of its guard with its test.
         self._guards = [
-            (step, self.value(is_fault_free), [(part, self.value(part)) for part in conjuncts(step.enabled)])
+            (
+                step,
+                self.evaluator_for(is_fault_free),
+                [(part, self.evaluator_for(part)) for part in conjuncts(step.enabled)],
+            )
             for step, is_fault_free in clause.benign
         ]
 
-    def height(self, state: State) -> int:
+    def rank(self, state: State) -> int:
         """Return how many subgoals hold before the first that does not."""
         subgoals = self.clause.milestones
         return next(
-            (index for index, subgoal in enumerate(subgoals) if not self.value(subgoal.expr)(state)), len(subgoals)
+            (index for index, subgoal in enumerate(subgoals) if not self.evaluator_for(subgoal.expr)(state)),
+            len(subgoals),
         )
 
-    def enabled(self, state: State, waived: Container[Expr] = ()) -> Iterator[Step]:
+    def enabled_steps(self, state: State, waived: Container[Expr] = ()) -> Iterator[Step]:
         """Yield the fault-free steps that are enabled, ignoring the `waived` conditions of their guards."""
         for step, is_fault_free, parts in self._guards:
             for part, holds in parts:
@@ -85,49 +90,49 @@ class Runs:
                 if is_fault_free(state):
                     yield step
 
-    def after(self, step: Step, state: State) -> State:
+    def apply_step(self, step: Step, state: State) -> State:
         """The state after a step, whether or not it is enabled. Like `apply`, but with remembered values."""
         after = list(state)
         for update in step.updates:
-            after[update.cell] = value = self.value(update.value)(state)
+            after[update.cell] = value = self.evaluator_for(update.value)(state)
             if value != state[update.cell] and value not in self.protocol.cells[update.cell].domain.codes():
                 return apply(self.protocol, step, state)  # which raises the model error
         return tuple(after)
 
-    def reach(
-        self, starts: Iterable[State], known: Collection[State] = (), waived: Container[Expr] = ()
+    def explore(
+        self, starts: Iterable[State], excluded: Collection[State] = (), waived: Container[Expr] = ()
     ) -> Iterator[tuple[State, int]]:
         """Yield each reachable state that is not `excluded`, with its rank.
 
         States of higher rank are expanded first, so that a recovery is found early.
         """
         # A heap, ordered by falling rank and then by the order in which states were found.
-        queue = sorted((-self.height(start), 0, start) for start in starts if start not in known)
-        seen = {*known, *(start for *_, start in queue)}
+        queue = sorted((-self.rank(start), 0, start) for start in starts if start not in excluded)
+        seen = {*excluded, *(start for *_, start in queue)}
         while queue:
             want_time()
             negated_rank, _, state = heappop(queue)
             yield state, -negated_rank
-            for step in self.enabled(state, waived):
-                successor = self.after(step, state)
+            for step in self.enabled_steps(state, waived):
+                successor = self.apply_step(step, state)
                 if successor not in seen:
                     seen.add(successor)
-                    heappush(queue, (-self.height(successor), len(seen), successor))
+                    heappush(queue, (-self.rank(successor), len(seen), successor))
 
-    def trap(self, start: State, known: Collection[State] = ()) -> dict[State, int] | None:
+    def find_stuck_states(self, start: State, known_stuck: Collection[State] = ()) -> dict[State, int] | None:
         """Return the ranks of all states that fault-free runs reach from `start`, or None if one has recovered.
 
         The states in `known_stuck` are left out. Raises `UndecidedTraceError` if there are too many other states, or if
         a bound may be what prevents recovery.
         """
         ranks: dict[State, int] = {}
-        for state, rank in self.reach([start], known):
+        for state, rank in self.explore([start], known_stuck):
             if rank == len(self.clause.milestones):
                 return None
             ranks[state] = rank
             if len(ranks) > MOST_STATES:
                 raise UndecidedTraceError(f"more than {MOST_STATES:,} states follow the trace, so it may not be stuck")
-        if any(map(self.value(self.clause.at_bound), ranks)):
+        if any(map(self.evaluator_for(self.clause.at_bound), ranks)):
             raise UndecidedTraceError("a bound stops the recovery after the trace, so it may not be stuck")
         return ranks
 
@@ -135,12 +140,12 @@ class Runs:
 class Stall(NamedTuple):
     """Stuck states, each with its rank. Fault-free steps cannot leave this set, and no state in it has recovered."""
 
-    runs: Runs
+    runs: FaultFreeRuns
     states: dict[State, int]
 
 
 @lru_cache(maxsize=4)
-def _known(_: Clause) -> dict[State, Stall | None]:
+def _stall_cache(_: Clause) -> dict[State, Stall | None]:
     """The cache of `stall_at` for one clause. A report asks about the same state many times."""
     return {}
 
@@ -152,11 +157,11 @@ def stall_at(protocol: Protocol, recovery: Recovery, state: State) -> Stall | No
     """
     undecided_error = None
     for clause in (clause for clause in recovery.clauses if evaluate(clause.qualifies, state)):
-        stall_by_state = _known(clause)
+        stall_by_state = _stall_cache(clause)
         if state not in stall_by_state:
             try:
-                runs = Runs(protocol, clause)
-                stuck_states = runs.trap(state)
+                runs = FaultFreeRuns(protocol, clause)
+                stuck_states = runs.find_stuck_states(state)
                 stall_by_state[state] = Stall(runs, stuck_states) if stuck_states else None
             except UndecidedTraceError as error:
                 # another clause may still show that the state is stuck

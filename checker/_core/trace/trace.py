@@ -17,9 +17,9 @@ from itertools import accumulate
 from typing import Final
 
 from tidegauge.checker._core.trace.blockage import Obstacle, futile_text, never_text, obstacles, stall_of_cycle
+from tidegauge.checker._core.trace.kafka_comparison import Usual
 from tidegauge.checker._core.trace.lasso import left_undone, refutes
 from tidegauge.checker._core.trace.last_step import holds_on_arrival
-from tidegauge.checker._core.trace.own_lines import Usual
 from tidegauge.checker._core.trace.reason import Reason, reason_for, unmet_requirement
 from tidegauge.checker._core.trace.stuck import Stall, stall_at
 from tidegauge.checker.spec import Spec
@@ -107,18 +107,18 @@ class Trace:
         if self.loop is None:
             if stall := self._stall:
                 return never_text(stall)
-            return self._course
+            return self._continuation_text
         untaken_sentences = left_undone(
             self.protocol, self.predicate, self.steps[self.loop :], self.states[self.loop :]
         )
         final_stall = stall_of_cycle(self.protocol, self.predicate, self.states[-1:])
-        text = " ".join((self._course, *untaken_sentences))
+        text = " ".join((self._continuation_text, *untaken_sentences))
         if self.loop == len(self.steps):  # the run stops, so name a step that should help but changes nothing
             text += futile_text(final_stall)
         return text
 
     @property
-    def _course(self) -> str:
+    def _continuation_text(self) -> str:
         """A sentence on how the run goes on forever."""
         step_count = len(self.steps)
         if self.loop is None:
@@ -158,7 +158,7 @@ class Trace:
         return self._guards[key]
 
     @property
-    def _attempted(self) -> Trace:
+    def _with_recovery_attempt(self) -> Trace:
         """The trace, followed by a failed attempt to recover if it ends in a stuck state."""
         attempt: tuple[Step, ...] = ()
         if self._stall:

@@ -50,7 +50,7 @@ from tidegauge.model.language.show import from_json, to_json
 from tidegauge.model.text_files import read_text
 
 SCHEMA = "tidegauge/trace/1"
-_KEYS = ("schema", "model_hash", "spec", "bounds", "steps", "states")
+_REQUIRED_KEYS = ("schema", "model_hash", "spec", "bounds", "steps", "states")
 # A file has one of these three keys, which says what the trace leads to.
 INVARIANT = "invariant"
 WITNESS = "witness"
@@ -58,7 +58,7 @@ WALKED = "walk"
 _SHORTEST = "shortest"  # written only as false, for a trace that may not be a shortest one
 _SCENARIO = "scenario"
 LOOP = "loop"  # only for a lasso, a trace that ends in a cycle
-_OF_KAFKA = ("variant", "features")  # or else `protocol`
+_KAFKA_MODEL_KEYS = ("variant", "features")  # or else `protocol`
 SUFFIX = ".json"
 MOST_NAMED = 8  # shipped counterexamples that an error message lists
 MOST_OF_QUERY = 24  # characters of a query (a condition that the user gave as text) in a file's name
@@ -87,7 +87,7 @@ def trace_path(name: str) -> Path:
         return Path(name)
     shipped_paths = {path.stem: path for path in sorted(counterexamples_folder().glob(f"*{SUFFIX}"))}
     wanted_stem = name.replace("/", "-")
-    matching_stems = _ending(shipped_paths, wanted_stem)
+    matching_stems = _match_stems(shipped_paths, wanted_stem)
     if len(matching_stems) == 1:
         return shipped_paths[matching_stems[0]]
     # It may be the name of a spec, which is any part of a stem between hyphens.
@@ -101,20 +101,20 @@ def trace_path(name: str) -> Path:
 def is_trace_name(name: str) -> bool:
     """Whether an argument that may name a spec or a trace names a trace."""
     stems = [path.stem for path in counterexamples_folder().glob(f"*{SUFFIX}")]
-    return name.endswith(SUFFIX) or len(_ending(stems, name.replace("/", "-"))) == 1
+    return name.endswith(SUFFIX) or len(_match_stems(stems, name.replace("/", "-"))) == 1
 
 
-def _ending(stems: Iterable[str], wanted: str) -> list[str]:
+def _match_stems(stems: Iterable[str], suffix: str) -> list[str]:
     """Return the file stems that equal `suffix`, or end with it after a hyphen."""
-    return [stem for stem in stems if stem == wanted or stem.endswith(f"-{wanted}")]
+    return [stem for stem in stems if stem == suffix or stem.endswith(f"-{suffix}")]
 
 
 def file_name(spec: Spec, predicate: str) -> str:
     """The usual name of a trace's file, such as `published-kip-279-WeakIsr.json`."""
-    return f"{spec.name}-{_short(predicate)}{SUFFIX}".replace("/", "-")
+    return f"{spec.name}-{_abbreviate_predicate(predicate)}{SUFFIX}".replace("/", "-")
 
 
-def _short(predicate: str) -> str:
+def _abbreviate_predicate(predicate: str) -> str:
     """A predicate's name as part of a file name. A query gives its first words, and a hash to tell it from others."""
     if re.fullmatch(r"\w+(-\d+)?", predicate):
         return predicate
@@ -129,11 +129,11 @@ def to_document(trace: Trace, spec: Spec) -> dict[str, Any]:
         "schema": SCHEMA,
         "model_hash": trace.model_hash,
         "spec": spec.name,
-        **_base(spec.name, (trace._spec or spec).document),
-        **_model(spec),
+        **_base_spec_entry(spec.name, (trace._spec or spec).document),
+        **_model_entries(spec),
         "bounds": spec.used_bounds() | dict(trace.bounds),
-        **_leads_to(trace),
-        **_query(trace, spec),
+        **_goal_entry(trace),
+        **_query_entry(trace, spec),
     }
     if trace._scenario:
         document[_SCENARIO] = trace._scenario
@@ -146,11 +146,11 @@ def to_document(trace: Trace, spec: Spec) -> dict[str, Any]:
     if trace._may_be_long:
         document[_SHORTEST] = False
     if trace.is_counterexample:
-        document["failing"] = _failing(trace.reason())
+        document["failing"] = _reason_to_json(trace.reason())
     return document
 
 
-def _base(name: str, spec_file: Document) -> dict[str, str]:
+def _base_spec_entry(name: str, spec_file: Document) -> dict[str, str]:
     """The entry that names the shipped spec on which this one is based, since a reader may lack the user's files."""
     nearest_shipped = next(
         (candidate for candidate in (name, spec_file.name, spec_file.base) if candidate in shipped_specs()), name
@@ -158,14 +158,14 @@ def _base(name: str, spec_file: Document) -> dict[str, str]:
     return {} if nearest_shipped == name else {"base": nearest_shipped}
 
 
-def _leads_to(trace: Trace) -> dict[str, Any]:
+def _goal_entry(trace: Trace) -> dict[str, Any]:
     """The entry that says what the trace leads to."""
     if trace.is_walk:
         return {WALKED: True}
     return {WITNESS if trace.is_of_witness else INVARIANT: trace.predicate.name}
 
 
-def _failing(reason: Reason) -> dict[str, Any]:
+def _reason_to_json(reason: Reason) -> dict[str, Any]:
     return {
         "where": reason.where,
         "text": reason.text,
@@ -174,13 +174,13 @@ def _failing(reason: Reason) -> dict[str, Any]:
     }
 
 
-def _query(trace: Trace, spec: Spec) -> dict[str, str]:
+def _query_entry(trace: Trace, spec: Spec) -> dict[str, str]:
     """The entry with the text of the trace's query, if it has one. Nothing else says what the query's name means."""
     text = next((query.text for query in spec.queries if query.name == trace.predicate.name), None)
     return {} if text is None else {QUERY: text}
 
 
-def _model(spec: Spec) -> dict[str, Any]:
+def _model_entries(spec: Spec) -> dict[str, Any]:
     """The entries that identify the model.
 
     Only the Kafka rules that differ from the variant's are listed, so that a new mechanism changes no existing file.
@@ -228,9 +228,11 @@ def load(path: Path, known: Known = NOTHING_KNOWN) -> StoredTrace:
 
     Raises `TraceError`, with the trace's name, for whatever does not fit, and `ModelError` for an error in custom code.
     """
-    document = _read(path)
+    document = _read_trace_document(path)
     try:
-        return _with_files(_replayed(document, spec_for_trace(document, known)), known, document.get("base"))
+        return _attach_spec_files(
+            _replay_document(document, spec_for_trace(document, known)), known, document.get("base")
+        )
     except TidegaugeError as error:
         if known != NOTHING_KNOWN and isinstance(error, ModelError):
             raise  # it knows its own line
@@ -244,11 +246,11 @@ def load(path: Path, known: Known = NOTHING_KNOWN) -> StoredTrace:
         ) from error
 
 
-def _with_files(stored: StoredTrace, known: Known, base: object) -> StoredTrace:
+def _attach_spec_files(stored: StoredTrace, user_files: Known, base: object) -> StoredTrace:
     """Give the trace the files of its spec, or else of its base. The search for its cause reads their rules."""
     name = next((spec_name for spec_name in shipped_specs() if spec_name in (stored.spec.name, base)), None)
-    if known.spec:
-        document = known.spec.document
+    if user_files.spec:
+        document = user_files.spec.document
     elif name:
         document = load_document(name)
     else:
@@ -262,7 +264,7 @@ def reread(text: str, spec: Spec) -> StoredTrace:
     bounds = document.get("bounds")
     if bounds in (None, spec.used_bounds()):  # keep only bounds that the checker chose in place of the spec's
         bounds = {}
-    stored = _replayed(document, spec._resized(bounds) if bounds else spec)
+    stored = _replay_document(document, spec._resized(bounds) if bounds else spec)
     return replace(stored, trace=replace(stored.trace, bounds=tuple(bounds.items()), _spec=spec if spec.code else None))
 
 
@@ -286,16 +288,16 @@ def read_document(path: Path, schema: str, kind: str, *also: str) -> dict[str, A
     return document
 
 
-def _read(path: Path) -> dict[str, Any]:
+def _read_trace_document(path: Path) -> dict[str, Any]:
     """Read a full or compact trace file, and check that it has all the keys that it needs."""
     where = SourceLocation(str(path), 0)
     if path.suffix == SPEC_SUFFIX and path.is_file():
         instead = f"If it is a spec, check it: tidegauge check {path}"
         raise TraceError("this is TOML, not a trace", where=where, instead=instead)
     document = read_document(path, SCHEMA, "trace", compact.SCHEMA)
-    required_keys = list(_KEYS)
+    required_keys = list(_REQUIRED_KEYS)
     if PROTOCOL not in document:
-        required_keys[3:3] = _OF_KAFKA  # after "spec", as in the file
+        required_keys[3:3] = _KAFKA_MODEL_KEYS  # after "spec", as in the file
     if WITNESS not in document and WALKED not in document:
         required_keys.append(INVARIANT)
     missing_keys = [key for key in required_keys if key not in document]
@@ -308,10 +310,10 @@ def _read(path: Path) -> dict[str, Any]:
 
 def load_within(path: Path, spec: Spec, protocol: Protocol) -> StoredTrace:
     """Read a trace and replay it in `protocol`, which is already built from `spec`. Raises `TraceError`."""
-    return _replayed(_read(path), spec, protocol)
+    return _replay_document(_read_trace_document(path), spec, protocol)
 
 
-def _uncorrected(document: dict[str, Any], spec: Spec, predicate: str) -> Spec | None:
+def _find_uncorrected_spec(document: dict[str, Any], spec: Spec, predicate: str) -> Spec | None:
     """Return the spec without the corrections that release 0.5.0 made to the model, if that has the trace's hash."""
     older_spec = replace(spec, protocol_source=traits_of(spec.protocol_source).uncorrected())
     with suppress(TidegaugeError):
@@ -320,22 +322,25 @@ def _uncorrected(document: dict[str, Any], spec: Spec, predicate: str) -> Spec |
     return None
 
 
-def _replayed(document: dict[str, Any], spec: Spec, protocol: Protocol | None = None) -> StoredTrace:
+def _replay_document(document: dict[str, Any], spec: Spec, protocol: Protocol | None = None) -> StoredTrace:
     """Replay a trace's document, in `protocol` if that is given, and otherwise in the spec's own."""
     has_fixed_protocol = protocol is not None
     protocol = protocol or spec.full_protocol()
-    predicate = _predicate(protocol, document)
+    predicate = _find_predicate(protocol, document)
     may_be_long = document.get(_SHORTEST) is False
     if document["schema"] == compact.SCHEMA:
         return StoredTrace(replace(compact.replayed(document, protocol, predicate), _may_be_long=may_be_long), spec, "")
     is_same_model = document["model_hash"] == model_hash(protocol, predicate.name)
     if not is_same_model and not has_fixed_protocol:
-        older_spec = _uncorrected(document, spec, predicate.name)
+        older_spec = _find_uncorrected_spec(document, spec, predicate.name)
         if older_spec:
-            return _replayed(document, older_spec)
-    steps = [_step(protocol, position, entry) for position, entry in enumerate(_list(document, "steps"), start=1)]
-    states = _states(protocol, document["states"], is_same_model)
-    loop = _loop(document)
+            return _replay_document(document, older_spec)
+    steps = [
+        _parse_step(protocol, position, entry)
+        for position, entry in enumerate(_require_list(document, "steps"), start=1)
+    ]
+    states = _parse_states(protocol, document["states"], is_same_model)
+    loop = _parse_loop(document)
 
     def replay_from(initial: State) -> Trace:
         trace = replay(protocol, predicate, initial, steps, loop)
@@ -350,10 +355,10 @@ def _replayed(document: dict[str, Any], spec: Spec, protocol: Protocol | None = 
     else:
         trace = replay_changed(protocol, document["states"][0], replay_from, loop is not None)
     trace = replace(trace, _may_be_long=may_be_long, _scenario=str(document.get(_SCENARIO, "")))
-    return StoredTrace(trace, spec, _compared(document, trace, states))
+    return StoredTrace(trace, spec, _compare_states(document, trace, states))
 
 
-def _loop(document: dict[str, Any]) -> int | None:
+def _parse_loop(document: dict[str, Any]) -> int | None:
     """The number of the state to which a lasso comes back."""
     loop = document.get(LOOP)
     if loop is None:
@@ -363,7 +368,7 @@ def _loop(document: dict[str, Any]) -> int | None:
     raise TraceError(f"{LOOP} is {loop!r}, which is not a valid state index")
 
 
-def _compared(document: dict[str, Any], trace: Trace, states: list[State]) -> str:
+def _compare_states(document: dict[str, Any], trace: Trace, states: list[State]) -> str:
     """Compare the stored states with the replayed ones. Returns a warning if the model has changed since."""
     same_model = document["model_hash"] == trace.model_hash
     if tuple(states) == trace.states:
@@ -373,7 +378,7 @@ def _compared(document: dict[str, Any], trace: Trace, states: list[State]) -> st
     return "The model has changed since this trace was stored; its steps still apply, but lead to other states."
 
 
-def _predicate(protocol: Protocol, document: dict[str, Any]) -> Predicate:
+def _find_predicate(protocol: Protocol, document: dict[str, Any]) -> Predicate:
     """The invariant or witness that the document names. Raises `UndecidedTraceError` if the protocol lacks it."""
     if WALKED in document:
         return WALK
@@ -385,14 +390,14 @@ def _predicate(protocol: Protocol, document: dict[str, Any]) -> Predicate:
     raise UndecidedTraceError(f"there is no {kind} {document[kind]!r}", instead=nearest(str(document[kind]), names))
 
 
-def _list(document: dict[str, Any], key: str) -> list[Any]:
+def _require_list(document: dict[str, Any], key: str) -> list[Any]:
     items = document[key]
     if not isinstance(items, list):
         raise TraceError(f"{key} is not a list")
     return items
 
 
-def _states(protocol: Protocol, items: Any, same_model: bool) -> list[State]:
+def _parse_states(protocol: Protocol, items: Any, same_model: bool) -> list[State]:
     """Parse the stored states. Returns none if the model has changed and they no longer fit its variables."""
     if not isinstance(items, list) or not items:
         raise TraceError("states is not a list of at least one state")
@@ -407,7 +412,7 @@ def _states(protocol: Protocol, items: Any, same_model: bool) -> list[State]:
     return states
 
 
-def _step(protocol: Protocol, position: int, entry: Any) -> Step:
+def _parse_step(protocol: Protocol, position: int, entry: Any) -> Step:
     """The step that an entry of the file names."""
     if (
         not isinstance(entry, dict)

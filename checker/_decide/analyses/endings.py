@@ -52,16 +52,16 @@ def with_endings(outcome: Outcome, options: Options = DEFAULTS, observer: Observ
         try:
             endings_by_invariant[name] = endings(trace, options, observer)
         except UsageError as error:
-            outcome = outcome.with_reason(_not_known(name, error.what))
+            outcome = outcome.with_reason(_explain_incomplete_count(name, error.what))
         except KeyboardInterrupt as interruption:
             stop_reason = reason_of(interruption)
-            outcome = outcome.with_reason(_not_known(name, stop_reason.text, stop_reason))
+            outcome = outcome.with_reason(_explain_incomplete_count(name, stop_reason.text, stop_reason))
     return replace(outcome, endings=endings_by_invariant)
 
 
-def _not_known(name: str, why: str, stopped: Stopped | None = None) -> InconclusiveReason:
-    message = f"Not all shortest counterexamples of {name} are known: {why}."
-    return InconclusiveReason(ReasonKind.REQUEST, message, stopped)
+def _explain_incomplete_count(name: str, cause: str, stop_reason: Stopped | None = None) -> InconclusiveReason:
+    message = f"Not all shortest counterexamples of {name} are known: {cause}."
+    return InconclusiveReason(ReasonKind.REQUEST, message, stop_reason)
 
 
 def endings(trace: Trace, options: Options = DEFAULTS, observer: Observer = SILENT) -> Endings:
@@ -85,7 +85,9 @@ def endings(trace: Trace, options: Options = DEFAULTS, observer: Observer = SILE
     with clock.phase("walking back"):
         relevant_states = kept_levels(prepared, search)
         group = symmetry.certificate.group if symmetry else Group()
-        return _ShortestTraces(prepared, group, relevant_states, search.packed_representative).endings(trace)
+        return _ShortestTraces(prepared, group, relevant_states, search.packed_representative).group_by_final_state(
+            trace
+        )
 
 
 @dataclass(frozen=True)
@@ -98,19 +100,19 @@ class _ShortestTraces:
 
     prepared: Prepared
     group: Group
-    kept: Sequence[set[Words]]
+    relevant_states: Sequence[set[Words]]
     representative: Callable[[Words], Words]
 
-    def endings(self, known: Trace) -> Endings:
+    def group_by_final_state(self, reported_trace: Trace) -> Endings:
         """Return one ending for each final state, up to symmetry. The reported trace is the first example."""
-        reported_end = self._packed(known.states[-1])
+        reported_end = self._pack(reported_trace.states[-1])
         final_states: dict[Words, Words] = {}
         for end in (reported_end, *self._levels[-1]):
             final_states.setdefault(self.representative(end), end)
-        trace_counts = {end: self._count(end) for end in final_states.values()}
+        trace_counts = {end: self._count_traces(end) for end in final_states.values()}
         examples = []
         for end in list(trace_counts)[:MAX_SHOWN]:
-            trace = known if end == reported_end else self._trace(known, end)
+            trace = reported_trace if end == reported_end else self._build_trace(reported_trace, end)
             examples.append(Ending(trace, trace_counts[end]))
         return Endings(sum(trace_counts.values()), len(trace_counts), tuple(examples))
 
@@ -120,11 +122,11 @@ class _ShortestTraces:
         from tidegauge.checker._core.explore.core.visited import successors
 
         functions = replace(self.prepared.functions, canonical=0)  # a null pointer: no symmetry
-        initial_states = map(self._packed, self.prepared.protocol.initial)
+        initial_states = map(self._pack, self.prepared.protocol.initial)
         levels: list[dict[Words, list[tuple[Words, int]]]] = [
-            {state: [] for state in initial_states if self.representative(state) in self.kept[0]}
+            {state: [] for state in initial_states if self.representative(state) in self.relevant_states[0]}
         ]
-        for representatives in self.kept[1:]:
+        for representatives in self.relevant_states[1:]:
             level: dict[Words, list[tuple[Words, int]]] = {}
             for state in levels[-1]:
                 for step, successor in successors(functions, state):
@@ -134,46 +136,50 @@ class _ShortestTraces:
         return levels
 
     @cached_property
-    def _arrivals(self) -> ChainMap[Words, list[tuple[Words, int]]]:
+    def _incoming_edges(self) -> ChainMap[Words, list[tuple[Words, int]]]:
         return ChainMap(*self._levels)
 
-    def _packed(self, state: State) -> Words:
+    def _pack(self, state: State) -> Words:
         return self.prepared.packing.pack(state)
 
-    def _trace(self, known: Trace, end: Words) -> Trace:
+    def _build_trace(self, reported_trace: Trace, end: Words) -> Trace:
         """Return a trace that ends in this state, by following each state's first incoming edge backwards."""
         steps = []
         state = end
-        while self._arrivals[state]:
-            state, step = self._arrivals[state][0]
-            steps.append(known.protocol.steps[step])
-        return replay(known.protocol, known.predicate, self.prepared.packing.unpack(state), steps[::-1])
+        while self._incoming_edges[state]:
+            state, step = self._incoming_edges[state][0]
+            steps.append(reported_trace.protocol.steps[step])
+        return replay(
+            reported_trace.protocol, reported_trace.predicate, self.prepared.packing.unpack(state), steps[::-1]
+        )
 
-    def _count(self, end: Words) -> int:
+    def _count_traces(self, end: Words) -> int:
         """Count the traces that end in a state, up to the permutations that fix that state.
 
         By Burnside's lemma, that is the average number of traces that such a permutation fixes."""
-        stabilizer = [element for element in self.group.elements() if self._stays(end, element)]
-        average, remainder = divmod(sum(self._unchanged(end, element, {}) for element in stabilizer), len(stabilizer))
+        stabilizer = [element for element in self.group.elements() if self._fixes_state(end, element)]
+        average, remainder = divmod(
+            sum(self._count_fixed_traces(end, element, {}) for element in stabilizer), len(stabilizer)
+        )
         assert remainder == 0, "the traces that end in a state do not fall into classes"
         return average
 
-    def _unchanged(self, state: Words, element: Element, counts: dict[Words, int]) -> int:
+    def _count_fixed_traces(self, state: Words, element: Element, memo: dict[Words, int]) -> int:
         """Count the traces that end in this state and that the group element maps to themselves."""
-        if state not in counts:
-            edges = self._arrivals[state]
+        if state not in memo:
+            edges = self._incoming_edges[state]
             # A trace is fixed if all its states and steps are. An initial state has no incoming edge, and one trace.
-            fixed_predecessors = (source for source, step in edges if self._is_the_same(source, step, element))
-            counts[state] = (
-                sum(self._unchanged(source, element, counts) for source in fixed_predecessors) if edges else 1
+            fixed_predecessors = (source for source, step in edges if self._fixes_edge(source, step, element))
+            memo[state] = (
+                sum(self._count_fixed_traces(source, element, memo) for source in fixed_predecessors) if edges else 1
             )
-        return counts[state]
+        return memo[state]
 
-    def _is_the_same(self, state: Words, step_number: int, element: Element) -> bool:
+    def _fixes_edge(self, state: Words, step_number: int, element: Element) -> bool:
         step = self.prepared.protocol.steps[step_number]
-        return self._stays(state, element) and _permuted_step(self.prepared.protocol, step, element) is step
+        return self._fixes_state(state, element) and _permute_step(self.prepared.protocol, step, element) is step
 
-    def _stays(self, state: Words, element: Element) -> bool:
+    def _fixes_state(self, state: Words, element: Element) -> bool:
         if all(map(_is_identity, element)):
             return True
         unpacked_state = self.prepared.packing.unpack(state)
@@ -184,7 +190,7 @@ def _is_identity(permutation: Permutation) -> bool:
     return permutation.image == tuple(range(len(permutation.image)))
 
 
-def _permuted_step(protocol: Protocol, step: Step, element: Element) -> Step | None:
+def _permute_step(protocol: Protocol, step: Step, element: Element) -> Step | None:
     image: Step | None = step
     for permutation in element:
         image = image and protocol.permuted_step(image, permutation)

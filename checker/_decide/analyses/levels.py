@@ -48,22 +48,22 @@ def kept_levels(prepared: Prepared, search: Search) -> list[set[Words]]:
 
     violation_mask = mask_of(prepared.native)  # a bit for each invariant, and there is only one
     successors = successors_of(prepared.native)
-    *earlier_levels, last_level = _levels(search)
+    *earlier_levels, last_level = _split_into_levels(search)
     relevant_states = [{state for state in last_level if violation_mask(state) & 1}]
     for level in reversed(earlier_levels):
         targets = relevant_states[-1]
         relevant_states.append(
-            {state for state in level if _leads_to(targets, successors(state), search.packed_representative)}
+            {state for state in level if _includes_target(targets, successors(state), search.packed_representative)}
         )
     return relevant_states[::-1]
 
 
-def _levels(search: Search) -> list[Iterator[Words]]:
+def _split_into_levels(search: Search) -> list[Iterator[Words]]:
     """Return the stored states of each level."""
     level_starts = accumulate(search.exploration.level_sizes, initial=0)
     return [map(search.exploration.store.state, range(start, end)) for start, end in pairwise(level_starts)]
 
 
-def _leads_to(targets: set[Words], successors: list[Words], representative: Callable[[Words], Words]) -> bool:
+def _includes_target(targets: set[Words], successors: list[Words], representative: Callable[[Words], Words]) -> bool:
     """Return whether one of the successors is among the targets, up to symmetry."""
     return any(representative(state) in targets for state in successors)

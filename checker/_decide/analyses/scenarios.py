@@ -18,21 +18,21 @@ from tidegauge.checker._core.restrictions.design import Findings
 from tidegauge.checker._core.results.account import SCENARIO, Account
 from tidegauge.checker._core.results.outcome import InvariantOutcome, Outcome, ScenarioResult, unfinished
 from tidegauge.checker._core.trace import WALK, replay
-from tidegauge.checker._core.trace.compact import step_named
+from tidegauge.checker._core.trace.compact import parse_step
 from tidegauge.checker._core.trace.last_step import holds_on_arrival
 from tidegauge.checker._core.trace.reason import reason_for, unmet_requirement
 from tidegauge.checker.options import QUICK
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.keys import SCENARIOS
 from tidegauge.checker.spec._internal.meaning import caveats_of
-from tidegauge.checker.spec._internal.one_line import in_one_line
-from tidegauge.checker.spec._internal.one_state import formula_in
+from tidegauge.checker.spec._internal.one_line import join_condition_lines
+from tidegauge.checker.spec._internal.one_state import stage_for_state
 from tidegauge.checker.spec.table import Table, blaming
 from tidegauge.model.language.evaluate import apply, enabled, evaluate, step_text
 from tidegauge.model.language.protocol import Predicate, Protocol, State, Step
 
 
-def scenario_results(spec: Spec) -> tuple[ScenarioResult, ...]:
+def run_scenarios(spec: Spec) -> tuple[ScenarioResult, ...]:
     """Run the spec's scenarios. Raises `SpecError` for one that is not well formed.
 
     Like expectations, they are about the model that the file describes. So none runs if an option has changed that."""
@@ -44,10 +44,10 @@ def scenario_results(spec: Spec) -> tuple[ScenarioResult, ...]:
             advice = "Give each a table of its own: [scenarios.NAME]"
             raise scenarios.error(f"{name} is not a scenario", name, instead=advice)
     tables = ((name, scenarios.table(name)) for name in scenarios.values)
-    return tuple(_result(spec, name, table) for name, table in tables if table)
+    return tuple(_run_scenario(spec, name, table) for name, table in tables if table)
 
 
-def failed_outcome(spec: Spec, results: tuple[ScenarioResult, ...]) -> Outcome | None:
+def scenario_failure_outcome(spec: Spec, results: tuple[ScenarioResult, ...]) -> Outcome | None:
     """Return the outcome that takes the place of a check if a scenario has failed."""
     if not any(scenario.failure for scenario in results):
         return None
@@ -65,15 +65,15 @@ def failed_outcome(spec: Spec, results: tuple[ScenarioResult, ...]) -> Outcome |
     )
 
 
-def _result(spec: Spec, name: str, table: Table) -> ScenarioResult:
+def _run_scenario(spec: Spec, name: str, table: Table) -> ScenarioResult:
     """Run one scenario from every initial state. The runs that get through the most steps must all pass."""
     table.want_only(("steps", "then", "refused"))
     if not any(table.values.values()):
         raise table.error(f"the scenario {name} tests nothing", instead="Give steps, then or refused")
     protocol = spec.protocol()
     condition_text = table.text("then", lines=True) if "then" in table.values else "True"
-    steps = list(_steps(protocol, table, "steps"))
-    refused_steps = list(_steps(protocol, table, "refused"))
+    steps = list(_parse_steps(protocol, table, "steps"))
+    refused_steps = list(_parse_steps(protocol, table, "refused"))
     expected_violated = {name for name, expectation in spec.expect.items() if expectation.verdict is Verdict.VIOLATED}
     invariants = [invariant for invariant in protocol.invariants if invariant.name not in expected_violated]
 
@@ -82,7 +82,7 @@ def _result(spec: Spec, name: str, table: Table) -> ScenarioResult:
         trace = replay(protocol, goal, states[0], steps[: len(states) - 1])
         return ScenarioResult(name, replace(trace, _scenario=name), table.place(*key), failure)
 
-    runs = [_states(protocol, initial_state, steps) for initial_state in protocol.initial]
+    runs = [_follow_steps(protocol, initial_state, steps) for initial_state in protocol.initial]
     steps_taken = max(map(len, runs)) - 1  # the steps of the longest run, which has one more state
     for states in (run for run in runs if len(run) > steps_taken):
         previous_state = None
@@ -97,12 +97,12 @@ def _result(spec: Spec, name: str, table: Table) -> ScenarioResult:
             reason = unmet_requirement(protocol, steps[steps_taken], final_state)
             return build_result(states, f"Step {steps_taken + 1}, {step}, is disabled. {reason}.", "steps", steps_taken)
         with blaming(table.place("then")):
-            condition = Predicate("then", formula_in(final_state, spec, condition_text, "then"), None, "")
+            condition = Predicate("then", stage_for_state(final_state, spec, condition_text, "then"), None, "")
         if not evaluate(condition.expr, final_state):
             values = ", ".join(
                 f"{reading.path}={reading.value}" for reading in reason_for(protocol, condition, final_state).readings
             )
-            failure = f"`{in_one_line(condition_text)}` is false at the end."
+            failure = f"`{join_condition_lines(condition_text)}` is false at the end."
             return build_result(states, f"{failure} Values: {values}." if values else failure, "then")
         for index, refused_step in enumerate(refused_steps):
             if enabled(refused_step, final_state):
@@ -112,19 +112,19 @@ def _result(spec: Spec, name: str, table: Table) -> ScenarioResult:
     return build_result(max(runs, key=len), "")
 
 
-def _steps(protocol: Protocol, table: Table, key: str) -> Iterator[Step]:
+def _parse_steps(protocol: Protocol, table: Table, key: str) -> Iterator[Step]:
     """Yield the steps that the table lists under this key."""
     step_texts = table.values.get(key, [])
     if not isinstance(step_texts, list):
         raise table.error(f"{key} is not a list", key, instead=f'Write {key} = ["write(leader=A)", …]')
     for index, text in enumerate(step_texts):
         with blaming(table.place(key, index)):
-            yield step_named(protocol, str(text))
+            yield parse_step(protocol, str(text))
 
 
-def _states(protocol: Protocol, initial: State, steps: Sequence[Step]) -> list[State]:
+def _follow_steps(protocol: Protocol, initial_state: State, steps: Sequence[Step]) -> list[State]:
     """Return the states along the steps, up to the first step that is disabled."""
-    states = [initial]
+    states = [initial_state]
     for step in steps:
         if not enabled(step, states[-1]):
             break

@@ -35,10 +35,13 @@ def with_threats(spec: Spec, outcome: Outcome, options: Options = DEFAULTS, obse
     violated = tuple(invariant.name for invariant in outcome.invariants if invariant.verdict is Verdict.VIOLATED)
     search = _VacuitySearch(spec, holding_names, replace(options, fail_fast=False, coverage=False), observer)
     stop_reason = search.run()
-    unthreatened = tuple(search.left)
+    unthreatened = tuple(search.unthreatened)
     if stop_reason is None or not unthreatened:
-        return replace(outcome, threats=VacuityReport(search.found, unthreatened, undecided, violated, search.tried))
-    threats = VacuityReport(search.found, (), unthreatened + undecided, violated, search.tried)
+        return replace(
+            outcome,
+            threats=VacuityReport(search.threat_by_invariant, unthreatened, undecided, violated, search.mutants_tried),
+        )
+    threats = VacuityReport(search.threat_by_invariant, (), unthreatened + undecided, violated, search.mutants_tried)
     message = f"Whether a mutant violates {', '.join(unthreatened)} is not known: {stop_reason.text}."
     return replace(outcome, threats=threats).with_reason(InconclusiveReason(ReasonKind.REQUEST, message, stop_reason))
 
@@ -47,60 +50,60 @@ class _VacuitySearch:
     """The search for one mutant that violates each of the given invariants."""
 
     def __init__(self, spec: Spec, invariant_names: list[str], options: Options, observer: Observer) -> None:
-        self.found: dict[str, Mutant] = {}
-        self.left = dict.fromkeys(invariant_names)
-        self.tried = 0
+        self.threat_by_invariant: dict[str, Mutant] = {}
+        self.unthreatened = dict.fromkeys(invariant_names)
+        self.mutants_tried = 0
         self._spec = spec
         self._options = options
         self._observer = observer
 
     def run(self) -> Stopped | None:
         """Try each mutant in turn. Return the limit that has left an invariant undecided, if there is one."""
-        if not self.left:
+        if not self.unthreatened:
             return None
         try:
-            return self._run()
+            return self._try_mutants()
         except KeyboardInterrupt as interruption:
             return reason_of(interruption)
 
-    def _run(self) -> Stopped | None:
+    def _try_mutants(self) -> Stopped | None:
         protocol = self._spec.protocol()
         mutants = mutants_of(protocol)
         # One compiled protocol has all mutants, and its initial states select one by its number.
         compiled_mutants = prepare(mutant_schema(protocol, mutants), self._options, self._observer)
         limit = None
         for mutant_number, mutant in enumerate(mutants, start=1):
-            if not self.left:
+            if not self.unthreatened:
                 return None
             self._observer.phase(f"mutant {mutant_number} of {len(mutants)}")
-            self.tried += 1
-            for search in self._searches(compiled_mutants, mutant_number):
-                self._take(search, mutant)
-                limit = limit or _limit(search)
+            self.mutants_tried += 1
+            for search in self._search_mutant(compiled_mutants, mutant_number):
+                self._record_threats(search, mutant)
+                limit = limit or _limit_reached_by(search)
                 if limit is Stopped.INTERRUPTED:
                     return limit
-        return limit if self.left else None
+        return limit if self.unthreatened else None
 
-    def _searches(self, prepared: Prepared, number: int) -> Iterator[Search]:
+    def _search_mutant(self, prepared: Prepared, mutant_number: int) -> Iterator[Search]:
         """Search one mutant until it violates an unthreatened invariant, and repeat for as long as that succeeds."""
         previous_count = None
-        while self.left and previous_count != len(self.left):
-            previous_count = len(self.left)
+        while self.unthreatened and previous_count != len(self.unthreatened):
+            previous_count = len(self.unthreatened)
             # The search stops at a violation of any invariant whose bit is set in the mask.
             invariants = enumerate(prepared.protocol.invariants)
-            stop_mask = sum(1 << bit for bit, invariant in invariants if invariant.name in self.left)
-            initial_states = initial_states_of(prepared.protocol, number)
+            stop_mask = sum(1 << bit for bit, invariant in invariants if invariant.name in self.unthreatened)
+            initial_states = initial_states_of(prepared.protocol, mutant_number)
             yield prepared.search(self._options, self._observer, initial_states, stop_mask)
 
-    def _take(self, search: Search, mutant: Mutant) -> None:
+    def _record_threats(self, search: Search, mutant: Mutant) -> None:
         """Note the mutant for each invariant that it is the first to violate."""
         for invariant in search.protocol.invariants:
-            if search.steps_to(invariant) is not None and invariant.name in self.left:
-                del self.left[invariant.name]
-                self.found[invariant.name] = mutant
+            if search.steps_to(invariant) is not None and invariant.name in self.unthreatened:
+                del self.unthreatened[invariant.name]
+                self.threat_by_invariant[invariant.name] = mutant
 
 
-def _limit(search: Search) -> Stopped | None:
+def _limit_reached_by(search: Search) -> Stopped | None:
     """Return the limit that ended a search, if any. A model error is no limit: the mutant has no meaning after it."""
     stop_reason = search.exploration.stopped
     return None if stop_reason in (Stopped.FAIL_FAST, Stopped.FAULT) else stop_reason

@@ -28,13 +28,13 @@ from tidegauge.checker._decide.command import Command
 from tidegauge.checker._decide.groups.bounded import BoundedCheck
 from tidegauge.checker._decide.groups.group import Group
 from tidegauge.checker._decide.groups.liveness import LivenessCheck
-from tidegauge.checker._decide.groups.other_bounds import resized, table_of, with_fewest_replicas
+from tidegauge.checker._decide.groups.spec_variants import bounds_table_of, derive_spec, with_fewest_replicas
 from tidegauge.checker.options import AUTO, QUICK, Options
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.bounds_table import BoundsTable
-from tidegauge.checker.spec._internal.guesses import NO_AIDS, Aids
+from tidegauge.checker.spec._internal.guesses import NO_AUXILIARIES, Auxiliaries
 from tidegauge.checker.spec._internal.meaning import scope_text
-from tidegauge.checker.spec._internal.symbolic import kept_counts, lifted_bounds, symbolic_form
+from tidegauge.checker.spec._internal.symbolic import fixed_fault_counts, lifted_bounds, symbolic_form
 from tidegauge.checker.spec.proof import SIZES
 from tidegauge.checker.spec.protocol_source import prints_aside
 from tidegauge.model._internal.switches import OPAQUE, switched
@@ -47,43 +47,45 @@ class AllSizesCheck(Group):
     """The check of a spec's invariants for all sizes. Its temporal properties are left to `liveness_check`."""
 
     spec: Spec
-    safety: Sequence[str]
+    invariant_names: Sequence[str]
     options: Options
     clock: Clock
     command: Command
     #: The checks at fixed bounds whose evidence this check has adopted.
-    checks: list[BoundedCheck] = field(default_factory=list, init=False)
+    subchecks: list[BoundedCheck] = field(default_factory=list, init=False)
     #: The numbers of replicas with which the table's series of growing bounds has been searched for a bug.
-    grown: set[int] = field(default_factory=set, init=False)
+    replica_counts_tried: set[int] = field(default_factory=set, init=False)
     #: The last action at which the induction for all sizes has failed.
     failed_action: str = field(default="", init=False)
     #: The report's sentence on why there is no proof for all sizes, if there is none.
-    obstacle: str = field(default="No counterexample was found, and the induction for all sizes fails.", init=False)
+    no_proof_reason: str = field(
+        default="No counterexample was found, and the induction for all sizes fails.", init=False
+    )
 
     # The question
 
     @property
-    def table(self) -> BoundsTable:
+    def bounds_table(self) -> BoundsTable:
         """The bounds to try, which depend on the protocol."""
-        return table_of(self.spec)
+        return bounds_table_of(self.spec)
 
     @cached_property
-    def live(self) -> LivenessCheck:
-        names = [name for name in self.spec.invariants if name not in self.safety]
+    def liveness_check(self) -> LivenessCheck:
+        names = [name for name in self.spec.invariants if name not in self.invariant_names]
         return LivenessCheck(self.spec, names, self.options, self.clock)
 
     @cached_property
-    def lifted(self) -> tuple[str, ...]:
+    def symbolic_bounds(self) -> tuple[str, ...]:
         """The names of the bounds that may have any value in a proof for all sizes."""
-        return lifted_bounds(self.spec, kept_counts(self.spec))
+        return lifted_bounds(self.spec, fixed_fault_counts(self.spec))
 
     @property
-    def fixed(self) -> set[str]:
+    def fixed_bounds(self) -> set[str]:
         """The names of the bounds that keep their values in a proof for all sizes."""
-        return {*self.spec.all_bounds()} - {*self.lifted}
+        return {*self.spec.all_bounds()} - {*self.symbolic_bounds}
 
     @cached_property
-    def constant(self) -> tuple[int, SourceLocation | None] | None:
+    def largest_constant_and_line(self) -> tuple[int, SourceLocation | None] | None:
         """The largest constant that an action combines or compares with an offset or an epoch, and its line.
 
         That is 5 for `offset > 5`, and also for `offset - 2 > 3`. None for code without a symbolic form."""
@@ -94,9 +96,13 @@ class AllSizesCheck(Group):
         return None
 
     @property
-    def largest_number(self) -> int:
+    def largest_constant(self) -> int:
         """The largest constant in the actions. If that is unknown, the table supplies a large number to assume."""
-        return self.constant[0] if self.constant else self.table.UNKNOWN_NUMBER
+        return (
+            self.largest_constant_and_line[0]
+            if self.largest_constant_and_line
+            else self.bounds_table.DEFAULT_LARGEST_CONSTANT
+        )
 
     @cached_property
     def opaque_line(self) -> SourceLocation | None:
@@ -107,7 +113,7 @@ class AllSizesCheck(Group):
         # Symbolic staging appends each such line to `OPAQUE`. The actions are staged one at a time.
         with switched(OPAQUE, []) as lines, self.clock.phase("staging"), prints_aside():
             try:
-                form, _ = symbolic_form(self.spec, self.fixed)
+                form, _ = symbolic_form(self.spec, self.fixed_bounds)
                 for action in form.action_functions:
                     with suppress(Refused):  # one refusal must not hide the other actions
                         replace(form, action_functions=[action]).actions()
@@ -119,58 +125,58 @@ class AllSizesCheck(Group):
     # What is known
 
     @property
-    def last(self) -> BoundedCheck | None:
-        return self.checks[-1] if self.checks else None
+    def last_subcheck(self) -> BoundedCheck | None:
+        return self.subchecks[-1] if self.subchecks else None
 
     @property
-    def small(self) -> BoundedCheck | None:
+    def small_bounds_check(self) -> BoundedCheck | None:
         """The subcheck with which the proof begins.
 
         It is recognised by its method: only `check_small_bounds` asks for `auto`, and the others use `quick` or
         `search`.
         """
-        return next((subcheck for subcheck in self.checks if subcheck.options.method == AUTO), None)
+        return next((subcheck for subcheck in self.subchecks if subcheck.options.method == AUTO), None)
 
     @property
-    def is_written(self) -> bool:
+    def written_lemmas_suffice(self) -> bool:
         """Whether the handwritten lemmas prove the invariants at the small bounds, with nothing added by the
         checker.
         """
-        subcheck = self.small
+        subcheck = self.small_bounds_check
         return subcheck is not None and not (
-            subcheck.unproved or subcheck.account.learned or subcheck.account.has_history
+            subcheck.unproved_invariants or subcheck.notes.learned or subcheck.notes.has_history
         )
 
     @property
-    def aids(self) -> Aids:
+    def auxiliaries(self) -> Auxiliaries:
         """The guessed lemmas and history variables that the checker had to add for the proof at the small bounds."""
-        return self.small.account.aids if self.small else NO_AIDS
+        return self.small_bounds_check.notes.aids if self.small_bounds_check else NO_AUXILIARIES
 
     @property
     def verdicts(self) -> list[InvariantOutcome]:
-        if self.last is None:
-            return [InvariantOutcome(name, Verdict.INCONCLUSIVE) for name in self.safety]
-        scope = Scope.of_any(self.lifted, self.spec)
-        return [judged(scope, invariant, self.evidence) for invariant in self.last.protocol.invariants]
+        if self.last_subcheck is None:
+            return [InvariantOutcome(name, Verdict.INCONCLUSIVE) for name in self.invariant_names]
+        scope = Scope.of_any(self.symbolic_bounds, self.spec)
+        return [judged(scope, invariant, self.evidence) for invariant in self.last_subcheck.protocol.invariants]
 
     @property
     def is_refuted(self) -> bool:
         return any(invariant.trace for invariant in self.verdicts)
 
     @property
-    def is_open(self) -> bool:
+    def is_undecided(self) -> bool:
         return not self.is_refuted and any(invariant.verdict is Verdict.INCONCLUSIVE for invariant in self.verdicts)
 
-    def so_far(self) -> list[InvariantOutcome]:
+    def get_interim_verdicts(self) -> list[InvariantOutcome]:
         return self.verdicts
 
-    def covered(self) -> str:
+    def describe_bounded_proofs(self) -> str:
         """Return sentences for the report that say within which bounds each invariant is proved."""
         names_by_scope: dict[str, list[str]] = {}
         for invariant in self.verdicts:
             if invariant._bounds:
                 names_by_scope.setdefault(scope_text(invariant._bounds), []).append(invariant.name)
-        lemma_remark = ", by learned lemmas" if self.last and self.last.account.learned else ""
+        lemma_remark = ", by learned lemmas" if self.last_subcheck and self.last_subcheck.notes.learned else ""
         return " ".join(
             f"{listed(names)} {agreeing(len(names), 'are')} proved {scope}{lemma_remark}."
             for scope, names in names_by_scope.items()
@@ -179,41 +185,41 @@ class AllSizesCheck(Group):
     # Subchecks. A caller makes one with `new_subcheck`, runs a plan on it, and ends with `adopt_evidence` or
     # `raise_if_aborted`.
 
-    def at(self, bounds: Mapping[str, int]) -> Spec:
+    def spec_at(self, bounds: Mapping[str, int]) -> Spec:
         """Return the spec with its symbolic bounds set to these values. Its other bounds stay."""
-        return resized(self.spec, {name: bounds[name] for name in self.lifted}, self.safety)
+        return derive_spec(self.spec, {name: bounds[name] for name in self.symbolic_bounds}, self.invariant_names)
 
-    def searched_at(self, bounds: Mapping[str, int]) -> Spec:
+    def search_spec_at(self, bounds: Mapping[str, int]) -> Spec:
         """Return `spec_at(bounds)` without reachability goals, for a subcheck that only looks for a bug or a proof."""
-        return replace(self.at(bounds), reachable=())
+        return replace(self.spec_at(bounds), reachable=())
 
-    def bounded(self, spec: Spec, method: str = QUICK, **options: Any) -> BoundedCheck:
+    def new_subcheck(self, spec: Spec, method: str = QUICK, **options: Any) -> BoundedCheck:
         """Stage a check at the bounds of this spec.
 
         Its verdicts are shown to the user only if it has this check's rules, replicas and min ISR. Otherwise it is not
         about the user's question.
         """
         command = replace(self.command, compares_lengths=False, has_searched=False)
-        subcheck = BoundedCheck.of(spec, replace(self.options, method=method, **options), self.clock, command)
+        subcheck = BoundedCheck.from_spec(spec, replace(self.options, method=method, **options), self.clock, command)
         # This is false in another cluster, and in a side search of which only the replayed counterexamples count.
-        has_same_rules = spec.protocol_source == self.at(spec.all_bounds()).protocol_source
-        return replace(subcheck, limiting=self.fixed, is_announced=self.is_announced and has_same_rules)
+        has_same_rules = spec.protocol_source == self.spec_at(spec.all_bounds()).protocol_source
+        return replace(subcheck, limiting_bounds=self.fixed_bounds, is_announced=self.is_announced and has_same_rules)
 
-    def take(self, check: BoundedCheck) -> Iterator[Evidence]:
+    def adopt_evidence(self, subcheck: BoundedCheck) -> Iterator[Evidence]:
         """Yield the evidence of a finished subcheck, and then raise the limit or error that ended it, if any."""
         if self.is_refuted:  # a counterexample at other bounds was found while the subcheck ran
             return
-        self.checks.append(check)
-        yield from check.evidence
-        self.pass_on_end(check)
+        self.subchecks.append(subcheck)
+        yield from subcheck.evidence
+        self.raise_if_aborted(subcheck)
 
-    def pass_on_end(self, check: BoundedCheck) -> None:
+    def raise_if_aborted(self, subcheck: BoundedCheck) -> None:
         """Raise the resource limit or the model error, such as a value out of range, that has ended a subcheck."""
-        check.raise_limit()
-        if check.refuted:
+        subcheck.raise_if_stopped()
+        if subcheck.violated_invariants:
             return
-        if check.searched and check.searched.fault:
-            raise self.spec.rephrase(check.searched.fault)
-        if check.has_fault:
-            self.obstacle = f"A reachable step leaves its domain {scope_text(check.scope.bounds)}."
+        if subcheck.final_search and subcheck.final_search.fault:
+            raise self.spec.rephrase(subcheck.final_search.fault)
+        if subcheck.has_model_error:
+            self.no_proof_reason = f"A reachable step leaves its domain {scope_text(subcheck.scope.bounds)}."
             raise LimitReached(Stopped.SOME_SIZES)

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
 
-from tidegauge.checker._base.notes import tell_properties, tell_so_far
+from tidegauge.checker._base.notes import report_interim_result, report_property_statuses
 from tidegauge.checker._base.text import agreeing, listed
 from tidegauge.checker._base.verdict import Verdict
 from tidegauge.checker._core.results.outcome import PROOF, InvariantOutcome
@@ -23,27 +23,31 @@ class Announcer:
     def __init__(self, observer: object, names: Sequence[str], tries_all_sizes: bool) -> None:
         self._observer = observer
         self._tries_all_sizes = tries_all_sizes
-        self._latest = {name: InvariantOutcome(name, Verdict.INCONCLUSIVE) for name in names}
-        self._said: set[tuple[str, str]] = set()
-        tell_properties(observer, dict.fromkeys(names, "open"))
+        self._latest_verdicts = {name: InvariantOutcome(name, Verdict.INCONCLUSIVE) for name in names}
+        self._already_reported: set[tuple[str, str]] = set()
+        report_property_statuses(observer, dict.fromkeys(names, "open"))
 
-    def tell(self, verdicts: Iterable[InvariantOutcome]) -> None:
+    def report_new_verdicts(self, verdicts: Iterable[InvariantOutcome]) -> None:
         """Report the verdicts that the user has not seen yet. Properties with the same result share a line."""
         names_by_result: dict[str, list[str]] = {}
         for prop in verdicts:
-            description = _result(prop)
-            if prop.verdict is not Verdict.INCONCLUSIVE and (prop.name, description) not in self._said:
-                self._said.add((prop.name, description))
-                self._latest[prop.name] = prop
+            description = _describe_verdict(prop)
+            if prop.verdict is not Verdict.INCONCLUSIVE and (prop.name, description) not in self._already_reported:
+                self._already_reported.add((prop.name, description))
+                self._latest_verdicts[prop.name] = prop
                 names_by_result.setdefault(description, []).append(prop.name)
-                tell_properties(self._observer, {prop.name: description.partition(" (")[0]})  # without the details
+                report_property_statuses(
+                    self._observer, {prop.name: description.partition(" (")[0]}
+                )  # without the details
         for description, names in names_by_result.items():
             statement = f"{listed(names)} {agreeing(len(names), 'are')} {description}"
-            tell_so_far(self._observer, f"So far: {statement}. Still open: {listed(self._still_open())}.")
+            report_interim_result(
+                self._observer, f"So far: {statement}. Still open: {listed(self._list_open_questions())}."
+            )
 
-    def _still_open(self) -> list[str]:
+    def _list_open_questions(self) -> list[str]:
         """List what the report may yet add. The list is never empty, so that no line reads as the final verdict."""
-        verdicts = self._latest.values()
+        verdicts = self._latest_verdicts.values()
         questions = [prop.name for prop in verdicts if prop.verdict is Verdict.INCONCLUSIVE]
         if any(prop.verdict is Verdict.VIOLATED for prop in verdicts):
             return [*questions, "the trace to report"]
@@ -56,7 +60,7 @@ class Announcer:
         return [*questions, "caveats"]
 
 
-def _result(outcome: InvariantOutcome) -> str:
+def _describe_verdict(outcome: InvariantOutcome) -> str:
     """Put a verdict and its scope into words, such as `proved for all sizes and any cluster`."""
     scope = scope_text(outcome._bounds) or "within the given bounds"
     if outcome.verdict is Verdict.VIOLATED:

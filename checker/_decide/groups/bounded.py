@@ -24,7 +24,7 @@ from tidegauge.checker._base.limits import LimitReached, resident_memory
 from tidegauge.checker._base.observer import Clock
 from tidegauge.checker._base.verdict import Stopped, Verdict
 from tidegauge.checker._core.evidence.scope import Scope
-from tidegauge.checker._core.evidence.verdict import Evidence, Ran, Reached, best_trace, judged
+from tidegauge.checker._core.evidence.verdict import ActionsTaken, Evidence, Reached, best_trace, judged
 from tidegauge.checker._core.results.account import Account
 from tidegauge.checker._core.results.exercise import with_situations
 from tidegauge.checker._core.results.outcome import PROOF, InvariantOutcome, Outcome
@@ -45,10 +45,10 @@ if TYPE_CHECKING:
 
 _Shared = TypeVar("_Shared")
 #: The reasons to stop that end a whole check, and not only one of its searches.
-LIMITS: Final = (Stopped.TIME_LIMIT, Stopped.MEMORY_LIMIT, Stopped.INTERRUPTED, Stopped.DISK_FULL)
+CHECK_ENDING_LIMITS: Final = (Stopped.TIME_LIMIT, Stopped.MEMORY_LIMIT, Stopped.INTERRUPTED, Stopped.DISK_FULL)
 
 
-def fits_a_search(protocol: Protocol) -> bool:
+def has_storable_states(protocol: Protocol) -> bool:
     """Return whether the protocol's states have few enough bits for a search to store them."""
     return sum(cell.domain.bits for cell in protocol.cells) <= MOST_BITS
 
@@ -58,18 +58,18 @@ class Counted(Evidence):
     """The statistics of one breadth-first search. They are kept with the evidence, but decide no property."""
 
     #: An outcome without verdicts.
-    counts: Outcome
+    statistics: Outcome
     #: The number of states on each level that the search has finished.
-    levels: Sequence[int] = ()
+    level_sizes: Sequence[int] = ()
     #: Whether this search ends the plan. If not, a later search may go further.
     is_final: bool = False
     #: The state limit of a short search, which looks for shallow bugs without reductions. 0 for any other search.
     budget: int = 0
 
     @property
-    def stopped(self) -> Stopped | None:
+    def stop_reason(self) -> Stopped | None:
         """Why the search ended early, or None if it is complete."""
-        return self.counts.explored.stopped
+        return self.statistics.explored.stopped
 
 
 class Faulty(Evidence):
@@ -83,7 +83,7 @@ class BoundedCheck(Group):
     #: The protocol with only the selected properties and witnesses.
     protocol: Protocol
     #: The full protocol, with all properties, since a proof may use the unselected ones as lemmas.
-    whole: Protocol
+    full_protocol: Protocol
     spec: Spec | None
     options: Options
     clock: Clock
@@ -93,17 +93,17 @@ class BoundedCheck(Group):
     #: Whether only induction may show that a goal holds.
     needs_proof: bool = False
     #: The bounds to blame if a comparison such as `offset > 5` in the user's code can never be true. None means all.
-    limiting: Collection[str] | None = None
+    limiting_bounds: Collection[str] | None = None
     #: The enclosing check of a machine for all sizes, if this is its first check, at the bounds in its spec.
-    machine: Group | None = field(default=None, init=False, repr=False)
+    machine_check: Group | None = field(default=None, init=False, repr=False)
     #: The notes on how the same machine was proved at other bounds.
-    earlier: Account | None = field(default=None, init=False)
+    earlier_notes: Account | None = field(default=None, init=False)
     #: Notes for the report, such as why a proof failed. Methods add them with `note`.
-    account: Account = field(default_factory=Account, init=False)
+    notes: Account = field(default_factory=Account, init=False)
     _shared: dict[object, Any] = field(default_factory=dict, init=False)
 
     @classmethod
-    def of(cls, spec: Spec, options: Options, clock: Clock, command: Command | None = None) -> BoundedCheck:
+    def from_spec(cls, spec: Spec, options: Options, clock: Clock, command: Command | None = None) -> BoundedCheck:
         """Build the spec's protocol, and return a check of it on which no method has run yet."""
         command = command or Command()
         with clock.phase("staging"):
@@ -121,16 +121,16 @@ class BoundedCheck(Group):
                 command,
             )
 
-    def add(self, found: Evidence) -> None:
+    def add_evidence(self, evidence: Evidence) -> None:
         """Add evidence. Raises `InternalError` if it is about another protocol or other bounds."""
-        if not isinstance(found, RefutedElsewhere):
-            found.require_for(self.scope)
-        super().add(found)
+        if not isinstance(evidence, RefutedElsewhere):
+            evidence.require_for(self.scope)
+        super().add_evidence(evidence)
 
     @property
     def is_over(self) -> bool:
         """Whether a search has ended the plan, or a counterexample has under the method `quick`."""
-        return bool(self.searched or (self.is_quick and self.refuted))
+        return bool(self.final_search or (self.is_quick and self.violated_invariants))
 
     # The question
 
@@ -159,7 +159,7 @@ class BoundedCheck(Group):
         return traits_of(self.spec.protocol_source).edits() if self.spec else None
 
     @property
-    def sought(self) -> tuple[str, ...]:
+    def queried_witnesses(self) -> tuple[str, ...]:
         """The witnesses that queries ask for."""
         if self.spec is None:
             return ()
@@ -176,8 +176,8 @@ class BoundedCheck(Group):
     def expects_proof(self) -> bool:
         """Whether the spec expects every invariant to hold, there are lemmas, and nothing else needs a search."""
         is_expected = self.spec and all(name in self.spec.expect for name in self.spec.invariants)
-        needs_search = self.expected_violated or self.sought or self.protocol.progress
-        return bool(is_expected and not needs_search and self.provable and self.whole.lemma_sources)
+        needs_search = self.expected_violated or self.queried_witnesses or self.protocol.progress
+        return bool(is_expected and not needs_search and self.invariants_to_prove and self.full_protocol.lemma_sources)
 
     @property
     def is_quick(self) -> bool:
@@ -190,7 +190,7 @@ class BoundedCheck(Group):
         return self.options.method == AUTO and self.command.compares_lengths
 
     @property
-    def has_code(self) -> bool:
+    def has_user_code(self) -> bool:
         """Whether the spec has Python files of the user's."""
         return bool(self.spec and self.spec.code)
 
@@ -205,44 +205,44 @@ class BoundedCheck(Group):
     @property
     def is_searchable(self) -> bool:
         """Whether a search can store its states. Only a check that needs a proof may have larger ones."""
-        return not self.needs_proof or fits_a_search(self.protocol)
+        return not self.needs_proof or has_storable_states(self.protocol)
 
     # What is known
 
     @property
-    def counted(self) -> list[Counted]:
+    def search_statistics(self) -> list[Counted]:
         """The statistics of the breadth-first searches so far, the latest first."""
         return [evidence for evidence in reversed(self.evidence) if isinstance(evidence, Counted)]
 
     @property
-    def searched(self) -> Outcome | None:
+    def final_search(self) -> Outcome | None:
         """The statistics of the search that has ended the plan, if a search has."""
-        return next((search.counts for search in self.counted if search.is_final), None)
+        return next((search.statistics for search in self.search_statistics if search.is_final), None)
 
     @property
     def short_search(self) -> Counted | None:
         """The latest short search, if one has run."""
-        return next((search for search in self.counted if search.budget), None)
+        return next((search for search in self.search_statistics if search.budget), None)
 
     @property
-    def is_large(self) -> bool:
+    def exceeds_short_search(self) -> bool:
         """Whether the model has more states than the short search's budget. A lower `--max-states` does not show
         that.
         """
         search = self.short_search
-        if search is None or search.stopped is not Stopped.MAX_STATES:
+        if search is None or search.stop_reason is not Stopped.MAX_STATES:
             return False
-        return self.capped(search.budget) == search.budget
+        return self.cap_states(search.budget) == search.budget
 
     @property
-    def has_fault(self) -> bool:
+    def has_model_error(self) -> bool:
         """Whether a sampled state has a model error."""
         return any(isinstance(evidence, Faulty) for evidence in self.evidence)
 
     def verdict(self, goal: Predicate) -> InvariantOutcome:
         return judged(self.scope, goal, self.evidence)
 
-    def so_far(self) -> list[InvariantOutcome]:
+    def get_interim_verdicts(self) -> list[InvariantOutcome]:
         return [*map(self.verdict, self.properties)]
 
     def trace_to(self, goal: Predicate) -> Trace | None:
@@ -253,17 +253,17 @@ class BoundedCheck(Group):
         return evidence.placed() if self.scope.is_chosen else evidence.trace
 
     @property
-    def refuted(self) -> list[Predicate]:
+    def violated_invariants(self) -> list[Predicate]:
         """The invariants that have a counterexample."""
         return [invariant for invariant in self.protocol.invariants if self.trace_to(invariant)]
 
     @property
-    def unproved(self) -> tuple[Predicate, ...]:
+    def unproved_invariants(self) -> tuple[Predicate, ...]:
         """The invariants that induction has not proved, even if a search has decided them."""
         return tuple(invariant for invariant in self.protocol.invariants if self.verdict(invariant).method != PROOF)
 
     @property
-    def undecided(self) -> list[Predicate]:
+    def undecided_invariants(self) -> list[Predicate]:
         """The invariants that have no verdict yet."""
         return [
             invariant
@@ -272,33 +272,33 @@ class BoundedCheck(Group):
         ]
 
     @property
-    def provable(self) -> list[Predicate]:
+    def invariants_to_prove(self) -> list[Predicate]:
         """The undecided invariants that are worth an attempt at a proof.
 
         An invariant that the spec expects to be violated is left out, unless a proof is asked for.
         """
         return [
             invariant
-            for invariant in self.undecided
+            for invariant in self.undecided_invariants
             if self.needs_proof or invariant.name not in self.expected_violated
         ]
 
     @property
-    def refutable(self) -> list[Predicate]:
+    def invariants_to_refute(self) -> list[Predicate]:
         """The undecided invariants for which a counterexample of any length is of use.
 
         If the spec expects a certain length, only a shortest counterexample will do, except under `quick`.
         """
-        if self.refuted and (self.options.fail_fast or self.is_quick):
+        if self.violated_invariants and (self.options.fail_fast or self.is_quick):
             return []
-        return self.undecided if self.is_quick else self.provable
+        return self.undecided_invariants if self.is_quick else self.invariants_to_prove
 
     @property
-    def unreached(self) -> list[Predicate]:
+    def unreached_witnesses(self) -> list[Predicate]:
         """The witnesses that have no trace yet, and likewise the situations that exercise the proved invariants.
 
         If an invariant holds without a proof, the search was complete, and has met its situations anyway."""
-        unproved_names = names_of(self.unproved)
+        unproved_names = names_of(self.unproved_invariants)
         # An invariant's situations count up to the first that is impossible at these bounds.
         situations = {
             situation.expr
@@ -315,21 +315,21 @@ class BoundedCheck(Group):
         return [witness for witness in required_witnesses if not self.trace_to(witness)]
 
     @property
-    def taken(self) -> set[str]:
+    def covered_actions(self) -> set[str]:
         """The actions that were seen to run."""
-        return {name for evidence in self.evidence if isinstance(evidence, Ran) for name in evidence.actions}
+        return {name for evidence in self.evidence if isinstance(evidence, ActionsTaken) for name in evidence.actions}
 
-    def raise_limit(self) -> None:
+    def raise_if_stopped(self) -> None:
         """Raise the limit that has ended its plan or its last search, if one has."""
         if self.limit:
             raise self.limit
-        stopped = self.searched.explored.stopped if self.searched else None
-        if stopped and stopped in LIMITS:
+        stopped = self.final_search.explored.stopped if self.final_search else None
+        if stopped and stopped in CHECK_ENDING_LIMITS:
             raise LimitReached(stopped)
 
     # For methods
 
-    def capped(self, states: int) -> int:
+    def cap_states(self, states: int) -> int:
         """Return this budget, or `--max-states` if that is less."""
         return min(states, self.options.max_states or states)
 
@@ -341,28 +341,28 @@ class BoundedCheck(Group):
         """Return the scope of what an engine has found out about a protocol at fixed bounds."""
         return Scope.of(protocol, self.spec and self.spec.window())
 
-    def reached(self, trace: Trace, method: str) -> Reached:
+    def confirm_trace(self, trace: Trace, method: str) -> Reached:
         """Return a trace as evidence, once the evaluator has confirmed it."""
         return Reached(self.scope_of(trace.protocol), (trace.predicate,), confirmed(trace), method)
 
-    def ran(self, actions: Collection[str]) -> Ran:
+    def make_coverage_evidence(self, actions: Collection[str]) -> ActionsTaken:
         """Return the evidence that these actions can run."""
-        return Ran(self.scope, (), frozenset(actions))
+        return ActionsTaken(self.scope, (), frozenset(actions))
 
     @property
     def cache(self) -> Cache:
         return self.options.kept()
 
-    def key(self, module: str, *limits: object) -> str:
+    def make_cache_key(self, module: str, *limits: object) -> str:
         """Return the cache key for what a module finds out about this protocol within these limits."""
         parameters = (*limits, self.options.depth, self.options.symmetry)
         return key_of(code_hash(module), module, self.with_coverage_goals.content_hash, str(parameters))
 
-    def note(self, **changes: Any) -> None:
+    def update_notes(self, **changes: Any) -> None:
         """Set fields of `account`, the notes for the report."""
-        self.account = replace(self.account, **changes)
+        self.notes = replace(self.notes, **changes)
 
-    def shared(self, make: Callable[[BoundedCheck], _Shared]) -> _Shared:
+    def compute_once(self, make: Callable[[BoundedCheck], _Shared]) -> _Shared:
         """Return `make(self)`, computed once for this check. That lets a method resume an engine that another has
         paused.
         """
@@ -370,7 +370,7 @@ class BoundedCheck(Group):
             self._shared[make] = make(self)
         return cast("_Shared", self._shared[make])
 
-    def make_room(self, keep: object = None) -> None:
+    def release_paused_engines(self, keep: object = None) -> None:
         """Free the memory of paused engines, if the process uses over a quarter of its limit.
 
         They repeat their work if a later method needs them, so only the time depends on this."""
@@ -388,7 +388,7 @@ class BoundedCheck(Group):
         return report.certificate if report else None
 
     @cached_property
-    def prepared(self) -> Prepared:
+    def compiled_protocol(self) -> Prepared:
         """The protocol compiled to machine code, which the short searches and the sampling share."""
         return compiled(self.without_liveness, self.symmetry, self.options, self.clock)
 

@@ -19,28 +19,30 @@ class Checklist:
 
     def __init__(self, observer: object = None, *titles: str) -> None:
         self._observer = observer
-        self._past: list[str] = []
-        self._ahead = list(titles)
+        self._finished_lines: list[str] = []
+        self._remaining_titles = list(titles)
         self._show()
 
-    def next(self, has_passed: object) -> None:
+    def finish_stage(self, has_passed: object) -> None:
         """End the running stage, and begin the next."""
-        if self._ahead:
-            self._past.append(_ended(self._ahead.pop(0), has_passed))
+        if self._remaining_titles:
+            self._finished_lines.append(_format_finished_stage(self._remaining_titles.pop(0), has_passed))
         self._show()
 
     def _show(self) -> None:
-        if self._ahead:
-            running_title, *waiting_titles = self._ahead
-            lines = (*self._past, f"… {running_title}", *(f"· {title}" for title in waiting_titles))
+        if self._remaining_titles:
+            running_title, *waiting_titles = self._remaining_titles
+            lines = (*self._finished_lines, f"… {running_title}", *(f"· {title}" for title in waiting_titles))
             tell_plan(self._observer, "\n".join(lines))
 
 
-def announce_last(title: str, outcome: Outcome, observer: object) -> None:
+def show_final_stage(title: str, outcome: Outcome, observer: object) -> None:
     """Show the verdicts so far, and a last stage that is running."""
-    finished_lines = (_ended(invariant.name, invariant.verdict is Verdict.HOLDS) for invariant in outcome.invariants)
+    finished_lines = (
+        _format_finished_stage(invariant.name, invariant.verdict is Verdict.HOLDS) for invariant in outcome.invariants
+    )
     tell_plan(observer, "\n".join((*finished_lines, f"… {title}")))
 
 
-def _ended(title: str, has_passed: object) -> str:
+def _format_finished_stage(title: str, has_passed: object) -> str:
     return f"{'✓' if has_passed else '✗'} {title}"

@@ -12,14 +12,14 @@ from dataclasses import dataclass, field, replace
 from tidegauge.checker._base.limits import reason_of
 from tidegauge.checker._base.observer import Clock
 from tidegauge.checker._base.verdict import InconclusiveReason, ReasonKind
-from tidegauge.checker._core.restrictions.design import Findings, findings_of
+from tidegauge.checker._core.restrictions.design import Findings, collect_findings
 from tidegauge.checker._core.restrictions.difference import Difference
 from tidegauge.checker._core.results.exercise import with_thresholds
 from tidegauge.checker._core.results.outcome import Exercise, InvariantOutcome, Outcome
 from tidegauge.checker._decide.command import Command
 from tidegauge.checker._decide.groups.group import Group
-from tidegauge.checker._decide.groups.recovery import RecoveryCheck
-from tidegauge.checker._decide.known import known
+from tidegauge.checker._decide.groups.recovery_check import RecoveryCheck
+from tidegauge.checker._decide.partial_results import current_results
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.caveats import Caveat
@@ -36,15 +36,15 @@ class Conclusion(Group):
     command: Command
     recovery: RecoveryCheck | None = field(default=None, init=False)
     #: The outcome of every property but `Recoverability`. None until their plans have ended.
-    first: Outcome | None = field(default=None, init=False)
+    main_outcome: Outcome | None = field(default=None, init=False)
     #: Whether the check aimed at a proof for all sizes, however far it got.
-    is_sizeless: bool = field(default=False, init=False)
+    tried_all_sizes: bool = field(default=False, init=False)
     #: The verdict on `Recoverability`, if there is one.
-    on_recovery: InvariantOutcome | None = field(default=None, init=False)
+    recovery_verdict: InvariantOutcome | None = field(default=None, init=False)
     #: By property, a comparison such as `offset > 5` that the bounds of the recovery verdict are too small to trigger.
-    thresholds: dict[str, Exercise] = field(default_factory=dict, init=False)
-    fault: ModelFault | None = field(default=None, init=False)
-    reasons: list[InconclusiveReason] = field(default_factory=list, init=False)
+    unreached_thresholds: dict[str, Exercise] = field(default_factory=dict, init=False)
+    model_error: ModelFault | None = field(default=None, init=False)
+    inconclusive_reasons: list[InconclusiveReason] = field(default_factory=list, init=False)
     notes: list[Caveat | Difference] = field(default_factory=list, init=False)
     #: The spec's own caveats, and how the user's code differs from the shipped rules that it replaces.
     findings: Findings | None = field(default=None, init=False)
@@ -53,26 +53,28 @@ class Conclusion(Group):
     def is_refuted(self) -> bool:
         return False  # so that the search for warnings runs after a counterexample too
 
-    def so_far(self) -> tuple[InvariantOutcome, ...]:
+    def get_interim_verdicts(self) -> tuple[InvariantOutcome, ...]:
         """Return the verdicts to announce, once `Recoverability` has one. If it is not selected, the report follows
         soon.
         """
-        if self.on_recovery is None:
+        if self.recovery_verdict is None:
             return ()
-        return self.outcome().invariants
+        return self.build_outcome().invariants
 
-    def outcome(self) -> Outcome:
+    def build_outcome(self) -> Outcome:
         """Build the outcome of what is known now. After a limit it is never `holds`, so that no gate reuses it as a
         pass.
         """
-        main_outcome = self.first or known().outcome(self.spec, reason_of(self.limit or KeyboardInterrupt()))
+        main_outcome = self.main_outcome or current_results().build_outcome(
+            self.spec, reason_of(self.limit or KeyboardInterrupt())
+        )
         outcome = replace(
-            self._with_recovery(main_outcome),
-            fault=self.fault or main_outcome.fault,
-            reservations=(*main_outcome.reservations, *self.reasons),
+            self._add_recovery_verdict(main_outcome),
+            fault=self.model_error or main_outcome.fault,
+            reservations=(*main_outcome.reservations, *self.inconclusive_reasons),
             _noted=(*main_outcome._noted, *self.notes),
             _found=self.findings,
-            _is_sizeless=self.is_sizeless,
+            _is_sizeless=self.tried_all_sizes,
         )
         if self.limit is None:
             return outcome
@@ -80,14 +82,14 @@ class Conclusion(Group):
         if all(reason.stopped is not stop_reason for reason in outcome.reasons):
             message = f"The check did not finish: {stop_reason.text}."
             outcome = outcome.with_reason(InconclusiveReason(ReasonKind.REQUEST, message, stop_reason))
-        return replace(outcome, _found=self.findings or findings_of(outcome._spec or self.spec, stop_reason))
+        return replace(outcome, _found=self.findings or collect_findings(outcome._spec or self.spec, stop_reason))
 
-    def _with_recovery(self, main_outcome: Outcome) -> Outcome:
+    def _add_recovery_verdict(self, main_outcome: Outcome) -> Outcome:
         """Add the verdict on `Recoverability` to the outcome of the other properties.
 
         If it has the only counterexample and the checker has chosen the bounds, the report shows that trace's bounds.
         """
-        recovery_verdict = self.on_recovery
+        recovery_verdict = self.recovery_verdict
         if recovery_verdict is None:
             return main_outcome
         shown_spec = main_outcome._spec  # the spec as the report shows it, if the checker has chosen its bounds
@@ -102,4 +104,4 @@ class Conclusion(Group):
             phases=self.clock.seconds,
             _spec=shown_spec,
         )
-        return with_thresholds(merged_outcome, self.thresholds)
+        return with_thresholds(merged_outcome, self.unreached_thresholds)

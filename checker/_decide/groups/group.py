@@ -19,9 +19,9 @@ from tidegauge.checker._core.evidence.verdict import Evidence
 from tidegauge.checker._core.results.outcome import InvariantOutcome
 from tidegauge.checker._decide.command import Command
 from tidegauge.checker._decide.groups.checklist import Checklist
-from tidegauge.checker._decide.groups.log import logged
+from tidegauge.checker._decide.groups.log import log_row
 from tidegauge.checker._decide.groups.rows import Block, EndOfStage, Plan, Row
-from tidegauge.checker._decide.known import known
+from tidegauge.checker._decide.partial_results import current_results
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import Spec
 
@@ -30,7 +30,7 @@ class RefutedElsewhere(Evidence):
     """A signal that another group has a counterexample, so that this group's properties may stay undecided."""
 
 
-class LaterGroup(Protocol):
+class RecoveryGroup(Protocol):
     """The part of `RecoveryCheck` that the plan of the invariants uses. That class documents the members."""
 
     spec: Spec
@@ -40,9 +40,9 @@ class LaterGroup(Protocol):
     @property
     def proof(self) -> InvariantOutcome | None: ...
 
-    def settled(self, plan: Plan) -> InvariantOutcome: ...
+    def decide_once(self, plan: Plan) -> InvariantOutcome: ...
 
-    def early(self, plan: Plan) -> Iterator[Evidence]: ...
+    def run_early(self, plan: Plan) -> Iterator[Evidence]: ...
 
     def announce(self) -> None: ...
 
@@ -52,7 +52,7 @@ class Group:
     """Properties that are decided at the same bounds and by the same plan, with the evidence about them."""
 
     #: The check of `Recoverability`, in which this group's plan may look for a stuck state early.
-    recovery: LaterGroup | None = field(default=None, kw_only=True)
+    recovery: RecoveryGroup | None = field(default=None, kw_only=True)
     #: Whether to show its verdicts to the user. False for a side check, such as one with other replicas.
     is_announced: bool = field(default=False, kw_only=True)
     evidence: list[Evidence] = field(default_factory=list, init=False)
@@ -60,7 +60,7 @@ class Group:
     limit: KeyboardInterrupt | None = field(default=None, init=False)
     stages: Checklist = field(default_factory=Checklist, init=False)
     #: The rows that have been started.
-    started: list[Row] = field(default_factory=list, init=False)
+    started_rows: list[Row] = field(default_factory=list, init=False)
 
     @property
     def bounds(self) -> dict[str, int]:
@@ -82,19 +82,19 @@ class Group:
         return any(isinstance(evidence, RefutedElsewhere) for evidence in self.evidence)
 
     def has_run(self, method: object) -> bool:
-        return any(row.method is method for row in self.started)
+        return any(row.method is method for row in self.started_rows)
 
-    def add(self, found: Evidence) -> None:
-        self.evidence.append(found)
+    def add_evidence(self, evidence: Evidence) -> None:
+        self.evidence.append(evidence)
 
-    def so_far(self) -> Sequence[InvariantOutcome]:
+    def get_interim_verdicts(self) -> Sequence[InvariantOutcome]:
         """Return the verdicts that may be announced now."""
         raise NotImplementedError
 
     def announce(self) -> None:
         """Tell a waiting user the verdicts that are new."""
-        if self.is_announced and (announcer := known().announcer):
-            announcer.tell(self.so_far())
+        if self.is_announced and (announcer := current_results().announcer):
+            announcer.report_new_verdicts(self.get_interim_verdicts())
 
     def run_plan(self, plan: Plan, to_the_end: bool = False) -> Self:
         """Run the rows in turn until the result is settled. With `to_the_end`, run the remaining rows even then.
@@ -102,30 +102,30 @@ class Group:
         Ctrl-C or a resource limit (`LimitReached`, a kind of `KeyboardInterrupt`) is not raised. It ends the plan and
         is saved in `limit`, so that the caller can still use the evidence.
         """
-        rows = self._due(plan)
+        rows = self._select_rows(plan)
         try:
             while not self.limit and (to_the_end or not (self.is_refuted_elsewhere or self.is_over)):
                 if (row := next(rows, None)) is None:
                     break
-                if known().is_interrupted:
+                if current_results().is_interrupted:
                     raise KeyboardInterrupt
-                for evidence in self._run(row):
-                    self.add(evidence)
+                for evidence in self._run_row(row):
+                    self.add_evidence(evidence)
                     self.announce()  # before the method goes on, perhaps to shorten a trace
                 self.announce()
         except KeyboardInterrupt as interruption:
             self.limit = interruption
-            known().is_interrupted |= reason_of(interruption) is Stopped.INTERRUPTED
+            current_results().is_interrupted |= reason_of(interruption) is Stopped.INTERRUPTED
         return self
 
-    def evidence_of(self, plan: Plan) -> Iterator[Evidence]:
+    def run_nested_plan(self, plan: Plan) -> Iterator[Evidence]:
         """Run a nested plan from within one of this group's methods, and yield its evidence for the outer plan to
         add.
         """
-        for row in self._due(plan):
-            yield from self._run(row)
+        for row in self._select_rows(plan):
+            yield from self._run_row(row)
 
-    def meanwhile(self, plan: Plan) -> Iterator[Evidence]:
+    def run_within_other_plan(self, plan: Plan) -> Iterator[Evidence]:
         """Run a plan on this group, as one method in the plan of another group.
 
         A limit or a counterexample here ends the other plan too."""
@@ -134,21 +134,21 @@ class Group:
         if self.is_refuted:
             yield RefutedElsewhere(Scope(None, (), None), ())  # a mere signal, about no protocol and no goal
 
-    def _due(self, plan: Plan) -> Iterator[Row]:
+    def _select_rows(self, plan: Plan) -> Iterator[Row]:
         """Yield the rows whose conditions hold. A row is tested only after the rows above it have run."""
         for entry in plan:
             if isinstance(entry, EndOfStage):
-                self.stages.next(entry.has_passed(self))
+                self.stages.finish_stage(entry.has_passed(self))
             elif not all(condition(self) for condition in entry.when):
                 continue
             elif isinstance(entry, Block):
-                yield from self._due(entry.plan)
+                yield from self._select_rows(entry.plan)
             else:
                 yield entry
 
-    def _run(self, row: Row) -> Iterator[Evidence]:
+    def _run_row(self, row: Row) -> Iterator[Evidence]:
         """Run one row, log it, and yield its evidence."""
-        self.started.append(row)
+        self.started_rows.append(row)
         budget = row.budget(self) if row.budget else None
         arguments: list[object] = []
         if row.budget:
@@ -156,20 +156,20 @@ class Group:
         if row.plan:
             arguments.append(row.plan)
         row_evidence: list[Evidence] = []
-        with logged(row.name, self.bounds, budget, row_evidence):
-            for evidence in self._calls(row, arguments):
+        with log_row(row.name, self.bounds, budget, row_evidence):
+            for evidence in self._call_method(row, arguments):
                 row_evidence.append(evidence)
                 yield evidence
 
-    def _calls(self, row: Row, arguments: list[object]) -> Iterator[Evidence]:
+    def _call_method(self, row: Row, arguments: list[object]) -> Iterator[Evidence]:
         """Call the row's method once, or once for each spec of `row.for_specs` until the result is settled.
 
         A method that has no evidence to give returns None.
         """
-        if row.at is None:
+        if row.for_specs is None:
             yield from row.method(self, *arguments) or ()
             return
-        for spec in row.at(self):
+        for spec in row.for_specs(self):
             yield from row.method(self, spec, *arguments) or ()
             if self.is_over:
                 return

@@ -22,12 +22,12 @@ class LivenessCheck(Group):
     """The check of some temporal properties. Its result is the `outcome` of its last search."""
 
     spec: Spec
-    names: Sequence[str]
+    property_names: Sequence[str]
     options: Options
     clock: Clock
     #: The largest constant in the actions, such as the 5 in `offset > 5`, which guides the choice of bounds. It is
     #: costly to find, so it is set only just before the searches run.
-    largest_number: int = field(default=0, init=False)
+    largest_constant: int = field(default=0, init=False)
     outcome: Outcome | None = field(default=None, init=False)
 
     @property

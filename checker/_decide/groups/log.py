@@ -18,36 +18,36 @@ from typing import Final
 from tidegauge.checker._core.evidence.verdict import Evidence
 from tidegauge.model._internal.switches import switched
 
-VARIABLE: Final = "TIDEGAUGE_DEBUG"
-_MOST_NAMES: Final = 3
-_PATH: Final = ContextVar[tuple[str, ...]]("rows", default=())
+DEBUG_VARIABLE: Final = "TIDEGAUGE_DEBUG"
+_MAX_NAMES_SHOWN: Final = 3
+_RUNNING_ROWS: Final = ContextVar[tuple[str, ...]]("rows", default=())
 
 
 @contextmanager
-def logged(name: str, bounds: Mapping[str, int], budget: int | None, evidence: Iterable[Evidence]) -> Iterator[None]:
+def log_row(name: str, bounds: Mapping[str, int], budget: int | None, evidence: Iterable[Evidence]) -> Iterator[None]:
     """Write one line when the row ends, even by an exception.
 
     `evidence` is read only then, so the caller may fill it meanwhile. The CPU time is that of this process, and
     includes nested rows. If the row runs a nested plan at other bounds, only the nested rows show those bounds.
     """
     start_time = time.process_time()
-    with switched(_PATH, (*_PATH.get(), name)) as row_names:
+    with switched(_RUNNING_ROWS, (*_RUNNING_ROWS.get(), name)) as row_names:
         try:
             yield
         finally:
-            if os.environ.get(VARIABLE):
+            if os.environ.get(DEBUG_VARIABLE):
                 fields = (
                     " > ".join(row_names),
                     " ".join(f"{bound}={value}" for bound, value in bounds.items()),
                     "" if budget is None else f"budget {budget:,}",
                     f"{time.process_time() - start_time:.2f} s",
-                    ", ".join(dict.fromkeys(map(_described, evidence))),
+                    ", ".join(dict.fromkeys(map(_describe_evidence, evidence))),
                 )
                 sys.stderr.write(f"tidegauge: method: {' | '.join(field or '-' for field in fields)}\n")
 
 
-def _described(evidence: Evidence) -> str:
+def _describe_evidence(evidence: Evidence) -> str:
     """Name the kind of evidence and its goals, such as `Reached Durability`."""
     names = [goal.name for goal in evidence.goals]
-    subject = f"{len(names)} claims" if len(names) > _MOST_NAMES else " ".join(names)
+    subject = f"{len(names)} claims" if len(names) > _MAX_NAMES_SHOWN else " ".join(names)
     return f"{type(evidence).__name__} {subject}".rstrip()

@@ -33,7 +33,7 @@ class Row:
     _: KW_ONLY
     when: Sequence[Condition] = ()
     #: Returns specs at other bounds. The method runs for each spec in turn, until there is a counterexample.
-    at: Callable[[Any], Iterable[Spec]] | None = None
+    for_specs: Callable[[Any], Iterable[Spec]] | None = None
     #: Returns a limit in states or units of work. It is never in seconds, so that no result depends on the computer.
     budget: Callable[[Any], int | None] | None = None
     #: A nested plan for the method to run, usually at other bounds or on another check.

@@ -19,29 +19,29 @@ from typing import TYPE_CHECKING, Final, NamedTuple
 from tidegauge.checker._base.cache import code_hash, key_of
 from tidegauge.checker._base.limits import LimitReached, want_time
 from tidegauge.checker._base.verdict import Stopped
-from tidegauge.checker._core.evidence.verdict import Evidence, Inductive
+from tidegauge.checker._core.evidence.verdict import Evidence, InductiveProof
 from tidegauge.checker._decide.groups.bounded import BoundedCheck
-from tidegauge.checker._decide.groups.other_bounds import TOO_LARGE, with_aids
-from tidegauge.checker._decide.methods.actions import ActionCoverage
-from tidegauge.checker._decide.methods.induction import Proof, failed_proof
+from tidegauge.checker._decide.groups.spec_variants import BOUNDS_ERRORS, add_auxiliaries
+from tidegauge.checker._decide.methods.action_coverage import ActionCoverage
+from tidegauge.checker._decide.methods.induction import InductionAttempt, latest_certificate
 from tidegauge.checker._decide.methods.learning import LemmaLearning
 from tidegauge.checker._decide.store import recall, remember
-from tidegauge.checker.spec._internal.guesses import NO_AIDS, Aids, as_source
+from tidegauge.checker.spec._internal.guesses import NO_AUXILIARIES, Auxiliaries, guesses_as_source
 from tidegauge.checker.spec.protocol_source import prints_aside, sized_for_proofs
 from tidegauge.model.language.protocol import Predicate
 
 if TYPE_CHECKING:
     from tidegauge.checker._core.prove.induction import InductionCertificate
 
-_HISTORY: Final = Aids(has_history=True)
+_HISTORY_ONLY: Final = Auxiliaries(has_history=True)
 
 
-class Guessed(NamedTuple):
+class GuessedLemmas(NamedTuple):
     """The Python source of the selected lemmas, which is empty after a failure, and what the selection cost."""
 
     source: str = ""
-    clauses: int = 0
-    work: int = 0
+    lemma_count: int = 0
+    queries_used: int = 0
     gave_up: bool = False
 
 
@@ -51,99 +51,107 @@ def reads_history(check: BoundedCheck) -> bool:
     return edits is not None and edits.reads_history()
 
 
-def written_with_history(check: BoundedCheck) -> Iterator[Evidence]:
+def prove_with_history(check: BoundedCheck) -> Iterator[Evidence]:
     """Try the handwritten lemmas, including those about the history variables, and guess nothing."""
-    return _proof(check, check.shared(_with_history), _HISTORY, 0)
+    return _prove_and_transfer(check, check.compute_once(_augment_with_history), _HISTORY_ONLY, 0)
 
 
-def guessing(check: BoundedCheck, max_queries: int) -> Iterator[Evidence]:
+def guess_lemmas(check: BoundedCheck, max_queries: int) -> Iterator[Evidence]:
     """Guess lemmas that do not read the history."""
-    return _guessing(check, check, NO_AIDS, max_queries)
+    return _guess_and_prove(check, check, NO_AUXILIARIES, max_queries)
 
 
-def guessing_with_history(check: BoundedCheck, max_queries: int) -> Iterator[Evidence]:
+def guess_with_history(check: BoundedCheck, max_queries: int) -> Iterator[Evidence]:
     """Add the history, and guess which facts about it the new messages and variables state."""
-    with suppress(*TOO_LARGE):
-        yield from written_with_history(check)
-        if check.provable:
-            yield from _guessing(check, check.shared(_with_history), _HISTORY, max_queries)
+    with suppress(*BOUNDS_ERRORS):
+        yield from prove_with_history(check)
+        if check.invariants_to_prove:
+            yield from _guess_and_prove(check, check.compute_once(_augment_with_history), _HISTORY_ONLY, max_queries)
 
 
-def earlier_aids(check: BoundedCheck) -> Iterator[Evidence]:
+def reuse_auxiliaries(check: BoundedCheck) -> Iterator[Evidence]:
     """Try the auxiliaries that have proved the same machine at other bounds."""
-    assert check.earlier is not None
-    auxiliaries = check.earlier.aids
-    return _proof(check, _aided(check, auxiliaries), auxiliaries, check.earlier.learned)
+    assert check.earlier_notes is not None
+    auxiliaries = check.earlier_notes.aids
+    return _prove_and_transfer(check, _augment(check, auxiliaries), auxiliaries, check.earlier_notes.learned)
 
 
-def as_written(check: BoundedCheck, certificate: InductionCertificate) -> tuple[BoundedCheck, InductionCertificate]:
+def with_all_user_lemmas(
+    check: BoundedCheck, certificate: InductionCertificate
+) -> tuple[BoundedCheck, InductionCertificate]:
     """Return the check that has all the user's lemmas, and its certificate. They serve to explain a failure.
 
     They are the given check and certificate, unless one of the user's lemmas needs the history variables.
     """
     if not reads_history(check):
         return check, certificate
-    augmented = check.shared(_with_history)
-    history_proof = failed_proof(augmented)
+    augmented = check.compute_once(_augment_with_history)
+    history_proof = latest_certificate(augmented)
     return (augmented, history_proof) if history_proof else (check, certificate)
 
 
-def _with_history(check: BoundedCheck) -> BoundedCheck:
-    return _aided(check, _HISTORY)
+def _augment_with_history(check: BoundedCheck) -> BoundedCheck:
+    return _augment(check, _HISTORY_ONLY)
 
 
-def _aided(check: BoundedCheck, auxiliaries: Aids) -> BoundedCheck:
+def _augment(check: BoundedCheck, auxiliaries: Auxiliaries) -> BoundedCheck:
     """Build the same check with these auxiliaries. It serves only for proofs, so no search or trace contains them."""
     assert check.spec is not None
-    spec = with_aids(check.spec.window(), auxiliaries)
+    spec = add_auxiliaries(check.spec.window(), auxiliaries)
     with check.clock.phase("staging"), sized_for_proofs(), prints_aside():
         full_protocol = spec.full_protocol()
         protocol = replace(full_protocol, invariants=check.protocol.invariants, witnesses=(), progress=())
         _ = full_protocol.lemmas  # build the lemmas now, within this `with` block
     augmented = BoundedCheck(protocol, full_protocol, spec, check.options, check.clock, needs_proof=True)
-    augmented.shared(Proof).goals = check.provable or check.protocol.invariants
+    augmented.compute_once(InductionAttempt).goals = check.invariants_to_prove or check.protocol.invariants
     return augmented
 
 
-def _proof(check: BoundedCheck, augmented: BoundedCheck, auxiliaries: Aids, clauses: int) -> Iterator[Evidence]:
+def _prove_and_transfer(
+    check: BoundedCheck, augmented: BoundedCheck, auxiliaries: Auxiliaries, lemma_count: int
+) -> Iterator[Evidence]:
     """Run induction on `augmented`. If that proves all goals, yield the proof for the machine without auxiliaries."""
-    from tidegauge.checker._core.prove.induction import without_history
+    from tidegauge.checker._core.prove.induction import erase_history
 
-    goals = check.provable
-    augmented_proof = failed_proof(augmented)
+    goals = check.invariants_to_prove
+    augmented_proof = latest_certificate(augmented)
     if augmented_proof is None or any(goal.name not in augmented_proof.names for goal in goals):
         return
     with check.clock.phase("proving invariants"), prints_aside():
-        predicates = (*goals, *check.shared(ActionCoverage).goals, *check.whole.lemmas)
-        certificate = without_history(check.whole, augmented.whole, augmented_proof, predicates)
+        predicates = (*goals, *check.compute_once(ActionCoverage).dead_action_goals, *check.full_protocol.lemmas)
+        certificate = erase_history(check.full_protocol, augmented.full_protocol, augmented_proof, predicates)
     if certificate and all(goal.name in certificate.names for goal in goals):
-        check.shared(LemmaLearning).certificate = certificate
-        check.note(learned=clauses, guesses=auxiliaries.guesses, has_history=auxiliaries.has_history)
-        yield Inductive.of(certificate, check.whole, check.spec)
+        check.compute_once(LemmaLearning).certificate = certificate
+        check.update_notes(learned=lemma_count, guesses=auxiliaries.guesses, has_history=auxiliaries.has_history)
+        yield InductiveProof.of(certificate, check.full_protocol, check.spec)
 
 
-def _guessing(check: BoundedCheck, augmented: BoundedCheck, auxiliaries: Aids, max_queries: int) -> Iterator[Evidence]:
+def _guess_and_prove(
+    check: BoundedCheck, augmented: BoundedCheck, auxiliaries: Auxiliaries, max_queries: int
+) -> Iterator[Evidence]:
     """Guess lemmas for `augmented`, and try a proof with them. The guesses are cached, and so is a failure."""
     cache = check.cache
-    goals = check.provable
-    key = key_of(code_hash(__name__), Proof(augmented, goals).key(augmented.whole))
-    guesses = recall(cache, key, Guessed)
+    goals = check.invariants_to_prove
+    key = key_of(code_hash(__name__), InductionAttempt(augmented, goals).cache_key(augmented.full_protocol))
+    guesses = recall(cache, key, GuessedLemmas)
     # Select anew if that was never tried, or only with a smaller budget.
-    if guesses is None or (guesses.gave_up and guesses.work <= max_queries):
-        guesses = _selected(augmented, goals, auxiliaries.has_history, max_queries)
+    if guesses is None or (guesses.gave_up and guesses.queries_used <= max_queries):
+        guesses = _select_guesses(augmented, goals, auxiliaries.has_history, max_queries)
         remember(cache, key, guesses)
     # Ignore cached lemmas that cost more than this budget, so that the result does not depend on the cache.
-    if guesses.source and guesses.work <= max_queries:
+    if guesses.source and guesses.queries_used <= max_queries:
         auxiliaries = auxiliaries._replace(guesses=guesses.source)
-        with suppress(*TOO_LARGE):
-            yield from _proof(check, _aided(check, auxiliaries), auxiliaries, guesses.clauses)
+        with suppress(*BOUNDS_ERRORS):
+            yield from _prove_and_transfer(check, _augment(check, auxiliaries), auxiliaries, guesses.lemma_count)
 
 
-def _selected(check: BoundedCheck, goals: Sequence[Predicate], has_history: bool, max_queries: int) -> Guessed:
+def _select_guesses(
+    check: BoundedCheck, goals: Sequence[Predicate], has_history: bool, max_queries: int
+) -> GuessedLemmas:
     """Select the guesses that the goals need, within the budget."""
     from tidegauge.checker._core.prove.circuit import TooWide
-    from tidegauge.checker._heuristics.learn.net import GaveUp
-    from tidegauge.checker._heuristics.learn.selection import selected_guesses
+    from tidegauge.checker._heuristics.learn.batch_circuit import GaveUp
+    from tidegauge.checker._heuristics.learn.selection import select_guesses
 
     queries_used = 0
 
@@ -157,17 +165,23 @@ def _selected(check: BoundedCheck, goals: Sequence[Predicate], has_history: bool
             raise GaveUp
 
     edits = check.edits
-    certificate = failed_proof(check)
+    certificate = latest_certificate(check)
     if edits is None or certificate is None:
-        return Guessed()
+        return GuessedLemmas()
     open_goals = [goal for goal in goals if goal.name not in certificate.names]
     # Unedited actions preserve the shipped lemmas, unless the user has redefined a term that those lemmas use.
-    edited_actions = edits.actions() if has_history and not check.whole._terms else None
+    edited_actions = edits.actions() if has_history and not check.full_protocol._terms else None
     with suppress(GaveUp, TooWide), check.clock.phase("guessing lemmas"), sized_for_proofs(), prints_aside():
-        selection = selected_guesses(
-            check.whole, edits.subjects(), open_goals, certificate, check.cache, charge_budget, edited_actions
+        selection = select_guesses(
+            check.full_protocol,
+            edits.lemma_templates(),
+            open_goals,
+            certificate,
+            check.cache,
+            charge_budget,
+            edited_actions,
         )
         _lemmas, guesses = selection or ([], [])
         if guesses:
-            return Guessed(as_source(guesses), len(guesses), queries_used)
-    return Guessed(work=queries_used, gave_up=queries_used > max_queries)
+            return GuessedLemmas(guesses_as_source(guesses), len(guesses), queries_used)
+    return GuessedLemmas(queries_used=queries_used, gave_up=queries_used > max_queries)

@@ -18,9 +18,9 @@ from itertools import islice
 from typing import TYPE_CHECKING
 
 from tidegauge.checker._base.cache import code_hash, key_of, version_of
-from tidegauge.checker._core.evidence.verdict import Inductive, Receipt
+from tidegauge.checker._core.evidence.verdict import CachedProof, InductiveProof
 from tidegauge.checker._decide.groups.bounded import BoundedCheck
-from tidegauge.checker._decide.methods.actions import ActionCoverage
+from tidegauge.checker._decide.methods.action_coverage import ActionCoverage
 from tidegauge.checker._decide.store import recall, remember
 from tidegauge.checker.spec.protocol_source import prints_aside
 from tidegauge.model.errors import ModelFault
@@ -32,7 +32,7 @@ if TYPE_CHECKING:
 
 
 @dataclass
-class Proof:
+class InductionAttempt:
     """An attempt to prove goals by induction. `check.shared(InductionAttempt)` is the check's latest attempt."""
 
     check: BoundedCheck
@@ -40,40 +40,42 @@ class Proof:
     #: What became of each candidate. None after a cache hit, since the cache only names the proved goals.
     certificate: InductionCertificate | None = None
 
-    def rounds(self, protocol: Protocol) -> Iterator[Inductive]:
+    def run_rounds(self, protocol: Protocol) -> Iterator[InductiveProof]:
         """Yield what each round proves. The protocol's other invariants may serve as lemmas. Raises `TooWide`."""
         from tidegauge.checker._core.prove.rounds import certificates
 
         for certificate in certificates(protocol, self.goals, self.check.options, self.check.clock):
             self.certificate = certificate
-            yield Inductive.of(certificate, protocol, self.check.spec)
+            yield InductiveProof.of(certificate, protocol, self.check.spec)
 
-    def at_once(self) -> Iterator[Inductive]:
+    def run_fail_fast(self) -> Iterator[InductiveProof]:
         """Prove all goals, or give up at the first step that breaks a goal or a lemma."""
         from tidegauge.checker._core.prove.circuit import TooWide
-        from tidegauge.checker._core.prove.rounds import Setback, certificates
+        from tidegauge.checker._core.prove.rounds import InductionFailed, certificates
 
         check = self.check
-        with suppress(Setback, TooWide):  # the prover raises at the first failure
-            *_, certificate = certificates(check.whole, self.goals, check.options, check.clock, is_hasty=True)
+        with suppress(InductionFailed, TooWide):  # the prover raises at the first failure
+            *_, certificate = certificates(check.full_protocol, self.goals, check.options, check.clock, is_hasty=True)
             if certificate.in_domains and not certificate.dropped:
                 self.certificate = certificate
-                yield Inductive.of(certificate, check.whole, check.spec)
+                yield InductiveProof.of(certificate, check.full_protocol, check.spec)
 
-    def stored_or(self, lazy_proofs: Iterator[Inductive], protocol: Protocol, label: str) -> Iterator[Inductive]:
+    def run_unless_cached(
+        self, lazy_proofs: Iterator[InductiveProof], protocol: Protocol, label: str
+    ) -> Iterator[InductiveProof]:
         """Run the proofs and cache the result, unless an earlier check has cached a result under this label."""
         from tidegauge.checker._core.prove.circuit import TooWide
 
-        key = key_of(self.key(protocol), label)
-        if receipt := recall(self.check.cache, key, Receipt):
-            yield receipt.proof(self.check.scope_of(protocol), self.goals)
+        key = key_of(self.cache_key(protocol), label)
+        if receipt := recall(self.check.cache, key, CachedProof):
+            yield receipt.to_evidence(self.check.scope_of(protocol), self.goals)
             return
         with suppress(TooWide):
             yield from lazy_proofs
         if self.certificate:
-            remember(self.check.cache, key, Receipt(self.certificate, self.goals))
+            remember(self.check.cache, key, CachedProof(self.certificate, self.goals))
 
-    def failed(self) -> InductionCertificate | None:
+    def ensure_certificate(self) -> InductionCertificate | None:
         """Return the attempt's certificate, and run the proof if there is none yet. None if induction does not
         apply.
         """
@@ -81,10 +83,10 @@ class Proof:
 
         if self.certificate is None and self.goals:
             with suppress(TooWide):
-                list(self.rounds(self.check.whole))
+                list(self.run_rounds(self.check.full_protocol))
         return self.certificate
 
-    def key(self, protocol: Protocol) -> str:
+    def cache_key(self, protocol: Protocol) -> str:
         """Return a cache key that covers the protocol, the goals, the lemmas and the prover."""
         with self.check.clock.phase("staging"), prints_aside():
             # A content hash omits the lemmas. So hash them in place of the reachability goals, which no proof reads.
@@ -95,69 +97,71 @@ class Proof:
         return key_of(code_hash(__name__), version_of("python-sat"), *question)
 
 
-def failed_proof(check: BoundedCheck) -> InductionCertificate | None:
+def latest_certificate(check: BoundedCheck) -> InductionCertificate | None:
     """Return the certificate of the check's latest attempt. Later methods build on what it has proved."""
-    return check.shared(Proof).failed()
+    return check.compute_once(InductionAttempt).ensure_certificate()
 
 
-def lost_lemmas(check: BoundedCheck, certificate: InductionCertificate) -> list[Predicate]:
+def find_dropped_lemmas(check: BoundedCheck, certificate: InductionCertificate) -> list[Predicate]:
     """Return the handwritten lemmas that the certificate does not prove."""
-    return [lemma for lemma in check.whole.lemmas if lemma.name not in certificate.names]
+    return [lemma for lemma in check.full_protocol.lemmas if lemma.name not in certificate.names]
 
 
-def induction(check: BoundedCheck, rounds: int | None = None) -> Iterator[Inductive]:
+def prove_by_induction(check: BoundedCheck, max_rounds: int | None = None) -> Iterator[InductiveProof]:
     """Try to prove the invariants, and that each action that no search has seen to run is never enabled."""
-    full_protocol = check.whole
-    goals = [*check.provable, *check.shared(ActionCoverage).goals]
-    if not _can_move(full_protocol):
+    full_protocol = check.full_protocol
+    goals = [*check.invariants_to_prove, *check.compute_once(ActionCoverage).dead_action_goals]
+    if not _can_leave_initial_state(full_protocol):
         return
     # For some invariants, the protocol names a few lemmas that usually suffice.
     if len(goals) == 1 and (usual_lemmas := full_protocol._shortcuts.get(goals[0].name)):
-        yield from _stored_or_proved(check, replace(full_protocol, lemma_sources=usual_lemmas), goals, rounds=1)
-        if not check.provable:
+        yield from _run_shared_attempt(check, replace(full_protocol, lemma_sources=usual_lemmas), goals, max_rounds=1)
+        if not check.invariants_to_prove:
             return
-    yield from _stored_or_proved(check, full_protocol, goals, rounds)
+    yield from _run_shared_attempt(check, full_protocol, goals, max_rounds)
 
 
-def expected_proof(check: BoundedCheck) -> Iterator[Inductive]:
+def prove_optimistically(check: BoundedCheck) -> Iterator[InductiveProof]:
     """Prove the invariants with all written lemmas, or give up at the first failure.
 
     The attempt is not shared, so later methods do not see that failure."""
-    attempt = Proof(check, check.provable)
-    if _can_move(check.whole):
-        yield from attempt.stored_or(attempt.at_once(), check.whole, "at once")
+    attempt = InductionAttempt(check, check.invariants_to_prove)
+    if _can_leave_initial_state(check.full_protocol):
+        yield from attempt.run_unless_cached(attempt.run_fail_fast(), check.full_protocol, "at once")
 
 
-def certified(check: BoundedCheck) -> Iterator[Inductive]:
+def prove_with_certificate(check: BoundedCheck) -> Iterator[InductiveProof]:
     """Prove the invariants without the cached result, to learn what becomes of each lemma. Raises `TooWide`."""
-    attempt = check.shared(Proof)
+    attempt = check.compute_once(InductionAttempt)
     attempt.goals = check.protocol.invariants
-    yield from attempt.rounds(check.whole)
+    yield from attempt.run_rounds(check.full_protocol)
 
 
-def hasty_proof(check: BoundedCheck) -> Iterator[Inductive]:
+def prove_fail_fast(check: BoundedCheck) -> Iterator[InductiveProof]:
     """Prove the invariants without the cached result, but give up at the first failure."""
-    attempt = check.shared(Proof)
+    attempt = check.compute_once(InductionAttempt)
     attempt.goals = check.protocol.invariants
-    yield from attempt.at_once()
+    yield from attempt.run_fail_fast()
 
 
-def idle_induction(check: BoundedCheck) -> Iterator[Inductive]:
+def prove_actions_dead(check: BoundedCheck) -> Iterator[InductiveProof]:
     """Try to prove that each action that no search has seen to run is never enabled."""
-    return _stored_or_proved(check, check.whole, check.shared(ActionCoverage).goals, rounds=None)
+    return _run_shared_attempt(
+        check, check.full_protocol, check.compute_once(ActionCoverage).dead_action_goals, max_rounds=None
+    )
 
 
-def _stored_or_proved(
-    check: BoundedCheck, protocol: Protocol, goals: Sequence[Predicate], rounds: int | None
-) -> Iterator[Inductive]:
+def _run_shared_attempt(
+    check: BoundedCheck, protocol: Protocol, goals: Sequence[Predicate], max_rounds: int | None
+) -> Iterator[InductiveProof]:
     """Replace the check's latest attempt with a new attempt at these goals, and run it."""
-    attempt = check.shared(Proof)
+    attempt = check.compute_once(InductionAttempt)
     attempt.goals = goals
     attempt.certificate = None
-    yield from attempt.stored_or(islice(attempt.rounds(protocol), rounds), protocol, str(rounds))
+    yield from attempt.run_unless_cached(islice(attempt.run_rounds(protocol), max_rounds), protocol, str(max_rounds))
 
 
-def _can_move(protocol: Protocol) -> bool:
+def _can_leave_initial_state(protocol: Protocol) -> bool:
     """Whether a step changes an initial state.
 
     Where nothing can happen, everything is inductive. Such a model is left to the search, which reports that."""

@@ -24,23 +24,23 @@ from tidegauge.checker._base.shapes import has_shape, read_object
 from tidegauge.checker._core.evidence.verdict import Evidence
 from tidegauge.checker._core.results.account import KNOWN, LISTED
 from tidegauge.checker._core.trace import Trace, compact
-from tidegauge.checker._core.trace.compact import in_order, run_of
+from tidegauge.checker._core.trace.compact import run_of, sort_step_arguments
 from tidegauge.checker._decide.groups.bounded import BoundedCheck
 from tidegauge.checker._decide.groups.rows import Plan
-from tidegauge.checker._decide.methods.replayer import Replayer, Run, recast, without_needless_steps
+from tidegauge.checker._decide.methods.replayer import Replayer, Run, adapt_to_replicas, drop_needless_steps
 from tidegauge.checker.options import QUICK
 from tidegauge.checker.spec.expectations import VIOLATED_BY
 from tidegauge.checker.spec.shipped import counterexamples_folder
 from tidegauge.checker.spec.toml_file import EXPECT
 from tidegauge.model.errors import SpecError, TraceError
-from tidegauge.model.language._symbolic.terms import CROWD
+from tidegauge.model.language._symbolic.terms import REPLICAS_BOUND
 from tidegauge.model.language.evaluate import Memo, enabled
 
 #: A listed run is adapted to another number of replicas in at most so many ways.
-_MOST_CASTS: Final = 20
+_MAX_ADAPTATIONS: Final = 20
 
 
-def listed_runs(check: BoundedCheck) -> Iterator[Evidence]:
+def replay_listed_runs(check: BoundedCheck) -> Iterator[Evidence]:
     """Replay the run that the spec lists for each property. Raises `SpecError` if one is no counterexample."""
     spec = check.spec
     assert spec is not None
@@ -52,134 +52,143 @@ def listed_runs(check: BoundedCheck) -> Iterator[Evidence]:
             message = f"the listed steps are no counterexample to {prop.name}: {str(error).rstrip('.')}"
             advice = "To search for another, run `tidegauge check --method quick`"
             raise SpecError(message, where=spec.place_of(prop.name), instead=advice) from error
-    check.note(replayed=LISTED)
-    yield from along(check, traces, QUICK)
+    check.update_notes(replayed=LISTED)
+    yield from evidence_from_traces(check, traces, QUICK)
 
 
-def along(check: BoundedCheck, traces: Sequence[Trace], method: str) -> Iterator[Evidence]:
+def evidence_from_traces(check: BoundedCheck, traces: Sequence[Trace], method: str) -> Iterator[Evidence]:
     """Yield these counterexamples, and the witnesses and actions that they pass through."""
-    witness_traces = Replayer(check.protocol).traces(map(run_of, traces), check.protocol.witnesses)
+    witness_traces = Replayer(check.protocol).find_traces(map(run_of, traces), check.protocol.witnesses)
     for goal_trace in (*traces, *witness_traces):
-        yield check.reached(goal_trace, method)
-    yield check.ran({step.action for trace in traces for step in trace.steps})
+        yield check.confirm_trace(goal_trace, method)
+    yield check.make_coverage_evidence({step.action for trace in traces for step in trace.steps})
 
 
-def known_runs(check: BoundedCheck) -> Iterator[Evidence]:
+def replay_known_runs(check: BoundedCheck) -> Iterator[Evidence]:
     """Look for a counterexample along the runs that the spec's files list, and along the shipped ones.
 
     The listed runs may be from other rules or bounds. So the last try adapts them, and skips disabled steps."""
-    goals = check.refutable
+    goals = check.invariants_to_refute
     listed_runs: list[Run] = []
     adapted_runs: list[Run] = []
     if spec := check.spec:
-        replicas = spec.all_bounds().get(CROWD, 0)
+        replicas = spec.all_bounds().get(REPLICAS_BOUND, 0)
         for expectation in spec.document.data.get(EXPECT, {}).values():
             if isinstance(expectation, dict) and VIOLATED_BY in expectation:
-                run = tuple(in_order(check.protocol, text) for text in expectation[VIOLATED_BY])
+                run = tuple(sort_step_arguments(check.protocol, text) for text in expectation[VIOLATED_BY])
                 listed_runs.append(run)
-                adapted_runs += islice(recast(run, replicas), _MOST_CASTS)
+                adapted_runs += islice(adapt_to_replicas(run, replicas), _MAX_ADAPTATIONS)
     with check.clock.phase("replaying"):
         replayer = Replayer(check.protocol)
         traces = chain(
-            replayer.traces(listed_runs, goals),
-            replayer.traces(stored_runs(), goals),
-            replayer.traces(listed_runs + adapted_runs, goals, skips=True),
+            replayer.find_traces(listed_runs, goals),
+            replayer.find_traces(load_shipped_runs(), goals),
+            replayer.find_traces(listed_runs + adapted_runs, goals, skip_disabled=True),
         )
         trace = next(traces, None)
     if trace:
-        yield from _shortened(check, trace)
+        yield from _emit_and_shorten(check, trace)
 
 
-def _shortened(check: BoundedCheck, trace: Trace) -> Iterator[Evidence]:
+def _emit_and_shorten(check: BoundedCheck, trace: Trace) -> Iterator[Evidence]:
     """Yield a replayed counterexample as it is, and then without its needless steps, each if `--depth` allows."""
     if trace.steps and check.options.depth is None:
-        yield check.reached(trace, QUICK)  # in case Ctrl-C ends the shortening
-    trace = without_needless_steps(trace)
+        yield check.confirm_trace(trace, QUICK)  # in case Ctrl-C ends the shortening
+    trace = drop_needless_steps(trace)
     if trace.steps and check.is_within_depth(trace):
-        check.note(replayed=KNOWN)
-        yield check.reached(trace, QUICK)
+        check.update_notes(replayed=KNOWN)
+        yield check.confirm_trace(trace, QUICK)
 
 
-def mined_losses(check: BoundedCheck, plan: Plan) -> Iterator[Evidence]:
+def replay_mutant_violations(check: BoundedCheck, plan: Plan) -> Iterator[Evidence]:
     """Replay the runs in which mutants of a machine violate an invariant.
 
     The plan is a breadth-first search. If that violates the same invariant, its trace is reported."""
     with check.clock.phase("replaying"):
-        trace = next(Replayer(check.protocol).traces(mined(check, "losses"), check.refutable, skips=True), None)
+        trace = next(
+            Replayer(check.protocol).find_traces(
+                load_mutant_runs(check, "losses"), check.invariants_to_refute, skip_disabled=True
+            ),
+            None,
+        )
     if trace:
-        yield from _shortened(check, trace)
-        yield from check.evidence_of(plan)
+        yield from _emit_and_shorten(check, trace)
+        yield from check.run_nested_plan(plan)
         if check.verdict(trace.predicate).method != QUICK:
-            check.note(replayed="")
+            check.update_notes(replayed="")
 
 
-def mined(check: BoundedCheck, kind: str) -> list[Run]:
+def load_mutant_runs(check: BoundedCheck, kind: str) -> list[Run]:
     """Read a machine's mutant runs, the shortest first. `kind` is "losses" for violations, or "stalls" for stuck
     states.
 
     A spec that expects a violation gets no runs, since they might end its check at a different violation.
     """
-    if check.spec and check.spec._is_hopeful and check.edits:
-        runs_by_kind = read_object(check.edits.mined)
+    if check.spec and check.spec._expects_all_to_hold and check.edits:
+        runs_by_kind = read_object(check.edits.mutant_runs_file)
         if has_shape(runs_by_kind, dict[str, list[list[str]]]):  # a damaged file costs only time
             return [tuple(run) for run in runs_by_kind.get(kind, ())]
     return []
 
 
-def with_stragglers(check: BoundedCheck) -> Iterator[Evidence]:
+def replay_lagging_followers(check: BoundedCheck) -> Iterator[Evidence]:
     """Replay a machine's runs in which any number of followers lag. In a large cluster, sampling seldom finds those."""
     if check.spec and check.edits:
-        replicas = check.spec.all_bounds()[CROWD]
-        runs = [adapted_run for run in check.edits.lagging for adapted_run in recast(run, replicas)]
+        replicas = check.spec.all_bounds()[REPLICAS_BOUND]
+        runs = [
+            adapted_run for run in check.edits.lagging_replica_runs for adapted_run in adapt_to_replicas(run, replicas)
+        ]
         with check.clock.phase("replaying"):
-            trace = next(Replayer(check.protocol).traces(runs, check.refutable, skips=True), None)
+            trace = next(
+                Replayer(check.protocol).find_traces(runs, check.invariants_to_refute, skip_disabled=True), None
+            )
         if trace:
-            yield check.reached(without_needless_steps(trace), QUICK)
+            yield check.confirm_trace(drop_needless_steps(trace), QUICK)
 
 
-def reach_witnesses(check: BoundedCheck) -> bool:
+def reach_all_witnesses(check: BoundedCheck) -> bool:
     """Whether the shipped runs reach every witness."""
     with check.clock.phase("replaying"):
         protocol = check.with_coverage_goals
-        traces = list(Replayer(protocol).traces(stored_runs(), protocol.witnesses))
+        traces = list(Replayer(protocol).find_traces(load_shipped_runs(), protocol.witnesses))
         return len(traces) == len(protocol.witnesses)
 
 
-def stored_witnesses(check: BoundedCheck) -> list[Evidence]:
+def find_witness_traces(check: BoundedCheck) -> list[Evidence]:
     """Look for the unreached witnesses along the shipped runs.
 
     Those runs pass through acknowledgements, failovers and conflicting logs before they go wrong. So even a safe
     protocol usually reaches its witnesses along them.
     """
     with check.clock.phase("replaying"):
-        goals = check.unreached
+        goals = check.unreached_witnesses
         if not goals:
             return []
-        traces = Replayer(check.with_coverage_goals).traces(stored_runs(), goals)
-        return [check.reached(trace, QUICK) for trace in traces]
+        traces = Replayer(check.with_coverage_goals).find_traces(load_shipped_runs(), goals)
+        return [check.confirm_trace(trace, QUICK) for trace in traces]
 
 
-def replayed_witnesses(check: BoundedCheck) -> list[Evidence]:
+def replay_for_witnesses(check: BoundedCheck) -> list[Evidence]:
     """Return the result of `find_witness_traces`. It is computed only once, although a plan's condition needs it
     too.
     """
-    return check.shared(stored_witnesses)
+    return check.compute_once(find_witness_traces)
 
 
-def stored_actions(check: BoundedCheck) -> Evidence:
+def cover_by_shipped_runs(check: BoundedCheck) -> Evidence:
     """Find the actions that are enabled along the shipped runs, and so need no search."""
     with check.clock.phase("replaying"):
-        points = [*chain.from_iterable(map(Replayer(check.protocol).follow, stored_runs()))]
-        covered = check.taken.union(point.steps[-1].action for point in points if point.steps)
+        points = [*chain.from_iterable(map(Replayer(check.protocol).follow_run, load_shipped_runs()))]
+        covered = check.covered_actions.union(point.steps[-1].action for point in points if point.steps)
         for state in {point.state for point in points}:  # an action also counts if it is enabled but not taken
             memo: Memo = {}
             uncovered_steps = [step for step in check.protocol.steps if step.action not in covered]
             covered |= {step.action for step in uncovered_steps if enabled(step, state, memo)}
-    return check.ran(covered)
+    return check.make_coverage_evidence(covered)
 
 
 @cache
-def stored_runs() -> tuple[Run, ...]:
+def load_shipped_runs() -> tuple[Run, ...]:
     """Read the distinct runs of the shipped counterexamples."""
     documents = (json.loads(path.read_bytes()) for path in sorted(counterexamples_folder().glob("*.json")))
     runs = (tuple(map(str, document.get("steps", ()))) for document in documents)

@@ -26,24 +26,24 @@ from tidegauge.model._sources import source_text
 from tidegauge.model.errors import ModelFault, TraceError
 
 
-class LastRun(NamedTuple):
+class SavedCounterexample(NamedTuple):
     """A run that has violated an invariant, or that has ended in a state from which there is no recovery."""
 
-    name: str
-    is_stall: bool
+    property_name: str
+    ends_stuck: bool
     #: The number of its initial state under "start", and the texts of its steps under "steps".
     run: dict[str, object]
     #: The bounds of the run. Empty if they were the spec's own.
     bounds: dict[str, int]
     #: The texts of the spec's files at that time, which show whether one has been edited since.
-    texts: list[str]
+    file_contents: list[str]
 
 
-def _key(spec: Spec) -> str:
+def _project_key(spec: Spec) -> str:
     return key_of(source_hash(), *(str(path.resolve()) for path in spec.files))
 
 
-def keep_counterexample(spec: Spec, options: Options, outcome: Outcome) -> None:
+def save_counterexample(spec: Spec, options: Options, outcome: Outcome) -> None:
     """Save the outcome's first counterexample.
 
     If that was itself replayed from the cache, the entry stays as it is, so that a second check gives the same report.
@@ -54,30 +54,32 @@ def keep_counterexample(spec: Spec, options: Options, outcome: Outcome) -> None:
         trace = verdict.trace
         if trace and verdict.name in spec.invariants:
             run = {"start": trace.protocol.initial.index(trace.states[0]), "steps": list(run_of(trace))}
-            saved = LastRun(verdict.name, verdict._is_stall, run, dict(trace.bounds), [*map(source_text, spec.files)])
-            remember(options.kept(), _key(spec), saved)
+            saved = SavedCounterexample(
+                verdict.name, verdict._is_stall, run, dict(trace.bounds), [*map(source_text, spec.files)]
+            )
+            remember(options.kept(), _project_key(spec), saved)
             return
 
 
-def last_run(spec: Spec, options: Options, command: Command) -> LastRun | None:
+def load_last_counterexample(spec: Spec, options: Options, command: Command) -> SavedCounterexample | None:
     """Return the stored counterexample, if a file has been edited since.
 
     It is of no use if the spec expects a violation, or if `--depth` asks for a short trace."""
-    if not (command.replays_last and spec._is_hopeful and options.depth is None):
+    if not (command.replays_last and spec._expects_all_to_hold and options.depth is None):
         return None
-    saved = recall(options.kept(), _key(spec), LastRun)
-    return saved if saved and saved.texts != [*map(source_text, spec.files)] else None
+    saved = recall(options.kept(), _project_key(spec), SavedCounterexample)
+    return saved if saved and saved.file_contents != [*map(source_text, spec.files)] else None
 
 
-def last_counterexample(check: BoundedCheck) -> Iterator[Evidence]:
+def replay_last_counterexample(check: BoundedCheck) -> Iterator[Evidence]:
     """Replay the stored counterexample at this check's bounds. It need not be a shortest one."""
     if check.spec is None:
         return
-    saved = last_run(check.spec, check.options, check.command)
-    if saved is None or saved.name not in check.spec.invariants:
+    saved = load_last_counterexample(check.spec, check.options, check.command)
+    if saved is None or saved.property_name not in check.spec.invariants:
         return
     for goal in check.protocol.properties:
-        if goal.name == saved.name:
+        if goal.name == saved.property_name:
             with suppress(TraceError, ModelFault), check.clock.phase("replaying"):
-                yield check.reached(compact.replayed(saved.run, check.protocol, goal), QUICK)
-                check.note(replayed=LAST)
+                yield check.confirm_trace(compact.replayed(saved.run, check.protocol, goal), QUICK)
+                check.update_notes(replayed=LAST)

@@ -19,7 +19,7 @@ from typing import Final, NamedTuple, TypeAlias
 from tidegauge.checker._core.search import confirmed
 from tidegauge.checker._core.trace import Trace, replay
 from tidegauge.checker._core.trace.compact import run_of
-from tidegauge.checker._core.trace.stuck import Runs
+from tidegauge.checker._core.trace.stuck import FaultFreeRuns
 from tidegauge.checker._heuristics.simulate.walks import without_idle
 from tidegauge.model.errors import ModelFault
 from tidegauge.model.language._internal.recovery import recovery_of
@@ -29,13 +29,13 @@ from tidegauge.model.language.protocol import Predicate, Protocol, State, Step
 Run: TypeAlias = tuple[str, ...]
 
 #: `Replayer.carry_over` tries a run after each of at most so many prefixes.
-MOST_PREFIXES: Final = 300
+MAX_PREFIXES: Final = 300
 #: `StuckRunFinder` gives up on a state from which fault-free steps reach more states than this.
-_MOST_PROBED: Final = 300
+_MAX_PROBED_STATES: Final = 300
 #: The runs in `assess/losses.txt` put this before a step that `adapt_to_replicas` must repeat once for each replica.
-_REPEATED: Final = "*"
+_REPEAT_MARKER: Final = "*"
 #: A replica's name in the text of a step: one capital after `=` or `{`, as in `write(leader=A)`.
-_REPLICA: Final = re.compile(r"(?<=[={])([A-Z])\b")
+_REPLICA_NAME: Final = re.compile(r"(?<=[={])([A-Z])\b")
 
 
 class Point(NamedTuple):
@@ -51,10 +51,12 @@ class Replayer:
 
     def __init__(self, protocol: Protocol) -> None:
         self.protocol = protocol
-        self._steps = {step_text(protocol, step): step for step in protocol.steps}
-        self._moves: dict[tuple[State, str], State | None] = {}
+        self._steps_by_name = {step_text(protocol, step): step for step in protocol.steps}
+        self._successor_cache: dict[tuple[State, str], State | None] = {}
 
-    def follow(self, run: Iterable[str], start_point: Point | None = None, *, skips: bool = False) -> Iterator[Point]:
+    def follow_run(
+        self, run: Iterable[str], start_point: Point | None = None, *, skip_disabled: bool = False
+    ) -> Iterator[Point]:
         """Yield each point of the run. A step that cannot be taken ends the run, or with `skip_disabled` is left
         out.
         """
@@ -62,29 +64,33 @@ class Replayer:
         point = start_point or Point(initial, (), initial)
         yield point
         for step_name in run:
-            if (successor := self._after(point.state, step_name)) is not None:
-                point = Point(point.start, (*point.steps, self._steps[step_name]), successor)
+            if (successor := self._try_step(point.state, step_name)) is not None:
+                point = Point(point.start, (*point.steps, self._steps_by_name[step_name]), successor)
                 yield point
-            elif not skips:
+            elif not skip_disabled:
                 return
 
-    def _after(self, state: State, text: str) -> State | None:
+    def _try_step(self, state: State, step_name: str) -> State | None:
         """Return the next state. None if the step is unknown, is disabled or meets a model error."""
-        move = state, text
-        step = self._steps.get(text)
-        if step and move not in self._moves:
+        move = state, step_name
+        step = self._steps_by_name.get(step_name)
+        if step and move not in self._successor_cache:
             memo: Memo = {}
             with suppress(ModelFault):
-                self._moves[move] = apply(self.protocol, step, state, memo) if enabled(step, state, memo) else None
-        return self._moves.get(move)
+                self._successor_cache[move] = (
+                    apply(self.protocol, step, state, memo) if enabled(step, state, memo) else None
+                )
+        return self._successor_cache.get(move)
 
-    def traces(self, runs: Iterable[Run], goals: Sequence[Predicate], *, skips: bool = False) -> Iterator[Trace]:
+    def find_traces(
+        self, runs: Iterable[Run], goals: Sequence[Predicate], *, skip_disabled: bool = False
+    ) -> Iterator[Trace]:
         """Yield the shortest trace along the runs to each goal that they meet, the shortest first."""
         # Take the first point of every run, then the second of each, and so on. A run that has ended gives None.
-        levels = zip_longest(*(self.follow(run, skips=skips) for run in runs))
-        return self.met(filter(None, chain.from_iterable(levels)), goals)
+        levels = zip_longest(*(self.follow_run(run, skip_disabled=skip_disabled) for run in runs))
+        return self.traces_to_goals(filter(None, chain.from_iterable(levels)), goals)
 
-    def met(self, points: Iterable[Point], goals: Sequence[Predicate]) -> Iterator[Trace]:
+    def traces_to_goals(self, points: Iterable[Point], goals: Sequence[Predicate]) -> Iterator[Trace]:
         """Yield, for each goal, the trace to the first point that violates it, or reaches it if it is a witness."""
         open_goals = {goal.name: goal for goal in goals}
         witnesses = self.protocol.witness_names
@@ -109,17 +115,17 @@ class Replayer:
         """
         run = run_of(trace)
         common_steps = {step_text(trace.protocol, step) for step in trace.protocol.steps}
-        if not all(step_name in self._steps for step_name in run):
+        if not all(step_name in self._steps_by_name for step_name in run):
             return None
         # The steps that the smaller bounds lack, such as those of the third broker.
-        extra_steps = {step.number for step_name, step in self._steps.items() if step_name not in common_steps}
-        prefixes = islice(self._prefixes(extra_steps), MOST_PREFIXES)
-        attempts = (list(self.follow(run, prefix)) for prefix in prefixes)
+        extra_steps = {step.number for step_name, step in self._steps_by_name.items() if step_name not in common_steps}
+        prefixes = islice(self._generate_prefixes(extra_steps), MAX_PREFIXES)
+        attempts = (list(self.follow_run(run, prefix)) for prefix in prefixes)
         complete_runs = (points for points in attempts if len(points) > len(run))  # every step was taken
         goals = [invariant for invariant in self.protocol.invariants if invariant.name == trace.predicate.name]
-        return next(self.met(chain.from_iterable(complete_runs), goals), None)
+        return next(self.traces_to_goals(chain.from_iterable(complete_runs), goals), None)
 
-    def _prefixes(self, further: set[int]) -> Iterator[Point]:
+    def _generate_prefixes(self, extra_steps: set[int]) -> Iterator[Point]:
         """Yield the initial states, and then the runs of fair steps that begin with an extra step, breadth first."""
         protocol = self.protocol
         fair_steps = {step.number for step in protocol.steps if protocol.action_named[step.action].fairness}
@@ -127,7 +133,7 @@ class Replayer:
         seen_states = set(protocol.initial)
         yield from tuple(queue)
         for start, prefix, state in queue:  # the queue grows during the loop
-            allowed_steps = fair_steps if prefix else fair_steps & further
+            allowed_steps = fair_steps if prefix else fair_steps & extra_steps
             with suppress(ModelFault):
                 for step, successor in successors(protocol, state):
                     if step.number in allowed_steps and successor not in seen_states:
@@ -136,51 +142,51 @@ class Replayer:
                         yield queue[-1]
 
 
-class StallProbe(Replayer):
+class StuckRunFinder(Replayer):
     """Looks cheaply for a run after which recovery is impossible. It only suggests a run, which `replay` must
     confirm.
     """
 
     def __init__(self, protocol: Protocol) -> None:
         super().__init__(protocol)
-        self._benign = [Runs(protocol, clause) for clause in recovery_of(protocol).clauses]
+        self._fault_free_runs = [FaultFreeRuns(protocol, clause) for clause in recovery_of(protocol).clauses]
 
-    def first(self, runs: Iterable[Run]) -> Point | None:
+    def find_stuck_run(self, runs: Iterable[Run]) -> Point | None:
         """Return the end of the first run that looks stuck, without disabled and needless steps."""
         for run in runs:
-            *_, end = self.follow(run, skips=True)
-            if any(_looks_stuck(fault_free, end.state) for fault_free in self._benign):
+            *_, end = self.follow_run(run, skip_disabled=True)
+            if any(_looks_stuck(fault_free, end.state) for fault_free in self._fault_free_runs):
                 # Try again without each step in turn, and keep this run if none of those looks stuck.
                 shorter_runs = (run[:index] + run[index + 1 :] for index in range(len(run)))
-                return self.first(shorter_runs) or end
+                return self.find_stuck_run(shorter_runs) or end
         return None
 
 
-def _looks_stuck(benign: Runs, state: State) -> bool:
+def _looks_stuck(fault_free: FaultFreeRuns, state: State) -> bool:
     """Return whether the state should recover, but fault-free steps reach only a few states, none of them recovered.
 
     `Recoverability` has two clauses: one lets stopped brokers restart, and one keeps them down. `fault_free` explores
     the steps that one of the clauses allows.
     """
-    clause = benign.clause
+    clause = fault_free.clause
     if not evaluate(clause.qualifies, state):  # the clause promises nothing for this state
         return False
-    for count, (reached_state, subgoals_met) in enumerate(benign.reach([state])):
-        if count == _MOST_PROBED:  # too many to tell cheaply
+    for count, (reached_state, subgoals_met) in enumerate(fault_free.explore([state])):
+        if count == _MAX_PROBED_STATES:  # too many to tell cheaply
             return False
         if subgoals_met == len(clause.milestones):  # it has recovered
             return False
-        if benign.value(clause.at_bound)(reached_state):  # perhaps only a bound keeps it from recovering
+        if fault_free.evaluator_for(clause.at_bound)(reached_state):  # perhaps only a bound keeps it from recovering
             return False
     return True
 
 
-def without_needless_steps(trace: Trace) -> Trace:
+def drop_needless_steps(trace: Trace) -> Trace:
     """Shorten a trace by the steps that it does not need, and replay it."""
     return confirmed(replay(trace.protocol, trace.predicate, trace.states[0], without_idle(trace, trace.steps)))
 
 
-def recast(run: Run, replicas: int) -> Iterator[Run]:
+def adapt_to_replicas(run: Run, replicas: int) -> Iterator[Run]:
     """Yield each way to adapt a run to another number of replicas.
 
     A stays A. Treat the run's other replicas as roles, and let each new replica but A play one of them. A step is taken
@@ -188,9 +194,9 @@ def recast(run: Run, replicas: int) -> Iterator[Run]:
     role B, then `elect_preferred(replica=B)` is taken for B, and again for C.
     """
     other_replicas = ascii_uppercase[1:replicas]
-    roles = sorted({name for step_name in run for name in _REPLICA.findall(step_name)} - {"A"})
+    roles = sorted({name for step_name in run for name in _REPLICA_NAME.findall(step_name)} - {"A"})
     if not roles:  # there is nothing to adapt
-        yield tuple(step_name.lstrip(_REPEATED) for step_name in run)
+        yield tuple(step_name.lstrip(_REPEAT_MARKER) for step_name in run)
         return
     for assignment in combinations_with_replacement(roles, len(other_replicas)):
         players: dict[str, list[str]] = {role: [] for role in roles}
@@ -198,15 +204,15 @@ def recast(run: Run, replicas: int) -> Iterator[Run]:
             players[role].append(name)
         steps: list[str] = []
         for step_name in run:
-            times = replicas if step_name.startswith(_REPEATED) else 1
-            steps += _as_played(step_name.lstrip(_REPEATED), players) * times
+            times = replicas if step_name.startswith(_REPEAT_MARKER) else 1
+            steps += _substitute_players(step_name.lstrip(_REPEAT_MARKER), players) * times
         yield tuple(steps)
 
 
-def _as_played(text: str, players: Mapping[str, Sequence[str]]) -> list[str]:
+def _substitute_players(step_name: str, players: Mapping[str, Sequence[str]]) -> list[str]:
     """Return the step once for each choice of players for the roles that it names."""
-    steps = [text]
-    for role in _REPLICA.finditer(text):
+    steps = [step_name]
+    for role in _REPLICA_NAME.finditer(step_name):
         if role[0] != "A":
             index = role.start()  # every name is one letter, so no position moves
             steps = [step[:index] + name + step[index + 1 :] for step in steps for name in players[role[0]]]

@@ -18,79 +18,96 @@ from dataclasses import replace
 from functools import cache, partial
 
 from tidegauge.checker._core.prove.induction import IN_DOMAINS, Dropped, InductionCertificate
-from tidegauge.checker._core.prove.support import Support, unlike_steps
+from tidegauge.checker._core.prove.support import SupportFinder, representative_steps
 from tidegauge.checker._core.results.certify.diagnosis import counterexample
 from tidegauge.checker._core.results.certify.result import InductionCounterexample
-from tidegauge.checker._core.results.certify.review import Fate, Review, Setback
-from tidegauge.checker._core.results.certify.trivial import names_twice, not_trivial
+from tidegauge.checker._core.results.certify.review import FailureKind, Review, UnprovedClaim
+from tidegauge.checker._core.results.certify.trivial import build_plausibility_condition, has_repeated_argument
 from tidegauge.checker._core.trace import Trace
 from tidegauge.checker._decide.groups.bounded import BoundedCheck
-from tidegauge.checker._decide.methods.actions import custom_actions, is_users
-from tidegauge.checker._decide.methods.induction import lost_lemmas
-from tidegauge.checker._decide.methods.replayer import without_needless_steps
-from tidegauge.checker._heuristics.learn.refutation import refuted
+from tidegauge.checker._decide.methods.action_coverage import actions_with_user_code, is_user_defined
+from tidegauge.checker._decide.methods.induction import find_dropped_lemmas
+from tidegauge.checker._decide.methods.replayer import drop_needless_steps
+from tidegauge.checker._heuristics.learn.refutation import refute_by_walks
 from tidegauge.model.language.evaluate import evaluate
 from tidegauge.model.language.protocol import Predicate
 
 
-def review(check: BoundedCheck, certificate: InductionCertificate) -> Review:
+def review_failed_proof(check: BoundedCheck, certificate: InductionCertificate) -> Review:
     """Find the lemmas that the invariants need, and say what has become of each. The user's lemmas always count as
     needed.
 
     Raises `TooWide` if a number has too many values for the SAT encoding.
     """
-    protocol = check.whole
+    protocol = check.full_protocol
     edits = check.edits
-    dropped_lemmas = sorted(lost_lemmas(check, certificate), key=lambda lemma: not is_users(lemma))
+    dropped_lemmas = sorted(find_dropped_lemmas(check, certificate), key=lambda lemma: not is_user_defined(lemma))
     goals = [goal for goal in check.protocol.invariants if goal.name not in certificate.names]
     with check.clock.phase("looking for false lemmas"):
         refutations = {
-            run.predicate.name: run for run in refuted(protocol, [*dropped_lemmas, *goals], certificate, check.cache)
+            run.predicate.name: run
+            for run in refute_by_walks(protocol, [*dropped_lemmas, *goals], certificate, check.cache)
         }
     assumed_lemmas = [lemma for lemma in dropped_lemmas if lemma.name not in refutations]
     false_lemmas = [lemma for lemma in dropped_lemmas if lemma.name in refutations]
     false_goals = [goal for goal in goals if goal.name in refutations]
-    edited_actions = edits.actions() if edits else custom_actions(protocol)
+    edited_actions = edits.actions() if edits else actions_with_user_code(protocol)
     new_actions = edits.new_actions() if edits else edited_actions
 
     # Start from the user's lemmas, and from the goals that the lemmas do not imply. `support` then adds the lemmas that
     # their proofs need in turn, and collects the steps that break a needed predicate even so.
     with (
         check.clock.phase("finding what the invariants need"),
-        Support(protocol, certificate, assumed_lemmas) as support,
+        SupportFinder(protocol, certificate, assumed_lemmas) as support,
     ):
-        for predicate in filter(is_users, assumed_lemmas):
-            support.need(predicate)
-        unimplied_goals = [goal for goal in goals if goal.name in refutations or not support.follows(goal)]
+        for predicate in filter(is_user_defined, assumed_lemmas):
+            support.mark_needed(predicate)
+        unimplied_goals = [goal for goal in goals if goal.name in refutations or not support.is_implied(goal)]
         for predicate in unimplied_goals:
             if predicate.name not in refutations:
-                support.need(predicate)
+                support.mark_needed(predicate)
         # Each action is reported by its first step that fails, up to symmetry. An odd step, such as a broker's fetch
         # from itself, therefore comes last. New actions go first, and then edited ones.
-        steps = sorted(unlike_steps(protocol, certificate), key=lambda step: names_twice(protocol, step))
-        support.close(
+        steps = sorted(
+            representative_steps(protocol, certificate), key=lambda step: has_repeated_argument(protocol, step)
+        )
+        support.close_under_steps(
             sorted(steps, key=lambda step: (step.action not in new_actions, step.action not in edited_actions))
         )
         # A false lemma matters only if it would have ruled out a failure.
-        relevant_names = {lemma.name for failure in support.broken for lemma in support.excusing(failure, false_lemmas)}
+        relevant_names = {
+            lemma.name
+            for failure in support.counterexamples
+            for lemma in support.find_missing_premises(failure, false_lemmas)
+        }
 
     # Of the false predicates, show the lemmas that matter, the user's own lemmas, and every invariant.
     false_to_report = [
         predicate
         for predicate in (*false_goals, *false_lemmas)
-        if predicate.name in relevant_names or is_users(predicate)
+        if predicate.name in relevant_names or is_user_defined(predicate)
     ]
     false_to_report += (goal for goal in false_goals if goal not in false_to_report)
     problems = [
-        _setback(check, predicate, refutations.get(predicate.name), support.broken)
-        for predicate in (*false_to_report, *support.needed)
+        _classify_problem(check, predicate, refutations.get(predicate.name), support.counterexamples)
+        for predicate in (*false_to_report, *support.needed_claims)
     ]
-    if model_errors := [failure for failure in support.broken if failure.name == IN_DOMAINS]:
-        problems.append(_broken(check, Setback(IN_DOMAINS, "", is_own=True, fate=Fate.BROKEN), model_errors))
+    if model_errors := [failure for failure in support.counterexamples if failure.name == IN_DOMAINS]:
+        problems.append(
+            _mark_as_broken(
+                check,
+                UnprovedClaim(IN_DOMAINS, "", is_user_written=True, failure_kind=FailureKind.BROKEN),
+                model_errors,
+            )
+        )
 
-    def report_order(problem: Setback) -> tuple[bool, int, bool]:
+    def report_order(problem: UnprovedClaim) -> tuple[bool, int, bool]:
         """Sort the user's predicates first, then by kind of problem, and then prefer what an edited action breaks."""
-        return not problem.is_own, [*Fate].index(problem.fate), set(edited_actions).isdisjoint(problem.actions)
+        return (
+            not problem.is_user_written,
+            [*FailureKind].index(problem.failure_kind),
+            set(edited_actions).isdisjoint(problem.actions),
+        )
 
     problems.sort(key=report_order)
     reported_names = {problem.name for problem in problems}
@@ -99,39 +116,41 @@ def review(check: BoundedCheck, certificate: InductionCertificate) -> Review:
     return replace(proof_review, history=edits.history, edits=edits) if edits else proof_review
 
 
-def _setback(check: BoundedCheck, claim: Predicate, refutation: Trace | None, broken: Sequence[Dropped]) -> Setback:
+def _classify_problem(
+    check: BoundedCheck, predicate: Predicate, refutation: Trace | None, all_failures: Sequence[Dropped]
+) -> UnprovedClaim:
     """Say whether a predicate is refuted by a run, broken by a step, or only dropped with the lemmas that it needs."""
-    problem = Setback(claim.name, claim.summary, is_users(claim), Fate.LOST)
+    problem = UnprovedClaim(predicate.name, predicate.summary, is_user_defined(predicate), FailureKind.LOST)
     if refutation:
-        problem = replace(problem, fate=Fate.FALSE, run=without_needless_steps(refutation))
-    elif failures := [failure for failure in broken if failure.name == claim.name]:
-        problem = _broken(check, problem, failures)
+        problem = replace(problem, failure_kind=FailureKind.FALSE, run=drop_needless_steps(refutation))
+    elif failures := [failure for failure in all_failures if failure.name == predicate.name]:
+        problem = _mark_as_broken(check, problem, failures)
     else:
         return problem
-    if check.edits and not problem.is_own:  # the user may redefine the terms that a shipped lemma uses
-        return replace(problem, terms=tuple(check.edits.terms_in(claim.name)))
+    if check.edits and not problem.is_user_written:  # the user may redefine the terms that a shipped lemma uses
+        return replace(problem, terms=tuple(check.edits.terms_in(predicate.name)))
     return problem
 
 
-def _broken(check: BoundedCheck, problem: Setback, failures: Sequence[Dropped]) -> Setback:
+def _mark_as_broken(check: BoundedCheck, problem: UnprovedClaim, failures: Sequence[Dropped]) -> UnprovedClaim:
     """Add the actions that break the predicate, and a CTI that is computed only if it is shown."""
-    make_cti = partial(_least_trivial, check, failures)
+    make_cti = partial(_find_plausible_cti, check, failures)
     # Each of these failures has a step, so `or 0` is only for the type checker.
-    actions = tuple(check.whole.steps[failure.step or 0].action for failure in failures)
-    return replace(problem, fate=Fate.BROKEN, actions=actions, counterexample=cache(make_cti))
+    actions = tuple(check.full_protocol.steps[failure.step or 0].action for failure in failures)
+    return replace(problem, failure_kind=FailureKind.BROKEN, actions=actions, counterexample=cache(make_cti))
 
 
-def _least_trivial(check: BoundedCheck, failures: Sequence[Dropped]) -> InductionCounterexample | None:
+def _find_plausible_cti(check: BoundedCheck, failures: Sequence[Dropped]) -> InductionCounterexample | None:
     """Return the first minimised CTI whose state is not plainly unreachable, or else the first CTI of all.
 
     A state is plainly unreachable if, for example, a broker has a message from itself.
     """
-    preferences = [not_trivial(check.whole)]
+    preferences = [build_plausibility_condition(check.full_protocol)]
     if check.edits:
         preferences.append(check.edits.plain_history())
     first_cti = None
     for failure in failures:
-        cti = counterexample(check.whole, failure, _preferring=preferences)
+        cti = counterexample(check.full_protocol, failure, _preferring=preferences)
         if cti and evaluate(preferences[0], cti.before):
             return cti
         first_cti = first_cti or cti

@@ -11,16 +11,16 @@ import json
 from collections.abc import Iterator
 from dataclasses import replace
 
-from tidegauge.checker._base.notes import tell_so_far
+from tidegauge.checker._base.notes import report_interim_result
 from tidegauge.checker._base.text import agreeing, listed
 from tidegauge.checker._core.evidence.verdict import Evidence
-from tidegauge.checker._core.results.account import RuledOut
+from tidegauge.checker._core.results.account import SafeSmallerBounds
 from tidegauge.checker._decide.command import Command
 from tidegauge.checker._decide.groups.bounded import BoundedCheck, names_of
-from tidegauge.checker._decide.groups.other_bounds import resized, table_of
 from tidegauge.checker._decide.groups.rows import Plan
-from tidegauge.checker._decide.methods.deep import carried_over
-from tidegauge.checker._decide.outcome.bounded import outcome_of
+from tidegauge.checker._decide.groups.spec_variants import bounds_table_of, derive_spec
+from tidegauge.checker._decide.methods.sampling import replay_from_smaller_bounds
+from tidegauge.checker._decide.outcome.bounded import build_bounded_outcome
 from tidegauge.checker.options import QUICK
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.edits import Edits
@@ -28,7 +28,7 @@ from tidegauge.checker.spec._internal.meaning import scope_text
 from tidegauge.model.errors import ModelError, ModelFault, UsageError
 
 
-def smaller_search(check: BoundedCheck, plan: Plan) -> Iterator[Evidence]:
+def rule_out_smaller_bounds(check: BoundedCheck, search_plan: Plan) -> Iterator[Evidence]:
     """Search at ever larger bounds below the spec's, for as long as each search is complete and finds no violation.
 
     A counterexample is yielded as evidence only if it can be replayed at the spec's own bounds.
@@ -37,35 +37,37 @@ def smaller_search(check: BoundedCheck, plan: Plan) -> Iterator[Evidence]:
     edits = check.edits
     assert edits is not None
     options = replace(check.options, method=QUICK)
-    for smaller_spec in _smaller(check.spec, names_of(check.refutable)):
+    for smaller_spec in _smaller_specs(check.spec, names_of(check.invariants_to_refute)):
         try:
-            search = BoundedCheck.of(smaller_spec, options, check.clock, Command(tests_vacuity=False)).run_plan(plan)
+            search = BoundedCheck.from_spec(smaller_spec, options, check.clock, Command(tests_vacuity=False)).run_plan(
+                search_plan
+            )
         except (UsageError, ModelError, ModelFault):  # the design needs larger bounds
             continue
-        search.raise_limit()
-        statistics = search.searched
-        for trace in filter(None, map(search.trace_to, search.refuted)):
-            check.note(ruled_out=None)
-            yield from carried_over(check, trace, smaller_spec.used_bounds())
-        if search.refuted or not (statistics and statistics.explored.complete):
+        search.raise_if_stopped()
+        statistics = search.final_search
+        for trace in filter(None, map(search.trace_to, search.violated_invariants)):
+            check.update_notes(ruled_out=None)
+            yield from replay_from_smaller_bounds(check, trace, smaller_spec.used_bounds())
+        if search.violated_invariants or not (statistics and statistics.explored.complete):
             return
-        note = _ruled_out(search, edits, statistics.explored.distinct)
-        check.note(ruled_out=note)
-        tell_so_far(check.clock.observer, note.text)
+        note = _describe_ruled_out(search, edits, statistics.explored.distinct)
+        check.update_notes(ruled_out=note)
+        report_interim_result(check.clock.observer, note.text)
 
 
-def _smaller(spec: Spec, invariant_names: list[str]) -> Iterator[Spec]:
+def _smaller_specs(spec: Spec, invariant_names: list[str]) -> Iterator[Spec]:
     """Yield the spec at each of the protocol's predefined smaller bounds, with no bound above the spec's own."""
     spec_bounds = spec.used_bounds()
     seen_bounds = [spec_bounds]
-    for table_bounds in table_of(spec).LADDER:
+    for table_bounds in bounds_table_of(spec).COMPLETE_SEARCH_BOUNDS:
         bounds = {name: min(limit, table_bounds.get(name, limit)) for name, limit in spec_bounds.items()}
         if bounds not in seen_bounds:
             seen_bounds.append(bounds)
-            yield replace(resized(spec, bounds, invariant_names), reachable=())
+            yield replace(derive_spec(spec, bounds, invariant_names), reachable=())
 
 
-def _ruled_out(search: BoundedCheck, edits: Edits, state_count: int) -> RuledOut:
+def _describe_ruled_out(search: BoundedCheck, edits: Edits, state_count: int) -> SafeSmallerBounds:
     """Say what a complete search has ruled out.
 
     The bounds are a meaningful test only if the edited actions, a crash and an election all run there. In that case,
@@ -73,19 +75,19 @@ def _ruled_out(search: BoundedCheck, edits: Edits, state_count: int) -> RuledOut
     """
     assert search.spec is not None
     bounds = search.spec.used_bounds()
-    fault_model = edits.world()
-    dead_actions = [name for name in search.whole.action_named if name not in search.taken]
+    fault_model = edits.fault_model()
+    dead_actions = [name for name in search.full_protocol.action_named if name not in search.covered_actions]
     missing_events = [name for name in dead_actions if name in edits.actions()]
-    for event, actions in (("a crash", fault_model.crashes()), ("an election", fault_model.elections())):
-        if search.taken.isdisjoint(actions):
+    for event, actions in (("a crash", fault_model.crash_actions()), ("an election", fault_model.election_actions())):
+        if search.covered_actions.isdisjoint(actions):
             missing_events.append(event)
     names = listed(search.spec.invariants)
     text = f"A complete search found no violation of {names} {scope_text(bounds.items())}. Larger bounds are unchecked."
-    if vacuous := [verdict.name for verdict in outcome_of(search, QUICK).invariants if verdict.unexercised]:
+    if vacuous := [verdict.name for verdict in build_bounded_outcome(search, QUICK).invariants if verdict.unexercised]:
         text += f" {listed(vacuous)} {agreeing(len(vacuous), 'are')} not exercised there, which fails a strict gate."
     if missing_events:
-        return RuledOut(bounds, state_count, f"{text} These do not run there: {listed(missing_events)}.")
+        return SafeSmallerBounds(bounds, state_count, f"{text} These do not run there: {listed(missing_events)}.")
     lines = ["[bounds]", *(f"{name} = {value}" for name, value in bounds.items())]
     if dead_actions:
         lines.insert(0, f"never_enabled = {json.dumps(dead_actions)}")
-    return RuledOut(bounds, state_count, text, "\n".join(lines))
+    return SafeSmallerBounds(bounds, state_count, text, "\n".join(lines))

@@ -26,7 +26,7 @@ from tidegauge.checker._base.limits import LimitReached
 from tidegauge.checker._base.observer import Clock
 from tidegauge.checker._base.verdict import Stopped
 from tidegauge.checker._core.evidence.scope import Scope
-from tidegauge.checker._core.evidence.verdict import Evidence, Exhausted, Ran, Reached, best_trace
+from tidegauge.checker._core.evidence.verdict import ActionsTaken, Evidence, Exhausted, Reached, best_trace
 from tidegauge.checker._core.explore.origin.spec_origin import origin_of
 from tidegauge.checker._core.prove.group import Group
 from tidegauge.checker._core.reduced.probe import interruption_of
@@ -35,7 +35,12 @@ from tidegauge.checker._core.reduced.unbounded import WindowSearch, unbounded_se
 from tidegauge.checker._core.results.outcome import Outcome, unfinished
 from tidegauge.checker._core.search import Search, by_action, gathered, symmetry_report
 from tidegauge.checker._decide.groups.bounded import BoundedCheck, Counted, names_of
-from tidegauge.checker._decide.methods.counts import explored_by, summary_of, symmetry_used, taken_at_all
+from tidegauge.checker._decide.methods.search_statistics import (
+    actions_ever_taken,
+    count_explored,
+    describe_symmetry,
+    summarise_search,
+)
 from tidegauge.checker._decide.store import recall, remember
 from tidegauge.checker.options import SEARCH, Options
 from tidegauge.model.language.protocol import Protocol
@@ -46,42 +51,50 @@ if TYPE_CHECKING:
     from tidegauge.checker.spec import Spec
 
 #: The kind of the cache entries that have the number of states of a complete search.
-SIZES: Final = "sizes"
+STATE_COUNT_KIND: Final = "sizes"
 #: Reasons for a search to stop that do not matter if it has found all its targets.
-HARMLESS: Final = (Stopped.ANSWERED, Stopped.FAIL_FAST, Stopped.MAX_STATES, Stopped.DEPTH, Stopped.MEMORY_LIMIT)
+HARMLESS_STOP_REASONS: Final = (
+    Stopped.ANSWERED,
+    Stopped.FAIL_FAST,
+    Stopped.MAX_STATES,
+    Stopped.DEPTH,
+    Stopped.MEMORY_LIMIT,
+)
 
 
-def forecast(check: BoundedCheck) -> float:
+def estimate_state_count(check: BoundedCheck) -> float:
     """Estimate the model's states from the level sizes of the last search. Return the high end of the estimate."""
     from tidegauge.checker._core.explore.core.forecast import expected_states
 
-    level_sizes = check.counted[0].levels
+    level_sizes = check.search_statistics[0].level_sizes
     if len(level_sizes) > 1 and (estimate := expected_states(level_sizes)):
         return estimate[1]
     return inf
 
 
-def if_complete(check: BoundedCheck, max_states: int | None) -> Iterator[Evidence]:
+def try_complete_search(check: BoundedCheck, max_states: int | None) -> Iterator[Evidence]:
     """Search every state. That ends the plan only if the search finishes within `max_states`."""
-    summary, evidence = _searched(check, check.with_coverage_goals, replace(check.options, max_states=max_states))
-    yield replace(summary, is_final=summary.stopped is None)
+    summary, evidence = _search_and_collect(
+        check, check.with_coverage_goals, replace(check.options, max_states=max_states)
+    )
+    yield replace(summary, is_final=summary.stop_reason is None)
     yield from evidence
-    if summary.stopped in (Stopped.INTERRUPTED, Stopped.TIME_LIMIT):
-        raise LimitReached(summary.stopped, "searching")
+    if summary.stop_reason in (Stopped.INTERRUPTED, Stopped.TIME_LIMIT):
+        raise LimitReached(summary.stop_reason, "searching")
 
 
-def first_states(check: BoundedCheck, states: int) -> Iterator[Evidence]:
+def run_short_search(check: BoundedCheck, states: int) -> Iterator[Evidence]:
     """Run the short search, which looks for counterexamples among the first so many states.
 
     A search that finds none is cached, so that a check with a cached proof need not compile the protocol.
     """
     clock = check.clock
     goals = check.protocol.invariants
-    state_limit = check.capped(states)
-    key = check.key(__name__, state_limit)
+    state_limit = check.cap_states(states)
+    key = check.make_cache_key(__name__, state_limit)
     statistics = recall(check.cache, key, Outcome)
     if statistics is None:
-        compiled_protocol = check.prepared
+        compiled_protocol = check.compiled_protocol
         options = replace(check.options, max_states=state_limit, workers=1, scratch=None)
         all_invariants = (1 << len(goals)) - 1  # a bit for each invariant
         # It stops at a violation of any invariant in `stop_mask`, or once all those in `enough` are violated.
@@ -91,30 +104,32 @@ def first_states(check: BoundedCheck, states: int) -> Iterator[Evidence]:
         if stop_reason := interruption_of(search):
             raise LimitReached(stop_reason, "searching")
         with clock.phase("replaying", to_the_end=True):
-            evidence = [check.reached(trace, SEARCH) for trace in map(search.trace_to, goals) if trace]
+            evidence = [check.confirm_trace(trace, SEARCH) for trace in map(search.trace_to, goals) if trace]
         yield from evidence
         group = check.symmetry.group if check.symmetry else Group()
-        statistics = Outcome(explored_by(search), symmetry_used(group), invariants=(), witnesses={}, never_enabled=())
+        statistics = Outcome(
+            count_explored(search), describe_symmetry(group), invariants=(), witnesses={}, never_enabled=()
+        )
         if not evidence and statistics.explored.stopped in (None, Stopped.MAX_STATES):
             remember(check.cache, key, statistics)
     yield Counted(check.scope, (), statistics, budget=states)
-    yield check.ran(taken_at_all(statistics.explored.steps_taken))
+    yield check.make_coverage_evidence(actions_ever_taken(statistics.explored.steps_taken))
 
 
-def full_search(check: BoundedCheck) -> Iterator[Evidence]:
+def search_all_states(check: BoundedCheck) -> Iterator[Evidence]:
     """Search every state, whatever is found on the way."""
     options = check.options
     if options.checkpoint or options.resume:
         options = replace(options, _origin=origin_of(check.spec, check.protocol, check.with_coverage_goals))
-    summary, evidence = _searched(check, check.with_coverage_goals, options)
+    summary, evidence = _search_and_collect(check, check.with_coverage_goals, options)
     yield summary
     yield from evidence
 
 
-def first_look(check: BoundedCheck, budget: int) -> Iterator[Evidence]:
+def search_large_model(check: BoundedCheck, budget: int) -> Iterator[Evidence]:
     """Search until every invariant has a counterexample, or the budget is spent. A search that finds none is cached."""
     state_limit = check.options.max_states or budget
-    key = check.key(__name__, state_limit, "in vain")
+    key = check.make_cache_key(__name__, state_limit, "in vain")
     if recall(check.cache, key, bool):
         return
     workers = check.options.workers
@@ -122,72 +137,72 @@ def first_look(check: BoundedCheck, budget: int) -> Iterator[Evidence]:
         workers -= 1
     names = frozenset(check.protocol.invariant_names)
     options = replace(check.options, max_states=state_limit, workers=max(1, workers), _until=names)
-    summary, evidence = _searched(check, check.with_coverage_goals, options)
+    summary, evidence = _search_and_collect(check, check.with_coverage_goals, options)
     yield summary
     yield from evidence
-    remember(check.cache, key, summary.stopped is Stopped.MAX_STATES and not check.refuted)
+    remember(check.cache, key, summary.stop_reason is Stopped.MAX_STATES and not check.violated_invariants)
 
 
-def remaining_search(check: BoundedCheck, budget: int | None) -> Iterator[Evidence]:
+def search_remainder(check: BoundedCheck, budget: int | None) -> Iterator[Evidence]:
     """Search for what is not proved, until all of it is found. `--max-states` overrides the budget."""
     users_limit = check.options.max_states
-    summary, evidence = _for_remainder(check, replace(check.options, max_states=users_limit or budget))
-    if budget and not users_limit and summary.stopped is Stopped.MAX_STATES:
+    summary, evidence = _search_open_goals(check, replace(check.options, max_states=users_limit or budget))
+    if budget and not users_limit and summary.stop_reason is Stopped.MAX_STATES:
         advice = f"Under quick it is {budget:,}; --max-states raises it."
-        summary = replace(summary, counts=replace(summary.counts, _advice=advice))
+        summary = replace(summary, statistics=replace(summary.statistics, _advice=advice))
     yield summary
     yield from evidence
 
 
-def trial_search(check: BoundedCheck, budget: int) -> Iterator[Evidence]:
+def try_remainder(check: BoundedCheck, budget: int) -> Iterator[Evidence]:
     """Search for what is not proved. If the budget runs out, keep only the counterexamples, and let the plan go on."""
-    options = replace(check.options, max_states=check.capped(budget), scratch=None, cluster=None)
-    summary, evidence = _for_remainder(check, options)
-    if summary.stopped in (Stopped.MAX_STATES, Stopped.MEMORY_LIMIT):
+    options = replace(check.options, max_states=check.cap_states(budget), scratch=None, cluster=None)
+    summary, evidence = _search_open_goals(check, options)
+    if summary.stop_reason in (Stopped.MAX_STATES, Stopped.MEMORY_LIMIT):
         summary = replace(summary, is_final=False)
         evidence = [finding for finding in evidence if isinstance(finding, Reached) and not finding.trace.is_of_witness]
     yield summary
     yield from evidence
 
 
-def _for_remainder(check: BoundedCheck, options: Options) -> tuple[Counted, list[Evidence]]:
+def _search_open_goals(check: BoundedCheck, options: Options) -> tuple[Counted, list[Evidence]]:
     """Search until each unproved invariant and each unreached witness has a trace."""
-    protocol = replace(check.with_coverage_goals, invariants=check.unproved)
+    protocol = replace(check.with_coverage_goals, invariants=check.unproved_invariants)
     targets = []
     if not protocol.progress:  # liveness needs every state
-        targets = [*protocol.invariants, *check.unreached]
+        targets = [*protocol.invariants, *check.unreached_witnesses]
     options = replace(options, fail_fast=options.fail_fast or check.is_quick, _until=frozenset(names_of(targets)))
-    summary, evidence = _searched(check, protocol, options)
-    stop_reason = summary.stopped
-    if targets and stop_reason in HARMLESS and all(best_trace(target, evidence) for target in targets):
+    summary, evidence = _search_and_collect(check, protocol, options)
+    stop_reason = summary.stop_reason
+    if targets and stop_reason in HARMLESS_STOP_REASONS and all(best_trace(target, evidence) for target in targets):
         stop_reason = Stopped.SETTLED
     elif check.is_quick and stop_reason is Stopped.FAIL_FAST:
         stop_reason = Stopped.FIRST_FOUND
-    explored = replace(summary.counts.explored, stopped=stop_reason)
-    return replace(summary, counts=replace(summary.counts, explored=explored)), evidence
+    explored = replace(summary.statistics.explored, stopped=stop_reason)
+    return replace(summary, statistics=replace(summary.statistics, explored=explored)), evidence
 
 
-def _searched(check: BoundedCheck, protocol: Protocol, options: Options) -> tuple[Counted, list[Evidence]]:
+def _search_and_collect(check: BoundedCheck, protocol: Protocol, options: Options) -> tuple[Counted, list[Evidence]]:
     """Run a search, and decide the temporal properties on its graph. Return its statistics and its other evidence."""
-    check.make_room()
+    check.release_paused_engines()
     clock = check.clock
     # `cluster` stands for the computers of a distributed search, and is None for a local search.
     with gathered(options, clock) as cluster:
         symmetry_proof = None if protocol.wants_fairness else symmetry_report(protocol, options, clock)
         try:
-            search = _search(cluster, protocol, symmetry_proof, options, clock, check.spec)
+            search = _run_search(cluster, protocol, symmetry_proof, options, clock, check.spec)
         except CutShort as limit:  # the traces that were found before the limit still count
             check.limit = limit
             summary = Counted(check.scope, (), unfinished((), limit.stopped), is_final=True)
-            return summary, [check.reached(trace, SEARCH) for trace in limit.settled.values()]
+            return summary, [check.confirm_trace(trace, SEARCH) for trace in limit.settled.values()]
         is_unbounded = isinstance(search, WindowSearch)
         scope = Scope.of(search.protocol, check.spec) if is_unbounded else check.scope_of(search.protocol)
-        statistics = summary_of(check, search, symmetry_proof)
+        statistics = summarise_search(check, search, symmetry_proof)
         evidence: list[Evidence] = []
         if protocol.progress:
             from tidegauge.checker._core.progress.findings import Findings
 
-            evidence, reason = Findings(search, options.kept())._evidence(scope, clock)
+            evidence, reason = Findings(search, options.kept())._check_all(scope, clock)
             if reason:
                 statistics = statistics.with_reason(reason)
         with clock.phase("replaying", to_the_end=True):
@@ -196,11 +211,11 @@ def _searched(check: BoundedCheck, protocol: Protocol, options: Options) -> tupl
             level_sizes = search.exploration.level_sizes[:-1]
             return Counted(check.scope, (), statistics, level_sizes, is_final=True), [
                 *evidence,
-                *_evidence(search, scope),
+                *_extract_evidence(search, scope),
             ]
 
 
-def _evidence(search: Search, scope: Scope) -> Iterator[Evidence]:
+def _extract_evidence(search: Search, scope: Scope) -> Iterator[Evidence]:
     """Yield what a search shows about each invariant and witness, and which actions it took.
 
     A violation counts even if the search also met a model error. It came first, on a level that the search had stored
@@ -211,13 +226,13 @@ def _evidence(search: Search, scope: Scope) -> Iterator[Evidence]:
         elif search.exploration.complete:
             yield Exhausted(scope, (goal,))
     steps_taken = by_action(search.protocol, search.exploration.steps_taken)
-    yield Ran(scope, (), frozenset(taken_at_all(steps_taken)))
+    yield ActionsTaken(scope, (), frozenset(actions_ever_taken(steps_taken)))
 
 
-def _search(
+def _run_search(
     cluster: ClusterProxy | None,
     protocol: Protocol,
-    report: SymmetryReport | None,
+    symmetry_proof: SymmetryReport | None,
     options: Options,
     clock: Clock,
     spec: Spec | None,
@@ -226,7 +241,7 @@ def _search(
 
     The expected number of states comes from an earlier search, or else from the spec. It serves only to show progress.
     """
-    symmetry = report.certificate if report else None
+    symmetry = symmetry_proof.certificate if symmetry_proof else None
     group_order = symmetry.group.order if symmetry else 1
     if spec and spec.unbounded:
         return unbounded_search(spec, protocol, symmetry, options, clock, cluster)
@@ -234,7 +249,7 @@ def _search(
     cache = options.kept()
     key = f"{protocol.content_hash}-{group_order}{key_suffix}"
     expected_states = None
-    if (cached_count := cache.load(SIZES, key)) is not None:
+    if (cached_count := cache.load(STATE_COUNT_KIND, key)) is not None:
         expected_states = int(cached_count)
     elif spec and spec.counts is not None:
         expected_states = spec.counts.orbits if group_order > 1 else spec.counts.distinct
@@ -242,5 +257,5 @@ def _search(
         clock.observer.expecting(expected_states)
     search = best_search(protocol, symmetry, options, clock, cluster)
     if search.exploration.complete:
-        cache.store(SIZES, key, str(search.exploration.distinct).encode())
+        cache.store(STATE_COUNT_KIND, key, str(search.exploration.distinct).encode())
     return search

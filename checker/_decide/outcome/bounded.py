@@ -24,42 +24,44 @@ from tidegauge.checker._core.results.exercise import with_exercise, with_thresho
 from tidegauge.checker._core.results.outcome import Exercise, InvariantOutcome, Outcome, unfinished
 from tidegauge.checker._core.trace import Trace
 from tidegauge.checker._decide.groups.bounded import BoundedCheck
-from tidegauge.checker._decide.known import known
-from tidegauge.checker._decide.methods.actions import ActionCoverage
+from tidegauge.checker._decide.methods.action_coverage import ActionCoverage
 from tidegauge.checker._decide.outcome.thresholds import out_of_reach
+from tidegauge.checker._decide.partial_results import current_results
 from tidegauge.checker.options import QUICK
 from tidegauge.model.language._internal.step_invariants import StepInvariant
 from tidegauge.model.language.expr import FALSE, TRUE
 from tidegauge.model.language.protocol import LivenessProperty, Predicate, Protocol
 
 
-def outcome_of(check: BoundedCheck, method: str) -> Outcome:
+def build_bounded_outcome(check: BoundedCheck, method: str) -> Outcome:
     """Return the verdicts, search statistics and vacuity warnings of a check that has finished.
 
     If a search has met a model error, such as a value out of range, raise it, unless there is a counterexample too.
     """
-    thresholds = _thresholds(check)  # first, since it may set `check.limit`
-    outcome = _extent(check)
+    thresholds = _find_unreached_thresholds(check)  # first, since it may set `check.limit`
+    outcome = _summarise_exploration(check)
     # A witness is a condition that some run must reach. A check that ended early must not report one as unreached.
     witness_traces: dict[str, Trace | None] = {}
-    has_sought_witnesses = outcome.explored.complete or (not check.limit and (check.searched or not check.refuted))
+    has_sought_witnesses = outcome.explored.complete or (
+        not check.limit and (check.final_search or not check.violated_invariants)
+    )
     if has_sought_witnesses:
         witness_traces = {witness.name: check.trace_to(witness) for witness in check.with_coverage_goals.witnesses}
     outcome = replace(
         outcome,
         invariants=tuple(map(check.verdict, check.properties)),
-        witnesses=_lengths(witness_traces),
+        witnesses=_trace_lengths(witness_traces),
         reached=tuple(filter(None, witness_traces.values())),
-        never_written=_never_written(check.protocol),
-        cannot_fail=tuple(prop.name for prop in check.properties if _cannot_fail(prop)),
+        never_written=_find_unwritten_variables(check.protocol),
+        cannot_fail=tuple(prop.name for prop in check.properties if _is_trivially_true(prop)),
         method=method,
-        _account=_account(check),
+        _account=_relevant_notes(check),
     )
     if check.needs_shortest:
-        outcome = _with_only_shortest(outcome)
+        outcome = _demote_non_shortest(outcome)
     if not outcome.explored.complete:  # a complete search has already listed the dead actions
-        coverage = check.shared(ActionCoverage)
-        outcome = replace(outcome, never_enabled=coverage.idle, _seen=coverage.seen, _unseen=coverage.unseen)
+        coverage = check.compute_once(ActionCoverage)
+        outcome = replace(outcome, never_enabled=coverage.dead, _seen=coverage.covered, _unseen=coverage.uncovered)
     # Add whether runs have reached the situations that each invariant is about.
     outcome = with_exercise(outcome, check.protocol, check.with_coverage_goals)
     outcome = with_thresholds(outcome, thresholds)
@@ -69,18 +71,18 @@ def outcome_of(check: BoundedCheck, method: str) -> Outcome:
     return outcome.or_fault()
 
 
-def _lengths(traces: Mapping[str, Trace | None]) -> dict[str, int | None]:
+def _trace_lengths(traces: Mapping[str, Trace | None]) -> dict[str, int | None]:
     return {name: len(trace.steps) if trace else None for name, trace in traces.items()}
 
 
-def _account(check: BoundedCheck) -> Account:
+def _relevant_notes(check: BoundedCheck) -> Account:
     """Return the notes for the report, without those on a failed proof if a later result has made them irrelevant."""
-    if not check.provable or check.refuted or check.is_refuted_elsewhere:
-        return replace(check.account, failure="", counterexample=None, ruled_out=None)
-    return check.account
+    if not check.invariants_to_prove or check.violated_invariants or check.is_refuted_elsewhere:
+        return replace(check.notes, failure="", counterexample=None, ruled_out=None)
+    return check.notes
 
 
-def _with_only_shortest(outcome: Outcome) -> Outcome:
+def _demote_non_shortest(outcome: Outcome) -> Outcome:
     """Change `violated` to `inconclusive` wherever a shorter trace may exist, for commands that compare lengths."""
     # A trace that `quick` has found was sampled or replayed, and a shorter one may exist.
     not_shortest = [verdict.name for verdict in outcome.invariants if verdict.method == QUICK]
@@ -94,37 +96,37 @@ def _with_only_shortest(outcome: Outcome) -> Outcome:
     return replace(outcome, invariants=tuple(invariants), _advice=advice)
 
 
-def _thresholds(check: BoundedCheck) -> dict[str, Exercise]:
+def _find_unreached_thresholds(check: BoundedCheck) -> dict[str, Exercise]:
     """Return, by property, a threshold in the user's code that the bounds do not reach. Look only if a property
     holds.
     """
-    is_requested = check.has_code and check.command.tests_vacuity
-    was_interrupted = check.limit or known().is_interrupted
+    is_requested = check.has_user_code and check.command.tests_vacuity
+    was_interrupted = check.limit or current_results().is_interrupted
     if check.spec is None or not is_requested or was_interrupted:
         return {}
     if any(check.verdict(prop).verdict is Verdict.HOLDS for prop in check.properties):
         try:
             with check.clock.phase("staging"):
-                return out_of_reach(check.spec, check.limiting, check.announce)
+                return out_of_reach(check.spec, check.limiting_bounds, check.announce)
         except KeyboardInterrupt as interruption:
             check.limit = interruption
     return {}
 
 
-def _extent(check: BoundedCheck) -> Outcome:
+def _summarise_exploration(check: BoundedCheck) -> Outcome:
     """Return an outcome without verdicts, which says how many states were explored and why the exploration stopped."""
     phase_seconds = check.clock.seconds
-    if check.limit and check.searched and check.searched.explored.complete:
-        return _stop_after_search(check, replace(check.searched, phases=phase_seconds), reason_of(check.limit))
+    if check.limit and check.final_search and check.final_search.explored.complete:
+        return _stop_after_search(check, replace(check.final_search, phases=phase_seconds), reason_of(check.limit))
     if check.limit:
-        return cut_short((), check.limit, check.clock)
-    if check.searched:
-        return replace(check.searched, phases=phase_seconds)
-    if not check.refuted:  # no search was needed, after a proof or a violation in another check
-        stop_reason = Stopped.REFUTED if check.is_refuted_elsewhere and check.undecided else Stopped.SETTLED
+        return interrupted_outcome((), check.limit, check.clock)
+    if check.final_search:
+        return replace(check.final_search, phases=phase_seconds)
+    if not check.violated_invariants:  # no search was needed, after a proof or a violation in another check
+        stop_reason = Stopped.REFUTED if check.is_refuted_elsewhere and check.undecided_invariants else Stopped.SETTLED
         return unfinished((), stop_reason, phases=phase_seconds)
     # The check stopped at its first violation. Report the short initial search, if there was one.
-    statistics = check.short_search.counts if check.short_search else unfinished((), Stopped.FIRST_FOUND)
+    statistics = check.short_search.statistics if check.short_search else unfinished((), Stopped.FIRST_FOUND)
     explored = replace(statistics.explored, stopped=Stopped.FIRST_FOUND, steps_taken={})
     return replace(statistics, explored=explored, phases=phase_seconds)
 
@@ -140,11 +142,11 @@ def _stop_after_search(check: BoundedCheck, searched: Outcome, stopped: Stopped)
     return searched.with_reason(InconclusiveReason(ReasonKind.REQUEST, why, stopped))
 
 
-def replayed_outcome(check: BoundedCheck, method: str) -> Outcome:
+def build_replayed_outcome(check: BoundedCheck, method: str) -> Outcome:
     """Return the outcome of a check that was given a counterexample for each invariant, and has explored nothing."""
     protocol = check.protocol
     if check.limit:
-        return cut_short(protocol.invariant_names, check.limit, check.clock)
+        return interrupted_outcome(protocol.invariant_names, check.limit, check.clock)
     # A spec may declare that some actions are never enabled. Report which of them the traces took anyway.
     declared_dead: Sequence[str] = ()
     if check.spec and method == QUICK:
@@ -152,34 +154,34 @@ def replayed_outcome(check: BoundedCheck, method: str) -> Outcome:
     return replace(
         unfinished((), Stopped.SETTLED),
         invariants=tuple(map(check.verdict, protocol.invariants)),
-        witnesses=_lengths({witness.name: check.trace_to(witness) for witness in protocol.witnesses}),
+        witnesses=_trace_lengths({witness.name: check.trace_to(witness) for witness in protocol.witnesses}),
         method=method,
-        _seen=tuple(name for name in declared_dead if name in check.taken),
-        _unseen=tuple(name for name in declared_dead if name not in check.taken),
-        _account=check.account,
+        _seen=tuple(name for name in declared_dead if name in check.covered_actions),
+        _unseen=tuple(name for name in declared_dead if name not in check.covered_actions),
+        _account=check.notes,
     )
 
 
-def cut_short(property_names: Sequence[str], interruption: KeyboardInterrupt, clock: Clock) -> Outcome:
+def interrupted_outcome(property_names: Sequence[str], interruption: KeyboardInterrupt, clock: Clock) -> Outcome:
     """Return the outcome in which a limit or Ctrl-C has left these properties open."""
     limit = interruption if isinstance(interruption, LimitReached) else LimitReached(Stopped.INTERRUPTED)
     explanation = limit.sentence if limit.doing or limit.where else ""
     return unfinished(property_names, limit.stopped, explanation, clock.seconds)
 
 
-def _cannot_fail(predicate: Predicate) -> bool:
+def _is_trivially_true(predicate: Predicate) -> bool:
     """Return whether the property has simplified to a constant, so that it holds whatever the actions do."""
     if isinstance(predicate, StepInvariant):
         return predicate.relation.expr is TRUE
     if isinstance(predicate, LivenessProperty):
         if predicate.further:  # it is a conjunction of several properties
-            return all(map(_cannot_fail, predicate.conjuncts))
+            return all(map(_is_trivially_true, predicate.conjuncts))
         if predicate.premise is not None and predicate.premise.expr is FALSE:
             return True
     return predicate.expr is TRUE
 
 
-def _never_written(protocol: Protocol) -> tuple[str, ...]:
+def _find_unwritten_variables(protocol: Protocol) -> tuple[str, ...]:
     """Return the variables that could have another value, although no step and no initial state gives them one."""
     varying_cells = {update.cell for step in protocol.steps for update in step.updates}
     for cell in protocol.cells:

@@ -20,52 +20,60 @@ from tidegauge.checker._base.verdict import InconclusiveReason, ReasonKind, Stop
 from tidegauge.checker._core.results.exercise import with_thresholds
 from tidegauge.checker._core.results.outcome import Exercise, InvariantOutcome, Outcome, unfinished
 from tidegauge.checker._decide.groups.all_sizes import AllSizesCheck
-from tidegauge.checker._decide.groups.bounded import LIMITS
+from tidegauge.checker._decide.groups.bounded import CHECK_ENDING_LIMITS
 from tidegauge.checker._decide.groups.machine import MachineCheck
-from tidegauge.checker._decide.known import known
-from tidegauge.checker._decide.methods.sizes.clusters import ONE_CLUSTER
-from tidegauge.checker._decide.outcome.bounded import outcome_of
+from tidegauge.checker._decide.methods.sizes.clusters import SINGLE_CLUSTER_PREFIX
+from tidegauge.checker._decide.outcome.bounded import build_bounded_outcome
+from tidegauge.checker._decide.partial_results import current_results
 from tidegauge.checker.options import AUTO, QUICK
 from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind
 from tidegauge.checker.spec._internal.meaning import is_for_any_cluster, scope_text
 from tidegauge.checker.spec.proof import SIZELESS, SIZES
-from tidegauge.model.language._symbolic.terms import CROWD
+from tidegauge.model.language._symbolic.terms import REPLICAS_BOUND
 
-_LONG_ENOUGH: Final = "A run is long enough to test the edit."
-_LONGER: Final = "A longer run may still fail."
-_LEARNED: Final = "The proof needs learned lemmas, which hold for one size."
+_LONG_RUN_GOAL: Final = "A run is long enough to test the edit."
+_LONGER_RUN_WARNING: Final = "A longer run may still fail."
+_LEARNED_LEMMAS_REASON: Final = "The proof needs learned lemmas, which hold for one size."
 
 
-def liveness_outcome(check: AllSizesCheck) -> Outcome:
+def build_liveness_outcome(check: AllSizesCheck) -> Outcome:
     """Return the outcome of the temporal properties alone."""
-    liveness = check.live
+    liveness = check.liveness_check
     # A pass at only some of the bounds, before a limit ended the check, is no answer.
     if liveness.outcome and (liveness.is_over or not liveness.limit):
         return liveness.outcome
     stop_reason = reason_of(check.limit) if check.limit else Stopped.REFUTED
-    inconclusive = (InvariantOutcome(name, Verdict.INCONCLUSIVE, is_about_runs=True) for name in liveness.names)
+    inconclusive = (
+        InvariantOutcome(name, Verdict.INCONCLUSIVE, is_about_runs=True) for name in liveness.property_names
+    )
     return replace(unfinished((), stop_reason), invariants=tuple(inconclusive))
 
 
-def all_sizes_outcome(check: AllSizesCheck) -> Outcome:
+def build_all_sizes_outcome(check: AllSizesCheck) -> Outcome:
     """Return the check's verdicts, with the statistics and vacuity results of one of its subchecks."""
     spec = check.spec
-    liveness = liveness_outcome(check)
+    liveness = build_liveness_outcome(check)
     invariants = check.verdicts
-    known().note((*invariants, *liveness.invariants))
+    current_results().record((*invariants, *liveness.invariants))
     verdicts = {prop.verdict for prop in (*invariants, *liveness.invariants)}
     # After a proof, show the statistics of the small bounds. Otherwise show those of the last subcheck.
-    shown_check = check.last if check.is_refuted or check.is_open else check.small
-    statistics = liveness if liveness.verdict is Verdict.VIOLATED or not shown_check else outcome_of(shown_check, AUTO)
+    shown_check = check.last_subcheck if check.is_refuted or check.is_undecided else check.small_bounds_check
+    statistics = (
+        liveness
+        if liveness.verdict is Verdict.VIOLATED or not shown_check
+        else build_bounded_outcome(shown_check, AUTO)
+    )
     # Whether the bounds have exercised each invariant. That says nothing while the verdict is open.
-    exercises = {prop.name: prop.exercise for prop in statistics.invariants if not check.is_open}
-    stop_reason = statistics.explored.stopped if verdicts == {Verdict.HOLDS} else _why_stopped(check, verdicts)
+    exercises = {prop.name: prop.exercise for prop in statistics.invariants if not check.is_undecided}
+    stop_reason = statistics.explored.stopped if verdicts == {Verdict.HOLDS} else _choose_stop_reason(check, verdicts)
     advice = ""
     if stop_reason is Stopped.SOME_SIZES:  # neither a proof for all sizes nor a counterexample
-        advice = _advice(check)
+        advice = _explain_partial_result(check)
         statistics = replace(unfinished((), stop_reason), _account=statistics._account)
     shown_spec = (
-        statistics._spec if statistics._spec and Verdict.VIOLATED in verdicts else replace(spec, unbounded=check.lifted)
+        statistics._spec
+        if statistics._spec and Verdict.VIOLATED in verdicts
+        else replace(spec, unbounded=check.symbolic_bounds)
     )
     return replace(
         statistics,
@@ -78,59 +86,63 @@ def all_sizes_outcome(check: AllSizesCheck) -> Outcome:
     )
 
 
-def _why_stopped(check: AllSizesCheck, verdicts: set[Verdict]) -> Stopped:
+def _choose_stop_reason(check: AllSizesCheck, verdicts: set[Verdict]) -> Stopped:
     """Return the reason why the check has ended, given that not every property holds."""
     if Verdict.INCONCLUSIVE not in verdicts:
         return Stopped.SETTLED
     return Stopped.REFUTED if check.is_refuted_elsewhere or Verdict.VIOLATED in verdicts else Stopped.SOME_SIZES
 
 
-def _advice(check: AllSizesCheck) -> str:
+def _explain_partial_result(check: AllSizesCheck) -> str:
     """Say what is known within bounds, and why no more is. The report names a limit itself."""
-    if check.limit and reason_of(check.limit) in LIMITS:
-        return check.covered()
-    reason = check.obstacle if check.is_open else f"A limit stopped the check of {listed(check.live.names)}."
-    return f"{check.covered()} {reason}".strip()
+    if check.limit and reason_of(check.limit) in CHECK_ENDING_LIMITS:
+        return check.describe_bounded_proofs()
+    reason = (
+        check.no_proof_reason
+        if check.is_undecided
+        else f"A limit stopped the check of {listed(check.liveness_check.property_names)}."
+    )
+    return f"{check.describe_bounded_proofs()} {reason}".strip()
 
 
 # A machine
 
 
-def machine_outcome(check: MachineCheck) -> Outcome:
+def build_machine_outcome(check: MachineCheck) -> Outcome:
     """Return the outcome of a machine, with notes on the sizes and clusters that its verdicts do not cover."""
-    known().note(check.verdicts)
-    if check.is_refuted and check.last is not check.own:  # refuted beyond the base bounds
-        return all_sizes_outcome(check)
-    if check.is_refuted or check.is_open:
-        return _bounded_outcome(check)
+    current_results().record(check.verdicts)
+    if check.is_refuted and check.last_subcheck is not check.base_check:  # refuted beyond the base bounds
+        return build_all_sizes_outcome(check)
+    if check.is_refuted or check.is_undecided:
+        return _build_bounded_outcome(check)
     # The machine is proved for all sizes.
     holds_in_any_cluster = all(is_for_any_cluster(verdict._bounds) for verdict in check.verdicts)
-    leaves_clusters_open = not (holds_in_any_cluster or check.has_own_cluster)
+    leaves_clusters_open = not (holds_in_any_cluster or check.spec_states_cluster)
     # `limiting` has the bounds that may still keep a threshold out of reach, which are now only the fixed bounds. The
     # number of replicas is exempt, since other clusters were tried. It is not exempt after learned lemmas, which often
     # fit only one cluster, and so say nothing of where to look in the others.
-    check.own.limiting = check.fixed - {CROWD}
-    if leaves_clusters_open and check.own.account.suggestion:
-        check.own.limiting = check.fixed
-    notes = [_unaudited(check)]
-    outcome = all_sizes_outcome(check)
+    check.base_check.limiting_bounds = check.fixed_bounds - {REPLICAS_BOUND}
+    if leaves_clusters_open and check.base_check.notes.suggestion:
+        check.base_check.limiting_bounds = check.fixed_bounds
+    notes = [_describe_audit_gap(check)]
+    outcome = build_all_sizes_outcome(check)
     if leaves_clusters_open and not check.warnings:  # else there is nothing more to say of clusters
-        notes.append(_one_cluster(check))
-    if check.may_block:
-        text = f"At some larger size, the edit may block or weaken {listed(check.may_block)}. That can hide a loss."
-        outcome = outcome._noting(Caveat(CaveatKind.LARGER_BOUNDS, text))
-    return _noted(check, outcome, " ".join(filter(None, notes)))
+        notes.append(_explain_single_cluster(check))
+    if check.possibly_blocked_actions:
+        text = f"At some larger size, the edit may block or weaken {listed(check.possibly_blocked_actions)}. That can hide a loss."
+        outcome = outcome._with_findings(Caveat(CaveatKind.LARGER_BOUNDS, text))
+    return _add_size_notes(check, outcome, " ".join(filter(None, notes)))
 
 
-def _unaudited(check: MachineCheck) -> str:
+def _describe_audit_gap(check: MachineCheck) -> str:
     """Warn if a constant is too large for the audit, which compares the symbolic and bounded encodings. Else return
     "".
     """
     from tidegauge.checker._core.prove.all_sizes.audit import LARGEST_CONSTANT
 
-    if check.limit or check.constant is None:  # after a limit, start no further work
+    if check.limit or check.largest_constant_and_line is None:  # after a limit, start no further work
         return ""
-    constant, location = check.constant
+    constant, location = check.largest_constant_and_line
     location_text = f" at {location.portable}" if location else ""
     return (
         f"The audit of this proof does not reach the number {constant}{location_text}."
@@ -139,39 +151,43 @@ def _unaudited(check: MachineCheck) -> str:
     )
 
 
-def _one_cluster(check: MachineCheck) -> str:
-    if check.edits.in_any_cluster() is None and check.is_in_a_cluster:
-        return f"{ONE_CLUSTER}, as it always is for this machine."
-    return check.one_cluster
+def _explain_single_cluster(check: MachineCheck) -> str:
+    if check.edits.in_any_cluster() is None and check.min_isr_fits_replicas:
+        return f"{SINGLE_CLUSTER_PREFIX}, as it always is for this machine."
+    return check.single_cluster_reason
 
 
-def _bounded_outcome(check: MachineCheck) -> Outcome:
+def _build_bounded_outcome(check: MachineCheck) -> Outcome:
     """Return the verdicts at the largest bounds that were decided, with the vacuity results of the base bounds."""
-    base_check = check.own
-    outcome = outcome_of(base_check, QUICK)
-    if base_check.undecided or base_check.refuted or check.is_refuted_elsewhere:
+    base_check = check.base_check
+    outcome = build_bounded_outcome(base_check, QUICK)
+    if base_check.undecided_invariants or base_check.violated_invariants or check.is_refuted_elsewhere:
         return outcome
     if check.limit:  # a pass must not depend on a resource limit
         stop_reason = reason_of(check.limit)
-        reason = check.obstacle if stop_reason is Stopped.SOME_SIZES else f"{stop_reason.text}."
+        reason = check.no_proof_reason if stop_reason is Stopped.SOME_SIZES else f"{stop_reason.text}."
         return outcome.with_reason(
             InconclusiveReason(ReasonKind.REQUEST, f"Larger sizes are open: {reason}", stop_reason)
         )
-    if base_check.unproved:
+    if base_check.unproved_invariants:
         reason = "The written lemmas do not prove the invariants, so there is no proof for all sizes."
-    elif base_check.account.learned and not base_check.account.guesses:
-        reason = _LEARNED
+    elif base_check.notes.learned and not base_check.notes.guesses:
+        reason = _LEARNED_LEMMAS_REASON
     else:
-        reason = check.obstacle
-    if check.is_widened:
-        sizes_note = f"{reason} These bounds are above the numbers found in the edit. {_LONGER}"
-        return _noted(check, _widened(check, outcome), sizes_note)
-    return _noted(check, _with_hidden_thresholds(check, outcome), f"{reason} {_why_not_wider(check)} {_LONGER}")
+        reason = check.no_proof_reason
+    if check.has_fallback_proof:
+        sizes_note = f"{reason} These bounds are above the numbers found in the edit. {_LONGER_RUN_WARNING}"
+        return _add_size_notes(check, _use_fallback_verdicts(check, outcome), sizes_note)
+    return _add_size_notes(
+        check,
+        _flag_too_small_bounds(check, outcome),
+        f"{reason} {_explain_missing_fallback(check)} {_LONGER_RUN_WARNING}",
+    )
 
 
-def _widened(check: MachineCheck, base_outcome: Outcome) -> Outcome:
+def _use_fallback_verdicts(check: MachineCheck, base_outcome: Outcome) -> Outcome:
     """Replace the verdicts at the base bounds with those of the fallback proof."""
-    assert check.wider is not None
+    assert check.fallback_check is not None
     # Keep what the base bounds say on whether each invariant was exercised, but drop a missed threshold, since the
     # fallback bounds reach it. If the proof for all sizes has failed at an action, keep the threshold too: it may hide
     # a bug even from the fallback bounds.
@@ -180,7 +196,7 @@ def _widened(check: MachineCheck, base_outcome: Outcome) -> Outcome:
         for verdict in base_outcome.invariants
         if verdict.exercise and (check.failed_action or not verdict.exercise._threshold)
     }
-    fallback_verdicts = outcome_of(check.wider, QUICK).invariants
+    fallback_verdicts = build_bounded_outcome(check.fallback_check, QUICK).invariants
     verdicts = (
         replace(verdict, exercise=verdict.unexercised or base_exercises.get(verdict.name))
         for verdict in fallback_verdicts
@@ -188,36 +204,36 @@ def _widened(check: MachineCheck, base_outcome: Outcome) -> Outcome:
     return replace(base_outcome, invariants=tuple(verdicts))
 
 
-def _why_not_wider(check: MachineCheck) -> str:
+def _explain_missing_fallback(check: MachineCheck) -> str:
     """Say why there is no proof at bounds above the constants in the edit."""
     if line := check.opaque_line:
         return f"No bounds are known to be enough, since {line.portable.removesuffix(':0')} may hide a number."
-    if check.wider:
-        return f"No proof was found {scope_text(check.wider.scope.bounds)}."
-    return f"Bounds above every number in the edit, which has {check.number_of_edit}, are out of reach."
+    if check.fallback_check:
+        return f"No proof was found {scope_text(check.fallback_check.scope.bounds)}."
+    return f"Bounds above every number in the edit, which has {check.largest_edited_constant}, are out of reach."
 
 
-def _with_hidden_thresholds(check: MachineCheck, outcome: Outcome) -> Outcome:
+def _flag_too_small_bounds(check: MachineCheck, outcome: Outcome) -> Outcome:
     """Mark the verdicts at the base bounds as not exercised, if there is a sign that those bounds are too small."""
     smallest_bound = min(check.spec.all_bounds()[name] for name in SIZES)
-    exceeds_bounds = check.number_of_edit >= smallest_bound  # as for `offset > 5` in a log of 3
+    exceeds_bounds = check.largest_edited_constant >= smallest_bound  # as for `offset > 5` in a log of 3
     # The lemmas that suffice at the base bounds have failed in the fallback proof.
-    fails_only_when_larger = check.wider is not None and check.is_written
+    fails_only_when_larger = check.fallback_check is not None and check.written_lemmas_suffice
     if not (exceeds_bounds or check.opaque_line or fails_only_when_larger):
         return outcome
-    constant, location = check.constant or (0, None)
+    constant, location = check.largest_constant_and_line or (0, None)
     not_exercised = Exercise(
-        False, _LONG_ENOUGH, _threshold=location.portable if location and constant >= smallest_bound else ""
+        False, _LONG_RUN_GOAL, _threshold=location.portable if location and constant >= smallest_bound else ""
     )
     return with_thresholds(
         outcome, {verdict.name: verdict.unexercised or not_exercised for verdict in outcome.invariants}
     )
 
 
-def _noted(check: MachineCheck, outcome: Outcome, sizes_note: str) -> Outcome:
+def _add_size_notes(check: MachineCheck, outcome: Outcome, sizes_note: str) -> Outcome:
     """Add the notes on sizes and clusters, and withdraw the warnings about actions that do run at larger bounds."""
-    dead_actions = tuple(name for name in outcome.never_enabled if name not in check.run_later)
-    uncovered_actions = tuple(name for name in outcome._unseen if name not in check.run_later)
-    return replace(outcome, never_enabled=dead_actions, _unseen=uncovered_actions)._noting(
+    dead_actions = tuple(name for name in outcome.never_enabled if name not in check.actions_at_larger_bounds)
+    uncovered_actions = tuple(name for name in outcome._unseen if name not in check.actions_at_larger_bounds)
+    return replace(outcome, never_enabled=dead_actions, _unseen=uncovered_actions)._with_findings(
         Caveat(CaveatKind.SIZES, sizes_note), *check.warnings
     )

@@ -22,12 +22,12 @@ from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec.protocol_source import sized_for_proofs
 from tidegauge.model._internal.switches import IS_QUIET, switched
 from tidegauge.model.errors import ModelError, ModelFault, SourceLocation, SpecError, UsageError
-from tidegauge.model.language._margins import ACTIONS, Site, margin
-from tidegauge.model.language._symbolic.terms import CROWD
+from tidegauge.model.language._margins import ACTIONS, Site, measure_margin
+from tidegauge.model.language._symbolic.terms import REPLICAS_BOUND
 from tidegauge.model.language.domains import INT, Option
 
 #: The most by which a bound is raised so that a quotient changes. `offset // 3` needs a rise of 3.
-_LONGEST_STEP: Final = 4
+_MAX_INCREMENT: Final = 4
 #: The most work that a verdict waits for, in steps times cells at the spec's bounds. A step may visit every cell.
 _WORK_BUDGET: Final = 10_000
 #: A comparison, as its owner and its place in the code. The owner is the name of a property, or else `ACTIONS`.
@@ -53,7 +53,7 @@ def out_of_reach(
     lowered_bounds = _lower_partners(bound_names, partners, used_bounds)
     sizes = used_bounds | lowered_bounds
     # If the code refuses the lowered bounds, take the spec's own bounds.
-    margins, increment = _margins(spec, lowered_bounds) or _margins(spec, {}) or ({}, 1)
+    margins, increment = _measure_margins(spec, lowered_bounds) or _measure_margins(spec, {}) or ({}, 1)
     # A margin of 0 means that both results are in reach.
     constant_margins = {comparison: distance for comparison, distance in margins.items() if distance}
     if constant_margins and bound_names and (is_kafka or _is_past_budget(spec)):
@@ -66,8 +66,8 @@ def out_of_reach(
         names += tuple(partners[name] for name in names if sizes.get(partners[name]) == sizes[name])
         for rise in (increment, increment + 1):  # a bound may have to stay odd
             # Kafka's replicas only rise by one.
-            raised_bounds = {name: sizes[name] + (1 if is_kafka and name == CROWD else rise) for name in names}
-            if measurement := _margins(spec, lowered_bounds | raised_bounds, at):
+            raised_bounds = {name: sizes[name] + (1 if is_kafka and name == REPLICAS_BOUND else rise) for name in names}
+            if measurement := _measure_margins(spec, lowered_bounds | raised_bounds, at):
                 new_margins, _ = measurement
                 return {
                     candidate
@@ -125,19 +125,19 @@ def _is_past_budget(spec: Spec) -> bool:
 
 
 def _describe_threshold(site: Site, to_raise: list[str]) -> Exercise:
-    place = _location(site, 0).portable
+    place = _source_location(site, 0).portable
     return Exercise(False, f"The threshold at {place} is crossed.", listed(to_raise), _threshold=place)
 
 
-def _location(site: Site, frame: int) -> SourceLocation:
+def _source_location(site: Site, frame: int) -> SourceLocation:
     """Return one line of a comparison's call stack. Frame 0 has the comparison, and the last has the outermost call."""
     _operand, frames = site
     file, line, _instruction = frames[frame]
     return SourceLocation(file, line)
 
 
-def _margins(
-    spec: Spec, bounds: Mapping[str, int], at: Site | None = None
+def _measure_margins(
+    spec: Spec, bounds: Mapping[str, int], only_site: Site | None = None
 ) -> tuple[dict[_Comparison, float], int] | None:
     """Return the margins at these bounds, and how far a bound must rise to change every quotient.
 
@@ -150,8 +150,8 @@ def _margins(
             edits = None if spec.user_invariants or spec.queries else traits_of(resized_spec.protocol_source).edits()
             if edits is None:
                 protocol = resized_spec.full_protocol()
-            elif at:
-                protocol = edits.with_action_at(_location(at, -1))
+            elif only_site:
+                protocol = edits.with_action_at(_source_location(only_site, -1))
             else:
                 protocol = edits.as_written()
     except (ModelError, ModelFault, SpecError, UsageError):
@@ -166,10 +166,10 @@ def _margins(
     divisors = []
     for owner in (ACTIONS, *spec.invariants):
         for site, uses in protocol._margins.get(owner, {}).items():
-            margins[owner, site] = margin(uses, ranges)
+            margins[owner, site] = measure_margin(uses, ranges)
             divisors += [
                 divisor.value
                 for dividend, operator, divisor, _ in uses
                 if operator == "//" and divisor.value <= dividend.high
             ]
-    return margins, min(max(divisors, default=1), _LONGEST_STEP)
+    return margins, min(max(divisors, default=1), _MAX_INCREMENT)

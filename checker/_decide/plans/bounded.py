@@ -15,45 +15,62 @@ from __future__ import annotations
 from typing import Final
 
 from tidegauge.checker._decide.groups.rows import Block, EndOfStage, Plan, Row
-from tidegauge.checker._decide.methods import causes, deep, induction, known_runs, learning, ruled_out, searches
-from tidegauge.checker._decide.methods.last_counterexample import last_counterexample
-from tidegauge.checker._decide.methods.sizes import elsewhere
+from tidegauge.checker._decide.methods import (
+    failed_induction,
+    induction,
+    known_runs,
+    learning,
+    ruled_out,
+    sampling,
+    searches,
+)
+from tidegauge.checker._decide.methods.last_counterexample import replay_last_counterexample
+from tidegauge.checker._decide.methods.sizes import subchecks
 from tidegauge.checker._decide.plans import budgets
 from tidegauge.checker._decide.plans import conditions as c
 from tidegauge.checker._decide.plans.conditions import unless
-from tidegauge.checker._decide.plans.larger_bounds import NARROW_SIZES, WITHOUT_WRITTEN_LEMMAS
-from tidegauge.checker._decide.plans.recovery import EARLY_BRIEF_STALL_SEARCH, EARLY_LAST_STALL, EARLY_STALL_SEARCH
+from tidegauge.checker._decide.plans.larger_bounds import SAMPLE_LIKELY_BOUNDS, SAMPLE_NARROW_BOUNDS
+from tidegauge.checker._decide.plans.recovery_plans import (
+    EARLY_BRIEF_STUCK_SEARCH,
+    EARLY_STUCK_SEARCH,
+    REPLAY_LAST_STUCK_RUN,
+)
 from tidegauge.checker._decide.plans.shared_rows import (
-    ACTIONS,
-    AFFORDABLE_SEARCH,
-    COMPLETE_SEARCH,
-    FEW_GUESSES,
-    GUESSES_WITH_HISTORY,
+    AFFORDABLE_BFS,
+    COMPLETE_BFS,
+    COVER_ACTIONS,
+    GUESS_AT_LENGTH,
+    GUESS_BRIEFLY,
+    GUESS_WITH_HISTORY,
     INDUCTION,
-    KNOWN_RUNS,
+    INDUCTION_WITH_HISTORY,
     LONG_SAMPLING,
-    MORE_GUESSES,
-    RECALLED_LEMMAS,
-    SHORT_SEARCH,
-    TRIAL_SEARCH,
-    WRITTEN_WITH_HISTORY,
-    learner,
-    sampling,
+    REPLAY_KNOWN_RUNS,
+    REUSE_CACHED_LEMMAS,
+    SHORT_BFS,
+    TRIAL_BFS,
+    learning_row,
+    sampling_row,
 )
 
 #: Samples a model with very many steps and variables, before anything is compiled for a breadth-first search. The rows
 #: are nested, so that the short search at the end still runs after a counterexample, to find a shortest one.
-HUGE_MODEL_FIRST: Final = Row(
+SAMPLE_HUGE_MODEL: Final = Row(
     "huge model",
-    deep.unless_in_vain,
-    when=[c.is_huge, c.is_refutable, c.allows_short_search],
-    budget=budgets.LONG_TURN,
+    sampling.run_sampling_plan,
+    when=[c.is_huge_model, c.wants_counterexample, c.allows_short_search],
+    budget=budgets.LONG_SAMPLE,
     plan=[
-        Row("smaller bounds", deep.smaller_bounds, when=[c.is_vast], budget=budgets.BRIEFLY),
-        Row("sampling", deep.width, when=[c.is_refutable], budget=budgets.HUGE_TURN),
-        Row("next smaller bounds", deep.next_smaller_bounds, when=[c.is_refutable], budget=budgets.BRIEFLY),
-        Row("sampling", deep.width, when=[c.is_refutable], budget=budgets.LONG_TURN),
-        Block([SHORT_SEARCH], when=[c.has_shallow_trace]),
+        Row("smaller bounds", sampling.sample_smaller_bounds, when=[c.is_vast_model], budget=budgets.SINGLE_SAMPLE),
+        Row("sampling", sampling.sample_states, when=[c.wants_counterexample], budget=budgets.HUGE_MODEL_SAMPLE),
+        Row(
+            "next smaller bounds",
+            sampling.sample_next_smaller_bounds,
+            when=[c.wants_counterexample],
+            budget=budgets.SINGLE_SAMPLE,
+        ),
+        Row("sampling", sampling.sample_states, when=[c.wants_counterexample], budget=budgets.LONG_SAMPLE),
+        Block([SHORT_BFS], when=[c.has_shallow_trace]),
     ],
 )
 
@@ -61,169 +78,182 @@ HUGE_MODEL_FIRST: Final = Row(
 _CHEAP_ANSWERS: Final[Plan] = [
     Block(
         [
-            Row("last trace", last_counterexample, when=[c.has_last_trace]),
-            KNOWN_RUNS,
+            Row("last trace", replay_last_counterexample, when=[c.has_last_trace]),
+            REPLAY_KNOWN_RUNS,
             # Replays the runs in which mutants of the machine lose a record, and then looks for a shortest one.
             Row(
                 "mined losses",
-                known_runs.mined_losses,
+                known_runs.replay_mutant_violations,
                 when=[c.is_machine],
-                plan=[Block([SHORT_SEARCH], when=[unless(c.is_huge)])],
+                plan=[Block([SHORT_BFS], when=[unless(c.is_huge_model)])],
             ),
-            EARLY_LAST_STALL,
+            REPLAY_LAST_STUCK_RUN,
         ],
         when=[c.is_quick],
     ),
     # This uses only the handwritten lemmas, and gives up at the first step that breaks one.
-    Row("expected proof", induction.expected_proof, when=[c.expects_cheap_proof, c.stored_runs_reach_witnesses]),
-    Block([HUGE_MODEL_FIRST], when=[c.is_quick]),
-    Block([SHORT_SEARCH], when=[c.needs_short_search]),
+    Row("expected proof", induction.prove_optimistically, when=[c.expects_cheap_proof, c.replays_reach_witnesses]),
+    Block([SAMPLE_HUGE_MODEL], when=[c.is_quick]),
+    Block([SHORT_BFS], when=[c.needs_short_search]),
     Row(
         "early sampling",
-        deep.width_unless_in_vain,
-        when=[c.is_quick, c.is_large, unless(c.is_huge), c.is_worth_compiling],
-        budget=budgets.as_a_proof,
+        sampling.sample_unless_cached,
+        when=[c.is_quick, c.exceeds_short_bfs, unless(c.is_huge_model), c.is_worth_compiling],
+        budget=budgets.samples_in_proof_time,
     ),
 ]
 
 #: Tells the user which step breaks which lemma or invariant.
-FAILED_STEP: Final = Row("failed step", causes.failed_step, when=[c.has_failed_proof])
+REPORT_FAILED_STEP: Final = Row("failed step", failed_induction.explain_failed_step, when=[c.has_failed_proof])
 
 #: Searches that come before the costly lemma learner. For a machine they also come before the failed step is explained,
 #: since most of its deep bugs cost less to find than that explanation.
-_BEFORE_ANY_LEMMA: Final[Plan] = [
-    Block([FAILED_STEP], when=[unless(c.is_machine)]),
+_SEARCH_BEFORE_LEARNING: Final[Plan] = [
+    Block([REPORT_FAILED_STEP], when=[unless(c.is_machine)]),
     Block(
         [
-            TRIAL_SEARCH,
-            AFFORDABLE_SEARCH,
+            TRIAL_BFS,
+            AFFORDABLE_BFS,
         ],
-        when=[c.is_large, c.is_undecided, unless(c.has_learned)],
+        when=[c.exceeds_short_bfs, c.is_undecided, unless(c.uses_inferred_lemmas)],
     ),
-    Block([Block(LONG_SAMPLING, when=[c.is_large, c.is_refutable]), FAILED_STEP], when=[c.is_machine]),
+    Block(
+        [Block(LONG_SAMPLING, when=[c.exceeds_short_bfs, c.wants_counterexample]), REPORT_FAILED_STEP],
+        when=[c.is_machine],
+    ),
 ]
 
 #: Each of these rows resumes the sampler or the learner, or repeats the guessing, with a larger budget.
-SHORT_TURNS: Final[Plan] = [
-    sampling(budgets.FIRST_TURN),
-    MORE_GUESSES,
-    learner(budgets.FIRST_LESSON),
-    sampling(budgets.SHORT_TURN),
+SAMPLE_AND_LEARN_BRIEFLY: Final[Plan] = [
+    sampling_row(budgets.FIRST_SAMPLE),
+    GUESS_AT_LENGTH,
+    learning_row(budgets.FIRST_LEARNING),
+    sampling_row(budgets.SHORT_SAMPLE),
 ]
 #: Samples at smaller bounds, where states are cheaper, and replays a counterexample at the spec's own.
-SMALLER_BOUNDS: Final = Row(
-    "smaller bounds", deep.smaller_bounds, when=[c.is_large, c.is_refutable], budget=budgets.BRIEFLY
+SAMPLE_SMALLER_BOUNDS: Final = Row(
+    "smaller bounds",
+    sampling.sample_smaller_bounds,
+    when=[c.exceeds_short_bfs, c.wants_counterexample],
+    budget=budgets.SINGLE_SAMPLE,
 )
-LONG_TURNS: Final[Plan] = [
-    learner(budgets.SECOND_LESSON),
-    sampling(budgets.LONG_TURN),
+SAMPLE_AND_LEARN_AT_LENGTH: Final[Plan] = [
+    learning_row(budgets.SECOND_LEARNING),
+    sampling_row(budgets.LONG_SAMPLE),
     # A design that is right only at these bounds is the hardest to prove here, so look for a bug at larger bounds.
     Row(
         "larger bounds early",
-        elsewhere.in_machines_group,
-        when=[c.is_large, c.is_provable, c.may_fail_at_larger_bounds],
-        plan=WITHOUT_WRITTEN_LEMMAS,
+        subchecks.run_on_parent_check,
+        when=[c.exceeds_short_bfs, c.has_invariant_to_prove, c.may_fail_at_larger_bounds],
+        plan=SAMPLE_LIKELY_BOUNDS,
     ),
-    learner(budgets.THIRD_LESSON),
-    SMALLER_BOUNDS,
-    sampling(budgets.MOST_SAMPLED),
-    learner(budgets.LAST_LESSON),
+    learning_row(budgets.THIRD_LEARNING),
+    SAMPLE_SMALLER_BOUNDS,
+    sampling_row(budgets.MAX_SAMPLE),
+    learning_row(budgets.LAST_LEARNING),
 ]
 #: Records a counterexample to induction (CTI) for the report.
-DIAGNOSIS: Final = Row("diagnosis", causes.diagnosis, when=[c.has_failed_proof, unless(c.is_reviewed)])
+RECORD_CTI: Final = Row(
+    "diagnosis", failed_induction.record_final_cti, when=[c.has_failed_proof, unless(c.is_failure_explained)]
+)
 #: Learns lemmas that show why an action never runs.
-IDLE_LEARNER: Final = Row(
+LEARN_DEAD_ACTION_LEMMAS: Final = Row(
     "learner for actions",
-    learning.idle_learning,
-    when=[c.has_spared_the_search, c.has_unseen_actions],
-    budget=budgets.IDLE_LESSON,
+    learning.learn_dead_action_lemmas,
+    when=[c.proof_replaced_search, c.has_uncovered_actions],
+    budget=budgets.DEAD_ACTION_LEARNING,
 )
 
 #: None of these rows runs if induction has proved everything, and every action was seen to run.
 _AFTER_INDUCTION: Final[Plan] = [
-    FEW_GUESSES,  # this costs less than any search below
-    Block([EARLY_STALL_SEARCH], when=[c.is_provable]),
-    RECALLED_LEMMAS,
+    GUESS_BRIEFLY,  # this costs less than any search below
+    Block([EARLY_STUCK_SEARCH], when=[c.has_invariant_to_prove]),
+    REUSE_CACHED_LEMMAS,
     # A bug that needs one larger bound, such as more epochs, would keep every proof at these bounds busy in vain.
     Row(
         "narrow sizes",
-        elsewhere.in_machines_group,
-        when=[c.is_large, c.is_provable, c.may_fail_at_larger_bounds],
-        plan=[NARROW_SIZES],
+        subchecks.run_on_parent_check,
+        when=[c.exceeds_short_bfs, c.has_invariant_to_prove, c.may_fail_at_larger_bounds],
+        plan=[SAMPLE_NARROW_BOUNDS],
     ),
-    GUESSES_WITH_HISTORY,
-    *_BEFORE_ANY_LEMMA,
-    *SHORT_TURNS,
+    GUESS_WITH_HISTORY,
+    *_SEARCH_BEFORE_LEARNING,
+    *SAMPLE_AND_LEARN_BRIEFLY,
     Row(
         "long search",
-        searches.trial_search,
-        when=[c.is_large, c.is_undecided, c.is_worth_a_long_search],
-        budget=budgets.affordable,
+        searches.try_remainder,
+        when=[c.exceeds_short_bfs, c.is_undecided, c.is_worth_a_long_search],
+        budget=budgets.affordable_bfs_states,
     ),
-    *LONG_TURNS,
-    DIAGNOSIS,
+    *SAMPLE_AND_LEARN_AT_LENGTH,
+    RECORD_CTI,
     # Before giving up, search smaller bounds completely, so that the report can at least rule those out.
     Row(
         "what is ruled out",
-        ruled_out.smaller_search,
-        when=[c.is_machine, c.is_large, c.is_refutable, c.has_no_depth_limit],
-        plan=[Row("search", searches.trial_search, budget=budgets.LAST_SEARCH)],
+        ruled_out.rule_out_smaller_bounds,
+        when=[c.is_machine, c.exceeds_short_bfs, c.wants_counterexample, c.has_no_depth_limit],
+        plan=[Row("search", searches.try_remainder, budget=budgets.LAST_SEARCH)],
     ),
-    IDLE_LEARNER,
+    LEARN_DEAD_ACTION_LEMMAS,
     Row(
         "search for actions",
-        searches.if_complete,
-        when=[c.has_learned, c.has_unseen_actions, unless(c.is_provable)],
-        budget=budgets.for_actions,
+        searches.try_complete_search,
+        when=[c.uses_inferred_lemmas, c.has_uncovered_actions, unless(c.has_invariant_to_prove)],
+        budget=budgets.action_search_states,
     ),
 ]
 
-_STORED_WITNESSES: Final = Row("stored witnesses", known_runs.replayed_witnesses)
+_REPLAY_FOR_WITNESSES: Final = Row("stored witnesses", known_runs.replay_for_witnesses)
 #: Finds the witnesses without a complete search, if nothing else needs one.
 WITNESSES: Final = Block(
     [
-        Block([_STORED_WITNESSES], when=[c.stored_runs_reach_the_rest]),
+        Block([_REPLAY_FOR_WITNESSES], when=[c.replays_reach_the_rest]),
         Block(
             [
-                TRIAL_SEARCH,
-                _STORED_WITNESSES,
-                Row("sampled witnesses", deep.sampled_witnesses, budget=budgets.MOST_SAMPLED),
+                TRIAL_BFS,
+                _REPLAY_FOR_WITNESSES,
+                Row("sampled witnesses", sampling.sample_for_witnesses, budget=budgets.MAX_SAMPLE),
             ],
-            when=[c.has_unreached_witnesses, c.is_large],
+            when=[c.has_unreached_witnesses, c.exceeds_short_bfs],
         ),
     ],
     when=[c.needs_only_witnesses, c.has_unreached_witnesses],
 )
-REMAINDER: Final = Row(
-    "remaining search", searches.remaining_search, when=[c.has_remainder], budget=budgets.for_remainder
+SEARCH_REMAINDER: Final = Row(
+    "remaining search", searches.search_remainder, when=[c.has_remainder], budget=budgets.remainder_search_states
 )
 
 #: Decides a spec's invariants and witnesses at its own bounds, and finds the actions that never run.
 BOUNDED: Final[Plan] = [
-    Block([COMPLETE_SEARCH], when=[c.asks_for_search]),  # this search ends the plan
+    Block([COMPLETE_BFS], when=[c.asks_for_search]),  # this search ends the plan
     Block(_CHEAP_ANSWERS, when=[c.looks_for_bugs]),
     EndOfStage(c.is_unrefuted),
     # Once the invariants are proved, the likeliest bug is a stuck state, from which the partition cannot recover.
-    Block([EARLY_BRIEF_STALL_SEARCH], when=[unless(c.is_provable)]),
-    ACTIONS,
-    WRITTEN_WITH_HISTORY,
+    Block([EARLY_BRIEF_STUCK_SEARCH], when=[unless(c.has_invariant_to_prove)]),
+    COVER_ACTIONS,
+    INDUCTION_WITH_HISTORY,
     INDUCTION,
     Block(_AFTER_INDUCTION, when=[c.looks_for_bugs]),
     EndOfStage(c.is_proved),
     WITNESSES,
-    REMAINDER,
+    SEARCH_REMAINDER,
 ]
 
 #: This runs if a stuck state has ended `BOUNDED` early, because programs still read the witnesses from the result.
-AFTER_A_STALL: Final[Plan] = [
+WITNESSES_AFTER_EARLY_END: Final[Plan] = [
     Block(
         [
-            Block([_STORED_WITNESSES], when=[c.lacks_own_witnesses]),
-            Row("sampled witnesses", deep.sampled_witnesses, when=[c.lacks_own_witnesses], budget=budgets.FIRST_TURN),
+            Block([_REPLAY_FOR_WITNESSES], when=[c.lacks_selected_witnesses]),
+            Row(
+                "sampled witnesses",
+                sampling.sample_for_witnesses,
+                when=[c.lacks_selected_witnesses],
+                budget=budgets.FIRST_SAMPLE,
+            ),
         ],
-        when=[c.has_stalled],
+        when=[c.was_ended_by_other_check],
     )
 ]
 
 #: Takes the place of `BOUNDED` if the spec lists a counterexample for each invariant.
-LISTED_RUNS: Final[Plan] = [Row("listed runs", known_runs.listed_runs)]
+LISTED_RUNS: Final[Plan] = [Row("listed runs", known_runs.replay_listed_runs)]

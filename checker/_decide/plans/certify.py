@@ -20,74 +20,80 @@ from tidegauge.checker._decide.methods import induction, searches
 from tidegauge.checker._decide.plans import budgets
 from tidegauge.checker._decide.plans import conditions as c
 from tidegauge.checker._decide.plans.bounded import (
-    DIAGNOSIS,
-    FAILED_STEP,
-    HUGE_MODEL_FIRST,
-    IDLE_LEARNER,
-    LONG_TURNS,
-    SHORT_TURNS,
-    SMALLER_BOUNDS,
+    LEARN_DEAD_ACTION_LEMMAS,
+    RECORD_CTI,
+    REPORT_FAILED_STEP,
+    SAMPLE_AND_LEARN_AT_LENGTH,
+    SAMPLE_AND_LEARN_BRIEFLY,
+    SAMPLE_HUGE_MODEL,
+    SAMPLE_SMALLER_BOUNDS,
 )
 from tidegauge.checker._decide.plans.conditions import unless
 from tidegauge.checker._decide.plans.shared_rows import (
-    ACTIONS,
-    GUESSES,
-    KNOWN_RUNS,
-    MORE_GUESSES,
-    RECALLED_LEMMAS,
-    SHORT_SEARCH,
-    WRITTEN_WITH_HISTORY,
-    sampling,
+    COVER_ACTIONS,
+    GUESS_AT_LENGTH,
+    GUESS_LEMMAS,
+    INDUCTION_WITH_HISTORY,
+    REPLAY_KNOWN_RUNS,
+    REUSE_CACHED_LEMMAS,
+    SHORT_BFS,
+    sampling_row,
 )
 
 
-def has_code(check: BoundedCheck) -> bool:
-    return check.has_code
+def has_user_code(check: BoundedCheck) -> bool:
+    return check.has_user_code
 
 
 def has_certificate(check: BoundedCheck) -> bool:
     """Return whether induction has already run to its end. Its certificate may still leave invariants unproved."""
-    return check.shared(induction.Proof).certificate is not None
+    return check.compute_once(induction.InductionAttempt).certificate is not None
 
 
-_CERTIFICATE: Final = Row("induction", induction.certified, when=[unless(has_certificate)])
-_BRIEF_REFUTATION: Final[Plan] = [KNOWN_RUNS, Block([SHORT_SEARCH], when=[c.is_undecided, c.fits_a_search])]
-_LAST_REFUTATION: Final = Row(
-    "last search", searches.first_states, when=[c.is_large, c.is_undecided], budget=budgets.for_refutation
+_INDUCTION: Final = Row("induction", induction.prove_with_certificate, when=[unless(has_certificate)])
+_CHEAP_BUG_SEARCH: Final[Plan] = [REPLAY_KNOWN_RUNS, Block([SHORT_BFS], when=[c.is_undecided, c.states_fit_in_search])]
+_FINAL_BFS: Final = Row(
+    "last search",
+    searches.run_short_search,
+    when=[c.exceeds_short_bfs, c.is_undecided],
+    budget=budgets.final_bfs_states,
 )
 
 #: Induction, cheap searches for a bug, and a first try at guessing and learning lemmas.
 SHORT_ATTEMPT: Final[Plan] = [
-    _CERTIFICATE,
-    WRITTEN_WITH_HISTORY,
-    RECALLED_LEMMAS,
-    *_BRIEF_REFUTATION,
-    GUESSES,
-    FAILED_STEP,
-    *SHORT_TURNS,
+    _INDUCTION,
+    INDUCTION_WITH_HISTORY,
+    REUSE_CACHED_LEMMAS,
+    *_CHEAP_BUG_SEARCH,
+    GUESS_LEMMAS,
+    REPORT_FAILED_STEP,
+    *SAMPLE_AND_LEARN_BRIEFLY,
 ]
 #: Once a lemma fails in a huge design, sampling finds a bug sooner than induction finds which lemmas survive. So first
 #: try a proof that gives up at the first failure, and sample if it does give up.
 SHORT_ATTEMPT_TO_DIAGNOSE: Final[Plan] = [
     Block(
-        [Row("hasty proof", induction.hasty_proof), Block([KNOWN_RUNS, HUGE_MODEL_FIRST], when=[unless(c.is_proved)])],
-        when=[c.is_huge, has_code, c.fits_a_search],
+        [
+            Row("hasty proof", induction.prove_fail_fast),
+            Block([REPLAY_KNOWN_RUNS, SAMPLE_HUGE_MODEL], when=[unless(c.is_proved)]),
+        ],
+        when=[c.is_huge_model, has_user_code, c.states_fit_in_search],
     ),
     *SHORT_ATTEMPT,
 ]
-LONG_ATTEMPT: Final[Plan] = LONG_TURNS
+LONG_ATTEMPT: Final[Plan] = SAMPLE_AND_LEARN_AT_LENGTH
 # If the long attempt fails too, record a counterexample to induction (CTI), and search once more for a real bug.
-LONG_ATTEMPT_TO_DIAGNOSE: Final[Plan] = [*LONG_TURNS, DIAGNOSIS, _LAST_REFUTATION]
+LONG_ATTEMPT_TO_DIAGNOSE: Final[Plan] = [*SAMPLE_AND_LEARN_AT_LENGTH, RECORD_CTI, _FINAL_BFS]
 
 #: Only looks for a counterexample. It follows a failed proof for all sizes, which has no use for learned lemmas.
-REFUTATION: Final[Plan] = [*_BRIEF_REFUTATION, sampling(budgets.MOST_SAMPLED), SMALLER_BOUNDS, _LAST_REFUTATION]
+REFUTATION: Final[Plan] = [*_CHEAP_BUG_SEARCH, sampling_row(budgets.MAX_SAMPLE), SAMPLE_SMALLER_BOUNDS, _FINAL_BFS]
 #: A test for vacuity after a proof. It finds the actions that the user's code keeps from ever running.
-IDLE_ACTIONS: Final[Plan] = [
-    ACTIONS,
-    Row("induction for actions", induction.idle_induction, when=[c.has_unseen_actions]),
-    IDLE_LEARNER,
+FIND_DEAD_ACTIONS: Final[Plan] = [
+    COVER_ACTIONS,
+    Row("induction for actions", induction.prove_actions_dead, when=[c.has_uncovered_actions]),
+    LEARN_DEAD_ACTION_LEMMAS,
 ]
 
 # One run of `tidegauge lemmas`, which checks the handwritten lemmas and infers none.
-LEMMA_ROUND: Final[Plan] = [KNOWN_RUNS, _CERTIFICATE, WRITTEN_WITH_HISTORY]
-LEMMA_ROUND_WITH_GUESSES: Final[Plan] = [*LEMMA_ROUND, GUESSES, MORE_GUESSES]
+LEMMA_ROUND: Final[Plan] = [REPLAY_KNOWN_RUNS, _INDUCTION, INDUCTION_WITH_HISTORY]
+LEMMA_ROUND_WITH_GUESSES: Final[Plan] = [*LEMMA_ROUND, GUESS_LEMMAS, GUESS_AT_LENGTH]

@@ -16,17 +16,29 @@ from typing import Final
 from tidegauge.checker._base.verdict import Stopped, Verdict
 from tidegauge.checker._decide.groups.conclusion import Conclusion
 from tidegauge.checker._decide.groups.rows import Block, Plan, Row
-from tidegauge.checker._decide.methods.findings import lost_messages, one_more, shortcuts, stalls, unused_runs, world
+from tidegauge.checker._decide.methods.findings import (
+    extra_message,
+    hidden_assumptions,
+    lost_messages,
+    shortcuts,
+    stuck_states,
+    unused_runs,
+)
 from tidegauge.checker._decide.plans import budgets
-from tidegauge.checker._decide.plans.conditions import is_large, is_refutable, unless
-from tidegauge.checker._decide.plans.recovery import BRIEF_RECOVERY, LISTED_STALL, RECOVERY, STALL_SEARCH
+from tidegauge.checker._decide.plans.conditions import exceeds_short_bfs, unless, wants_counterexample
+from tidegauge.checker._decide.plans.recovery_plans import (
+    BRIEF_RECOVERY,
+    RECOVERY,
+    REPLAY_LISTED_STUCK_RUN,
+    STUCK_STATE_SEARCH,
+)
 from tidegauge.checker._decide.plans.shared_rows import (
     INDUCTION,
     LONG_SAMPLING,
-    SHORT_SEARCH,
+    SHORT_BFS,
     SIDE_SAMPLING,
-    TRIAL_SEARCH,
-    learner,
+    TRIAL_BFS,
+    learning_row,
 )
 from tidegauge.checker.options import QUICK
 from tidegauge.checker.spec._internal.choice import traits_of
@@ -34,165 +46,198 @@ from tidegauge.checker.spec.proof import SIZELESS
 from tidegauge.model.language._internal.recovery import RECOVERABILITY
 
 #: The reasons to stop after which neither recovery nor a stuck state is looked for.
-_ENDS_ALL: Final = (Stopped.INTERRUPTED, Stopped.TIME_LIMIT, Stopped.FAULT)
+_ABORT_REASONS: Final = (Stopped.INTERRUPTED, Stopped.TIME_LIMIT, Stopped.FAULT)
 #: The reasons to stop that mean that a counterexample has ended a plan.
-_AT_FIRST_TRACE: Final = (Stopped.FIRST_FOUND, Stopped.FAIL_FAST, Stopped.REFUTED)
+_COUNTEREXAMPLE_REASONS: Final = (Stopped.FIRST_FOUND, Stopped.FAIL_FAST, Stopped.REFUTED)
 
 
-def is_cut_short(check: Conclusion) -> bool:
+def was_aborted(conclusion: Conclusion) -> bool:
     """The time limit, Ctrl-C or a model error has ended a plan."""
-    return any(reason.stopped in _ENDS_ALL for reason in check.outcome().reasons)
+    return any(reason.stopped in _ABORT_REASONS for reason in conclusion.build_outcome().reasons)
 
 
-def is_violated(check: Conclusion) -> bool:
-    return check.outcome().verdict is Verdict.VIOLATED
+def is_violated(conclusion: Conclusion) -> bool:
+    return conclusion.build_outcome().verdict is Verdict.VIOLATED
 
 
-def has_stopped_early(check: Conclusion) -> bool:
+def has_stopped_early(conclusion: Conclusion) -> bool:
     """A counterexample has ended the check, as in `check` and in the gate of a machine."""
-    if check.recovery and check.recovery.is_refuted:
+    if conclusion.recovery and conclusion.recovery.is_refuted:
         return True
-    return check.command.may_stop_early and any(reason.stopped in _AT_FIRST_TRACE for reason in check.outcome().reasons)
+    return conclusion.command.may_stop_early and any(
+        reason.stopped in _COUNTEREXAMPLE_REASONS for reason in conclusion.build_outcome().reasons
+    )
 
 
-def lists_a_stall(check: Conclusion) -> bool:
+def lists_stuck_run(conclusion: Conclusion) -> bool:
     """The spec lists a run that violates `Recoverability`, and no option chooses a method."""
-    expectation = check.spec.expect.get(RECOVERABILITY)
-    return bool(expectation and expectation._run) and not check.options.method
+    expectation = conclusion.spec.expect.get(RECOVERABILITY)
+    return bool(expectation and expectation._run) and not conclusion.options.method
 
 
-def recovers(check: Conclusion) -> bool:
-    return check.on_recovery is not None and check.on_recovery.verdict is Verdict.HOLDS
+def recovery_holds(conclusion: Conclusion) -> bool:
+    return conclusion.recovery_verdict is not None and conclusion.recovery_verdict.verdict is Verdict.HOLDS
 
 
-def has_number_for_stalls(check: Conclusion) -> bool:
+def needs_longer_logs(conclusion: Conclusion) -> bool:
     """The spec leaves its bounds open and the edit has a constant of 2 or more, so a stuck state may need longer
     logs.
     """
-    return stalls.above_the_edit(check.spec) is not None
+    return stuck_states.spec_above_edited_constants(conclusion.spec) is not None
 
 
-def has_unlisted_kinds(check: Conclusion) -> bool:
+def assumes_reliable_messages(conclusion: Conclusion) -> bool:
     """Some kind of message always arrives, although the spec does not list it under `reliable`."""
-    return check.recovery is not None and check.recovery.with_losses is not None
+    return conclusion.recovery is not None and conclusion.recovery.lossy_check is not None
 
 
-def stalls_with_losses(check: Conclusion) -> bool:
-    return lost_messages.lossy_check(check).is_refuted
+def is_stuck_after_message_loss(conclusion: Conclusion) -> bool:
+    return lost_messages.lossy_check_of(conclusion).is_refuted
 
 
-def tests_vacuity(check: Conclusion) -> bool:
+def tests_vacuity(conclusion: Conclusion) -> bool:
     """The command asks what a verdict may hide, as `check` and `gate` do."""
-    return check.command.tests_vacuity
+    return conclusion.command.tests_vacuity
 
 
-def is_machine(check: Conclusion) -> bool:
-    return traits_of(check.spec.protocol_source).edits() is not None
+def is_machine(conclusion: Conclusion) -> bool:
+    return traits_of(conclusion.spec.protocol_source).edits() is not None
 
 
-def lacks_a_lemma(check: Conclusion) -> bool:
+def lacks_a_lemma(conclusion: Conclusion) -> bool:
     """A machine's induction has failed, and no other method has decided the invariants."""
-    return is_machine(check) and bool(check.outcome()._account.failure)
+    return is_machine(conclusion) and bool(conclusion.build_outcome()._account.failure)
 
 
-def has_good_verdict(check: Conclusion) -> bool:
+def has_good_verdict(conclusion: Conclusion) -> bool:
     """Every property holds, or at least one does and the spec expects a violation of another."""
-    outcome = check.outcome()
+    outcome = conclusion.build_outcome()
     some_hold = any(prop.verdict is Verdict.HOLDS for prop in outcome.invariants)
-    return some_hold and (outcome.verdict is Verdict.HOLDS or not check.spec._is_hopeful)
+    return some_hold and (outcome.verdict is Verdict.HOLDS or not conclusion.spec._expects_all_to_hold)
 
 
-def limits_messages(check: Conclusion) -> bool:
+def limits_messages(conclusion: Conclusion) -> bool:
     """Some kind of message has `per_pair`, a limit on how many can be in flight from one actor to another."""
-    edits = traits_of(check.spec.protocol_source).edits()
-    return bool(edits and edits.world().per_pair())
+    edits = traits_of(conclusion.spec.protocol_source).edits()
+    return bool(edits and edits.fault_model().per_pair())
 
 
-def would_pass(check: Conclusion) -> bool:
+def would_pass(conclusion: Conclusion) -> bool:
     """The invariants hold, as expected, and the user has not asked for one size by a query or a method."""
-    is_default_method = check.spec.method in (SIZELESS, QUICK) and not (check.options.method or check.spec.queries)
-    outcome = check.outcome()
+    is_default_method = conclusion.spec.method in (SIZELESS, QUICK) and not (
+        conclusion.options.method or conclusion.spec.queries
+    )
+    outcome = conclusion.build_outcome()
     has_invariant = any(not prop.is_about_runs for prop in outcome.invariants)
-    return is_default_method and has_invariant and outcome.verdict is Verdict.HOLDS and check.spec._is_hopeful
+    return (
+        is_default_method
+        and has_invariant
+        and outcome.verdict is Verdict.HOLDS
+        and conclusion.spec._expects_all_to_hold
+    )
 
 
-def crash_reads_new_variable(check: Conclusion) -> bool:
+def crash_reads_new_variable(conclusion: Conclusion) -> bool:
     """A variable that the edit has added may keep a broker from crashing."""
-    edits = traits_of(check.spec.protocol_source).edits()
-    return bool(edits and edits.world().without_crash())
+    edits = traits_of(conclusion.spec.protocol_source).edits()
+    return bool(edits and edits.fault_model().crash_blocking_states())
 
 
-def has_wider_verdict(check: Conclusion) -> bool:
+def holds_beyond_shown_bounds(conclusion: Conclusion) -> bool:
     """An invariant holds at larger bounds than those that the report shows."""
-    return bool(world.wider_scopes(check))
+    return bool(hidden_assumptions.unreported_scopes(conclusion))
 
 
-def looks_for_stalls(check: Conclusion) -> bool:
+def wants_stuck_state_search(conclusion: Conclusion) -> bool:
     """The command looks for a stuck state even if `Recoverability` is not selected, as `check --policy` does."""
-    return check.command.stalls is not None
+    return conclusion.command.stalls is not None
 
 
-def lists_runs(check: Conclusion) -> bool:
+def lists_runs(conclusion: Conclusion) -> bool:
     """The spec lists a counterexample under `violated_by`."""
-    return any(expectation._run for expectation in check.spec.expect.values())
+    return any(expectation._run for expectation in conclusion.spec.expect.values())
 
 
 #: Where an invariant lacks a lemma, the check cannot pass, and a proof of recovery is likely to need that lemma too.
 _RECOVERY: Final[Plan] = [
-    Row("brief recovery", stalls.decide_recovery, when=[lacks_a_lemma], plan=BRIEF_RECOVERY),
-    Row("recovery", stalls.decide_recovery, when=[unless(lacks_a_lemma)], plan=RECOVERY),
+    Row("brief recovery", stuck_states.decide_recovery, when=[lacks_a_lemma], plan=BRIEF_RECOVERY),
+    Row("recovery", stuck_states.decide_recovery, when=[unless(lacks_a_lemma)], plan=RECOVERY),
 ]
 #: For a spec that selects `Recoverability`.
-TURN_OF_RECOVERY: Final[Plan] = [
+RECOVERY_PHASE: Final[Plan] = [
     Block(
         [
-            Row("listed stall", stalls.decide_recovery, when=[lists_a_stall], plan=LISTED_STALL),
-            Block(_RECOVERY, when=[unless(lists_a_stall)]),
-            Row("longer logs", stalls.in_longer_logs, when=[recovers, has_number_for_stalls], plan=STALL_SEARCH),
+            Row("listed stall", stuck_states.decide_recovery, when=[lists_stuck_run], plan=REPLAY_LISTED_STUCK_RUN),
+            Block(_RECOVERY, when=[unless(lists_stuck_run)]),
+            Row(
+                "longer logs",
+                stuck_states.search_longer_logs,
+                when=[recovery_holds, needs_longer_logs],
+                plan=STUCK_STATE_SEARCH,
+            ),
             # In these two rows, "losses" are lost messages: they ask whether the design recovers if any can be lost.
             # The first usually only reports a result that the row "recovery" has found already.
-            Row("after losses", lost_messages.at_first_bounds, when=[recovers, has_unlisted_kinds], plan=RECOVERY),
+            Row(
+                "after losses",
+                lost_messages.check_at_base_bounds,
+                when=[recovery_holds, assumes_reliable_messages],
+                plan=RECOVERY,
+            ),
             Row(
                 "longer logs with losses",
-                lost_messages.in_longer_logs,
-                when=[recovers, has_unlisted_kinds, has_number_for_stalls, unless(stalls_with_losses)],
-                plan=STALL_SEARCH,
+                lost_messages.search_longer_logs,
+                when=[
+                    recovery_holds,
+                    assumes_reliable_messages,
+                    needs_longer_logs,
+                    unless(is_stuck_after_message_loss),
+                ],
+                plan=STUCK_STATE_SEARCH,
             ),
-            Row("thresholds", stalls.thresholds, when=[recovers, tests_vacuity]),
+            Row("thresholds", stuck_states.record_unreached_thresholds, when=[recovery_holds, tests_vacuity]),
         ],
-        when=[unless(is_cut_short), unless(has_stopped_early)],
+        when=[unless(was_aborted), unless(has_stopped_early)],
     )
 ]
 
 #: Decides at fixed bounds whether a shortcut of the original is safe, once its usual lemmas have failed.
 _SHORTCUT: Final[Plan] = [
-    SHORT_SEARCH,
+    SHORT_BFS,
     INDUCTION,
-    Block([*SIDE_SAMPLING, TRIAL_SEARCH, learner(budgets.FIRST_LESSON)], when=[is_refutable]),
+    Block([*SIDE_SAMPLING, TRIAL_BFS, learning_row(budgets.FIRST_LEARNING)], when=[wants_counterexample]),
 ]
 
 #: For every spec.
 FINDINGS: Final[Plan] = [
-    Row("one more message", one_more.search, when=[tests_vacuity, would_pass, limits_messages], plan=LONG_SAMPLING),
+    Row(
+        "one more message",
+        extra_message.search_with_extra_message,
+        when=[tests_vacuity, would_pass, limits_messages],
+        plan=LONG_SAMPLING,
+    ),
     Block(
         [
             Row(
                 "blocked crash",
-                world.blocked_crash,
+                hidden_assumptions.search_for_blocked_crash,
                 when=[crash_reads_new_variable],
-                plan=[SHORT_SEARCH, Block(SIDE_SAMPLING, when=[is_large])],
+                plan=[SHORT_BFS, Block(SIDE_SAMPLING, when=[exceeds_short_bfs])],
             ),
-            Row("comparison at the verdict's bounds", world.at_larger_bounds, when=[has_wider_verdict]),
+            Row(
+                "comparison at the verdict's bounds",
+                hidden_assumptions.compare_at_larger_bounds,
+                when=[holds_beyond_shown_bounds],
+            ),
         ],
         when=[tests_vacuity, is_machine, has_good_verdict],
     ),
     Row(
         "unasked stall search",
-        stalls.unasked,
-        when=[looks_for_stalls, unless(is_violated), unless(is_cut_short)],
-        plan=STALL_SEARCH,
+        stuck_states.search_although_unselected,
+        when=[wants_stuck_state_search, unless(is_violated), unless(was_aborted)],
+        plan=STUCK_STATE_SEARCH,
     ),
-    Row("unused runs", unused_runs.unused_runs, when=[lists_runs]),
-    Row("comparison with the original", world.with_the_original, when=[tests_vacuity]),
+    Row("unused runs", unused_runs.warn_of_unused_runs, when=[lists_runs]),
+    Row("comparison with the original", hidden_assumptions.compare_with_original, when=[tests_vacuity]),
     Row("shortcuts", shortcuts.check_shortcuts, when=[tests_vacuity, is_machine, has_good_verdict], plan=_SHORTCUT),
 ]

@@ -16,20 +16,20 @@ from typing import Any, Final
 
 from tidegauge.checker._decide.groups.bounded import BoundedCheck
 from tidegauge.checker._decide.groups.group import Group
-from tidegauge.checker._decide.methods import causes, deep, guessing, known_runs, searches
-from tidegauge.checker._decide.methods.actions import ActionCoverage
-from tidegauge.checker._decide.methods.last_counterexample import last_run
+from tidegauge.checker._decide.methods import failed_induction, guessing, known_runs, sampling, searches
+from tidegauge.checker._decide.methods.action_coverage import ActionCoverage
+from tidegauge.checker._decide.methods.last_counterexample import load_last_counterexample
 from tidegauge.checker._decide.methods.learning import LemmaLearning
 from tidegauge.checker._decide.plans import budgets
 from tidegauge.checker.options import SEARCH
 
 # A model's size is its steps times the scalar cells in its state. The smallest shipped machine has about 15,000.
-TINY: Final = 10_000  # below this, a search takes less time than a proof
-VAST: Final = 300_000  # as with five replicas
+TINY_MODEL_SIZE: Final = 10_000  # below this, a search takes less time than a proof
+VAST_MODEL_SIZE: Final = 300_000  # as with five replicas
 #: Fewer samples than this take less time than their compilation.
-WORTH_COMPILING: Final = 20_000
+MIN_SAMPLES_TO_COMPILE: Final = 20_000
 #: A counterexample of at most so many steps is within reach of the short search.
-SHALLOW: Final = 5
+MAX_SHALLOW_STEPS: Final = 5
 
 
 def unless(condition: Callable[[Any], object]) -> Callable[[Any], bool]:
@@ -54,7 +54,7 @@ def looks_for_bugs(check: BoundedCheck) -> bool:
     return check.is_quick or not check.command.has_searched
 
 
-def watches_actions(check: BoundedCheck) -> bool:
+def wants_action_coverage(check: BoundedCheck) -> bool:
     return check.spec is not None and check.command.tests_vacuity
 
 
@@ -64,38 +64,38 @@ def has_no_depth_limit(check: BoundedCheck) -> bool:
 
 def allows_short_search(check: BoundedCheck) -> bool:
     """`--max-states` is not below the budget of the short search."""
-    return check.options.max_states is None or check.options.max_states >= budgets.SHORT.amount
+    return check.options.max_states is None or check.options.max_states >= budgets.SHORT_SEARCH_STATES.amount
 
 
 def has_last_trace(check: BoundedCheck) -> bool:
     """The project's last check violated an invariant, and a file has been edited since."""
-    saved = last_run(check.spec, check.options, check.command) if check.spec else None
-    return saved is not None and not saved.is_stall
+    saved = load_last_counterexample(check.spec, check.options, check.command) if check.spec else None
+    return saved is not None and not saved.ends_stuck
 
 
-def stall_ends_check(check: Group) -> bool:
+def stuck_state_ends_check(check: Group) -> bool:
     """`Recoverability` is selected, and a stuck state would spare the check of the other properties."""
     recovery = check.recovery
     return (
         recovery is not None
         and recovery.command.may_stop_early
-        and recovery.spec._is_hopeful
+        and recovery.spec._expects_all_to_hold
         and not recovery.spec.queries
     )
 
 
-def has_last_stall(check: Group) -> bool:
+def has_last_stuck_run(check: Group) -> bool:
     """The project's last check found a stuck state, and a file has been edited since."""
     recovery = check.recovery
-    saved = last_run(recovery.spec, recovery.options, recovery.command) if recovery else None
-    return saved is not None and saved.is_stall
+    saved = load_last_counterexample(recovery.spec, recovery.options, recovery.command) if recovery else None
+    return saved is not None and saved.ends_stuck
 
 
 # The model
 
 
 def is_machine(check: BoundedCheck) -> bool:
-    return causes.is_machine(check)
+    return failed_induction.is_machine(check)
 
 
 def reads_history(check: BoundedCheck) -> bool:
@@ -109,38 +109,38 @@ def can_use_history(check: BoundedCheck) -> bool:
     return edits is not None and (edits.reads_history() or edits.can_use_history())
 
 
-def is_huge(check: BoundedCheck) -> bool:
-    return check.size >= deep.HUGE
+def is_huge_model(check: BoundedCheck) -> bool:
+    return check.size >= sampling.HUGE_MODEL_SIZE
 
 
-def is_vast(check: BoundedCheck) -> bool:
-    return check.size >= VAST
+def is_vast_model(check: BoundedCheck) -> bool:
+    return check.size >= VAST_MODEL_SIZE
 
 
-def is_large(check: BoundedCheck) -> bool:
+def exceeds_short_bfs(check: BoundedCheck) -> bool:
     """The short search has run, and could not see every state. That is so for a machine at its usual bounds."""
-    return check.is_large
+    return check.exceeds_short_search
 
 
-def fits_a_search(check: BoundedCheck) -> bool:
+def states_fit_in_search(check: BoundedCheck) -> bool:
     """A state has few enough bits for a search to store it."""
     return check.is_searchable
 
 
 def expects_cheap_proof(check: BoundedCheck) -> bool:
     """Every invariant is expected to hold, and a proof is cheaper than a search, as for a machine."""
-    is_huge_design = is_huge(check) and check.has_code  # in which a bug is likely, and found sooner
-    return check.expects_proof and check.size >= TINY and not is_huge_design
+    is_huge_design = is_huge_model(check) and check.has_user_code  # in which a bug is likely, and found sooner
+    return check.expects_proof and check.size >= TINY_MODEL_SIZE and not is_huge_design
 
 
-def stored_runs_reach_witnesses(check: BoundedCheck) -> bool:
+def replays_reach_witnesses(check: BoundedCheck) -> bool:
     """Replaying the shipped runs reaches every witness. Then a proof needs no search beside it, and no compiler."""
-    return known_runs.reach_witnesses(check)
+    return known_runs.reach_all_witnesses(check)
 
 
 def is_worth_compiling(check: BoundedCheck) -> bool:
     """A proof would take long enough that it pays to compile and sample first, as for a machine."""
-    return budgets.as_a_proof(check) >= WORTH_COMPILING
+    return budgets.samples_in_proof_time(check) >= MIN_SAMPLES_TO_COMPILE
 
 
 # The invariants
@@ -148,72 +148,74 @@ def is_worth_compiling(check: BoundedCheck) -> bool:
 
 def is_undecided(check: BoundedCheck) -> bool:
     """Some invariant has neither a proof nor a counterexample."""
-    return bool(check.undecided)
+    return bool(check.undecided_invariants)
 
 
-def is_provable(check: BoundedCheck) -> bool:
+def has_invariant_to_prove(check: BoundedCheck) -> bool:
     """Some invariant is undecided, and is not expected to be violated."""
-    return bool(check.provable)
+    return bool(check.invariants_to_prove)
 
 
-def is_refutable(check: BoundedCheck) -> bool:
+def wants_counterexample(check: BoundedCheck) -> bool:
     """Some invariant is undecided, and a counterexample of any length would be of use."""
-    return bool(check.refutable)
+    return bool(check.invariants_to_refute)
 
 
 def is_unrefuted(check: BoundedCheck) -> bool:
-    return not check.refuted
+    return not check.violated_invariants
 
 
 def is_proved(check: BoundedCheck) -> bool:
     """Induction has proved every invariant."""
-    return not check.unproved
+    return not check.unproved_invariants
 
 
-def has_learned(check: BoundedCheck) -> bool:
+def uses_inferred_lemmas(check: BoundedCheck) -> bool:
     """The proof uses lemmas that the checker has guessed or learned."""
-    return bool(check.account.learned)
+    return bool(check.notes.learned)
 
 
-def has_fault(check: BoundedCheck) -> bool:
+def has_model_error(check: BoundedCheck) -> bool:
     """Sampling has met a step without a meaning, such as one that takes a value out of its range."""
-    return check.has_fault
+    return check.has_model_error
 
 
 def needs_short_search(check: BoundedCheck) -> bool:
     """Some invariant is undecided. Except under `quick`, one that is expected to be violated does not count."""
-    return is_undecided(check) if check.is_quick else is_provable(check)
+    return is_undecided(check) if check.is_quick else has_invariant_to_prove(check)
 
 
 def can_sample(check: BoundedCheck) -> bool:
     """The model exceeds the short search, and a sampled counterexample would be of use."""
-    return check.is_large and is_refutable(check) and not check.has_fault
+    return check.exceeds_short_search and wants_counterexample(check) and not check.has_model_error
 
 
 def has_shallow_trace(check: BoundedCheck) -> bool:
-    return any(trace and len(trace.steps) <= SHALLOW for trace in map(check.trace_to, check.refuted))
+    return any(
+        trace and len(trace.steps) <= MAX_SHALLOW_STEPS for trace in map(check.trace_to, check.violated_invariants)
+    )
 
 
 def has_failed_proof(check: BoundedCheck) -> bool:
     """Some invariant is left to prove, and the model is not small enough to be searched instead."""
     short_search = check.short_search
-    is_too_large = short_search is not None and not short_search.counts.explored.complete
-    return is_provable(check) and (is_too_large or check.needs_proof)
+    is_too_large = short_search is not None and not short_search.statistics.explored.complete
+    return has_invariant_to_prove(check) and (is_too_large or check.needs_proof)
 
 
-def is_reviewed(check: BoundedCheck) -> bool:
-    return check.account.is_reviewed
+def is_failure_explained(check: BoundedCheck) -> bool:
+    return check.notes.is_reviewed
 
 
 def needs_lemmas(check: BoundedCheck) -> bool:
     """Some invariant is left to prove, and the model is large or a proof is asked for."""
-    return bool(check.shared(LemmaLearning).goals)
+    return bool(check.compute_once(LemmaLearning).goals)
 
 
 def is_forecast_affordable(check: BoundedCheck) -> bool:
     """Going by the level sizes of the last search, a complete search would take no longer than learning lemmas."""
-    states = budgets.affordable(check)
-    return states > budgets.SECOND_SEARCH.amount and states >= searches.forecast(check)
+    states = budgets.affordable_bfs_states(check)
+    return states > budgets.TRIAL_BFS.amount and states >= searches.estimate_state_count(check)
 
 
 def is_worth_a_long_search(check: BoundedCheck) -> bool:
@@ -221,61 +223,61 @@ def is_worth_a_long_search(check: BoundedCheck) -> bool:
 
     Except under `quick`, a proof by inferred lemmas makes this search unnecessary.
     """
-    is_spared = has_learned(check) and not check.is_quick
-    return not is_spared and budgets.affordable(check) > 2 * budgets.SECOND_SEARCH.amount
+    is_spared = uses_inferred_lemmas(check) and not check.is_quick
+    return not is_spared and budgets.affordable_bfs_states(check) > 2 * budgets.TRIAL_BFS.amount
 
 
 def may_fail_at_larger_bounds(check: BoundedCheck) -> bool:
     """This is the first part of a machine's check for all sizes, and nothing wrong is known or expected at its
     bounds.
     """
-    is_wrong = check.expected_violated or check.refuted or check.has_fault
-    return check.machine is not None and not is_wrong
+    is_wrong = check.expected_violated or check.violated_invariants or check.has_model_error
+    return check.machine_check is not None and not is_wrong
 
 
 # Actions and witnesses
 
 
-def has_unseen_actions(check: BoundedCheck) -> bool:
+def has_uncovered_actions(check: BoundedCheck) -> bool:
     """An action that should run was neither seen to, nor shown to be never enabled."""
-    return bool(check.shared(ActionCoverage).goals)
+    return bool(check.compute_once(ActionCoverage).dead_action_goals)
 
 
-def has_goals(check: BoundedCheck) -> bool:
+def has_induction_goals(check: BoundedCheck) -> bool:
     """Induction has something to prove: an invariant, or that an action never runs."""
-    return is_provable(check) or has_unseen_actions(check)
+    return has_invariant_to_prove(check) or has_uncovered_actions(check)
 
 
-def has_spared_the_search(check: BoundedCheck) -> bool:
+def proof_replaced_search(check: BoundedCheck) -> bool:
     """A proof has replaced the search that would have decided the actions too."""
-    return not check.provable and (has_learned(check) or is_proved(check))
+    return not check.invariants_to_prove and (uses_inferred_lemmas(check) or is_proved(check))
 
 
 def has_unreached_witnesses(check: BoundedCheck) -> bool:
-    return bool(check.unreached)
+    return bool(check.unreached_witnesses)
 
 
 def needs_only_witnesses(check: BoundedCheck) -> bool:
     """Nothing else needs a search. A query does, since it asks for a shortest trace."""
-    return not (check.unproved or check.protocol.progress or check.sought)
+    return not (check.unproved_invariants or check.protocol.progress or check.queried_witnesses)
 
 
-def stored_runs_reach_the_rest(check: BoundedCheck) -> bool:
+def replays_reach_the_rest(check: BoundedCheck) -> bool:
     """The shipped runs reach every witness that has no trace yet."""
-    return len(check.shared(known_runs.stored_witnesses)) == len(check.unreached)
+    return len(check.compute_once(known_runs.find_witness_traces)) == len(check.unreached_witnesses)
 
 
 def has_remainder(check: BoundedCheck) -> bool:
     """Something is left for a search: an invariant without a proof, a witness or a temporal property."""
-    return bool(check.unproved or check.unreached or check.protocol.progress)
+    return bool(check.unproved_invariants or check.unreached_witnesses or check.protocol.progress)
 
 
-def has_stalled(check: BoundedCheck) -> bool:
+def was_ended_by_other_check(check: BoundedCheck) -> bool:
     """A stuck state or another check's counterexample has ended the plan before it looked for the witnesses."""
-    return check.is_refuted_elsewhere and not check.refuted
+    return check.is_refuted_elsewhere and not check.violated_invariants
 
 
-def lacks_own_witnesses(check: BoundedCheck) -> bool:
+def lacks_selected_witnesses(check: BoundedCheck) -> bool:
     """A witness that the spec selects has no trace. The witnesses that the checker adds against vacuity do not
     count.
     """

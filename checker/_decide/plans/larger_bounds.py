@@ -17,136 +17,145 @@ from typing import Final
 
 from tidegauge.checker._decide.groups.all_sizes import AllSizesCheck
 from tidegauge.checker._decide.groups.machine import MachineCheck
-from tidegauge.checker._decide.groups.other_bounds import with_fewest_replicas
 from tidegauge.checker._decide.groups.rows import Block, Plan, Row
-from tidegauge.checker._decide.methods.last_counterexample import last_counterexample, last_run
-from tidegauge.checker._decide.methods.sizes import elsewhere, growth
+from tidegauge.checker._decide.groups.spec_variants import with_fewest_replicas
+from tidegauge.checker._decide.methods.last_counterexample import load_last_counterexample, replay_last_counterexample
+from tidegauge.checker._decide.methods.sizes import all_sizes_proof, subchecks
 from tidegauge.checker._decide.plans import budgets
 from tidegauge.checker._decide.plans.shared_rows import (
-    AFFORDABLE_SEARCH,
+    AFFORDABLE_BFS,
     BRIEF_SAMPLING,
     LONG_SAMPLING,
     SIDE_SAMPLING,
-    TRIAL_SEARCH,
+    TRIAL_BFS,
 )
 from tidegauge.checker.spec import Spec
 
 
-def is_open(check: AllSizesCheck) -> bool:
+def is_undecided(check: AllSizesCheck) -> bool:
     """Some invariant has neither a proof for all sizes nor a counterexample."""
-    return check.is_open
+    return check.is_undecided
 
 
-def is_written(check: AllSizesCheck) -> bool:
+def written_lemmas_suffice(check: AllSizesCheck) -> bool:
     """The handwritten lemmas prove the invariants at the small bounds, with no guessed or learned lemmas."""
-    return check.is_written
+    return check.written_lemmas_suffice
 
 
-def work_for_a_step(check: AllSizesCheck) -> int | None:
+def solver_budget_per_step(check: AllSizesCheck) -> int | None:
     """Return the solver's budget for proving that one step preserves the lemmas and invariants at all sizes.
 
     A machine can fall back on a proof at larger fixed bounds. A policy has no such verdict, and so gets no limit.
     """
-    return budgets.ONE_STEP.amount if isinstance(check, MachineCheck) else None
+    return budgets.ALL_SIZES_STEP.amount if isinstance(check, MachineCheck) else None
 
 
-def has_large_number(check: AllSizesCheck) -> bool:
+def has_large_constant(check: AllSizesCheck) -> bool:
     """An action compares or combines an offset or an epoch with a number above 2, as in `offset > 5`.
 
     Code without a symbolic form is taken to do so."""
-    return check.largest_number > 2
+    return check.largest_constant > 2
 
 
-def fewest_are_untried(check: AllSizesCheck) -> bool:
+def fewest_replicas_untried(check: AllSizesCheck) -> bool:
     """The growing bounds have not been tried with the fewest replicas."""
-    return growth.replicas_of(with_fewest_replicas(check.spec)) not in check.grown
+    return all_sizes_proof.count_replicas(with_fewest_replicas(check.spec)) not in check.replica_counts_tried
 
 
-def all_are_untried(check: AllSizesCheck) -> bool:
+def all_replicas_untried(check: AllSizesCheck) -> bool:
     """The growing bounds have not been tried with the spec's own number of replicas."""
-    return growth.replicas_of(check.spec) not in check.grown
+    return all_sizes_proof.count_replicas(check.spec) not in check.replica_counts_tried
 
 
 def has_last_trace(check: AllSizesCheck) -> bool:
     """The project's last check violated an invariant, and a file has been edited since."""
-    saved = last_run(check.spec, check.options, check.command)
-    return saved is not None and not saved.is_stall and bool(saved.bounds)
+    saved = load_last_counterexample(check.spec, check.options, check.command)
+    return saved is not None and not saved.ends_stuck and bool(saved.bounds)
 
 
-def bounds_of_last_trace(check: AllSizesCheck) -> Iterator[Spec]:
+def last_trace_specs(check: AllSizesCheck) -> Iterator[Spec]:
     """Yield the spec at the bounds of the last check's counterexample."""
-    if saved := last_run(check.spec, check.options, check.command):
-        yield check.at({**check.table.SMALL, **saved.bounds})
+    if saved := load_last_counterexample(check.spec, check.options, check.command):
+        yield check.spec_at({**check.bounds_table.SMALL, **saved.bounds})
 
 
-def narrow(check: MachineCheck) -> Iterator[Spec]:
+def narrow_specs(check: MachineCheck) -> Iterator[Spec]:
     """Return specs that raise some bounds, and lower the others to keep the state space small."""
-    return map(check.searched_at, check.table.NARROW)
+    return map(check.search_spec_at, check.bounds_table.NARROW)
 
 
-def more_elections(check: MachineCheck) -> Iterator[Spec]:
+def specs_with_more_epochs(check: MachineCheck) -> Iterator[Spec]:
     """Return specs with five and six epochs if an edited action holds an election, and otherwise no specs."""
-    return map(check.searched_at, check.table.more_elections(check.edits))
+    return map(check.search_spec_at, check.bounds_table.more_elections(check.edits))
 
 
-def long_runs(check: MachineCheck) -> Iterator[Spec]:
+def specs_for_long_runs(check: MachineCheck) -> Iterator[Spec]:
     """Return a spec with all bounds raised towards the largest edited constant, and then a spec with the longest
     logs.
     """
-    return map(check.searched_at, check.table.long_runs(check.edits, check.number_of_edit))
+    return map(check.search_spec_at, check.bounds_table.long_runs(check.edits, check.largest_edited_constant))
 
 
-def one_larger(check: MachineCheck) -> Iterator[Spec]:
+def specs_with_one_larger_bound(check: MachineCheck) -> Iterator[Spec]:
     """Return specs with longer logs, more crashes and more epochs, one at a time."""
-    specs = map(check.searched_at, check.table.one_larger(check.edits, check.number_of_edit))
+    specs = map(check.search_spec_at, check.bounds_table.one_larger(check.edits, check.largest_edited_constant))
     return (spec for spec in specs if spec.all_bounds() != check.spec.all_bounds())
 
 
-LAST_TRACE: Final = Row(
+REPLAY_LAST_TRACE: Final = Row(
     "last trace's bounds",
-    elsewhere.with_all_replicas,
+    subchecks.run_subcheck,
     when=[has_last_trace],
-    at=bounds_of_last_trace,
-    plan=[Row("last trace", last_counterexample)],
+    for_specs=last_trace_specs,
+    plan=[Row("last trace", replay_last_counterexample)],
 )
 
 # These two sample only at those of the growing bounds at which induction fails.
-GROWING_WITH_FEWEST: Final = Row(
+GROW_WITH_FEWEST_REPLICAS: Final = Row(
     "growing bounds, fewest replicas",
-    elsewhere.sample_with_fewest,
-    when=[fewest_are_untried, is_open],
-    at=growth.not_inductive_with_fewest,
+    subchecks.sample_fewest_replicas,
+    when=[fewest_replicas_untried, is_undecided],
+    for_specs=all_sizes_proof.cti_specs_fewest_replicas,
     plan=BRIEF_SAMPLING,
 )
-_GROWING_WITH_ALL: Final = Row(
+_GROW_WITH_ALL_REPLICAS: Final = Row(
     "growing bounds",
-    elsewhere.with_all_replicas,
-    when=[all_are_untried, is_open],
-    at=growth.not_inductive_with_all,
+    subchecks.run_subcheck,
+    when=[all_replicas_untried, is_undecided],
+    for_specs=all_sizes_proof.cti_specs_all_replicas,
     plan=BRIEF_SAMPLING,
 )
-GROWING: Final[Plan] = [GROWING_WITH_FEWEST, _GROWING_WITH_ALL]
+SAMPLE_GROWING_BOUNDS: Final[Plan] = [GROW_WITH_FEWEST_REPLICAS, _GROW_WITH_ALL_REPLICAS]
 
 #: A bug may hide behind a large constant in the code. Sampling finds it far sooner than the proof would fail.
-BEHIND_A_NUMBER: Final = Block([GROWING_WITH_FEWEST], when=[has_large_number])
+SAMPLE_PAST_CONSTANTS: Final = Block([GROW_WITH_FEWEST_REPLICAS], when=[has_large_constant])
 #: If the proof fails at some action, its plan looks for a bug there.
 ALL_SIZES_PROOF: Final = Row(
-    "proof for all sizes", growth.all_sizes_induction, when=[is_open], budget=work_for_a_step, plan=GROWING
+    "proof for all sizes",
+    all_sizes_proof.prove_for_all_sizes,
+    when=[is_undecided],
+    budget=solver_budget_per_step,
+    plan=SAMPLE_GROWING_BOUNDS,
 )
 
 #: With some bounds raised and the others lowered, a short sample gets far.
-NARROW_SIZES: Final = Row("bounds", elsewhere.sample_aside, at=narrow, plan=SIDE_SAMPLING)
+SAMPLE_NARROW_BOUNDS: Final = Row("bounds", subchecks.search_for_violation, for_specs=narrow_specs, plan=SIDE_SAMPLING)
 #: Those sizes are often small enough for a breadth-first search, which misses nothing within its budget.
-NARROW_SEARCH: Final = Row(
+SEARCH_NARROW_BOUNDS: Final = Row(
     "narrow search",
-    elsewhere.sample_aside,
-    at=narrow,
-    plan=[TRIAL_SEARCH, AFFORDABLE_SEARCH],
+    subchecks.search_for_violation,
+    for_specs=narrow_specs,
+    plan=[TRIAL_BFS, AFFORDABLE_BFS],
 )
 
 #: If the handwritten lemmas fail at every size, a CTI does not say at which bounds a bug may be. So try likely bounds.
-WITHOUT_WRITTEN_LEMMAS: Final[Plan] = [
-    Row("more elections", elsewhere.with_all_replicas, at=more_elections, plan=LONG_SAMPLING),
-    Row("long runs, fewest replicas", elsewhere.sample_with_fewest, at=long_runs, plan=BRIEF_SAMPLING),
-    Row("one larger bound", elsewhere.with_all_replicas, at=one_larger, plan=BRIEF_SAMPLING),
+SAMPLE_LIKELY_BOUNDS: Final[Plan] = [
+    Row("more elections", subchecks.run_subcheck, for_specs=specs_with_more_epochs, plan=LONG_SAMPLING),
+    Row(
+        "long runs, fewest replicas",
+        subchecks.sample_fewest_replicas,
+        for_specs=specs_for_long_runs,
+        plan=BRIEF_SAMPLING,
+    ),
+    Row("one larger bound", subchecks.run_subcheck, for_specs=specs_with_one_larger_bound, plan=BRIEF_SAMPLING),
 ]

@@ -18,21 +18,21 @@ from tidegauge.checker._decide.groups.all_sizes import AllSizesCheck
 from tidegauge.checker._decide.groups.liveness import LivenessCheck
 from tidegauge.checker._decide.groups.rows import Block, EndOfStage, Plan, Row
 from tidegauge.checker._decide.methods import searches
-from tidegauge.checker._decide.methods.sizes import elsewhere, liveness, progress
+from tidegauge.checker._decide.methods.sizes import interim_verdicts, liveness, subchecks
 from tidegauge.checker._decide.plans import budgets
-from tidegauge.checker._decide.plans.bounded import BOUNDED, REMAINDER, WITNESSES
+from tidegauge.checker._decide.plans.bounded import BOUNDED, SEARCH_REMAINDER, WITNESSES
 from tidegauge.checker._decide.plans.conditions import is_proved, unless
 from tidegauge.checker._decide.plans.larger_bounds import (
     ALL_SIZES_PROOF,
-    BEHIND_A_NUMBER,
-    GROWING,
-    GROWING_WITH_FEWEST,
-    LAST_TRACE,
-    is_open,
-    is_written,
+    GROW_WITH_FEWEST_REPLICAS,
+    REPLAY_LAST_TRACE,
+    SAMPLE_GROWING_BOUNDS,
+    SAMPLE_PAST_CONSTANTS,
+    is_undecided,
+    written_lemmas_suffice,
 )
-from tidegauge.checker._decide.plans.recovery import EARLY_LAST_STALL, EARLY_STALL_SEARCH
-from tidegauge.checker._decide.plans.shared_rows import ACTIONS, COMPLETE_SEARCH, INDUCTION
+from tidegauge.checker._decide.plans.recovery_plans import EARLY_STUCK_SEARCH, REPLAY_LAST_STUCK_RUN
+from tidegauge.checker._decide.plans.shared_rows import COMPLETE_BFS, COVER_ACTIONS, INDUCTION
 from tidegauge.checker.spec import Spec
 
 
@@ -42,65 +42,67 @@ def is_unrefuted(check: AllSizesCheck) -> bool:
 
 def has_liveness(check: AllSizesCheck) -> bool:
     """The spec selects a temporal property."""
-    return bool(check.live.names)
+    return bool(check.liveness_check.property_names)
 
 
 def liveness_holds(check: AllSizesCheck) -> bool:
-    return check.live.holds
+    return check.liveness_check.holds
 
 
 def may_have_threshold(check: LivenessCheck) -> bool:
     """An action has a constant above 2, as in `offset > 5`, which small bounds may not reach."""
-    return check.largest_number > 2
+    return check.largest_constant > 2
 
 
-def bounds_of_first_look(check: AllSizesCheck) -> Iterator[Spec]:
-    yield check.at(check.table.FIRST_LOOK)
+def initial_search_specs(check: AllSizesCheck) -> Iterator[Spec]:
+    yield check.spec_at(check.bounds_table.FIRST_LOOK)
 
 
-def given_bounds(check: AllSizesCheck) -> Iterator[Spec]:
+def specs_at_given_bounds(check: AllSizesCheck) -> Iterator[Spec]:
     yield check.spec
 
 
-_FIRST_STATES: Final[Plan] = [Row("first states", searches.first_look, budget=budgets.FIRST_STATES)]
-_FIRST_LOOK: Final = Row("first look", elsewhere.search_with_fewest, at=bounds_of_first_look, plan=_FIRST_STATES)
+_BOUNDED_BFS: Final[Plan] = [Row("first states", searches.search_large_model, budget=budgets.POLICY_BFS)]
+_INITIAL_SEARCH: Final = Row(
+    "first look", subchecks.search_fewest_replicas, for_specs=initial_search_specs, plan=_BOUNDED_BFS
+)
 
 #: Searches every state at small bounds, and then asks whether those reach the numbers in the user's code.
 LIVENESS: Final = Row(
     "liveness",
-    liveness.in_own_group,
+    liveness.run_liveness_check,
     when=[has_liveness],
     plan=[
-        Row("small bounds", liveness.search, at=liveness.small_enough, plan=[COMPLETE_SEARCH]),
-        Row("thresholds", liveness.thresholds, when=[may_have_threshold]),
+        Row("small bounds", liveness.search_at_bounds, for_specs=liveness.searchable_specs, plan=[COMPLETE_BFS]),
+        Row("thresholds", liveness.flag_unreached_thresholds, when=[may_have_threshold]),
     ],
 )
 
 #: Decides the invariants for any number of records and epochs. Only the proof for all sizes makes them hold.
 POLICY: Final[Plan] = [
-    LAST_TRACE,
-    _FIRST_LOOK,
-    EARLY_LAST_STALL,
-    BEHIND_A_NUMBER,
+    REPLAY_LAST_TRACE,
+    _INITIAL_SEARCH,
+    REPLAY_LAST_STUCK_RUN,
+    SAMPLE_PAST_CONSTANTS,
     EndOfStage(is_unrefuted),
     Block([LIVENESS, EndOfStage(liveness_holds)], when=[has_liveness]),
     Row(
         "small bounds",
-        elsewhere.at_small_bounds,
-        budget=budgets.FIRST_STATES,
-        plan=[ACTIONS, INDUCTION, WITNESSES, Block([REMAINDER], when=[is_proved])],
+        subchecks.check_small_bounds,
+        budget=budgets.POLICY_BFS,
+        plan=[COVER_ACTIONS, INDUCTION, WITNESSES, Block([SEARCH_REMAINDER], when=[is_proved])],
     ),
-    EndOfStage(is_written),
+    EndOfStage(written_lemmas_suffice),
     # Only handwritten lemmas can be stated for all sizes. First publish the verdicts so far, in case the proof is
     # stopped.
-    Block([Row("announcement", progress.announce), ALL_SIZES_PROOF], when=[is_written]),
-    Block([EARLY_STALL_SEARCH, *GROWING], when=[is_open]),
+    Block([Row("announcement", interim_verdicts.publish_verdicts), ALL_SIZES_PROOF], when=[written_lemmas_suffice]),
+    Block([EARLY_STUCK_SEARCH, *SAMPLE_GROWING_BOUNDS], when=[is_undecided]),
     # Try to learn the missing lemmas. They hold for one size, so this only adds to an inconclusive result.
     Row(
         "small bounds again",
-        elsewhere.again_at_small_bounds,
-        when=[unless(is_written)],
-        budget=budgets.FIRST_STATES,
+        subchecks.recheck_small_bounds,
+        when=[unless(written_lemmas_suffice)],
+        budget=budgets.POLICY_BFS,
         plan=BOUNDED,
     ),
 ]
@@ -108,6 +110,8 @@ POLICY: Final[Plan] = [
 # If the user gives bounds, one of these two plans looks for a bug before the check at those bounds.
 
 #: For bounds that leave the length of the logs open.
-LONGER_LOGS: Final[Plan] = [_FIRST_LOOK, GROWING_WITH_FEWEST]
+LONGER_LOGS: Final[Plan] = [_INITIAL_SEARCH, GROW_WITH_FEWEST_REPLICAS]
 #: For any other given bounds.
-FEWER_REPLICAS: Final[Plan] = [Row("first look", elsewhere.search_with_fewest, at=given_bounds, plan=_FIRST_STATES)]
+FEWER_REPLICAS: Final[Plan] = [
+    Row("first look", subchecks.search_fewest_replicas, for_specs=specs_at_given_bounds, plan=_BOUNDED_BFS)
+]

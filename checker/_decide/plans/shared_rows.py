@@ -14,69 +14,88 @@ from __future__ import annotations
 from typing import Final
 
 from tidegauge.checker._decide.groups.rows import Block, Plan, Row
-from tidegauge.checker._decide.methods import actions, deep, guessing, induction, known_runs, learning, searches
+from tidegauge.checker._decide.methods import (
+    action_coverage,
+    guessing,
+    induction,
+    known_runs,
+    learning,
+    sampling,
+    searches,
+)
 from tidegauge.checker._decide.plans import budgets
 from tidegauge.checker._decide.plans import conditions as c
-from tidegauge.checker._decide.plans.budgets import Fixed
+from tidegauge.checker._decide.plans.budgets import FixedBudget
 
 #: Replays the shipped counterexamples, and those that the spec lists.
-KNOWN_RUNS: Final = Row("known runs", known_runs.known_runs, when=[c.is_refutable])
-SHORT_SEARCH: Final = Row("short search", searches.first_states, budget=budgets.SHORT)
+REPLAY_KNOWN_RUNS: Final = Row("known runs", known_runs.replay_known_runs, when=[c.wants_counterexample])
+SHORT_BFS: Final = Row("short search", searches.run_short_search, budget=budgets.SHORT_SEARCH_STATES)
 #: Searches for what is still open, and lets other rows follow if its budget runs out.
-TRIAL_SEARCH: Final = Row("trial search", searches.trial_search, budget=budgets.SECOND_SEARCH)
-AFFORDABLE_SEARCH: Final = Row(
+TRIAL_BFS: Final = Row("trial search", searches.try_remainder, budget=budgets.TRIAL_BFS)
+AFFORDABLE_BFS: Final = Row(
     "affordable search",
-    searches.trial_search,
-    when=[c.is_refutable, c.is_forecast_affordable],
-    budget=budgets.affordable,
+    searches.try_remainder,
+    when=[c.wants_counterexample, c.is_forecast_affordable],
+    budget=budgets.affordable_bfs_states,
 )
-COMPLETE_SEARCH: Final = Row("complete search", searches.full_search)
+COMPLETE_BFS: Final = Row("complete search", searches.search_all_states)
 #: Sees which actions run. Induction may then show that the others never do.
-ACTIONS: Final = Row("actions", actions.actions, when=[c.watches_actions], budget=budgets.BRIEFLY)
+COVER_ACTIONS: Final = Row(
+    "actions", action_coverage.cover_actions, when=[c.wants_action_coverage], budget=budgets.SINGLE_SAMPLE
+)
 #: Uses the handwritten lemmas. It drops the lemmas that fail, and tries their variants.
-INDUCTION: Final = Row("induction", induction.induction, when=[c.has_goals])
+INDUCTION: Final = Row("induction", induction.prove_by_induction, when=[c.has_induction_goals])
 #: Looks in the cache for what an earlier run has learned.
-RECALLED_LEMMAS: Final = Row("recalled lemmas", learning.recalled_lemmas, when=[c.needs_lemmas])
+REUSE_CACHED_LEMMAS: Final = Row("recalled lemmas", learning.reuse_cached_lemmas, when=[c.needs_lemmas])
 #: For a machine whose own lemmas read the history. `INDUCTION` leaves those lemmas out.
-WRITTEN_WITH_HISTORY: Final = Row(
-    "induction with history", guessing.written_with_history, when=[c.reads_history, c.is_provable]
+INDUCTION_WITH_HISTORY: Final = Row(
+    "induction with history", guessing.prove_with_history, when=[c.reads_history, c.has_invariant_to_prove]
 )
-_LACKS_PLAIN_LEMMAS: Final = (c.is_machine, c.needs_lemmas, c.unless(c.reads_history))
+_MAY_GUESS_WITHOUT_HISTORY: Final = (c.is_machine, c.needs_lemmas, c.unless(c.reads_history))
 #: Finds easy lemmas about a new message or variable. Only a proof without history can cover any number of replicas.
-FEW_GUESSES: Final = Row("few guesses", guessing.guessing, when=_LACKS_PLAIN_LEMMAS, budget=budgets.FEW_GUESSES)
-GUESSES_WITH_HISTORY: Final = Row(
-    "guesses with history",
-    guessing.guessing_with_history,
-    when=[c.is_machine, c.needs_lemmas, c.can_use_history],
-    budget=budgets.GUESSES,
+GUESS_BRIEFLY: Final = Row(
+    "few guesses", guessing.guess_lemmas, when=_MAY_GUESS_WITHOUT_HISTORY, budget=budgets.BRIEF_GUESSING
 )
-GUESSES: Final = Block([FEW_GUESSES, GUESSES_WITH_HISTORY])
+GUESS_WITH_HISTORY: Final = Row(
+    "guesses with history",
+    guessing.guess_with_history,
+    when=[c.is_machine, c.needs_lemmas, c.can_use_history],
+    budget=budgets.FULL_GUESSING,
+)
+GUESS_LEMMAS: Final = Block([GUESS_BRIEFLY, GUESS_WITH_HISTORY])
 #: `GUESS_BRIEFLY` with a larger budget. It starts again, but only if the brief attempt ran out of its budget.
-MORE_GUESSES: Final = Row("guesses", guessing.guessing, when=_LACKS_PLAIN_LEMMAS, budget=budgets.GUESSES)
+GUESS_AT_LENGTH: Final = Row(
+    "guesses", guessing.guess_lemmas, when=_MAY_GUESS_WITHOUT_HISTORY, budget=budgets.FULL_GUESSING
+)
 
 
-def sampling(budget: Fixed) -> Row:
+def sampling_row(budget: FixedBudget) -> Row:
     """Return a row that continues to sample states for a counterexample, up to this budget in all."""
-    return Row("sampling", deep.width, when=[c.can_sample], budget=budget)
+    return Row("sampling", sampling.sample_states, when=[c.can_sample], budget=budget)
 
 
-def learner(budget: Fixed) -> Row:
+def learning_row(budget: FixedBudget) -> Row:
     """Return a row that continues to learn lemmas, up to this budget in all."""
-    return Row("learner", learning.learning, when=[c.needs_lemmas], budget=budget)
+    return Row("learner", learning.learn_lemmas, when=[c.needs_lemmas], budget=budget)
 
 
-def _search_for_a_bug(budget: Fixed) -> Plan:
+def _build_sampling_plan(budget: FixedBudget) -> Plan:
     """Return a plan that samples for a bug, for bounds at which induction fails.
 
     Sampling gives no trace to a model error, such as a value out of range. So a breadth-first search follows if the
     sampling meets such an error.
     """
     return [
-        Row("sampling", deep.width_unless_in_vain, budget=budgets.capped(budget)),
-        Row("search for the model error", searches.trial_search, when=[c.has_fault], budget=budgets.FAULT_SEARCH),
+        Row("sampling", sampling.sample_unless_cached, budget=budgets.cap_by_max_states(budget)),
+        Row(
+            "search for the model error",
+            searches.try_remainder,
+            when=[c.has_model_error],
+            budget=budgets.MODEL_ERROR_BFS,
+        ),
     ]
 
 
-SIDE_SAMPLING: Final = _search_for_a_bug(budgets.SIDE_TURN)
-BRIEF_SAMPLING: Final = _search_for_a_bug(budgets.BRIEFLY)
-LONG_SAMPLING: Final = _search_for_a_bug(budgets.LONG_TURN)
+SIDE_SAMPLING: Final = _build_sampling_plan(budgets.SIDE_SAMPLE)
+BRIEF_SAMPLING: Final = _build_sampling_plan(budgets.SINGLE_SAMPLE)
+LONG_SAMPLING: Final = _build_sampling_plan(budgets.LONG_SAMPLE)

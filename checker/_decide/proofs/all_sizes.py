@@ -15,23 +15,23 @@ from tidegauge.checker._base.notes import tell_plan
 from tidegauge.checker._base.observer import SILENT, Clock, Observer
 from tidegauge.checker._base.verdict import Verdict
 from tidegauge.checker._core.evidence.scope import Scope
-from tidegauge.checker._core.evidence.verdict import Inductive, judged
-from tidegauge.checker._core.prove.all_sizes.attempt import Attempt
-from tidegauge.checker._core.prove.all_sizes.solver import Context, tuned
+from tidegauge.checker._core.evidence.verdict import InductiveProof, judged
+from tidegauge.checker._core.prove.all_sizes.attempt import AllSizesAttempt
+from tidegauge.checker._core.prove.all_sizes.solver import SolverContext, solver_tuning
 from tidegauge.checker._core.prove.induction import IN_DOMAINS
 from tidegauge.checker._core.prove.rounds import certificates
 from tidegauge.checker._core.results.certify.result import Certification, Claim, Status
-from tidegauge.checker._decide.methods.sizes.attempt import attempt_at
+from tidegauge.checker._decide.methods.sizes.proof_setup import start_proof
 from tidegauge.checker._decide.plans.certify import REFUTATION
 from tidegauge.checker._decide.proofs.claims import (
-    diagnosed,
+    add_counterexamples,
+    add_vacuity_warnings,
+    diagnose_failures,
     for_proof,
+    initial_certification,
     is_hopeless,
-    nothing_proved,
-    updated,
+    update_certification,
     want_no_audit,
-    with_actions,
-    with_refutations,
 )
 from tidegauge.checker.options import DEFAULTS, Options
 from tidegauge.checker.spec import Spec
@@ -47,7 +47,7 @@ def certify_all_sizes(
     options: Options = DEFAULTS,
     observer: Observer = SILENT,
     diagnose: bool = True,
-    kept: Collection[str] = (),
+    fixed_bounds: Collection[str] = (),
     seed: int = 0,
     on_refuted: Callable[[str], None] | None = None,
     inherited: Collection[str] = (),
@@ -61,66 +61,69 @@ def certify_all_sizes(
     """
     want_no_audit(options)
     for name in SIZES:
-        if name in kept and name not in spec.unbounded:
+        if name in fixed_bounds and name not in spec.unbounded:
             message = f"a proof for all sizes takes no number for {name}"
             raise UsageError(message, instead=f"Leave out {option_of(name)}")
     clock = options.clock(observer)
-    may_be_symbolic = lifted_bounds(spec, kept)
+    may_be_symbolic = lifted_bounds(spec, fixed_bounds)
     inherited_counts = (name for name in COUNTS if name in inherited and name not in spec.unbounded)
     still_fixed = tuple(name for name in inherited_counts if name in may_be_symbolic)
     symbolic_bounds = tuple(name for name in may_be_symbolic if name not in still_fixed)
     spec = spec.window()
     # The result is updated after each stage, so that Ctrl-C or a time limit returns what is known by then.
-    certification = replace(nothing_proved(spec, clock), any_size=symbolic_bounds, inherited=still_fixed)
+    certification = replace(initial_certification(spec, clock), any_size=symbolic_bounds, inherited=still_fixed)
     tell_plan(observer, "… Proof at small bounds\n· Proof for all sizes")
     try:
         if still_fixed and _is_inductive(spec, may_be_symbolic, options, clock):
             symbolic_bounds = may_be_symbolic
             certification = replace(certification, any_size=may_be_symbolic, inherited=())
-        with tuned():
+        with solver_tuning():
             with clock.phase("staging"), sized_for_proofs(), prints_aside():
-                certification = replace(certification, spec=_at_small_bounds(spec, symbolic_bounds))
-            attempt = attempt_at(certification.spec, symbolic_bounds, options, clock, Context(seed, on_refuted))
-            certificate = attempt.small[0]
+                certification = replace(certification, spec=_spec_at_small_bounds(spec, symbolic_bounds))
+            attempt = start_proof(certification.spec, symbolic_bounds, options, clock, SolverContext(seed, on_refuted))
+            certificate = attempt.small_bounds_proof[0]
             scope = Scope.of_any(symbolic_bounds, certification.spec)
-            small_result = updated(
-                certification, attempt.protocol, certificate, [Inductive.of(*attempt.small, certification.spec)]
+            small_result = update_certification(
+                certification,
+                attempt.protocol,
+                certificate,
+                [InductiveProof.of(*attempt.small_bounds_proof, certification.spec)],
             )
-            certification = _for_all_sizes(small_result, (), attempt.failures)
+            certification = _restate_for_all_sizes(small_result, (), attempt.failures)
             holds_at_small = small_result.in_domains and all(
                 claim.status is Status.LIVENESS for claim in small_result.unproved
             )
             tell_plan(observer, f"{'✓' if holds_at_small else '✗'} Proof at small bounds\n… Proof for all sizes")
 
-            proved_names = _proved_by(attempt, certification.spec, scope)
-            certification = _for_all_sizes(small_result, proved_names, attempt.failures)
-            steps_checked, all_steps = attempt.steps
+            proved_names = _finish_proof(attempt, certification.spec, scope)
+            certification = _restate_for_all_sizes(small_result, proved_names, attempt.failures)
+            steps_checked, all_steps = attempt.step_counts
             certification = replace(certification, steps=all_steps, steps_checked=steps_checked)
         if not diagnose:
             return certification
         check = for_proof(certification.spec, options, clock)
         if certification.is_proved:
-            return with_actions(certification, check)
+            return add_vacuity_warnings(certification, check)
         # A lemma that cannot be stated with symbolic bounds explains the failure already.
-        if not (holds_at_small or attempt.formless_lemmas):
-            certification = diagnosed(certification, check, certificate)
+        if not (holds_at_small or attempt.untranslatable_lemmas):
+            certification = diagnose_failures(certification, check, certificate)
         if holds_at_small or is_hopeless(certification):
             return certification
-        return with_refutations(certification, check.run_plan(REFUTATION))
+        return add_counterexamples(certification, check.run_plan(REFUTATION))
     except KeyboardInterrupt as interruption:
         return replace(certification, stopped=reason_of(interruption))
 
 
-def _proved_by(attempt: Attempt, spec: Spec, scope: Scope) -> list[str]:
+def _finish_proof(attempt: AllSizesAttempt, spec: Spec, scope: Scope) -> list[str]:
     """Run the proof for all sizes to its end, and return the names of the predicates that hold in this scope."""
     list(attempt.failed_steps())
     if attempt.certificate is None:
         return []
-    proof = Inductive.for_all_sizes(attempt.certificate, spec)
+    proof = InductiveProof.for_all_sizes(attempt.certificate, spec)
     return [goal.name for goal in proof.goals if judged(scope, goal, [proof]).verdict is Verdict.HOLDS]
 
 
-def _at_small_bounds(spec: Spec, symbolic_bounds: Collection[str]) -> Spec:
+def _spec_at_small_bounds(spec: Spec, symbolic_bounds: Collection[str]) -> Spec:
     """Return the spec at the small bounds with which a proof for all sizes begins.
 
     A custom protocol keeps its own bounds. Its proof is refused later, with the line of its spec.
@@ -132,18 +135,20 @@ def _at_small_bounds(spec: Spec, symbolic_bounds: Collection[str]) -> Spec:
 def _is_inductive(spec: Spec, symbolic_bounds: Collection[str], options: Options, clock: Clock) -> bool:
     """Whether induction proves the invariants at the small bounds."""
     with clock.phase("staging"), sized_for_proofs(), prints_aside():
-        protocol = _at_small_bounds(spec, symbolic_bounds).full_protocol()
+        protocol = _spec_at_small_bounds(spec, symbolic_bounds).full_protocol()
         _ = protocol.lemmas  # build the lemmas now, within this `with` block
         goals = protocol.selecting(spec.invariants).invariants
     *_, certificate = certificates(protocol, goals, options, clock)
     return all(goal.name in certificate.names for goal in goals)
 
 
-def _for_all_sizes(small_result: Certification, proved: Collection[str], failures: Mapping[str, str]) -> Certification:
+def _restate_for_all_sizes(
+    small_result: Certification, proved_names: Collection[str], failures: Mapping[str, str]
+) -> Certification:
     """Turn the result at small bounds into a result for all sizes, in which only the named claims stay proved."""
 
     def restate_claim(claim: Claim) -> Claim:
-        if claim.name in proved or claim.status not in (Status.PROVED, Status.UNKNOWN):
+        if claim.name in proved_names or claim.status not in (Status.PROVED, Status.UNKNOWN):
             return claim
         return replace(claim, status=Status.UNKNOWN, step="", reason=failures.get(claim.name, ""))
 
@@ -151,7 +156,7 @@ def _for_all_sizes(small_result: Certification, proved: Collection[str], failure
         small_result,
         invariants=tuple(map(restate_claim, small_result.invariants)),
         lemmas=tuple(map(restate_claim, small_result.lemmas)),
-        in_domains=bool(proved),
+        in_domains=bool(proved_names),
         obstacle=failures.get(IN_DOMAINS, ""),
         steps=0,
     )

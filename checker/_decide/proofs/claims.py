@@ -20,27 +20,31 @@ from tidegauge.checker._base.notes import tell_plan
 from tidegauge.checker._base.observer import SILENT, Clock, Observer
 from tidegauge.checker._base.verdict import Verdict
 from tidegauge.checker._core.evidence.scope import Scope
-from tidegauge.checker._core.evidence.verdict import Evidence, Inductive, judged
+from tidegauge.checker._core.evidence.verdict import Evidence, InductiveProof, judged
 from tidegauge.checker._core.prove.induction import InductionCertificate, Reason
 from tidegauge.checker._core.prove.suggestion import Suggestion
 from tidegauge.checker._core.results.certify.diagnosis import counterexample, root_cause, tested
 from tidegauge.checker._core.results.certify.result import Certification, Claim, Status
-from tidegauge.checker._decide.groups.bounded import BoundedCheck, fits_a_search
-from tidegauge.checker._decide.methods import causes
-from tidegauge.checker._decide.methods.actions import ActionCoverage
-from tidegauge.checker._decide.methods.induction import Proof
-from tidegauge.checker._decide.methods.learning import written_down
+from tidegauge.checker._decide.groups.bounded import BoundedCheck, has_storable_states
+from tidegauge.checker._decide.methods import failed_induction
+from tidegauge.checker._decide.methods.action_coverage import ActionCoverage
+from tidegauge.checker._decide.methods.induction import InductionAttempt
+from tidegauge.checker._decide.methods.learning import learned_lemmas_as_python
 from tidegauge.checker._decide.outcome.thresholds import out_of_reach
 from tidegauge.checker._decide.plans import certify as plans
 from tidegauge.checker.options import QUICK, Options
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec._internal.guesses import PASTE
+from tidegauge.checker.spec._internal.guesses import PASTE_INSTRUCTION
 from tidegauge.checker.spec.protocol_source import prints_aside, sized_for_proofs
 from tidegauge.model.errors import ModelError, SpecError, UsageError
 from tidegauge.model.language.evaluate import step_text
 from tidegauge.model.language.protocol import LivenessProperty, Predicate, Protocol
 
-_STATUS = {Reason.INITIAL: Status.FALSE, Reason.NOT_INDUCTIVE: Status.NOT_INDUCTIVE, Reason.UNKNOWN: Status.UNKNOWN}
+_STATUS_BY_DROP_REASON = {
+    Reason.INITIAL: Status.FALSE,
+    Reason.NOT_INDUCTIVE: Status.NOT_INDUCTIVE,
+    Reason.UNKNOWN: Status.UNKNOWN,
+}
 
 
 def want_no_audit(options: Options) -> None:
@@ -59,7 +63,7 @@ def for_proof(spec: Spec, options: Options, clock: Clock) -> BoundedCheck:
     return BoundedCheck(protocol, full_protocol, spec, options, clock, spec.never_enabled, needs_proof=True)
 
 
-def nothing_proved(spec: Spec, clock: Clock) -> Certification:
+def initial_certification(spec: Spec, clock: Clock) -> Certification:
     """Return a result in which the status of every invariant is unknown."""
     return Certification(spec, tuple(Claim(name, Status.UNKNOWN) for name in spec.invariants), phases=clock.seconds)
 
@@ -73,7 +77,7 @@ def certify_within_bounds(
         message = f"an inductive proof needs a number for {' and '.join(spec.unbounded)}"
         raise UsageError(message, instead="Give one, or use --all-sizes")
     clock = options.clock(observer)
-    report = nothing_proved(spec, clock)
+    report = initial_certification(spec, clock)
     try:
         return certification(report, for_proof(spec, options, clock), diagnose)
     except KeyboardInterrupt as interruption:
@@ -87,18 +91,18 @@ def certification(found: Certification, check: BoundedCheck, diagnose: bool) -> 
     """
     tell_plan(check.clock.observer, "… Proof within bounds\n· If it fails: the cause, and a longer attempt")
     check.run_plan(plans.SHORT_ATTEMPT_TO_DIAGNOSE if diagnose else plans.SHORT_ATTEMPT)
-    certificate = check.shared(Proof).certificate
+    certificate = check.compute_once(InductionAttempt).certificate
     if certificate is None:  # a counterexample or a limit came first
-        return with_refutations(found, check)
+        return add_counterexamples(found, check)
 
     def current_report() -> Certification:
         """Return `found` with the status of each claim, by the evidence at this moment."""
-        return _with_limit(updated(found, check.whole, certificate, check.evidence), check)
+        return _add_stop_reason(update_certification(found, check.full_protocol, certificate, check.evidence), check)
 
     interim_report = current_report()
     if diagnose and not interim_report.is_proved and not _proves_invariants(check):
         tell_plan(check.clock.observer, "✗ Proof within bounds\n… The cause, and a longer attempt")
-        interim_report = diagnosed(interim_report, check, certificate)
+        interim_report = diagnose_failures(interim_report, check, certificate)
     if not is_hopeless(interim_report):
         check.run_plan(plans.LONG_ATTEMPT_TO_DIAGNOSE if diagnose else plans.LONG_ATTEMPT)
 
@@ -106,33 +110,33 @@ def certification(found: Certification, check: BoundedCheck, diagnose: bool) -> 
         if not diagnose:
             return current_report()
         # The long attempt may have found a better CTI.
-        if check.account.counterexample and not interim_report._refutation:
-            interim_report = replace(interim_report, counterexample=check.account.counterexample)
-        return with_refutations(interim_report, check)
+        if check.notes.counterexample and not interim_report._refutation:
+            interim_report = replace(interim_report, counterexample=check.notes.counterexample)
+        return add_counterexamples(interim_report, check)
 
-    final_report = replace(current_report(), _learned=check.account.learned)
-    if check.account.guesses:
-        final_report = replace(final_report, suggestion=Suggestion(PASTE, check.account.guesses))
+    final_report = replace(current_report(), _learned=check.notes.learned)
+    if check.notes.guesses:
+        final_report = replace(final_report, suggestion=Suggestion(PASTE_INSTRUCTION, check.notes.guesses))
     elif diagnose and final_report.spec.code:
         with suppress(KeyboardInterrupt):  # the proof stands without the lemmas' source
-            final_report = replace(final_report, suggestion=written_down(check))
-    return with_actions(final_report, check) if diagnose else final_report
+            final_report = replace(final_report, suggestion=learned_lemmas_as_python(check))
+    return add_vacuity_warnings(final_report, check) if diagnose else final_report
 
 
 def _proves_invariants(check: BoundedCheck) -> bool:
     """Whether there is an invariant, and induction has proved each."""
-    return bool(check.protocol.invariants) and not check.unproved
+    return bool(check.protocol.invariants) and not check.unproved_invariants
 
 
-def diagnosed(report: Certification, check: BoundedCheck, certificate: InductionCertificate) -> Certification:
+def diagnose_failures(report: Certification, check: BoundedCheck, certificate: InductionCertificate) -> Certification:
     """Add the cause of a failed proof and a minimised CTI, and test the cause by a small search, as far as limits
     allow.
     """
-    protocol = check.whole
+    protocol = check.full_protocol
     clock = check.clock
     try:
-        if causes.is_machine(check) and not check.refuted:
-            return _reviewed(report, check, certificate)
+        if failed_induction.is_machine(check) and not check.violated_invariants:
+            return _add_review(report, check, certificate)
         cause = root_cause(certificate, protocol.lemmas, check.protocol.invariants)
         if cause is None:
             return report
@@ -148,11 +152,11 @@ def diagnosed(report: Certification, check: BoundedCheck, certificate: Induction
     return report
 
 
-def _reviewed(report: Certification, check: BoundedCheck, certificate: InductionCertificate) -> Certification:
+def _add_review(report: Certification, check: BoundedCheck, certificate: InductionCertificate) -> Certification:
     """Add the analysis of which lemmas a user's edited machine needs. Run that analysis now if the plan has not."""
-    if not (check.account.is_reviewed or report.stopped):
-        causes.note_review(check, certificate)
-    return replace(report, counterexample=check.account.counterexample, _review=check.account.to_write)
+    if not (check.notes.is_reviewed or report.stopped):
+        failed_induction.record_review(check, certificate)
+    return replace(report, counterexample=check.notes.counterexample, _review=check.notes.to_write)
 
 
 def is_hopeless(report: Certification) -> bool:
@@ -161,18 +165,18 @@ def is_hopeless(report: Certification) -> bool:
     return is_false or bool(report.stopped or (report.search and report.search.fault))
 
 
-def with_refutations(report: Certification, check: BoundedCheck) -> Certification:
+def add_counterexamples(report: Certification, check: BoundedCheck) -> Certification:
     """Add the check's counterexamples, unless the small search of the diagnosis has found one."""
-    traces = {invariant.name: check.trace_to(invariant) for invariant in check.refuted}
+    traces = {invariant.name: check.trace_to(invariant) for invariant in check.violated_invariants}
     is_new = bool(traces) and not any(claim.trace for claim in report.invariants)
     claims = (
         replace(claim, status=Status.FALSE, trace=traces[claim.name]) if is_new and claim.name in traces else claim
         for claim in report.invariants
     )
-    return _with_limit(replace(report, invariants=tuple(claims), _is_deep=is_new), check)
+    return _add_stop_reason(replace(report, invariants=tuple(claims), _is_deep=is_new), check)
 
 
-def with_actions(report: Certification, check: BoundedCheck) -> Certification:
+def add_vacuity_warnings(report: Certification, check: BoundedCheck) -> Certification:
     """Add the user's actions that never run, and comparisons such as `offset > 5` that the bounds cannot trigger."""
     spec = report.spec
     has_same_bounds = check.is_searchable and not report.any_size
@@ -186,20 +190,20 @@ def with_actions(report: Certification, check: BoundedCheck) -> Certification:
     if not check.is_searchable and spec.written_source:  # too large to search, so try the file's own bounds
         with suppress(ModelError, SpecError, UsageError):
             check = for_proof(spec._resized(spec.written_source.used_bounds()), check.options, check.clock)
-    coverage = check.run_plan(plans.IDLE_ACTIONS).shared(ActionCoverage)
+    coverage = check.run_plan(plans.FIND_DEAD_ACTIONS).compute_once(ActionCoverage)
     if has_same_bounds:
-        report = replace(report, _idle=coverage.idle, _unseen=coverage.unseen)
+        report = replace(report, _idle=coverage.dead, _unseen=coverage.uncovered)
     else:  # an action that is dead at these bounds may run at the bounds of the proof
-        report = replace(report, _idle=(), _unseen=coverage.idle + coverage.unseen)
-    return _with_limit(report, check)
+        report = replace(report, _idle=(), _unseen=coverage.dead + coverage.uncovered)
+    return _add_stop_reason(report, check)
 
 
-def _with_limit(report: Certification, check: BoundedCheck) -> Certification:
+def _add_stop_reason(report: Certification, check: BoundedCheck) -> Certification:
     """Add the limit that has ended the check's plan, if one has."""
     return replace(report, stopped=reason_of(check.limit)) if check.limit else report
 
 
-def updated(
+def update_certification(
     report: Certification, protocol: Protocol, certificate: InductionCertificate, evidence: Sequence[Evidence]
 ) -> Certification:
     """Set the status of each invariant and lemma from the evidence. The certificate says why a claim is not proved.
@@ -209,7 +213,7 @@ def updated(
     """
     dropped = {failure.name: failure for failure in certificate.dropped}
     properties = {prop.name: prop for prop in protocol.properties}
-    proofs = [proof for proof in evidence if isinstance(proof, Inductive)]
+    proofs = [proof for proof in evidence if isinstance(proof, InductiveProof)]
     scope = Scope.of(protocol, report.spec)
 
     def make_claim(predicate: Predicate) -> Claim:
@@ -222,14 +226,14 @@ def updated(
             return Claim(name, Status.PROVED if holds else Status.UNKNOWN, summary)
         step_number = dropped[name].step
         step = "" if step_number is None else step_text(protocol, protocol.steps[step_number])
-        return Claim(name, _STATUS[dropped[name].reason], summary, step)
+        return Claim(name, _STATUS_BY_DROP_REASON[dropped[name].reason], summary, step)
 
     return replace(
         report,
         invariants=tuple(make_claim(properties[name]) for name in report.spec.invariants),
         lemmas=tuple(map(make_claim, protocol.lemmas)),
         in_domains=any(proof.in_domains for proof in proofs),
-        searchable=fits_a_search(protocol),
+        searchable=has_storable_states(protocol),
         steps=len(protocol.steps),
         steps_checked=certificate.steps_checked,
         group=certificate.group.name,

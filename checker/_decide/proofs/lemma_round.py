@@ -12,23 +12,23 @@ from dataclasses import replace
 
 from tidegauge.checker._base.limits import reason_of
 from tidegauge.checker._base.observer import Clock, Observer
-from tidegauge.checker._core.results.certify.round import Round
-from tidegauge.checker._decide.groups.other_bounds import TOO_LARGE
-from tidegauge.checker._decide.methods.actions import is_users
-from tidegauge.checker._decide.methods.guessing import as_written
-from tidegauge.checker._decide.methods.induction import Proof, lost_lemmas
-from tidegauge.checker._decide.methods.review import review
+from tidegauge.checker._core.results.certify.round import LemmaRound
+from tidegauge.checker._decide.groups.spec_variants import BOUNDS_ERRORS
+from tidegauge.checker._decide.methods.action_coverage import is_user_defined
+from tidegauge.checker._decide.methods.guessing import with_all_user_lemmas
+from tidegauge.checker._decide.methods.induction import InductionAttempt, find_dropped_lemmas
+from tidegauge.checker._decide.methods.review import review_failed_proof
 from tidegauge.checker._decide.plans import certify as plans
 from tidegauge.checker._decide.proofs.claims import for_proof
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec._internal.symbolic import kept_counts
+from tidegauge.checker.spec._internal.symbolic import fixed_fault_counts
 from tidegauge.checker.spec.proof import COUNTS, SIZES
 from tidegauge.checker.spec.protocol_source import prints_aside, sized_for_proofs
 from tidegauge.model.errors import UsageError
 
 
-def lemma_round(spec: Spec, options: Options, observer: Observer, guesses: bool = False) -> Round:
+def run_lemma_round(spec: Spec, options: Options, observer: Observer, may_guess: bool = False) -> LemmaRound:
     """Try to prove the invariants with the handwritten lemmas and, if `may_guess` is set, with lemmas from templates.
 
     Handwritten lemmas may be inductive by an accident of small bounds, so their proof is repeated with larger bounds.
@@ -38,44 +38,44 @@ def lemma_round(spec: Spec, options: Options, observer: Observer, guesses: bool 
         raise UsageError("lemmas needs an invariant, and a number for each bound", instead="Use tidegauge check")
     spec = replace(spec, invariants=invariant_names)
     clock = options.clock(observer)
-    base_round = _at_its_bounds(spec, options, clock, guesses)
+    base_round = _try_proof(spec, options, clock, may_guess)
     if not base_round.is_proved or base_round.guesses:
         return base_round
     # A bound of 0 stays, and so do the crashes and losses that the user has stated.
     bounds_to_raise = (
-        name for name in (*SIZES, *COUNTS) if spec.used_bounds().get(name) and name not in kept_counts(spec)
+        name for name in (*SIZES, *COUNTS) if spec.used_bounds().get(name) and name not in fixed_fault_counts(spec)
     )
     if larger_bounds := {name: spec.all_bounds()[name] + 1 for name in bounds_to_raise}:
-        with suppress(*TOO_LARGE), sized_for_proofs():
-            return replace(_at_its_bounds(spec._resized(larger_bounds), options, clock, guesses=False), first=spec)
+        with suppress(*BOUNDS_ERRORS), sized_for_proofs():
+            return replace(_try_proof(spec._resized(larger_bounds), options, clock, may_guess=False), smaller_spec=spec)
     return base_round
 
 
-def _at_its_bounds(spec: Spec, options: Options, clock: Clock, guesses: bool) -> Round:
+def _try_proof(spec: Spec, options: Options, clock: Clock, may_guess: bool) -> LemmaRound:
     """Return a counterexample, a proof, or else the review of the failed proof."""
     try:
         check = for_proof(spec, options, clock)
-        check.run_plan(plans.LEMMA_ROUND_WITH_GUESSES if guesses else plans.LEMMA_ROUND)
+        check.run_plan(plans.LEMMA_ROUND_WITH_GUESSES if may_guess else plans.LEMMA_ROUND)
         if check.limit:
             raise check.limit
-        certificate = check.shared(Proof).certificate
-        if check.refuted or certificate is None:
-            return Round(spec, violation=next(map(check.trace_to, check.refuted), None))
+        certificate = check.compute_once(InductionAttempt).certificate
+        if check.violated_invariants or certificate is None:
+            return LemmaRound(spec, violation=next(map(check.trace_to, check.violated_invariants), None))
         # Lemmas that use history variables are proved in a separate check, and the feedback must include them.
-        full_check, certificate = as_written(check, certificate)
-        if not check.unproved:
-            if check.account.guesses:
-                return Round(spec, is_proved=True, guesses=check.account.guesses)
-            dropped_lemmas = lost_lemmas(full_check, certificate)
-            return Round(
-                spec, is_proved=True, unproved=tuple(lemma.name for lemma in dropped_lemmas if is_users(lemma))
+        full_check, certificate = with_all_user_lemmas(check, certificate)
+        if not check.unproved_invariants:
+            if check.notes.guesses:
+                return LemmaRound(spec, is_proved=True, guesses=check.notes.guesses)
+            dropped_lemmas = find_dropped_lemmas(full_check, certificate)
+            return LemmaRound(
+                spec, is_proved=True, unproved=tuple(lemma.name for lemma in dropped_lemmas if is_user_defined(lemma))
             )
         with prints_aside():
-            proof_review = review(full_check, certificate)
+            proof_review = review_failed_proof(full_check, certificate)
         # The review's search for false lemmas may have refuted an invariant.
         violations = (
-            problem.run for problem in proof_review.setbacks if problem.run and problem.name in spec.invariants
+            problem.run for problem in proof_review.unproved_claims if problem.run and problem.name in spec.invariants
         )
-        return Round(spec, review=proof_review, violation=next(violations, None), has_guessed=guesses)
+        return LemmaRound(spec, review=proof_review, violation=next(violations, None), has_guessed=may_guess)
     except KeyboardInterrupt as interruption:
-        return Round(spec, stopped=reason_of(interruption))
+        return LemmaRound(spec, stopped=reason_of(interruption))

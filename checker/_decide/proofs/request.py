@@ -13,14 +13,14 @@ from functools import partial
 
 from tidegauge.checker._core.results.certify.result import Certification
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec._internal.symbolic import kept_counts
+from tidegauge.checker.spec._internal.symbolic import fixed_fault_counts
 from tidegauge.checker.spec.proof import SIZELESS, SIZES
 from tidegauge.checker.spec.toml_file import PROGRESS
 from tidegauge.checker.spec.unbounded import UNBOUNDED
 from tidegauge.model.language._internal.recovery import RECOVERABILITY
 
 
-def requested(
+def choose_proof(
     spec: Spec, all_sizes: bool, bounds: Mapping[str, int | str]
 ) -> tuple[Spec, Callable[..., Certification]]:
     """Return the spec with the bounds and invariants of its `[certify]` table, and the function that proves it.
@@ -47,7 +47,7 @@ def requested(
     if certify_table:
         if certify_table.all_sizes:  # the invariants that the table lists for such a proof
             proof_spec = replace(proof_spec, invariants=certify_table.all_sizes)
-        return proof_spec, partial(certify_all_sizes, kept=fixed_bounds.union(certify_table.kept), inherited=())
+        return proof_spec, partial(certify_all_sizes, fixed_bounds=fixed_bounds.union(certify_table.kept), inherited=())
     if leaves_bounds_open and not all_sizes:
-        fixed_bounds.update(kept_counts(spec))  # the crashes and losses that the spec states, as in `check`
-    return proof_spec, partial(certify_all_sizes, kept=fixed_bounds, inherited=spec.document.fixed_counts)
+        fixed_bounds.update(fixed_fault_counts(spec))  # the crashes and losses that the spec states, as in `check`
+    return proof_spec, partial(certify_all_sizes, fixed_bounds=fixed_bounds, inherited=spec.document.fixed_counts)

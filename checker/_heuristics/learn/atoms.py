@@ -24,10 +24,10 @@ from typing import Final, TypeAlias
 import numpy as np
 
 from tidegauge.checker._core.prove.circuit import TRUE
-from tidegauge.checker._heuristics.learn.net import Cone, counts
-from tidegauge.checker._heuristics.learn.system import Lemma, System
+from tidegauge.checker._heuristics.learn.batch_circuit import CircuitEvaluator, count_true
+from tidegauge.checker._heuristics.learn.transition_system import Lemma, TransitionSystem
 from tidegauge.model.language import expr as ex
-from tidegauge.model.language._internal.step_invariants import rebuilt
+from tidegauge.model.language._internal.step_invariants import rebuild_node
 from tidegauge.model.language.domains import BOOL, INT, Key, Length, Path, Slot
 from tidegauge.model.language.expr import Expr, Op
 from tidegauge.model.language.protocol import Protocol
@@ -35,8 +35,8 @@ from tidegauge.model.language.protocol import Protocol
 #: A conjunction of atoms, as their numbers in ascending order. Atom `2n + 1` is the negation of atom `2n`.
 Cube: TypeAlias = tuple[int, ...]
 
-_LARGEST: Final = 150  # in nodes of the expression
-_MOST_PAIRS: Final = 10_000
+_MAX_ATOM_SIZE: Final = 150  # in nodes of the expression
+_MAX_CELL_PAIRS: Final = 10_000
 _NO_ATOM: Final = -1
 
 #: The cost of testing one cell against a constant. No atom is cheaper.
@@ -49,7 +49,7 @@ _CELLS_DIFFER_COST: Final = 1550
 _CELLS_LESS_COST: Final = 1500
 
 
-class Kinds:
+class ValueKinds:
     """Infers which cells hold the same kind of value, such as offsets, records or epochs.
 
     Two cells are of one kind if one is assigned to, compared with or combined with the other. This is a union-find over
@@ -58,48 +58,55 @@ class Kinds:
 
     def __init__(self, protocol: Protocol, nodes: Sequence[Expr]) -> None:
         self._cells = protocol.cells
-        self._at = {cell.path: cell for cell in protocol.cells}
+        self._cell_by_path = {cell.path: cell for cell in protocol.cells}
         self._parents = list(range(len(protocol.cells)))
-        self._source = {cell.read(): cell.number for cell in protocol.cells if cell.domain.size > 1}
+        self._cell_of_expr = {cell.read(): cell.number for cell in protocol.cells if cell.domain.size > 1}
         for node in nodes:
-            if (kind := self._join(*node.args)) is not None:
-                self._source[node] = kind
+            if (kind := self._unify(*node.args)) is not None:
+                self._cell_of_expr[node] = kind
         for update in (update for step in protocol.steps for update in step.updates):
-            self._join(protocol.cells[update.cell].read(), update.value)
+            self._unify(protocol.cells[update.cell].read(), update.value)
         # A map's keys are not cells, so their kind is found by a vote among the integer cells with the keys' domain.
         # Votes are counted both for the identical domain object (`id`) and for equal domains (`repr`).
-        self._usual: dict[object, Counter[int | None]] = defaultdict(Counter)
+        self._votes_by_domain: dict[object, Counter[int | None]] = defaultdict(Counter)
         for cell in (cell for cell in protocol.cells if cell.domain.sort == INT):
             for identify in id, repr:
-                self._usual[identify(cell.domain.without_none)][self.of(cell.read())] += 1
+                self._votes_by_domain[identify(cell.domain.without_none)][self.kind_of(cell.read())] += 1
         # For each cell, the kind of each part of its path. In `log[A][0].epoch`, the part `[0]` is an offset.
-        self._keys = [
-            [self._of_key(cell.path, position) for position in range(len(cell.path.parts))] for cell in protocol.cells
+        self._kinds_along_path = [
+            [self._kind_of_index(cell.path, position) for position in range(len(cell.path.parts))]
+            for cell in protocol.cells
         ]
-        self.indexing = sorted({kind for path_kinds in self._keys for kind in path_kinds if kind is not None})
-        self.shifted = cache(self._shifted)
+        self.index_kinds = sorted(
+            {kind for path_kinds in self._kinds_along_path for kind in path_kinds if kind is not None}
+        )
+        self.shift = cache(self._shift)
 
-    def of(self, expr: Expr) -> int | None:
-        kind = None if expr.sort == BOOL else self._source.get(expr)
+    def kind_of(self, expr: Expr) -> int | None:
+        kind = None if expr.sort == BOOL else self._cell_of_expr.get(expr)
         while kind is not None and self._parents[kind] != kind:
             kind = self._parents[kind]
         return kind
 
-    def _join(self, *exprs: Expr) -> int | None:
+    def _unify(self, *exprs: Expr) -> int | None:
         """Merge the kinds of the expressions, and return a cell of the merged kind, or None if none has a kind."""
-        kinds = [kind for kind in map(self.of, exprs) if kind is not None]
+        kinds = [kind for kind in map(self.kind_of, exprs) if kind is not None]
         for kind in kinds:
             self._parents[kind] = min(kinds)
         return kinds[0] if kinds else None
 
-    def _of_key(self, path: Path, at: int) -> int | None:
+    def _kind_of_index(self, path: Path, position: int) -> int | None:
         """Return the kind of one part of a path. A list index (`Slot`) has the kind of the list's length."""
-        if isinstance(part := path.parts[at], Slot):
-            return self.of(self._at[Path((*path.parts[:at], Length()))].read())
-        votes = (self._usual[id(part.domain)] or self._usual[repr(part.domain)]) if isinstance(part, Key) else None
+        if isinstance(part := path.parts[position], Slot):
+            return self.kind_of(self._cell_by_path[Path((*path.parts[:position], Length()))].read())
+        votes = (
+            (self._votes_by_domain[id(part.domain)] or self._votes_by_domain[repr(part.domain)])
+            if isinstance(part, Key)
+            else None
+        )
         return votes.most_common(1)[0][0] if votes else None
 
-    def _shifted(self, expr: Expr, kind: int, by: int) -> Expr | None:
+    def _shift(self, expr: Expr, kind: int, delta: int) -> Expr | None:
         """Add `delta` to every index and constant of one kind. Return None if that leaves the bounds.
 
         For example, shifting offsets by 1 turns `log[0].id == 3 and hw < 1` into `log[1].id == 3 and hw < 2`.
@@ -107,26 +114,26 @@ class Kinds:
         if expr.op is Op.READ:
             parts = list(self._cells[expr.value].path.parts)
             for position, part in enumerate(parts):
-                if self._keys[expr.value][position] == kind and isinstance(part, Slot | Key):
+                if self._kinds_along_path[expr.value][position] == kind and isinstance(part, Slot | Key):
                     parts[position] = (
-                        Slot(part.index + by) if isinstance(part, Slot) else replace(part, code=part.code + by)
+                        Slot(part.index + delta) if isinstance(part, Slot) else replace(part, code=part.code + delta)
                     )
-            shifted_cell = self._at.get(Path(tuple(parts)))
+            shifted_cell = self._cell_by_path.get(Path(tuple(parts)))
             return shifted_cell.read() if shifted_cell else None
-        args = [self.shifted(arg, kind, by) for arg in expr.args]
-        if expr.op in (Op.EQUAL, Op.LESS) and kind in map(self.of, expr.args):
+        args = [self.shift(arg, kind, delta) for arg in expr.args]
+        if expr.op in (Op.EQUAL, Op.LESS) and kind in map(self.kind_of, expr.args):
             for position, arg in enumerate(expr.args):
                 # None is stored as -1. So `x == -1`, `-1 < x` and `x < 0` test for None, and must not be shifted.
                 lowest = position if expr.op is Op.LESS else 0
                 if arg.is_constant and arg.value >= lowest:
-                    args[position] = ex.constant(arg.value + by) if arg.value + by >= lowest else None
+                    args[position] = ex.constant(arg.value + delta) if arg.value + delta >= lowest else None
         shifted_args = tuple(filter(None, args))
         if None in args:
             return None
-        return expr if shifted_args == expr.args else rebuilt(expr, shifted_args)
+        return expr if shifted_args == expr.args else rebuild_node(expr, shifted_args)
 
 
-def _priced(protocol: Protocol, nodes: Sequence[Expr], kinds: Kinds) -> Iterator[tuple[Expr, int, int]]:
+def _generate_atoms(protocol: Protocol, nodes: Sequence[Expr], kinds: ValueKinds) -> Iterator[tuple[Expr, int, int]]:
     """Yield each candidate atom with its cost and the cost of its negation."""
     for cell in protocol.cells:
         for value in cell.domain.codes():
@@ -138,7 +145,7 @@ def _priced(protocol: Protocol, nodes: Sequence[Expr], kinds: Kinds) -> Iterator
     sizes: dict[Expr, int] = {}
     for node in nodes:
         size = sizes[node] = 1 + sum(sizes[arg] for arg in node.args)
-        if node.sort == BOOL and node.op is not Op.NOT and size <= _LARGEST:
+        if node.sort == BOOL and node.op is not Op.NOT and size <= _MAX_ATOM_SIZE:
             doublings = math.log2(max(size / 3, 1))  # A plain comparison has three nodes.
             cost = BASE_COST + round(_PENALTY * doublings)
             if node.op in (Op.AND, Op.OR):
@@ -149,10 +156,10 @@ def _priced(protocol: Protocol, nodes: Sequence[Expr], kinds: Kinds) -> Iterator
                 if node.op is Op.EQUAL and node.args[1].is_constant:
                     cost += _PENALTY
                 yield node, cost, cost
-    all_reads = [(cell.read(), kinds.of(cell.read())) for cell in protocol.cells]
+    all_reads = [(cell.read(), kinds.kind_of(cell.read())) for cell in protocol.cells]
     reads = [(read, kind) for read, kind in all_reads if kind is not None]
     comparable_pairs = ((a, b) for (a, kind_a), (b, kind_b) in combinations(reads, 2) if kind_a == kind_b)
-    for left, right in islice(comparable_pairs, _MOST_PAIRS):
+    for left, right in islice(comparable_pairs, _MAX_CELL_PAIRS):
         yield ex.equal(left, right), _CELLS_EQUAL_COST, _CELLS_DIFFER_COST
         if left.sort == INT:
             comparisons = ex.less(left, right), ex.less(right, left)
@@ -167,46 +174,49 @@ class Atoms:
     numbers, since the others are their negations.
     """
 
-    def __init__(self, system: System, predicates: Sequence[Expr]) -> None:
+    def __init__(self, system: TransitionSystem, predicates: Sequence[Expr]) -> None:
         protocol = system.protocol
         self._system = system
         nodes = list(ex.walk([*(expr for step in protocol.steps for expr in step.expressions()), *predicates]))
-        self._kinds = Kinds(protocol, nodes)
+        self._kinds = ValueKinds(protocol, nodes)
         cheapest = dict[int, tuple[Expr, int, int]]()
         # Several expressions may encode to the same gate. Keep the cheapest expression, and drop the constants.
-        for atom in sorted(_priced(protocol, nodes, self._kinds), key=lambda atom: atom[1] + atom[2]):
-            cheapest.setdefault(abs(system.now.holds(atom[0])), atom)
+        for atom in sorted(_generate_atoms(protocol, nodes, self._kinds), key=lambda atom: atom[1] + atom[2]):
+            cheapest.setdefault(abs(system.state.holds(atom[0])), atom)
         cheapest.pop(TRUE, None)
         self._exprs = [expr for expr, _, _ in cheapest.values()]
-        self.literals = [sign * system.now.holds(expr) for expr in self._exprs for sign in (1, -1)]
-        self._numbers = {literal: number for number, literal in enumerate(self.literals)}
+        self.literals = [sign * system.state.holds(expr) for expr in self._exprs for sign in (1, -1)]
+        self._atom_of_literal = {literal: number for number, literal in enumerate(self.literals)}
         self.costs = np.array([cost for atom in cheapest.values() for cost in atom[1:]], np.int64)
-        self.cone = Cone(system.net, self.literals[::2])
-        true_per_word = counts(self.cone.on(system.noise)) / system.noise.shape[1]
+        self.evaluator = CircuitEvaluator(system.circuit, self.literals[::2])
+        true_per_word = count_true(self.evaluator.evaluate_table(system.random_states)) / system.random_states.shape[1]
         #: Whether the atom is true in more than 2 and fewer than 62 of 64 random states, and so is far from constant.
-        self.varies = np.repeat(abs(true_per_word - 32) < 30, 2)
-        self._shifts = cache(self._shifted)
+        self.is_balanced = np.repeat(abs(true_per_word - 32) < 30, 2)
+        self._neighbours = cache(self._find_neighbours)
 
     def _expr(self, atom: int) -> Expr:
         return ex.negate(self._exprs[atom // 2]) if atom % 2 else self._exprs[atom // 2]
 
-    def lemma(self, cube: Cube) -> Lemma:
+    def lemma_forbidding(self, cube: Cube) -> Lemma:
         return Lemma(self._system, map(self._expr, cube), sum(map(self.costs.item, cube)))
 
-    def siblings(self, cube: Cube) -> list[Cube]:
+    def shifted_cubes(self, cube: Cube) -> list[Cube]:
         """Return the cubes that say the same about the next or the previous offset, record or epoch.
 
         A lemma that is true of offset 0 is usually true of offset 1 too, so the learner tests such cubes together.
         """
-        cube_per_shift = zip(*map(self._shifts, cube), strict=True)
+        cube_per_shift = zip(*map(self._neighbours, cube), strict=True)
         return [tuple(sorted(atoms)) for atoms in cube_per_shift if _NO_ATOM not in atoms and atoms != cube]
 
-    def _shifted(self, atom: int) -> list[int]:
+    def _find_neighbours(self, atom: int) -> list[int]:
         """Return the atom shifted by -1 and by +1, for each kind of index in turn."""
         neighbours = []
-        for kind in self._kinds.indexing:
-            exprs = [self._kinds.shifted(self._expr(atom), kind, delta) for delta in (-1, 1)]
-            pair = [self._numbers.get(self._system.now.holds(expr), _NO_ATOM) if expr else _NO_ATOM for expr in exprs]
+        for kind in self._kinds.index_kinds:
+            exprs = [self._kinds.shift(self._expr(atom), kind, delta) for delta in (-1, 1)]
+            pair = [
+                self._atom_of_literal.get(self._system.state.holds(expr), _NO_ATOM) if expr else _NO_ATOM
+                for expr in exprs
+            ]
             # An atom that can move neither way usually speaks of all values of the kind, so it stays as it is.
             neighbours += [atom, atom] if pair == [_NO_ATOM, _NO_ATOM] else pair
         return neighbours

@@ -22,20 +22,28 @@ import numpy as np
 
 from tidegauge.checker._core.prove.circuit import Literal
 from tidegauge.checker._heuristics.learn.atoms import BASE_COST, Atoms, Cube
-from tidegauge.checker._heuristics.learn.net import LANES, WORDS, Array, Cone, address, counts, packed
+from tidegauge.checker._heuristics.learn.batch_circuit import (
+    BLOCK_WORDS,
+    LANES,
+    Array,
+    CircuitEvaluator,
+    array_address,
+    count_true,
+    pack_states,
+)
 from tidegauge.checker._heuristics.learn.samples import Samples
-from tidegauge.checker._heuristics.learn.system import System
+from tidegauge.checker._heuristics.learn.transition_system import TransitionSystem
 
 #: The solver's CTIs stay unchanged in the first lanes of each set, and a cube must cover at least one of them.
-MODELS: Final = 8
+CTIS_PER_GUESS: Final = 8
 #: Indexed by the set (strict, relaxed) and the number of states covered. Missing half of the strict set costs as much
 #: as two atoms.
-_LOSS: Final = np.outer([2000, 300], np.log2((LANES + 1) / np.arange(1, LANES + 2))).round().astype(np.int64)
+_MISS_PENALTY: Final = np.outer([2000, 300], np.log2((LANES + 1) / np.arange(1, LANES + 2))).round().astype(np.int64)
 #: Cubes within this price of the best are candidates.
-_MARGIN: Final = 1200
+_PRICE_MARGIN: Final = 1200
 #: The surcharge if the same cube at a neighbouring offset, record or epoch is reachable. Thus the many shallow samples
 #: at offset 0 stand in for the rare deep samples at offset 1.
-_SPECIAL_CASE: Final = 1500
+_OVERFIT_PENALTY: Final = 1500
 _CELLS_PER_CALL: Final = 60  # The kernel tracks cells in the bits of one word.
 _GATES_PER_WORK_UNIT: Final = 10_000
 _INDEX_MASK: Final = 2**32 - 1  # For sorting, a score and an index are packed into one integer.
@@ -55,111 +63,125 @@ _MAX_UNFINISHED: Final = 200
 _REACHABLE_WEIGHT: Final = 400  # for each doubling of the reachable states that a cube still covers
 
 
-def cloud(system: System, ctis: Sequence[Array], kept: Sequence[Literal]) -> Array:
+def vary_ctis(system: TransitionSystem, ctis: Sequence[Array], constraints: Sequence[Literal]) -> Array:
     """Return a table of 256 random variations of the CTIs, in all of which the constraints stay true."""
-    circuit = system.net
-    evaluator = Cone(system.net, kept)
-    cells = system.dice.permutation(system.cells)
-    random_states = system.noise.take(system.dice.permutation(system.noise.shape[1])[:WORDS], axis=1)
-    circuit.values[: circuit.inputs] = packed(ctis)
-    variable_lanes = np.array([-1 << MODELS, -1, -1, -1])
+    circuit = system.circuit
+    evaluator = CircuitEvaluator(system.circuit, constraints)
+    cells = system.rng.permutation(system.input_ranges)
+    random_states = system.random_states.take(
+        system.rng.permutation(system.random_states.shape[1])[:BLOCK_WORDS], axis=1
+    )
+    circuit.values[: circuit.input_count] = pack_states(ctis)
+    variable_lanes = np.array([-1 << CTIS_PER_GUESS, -1, -1, -1])
     for cell_group in np.split(cells, range(_CELLS_PER_CALL, len(cells), _CELLS_PER_CALL)):
-        system.charge(1 + len(evaluator.code) // _GATES_PER_WORK_UNIT)
-        circuit.call(
-            "scatter", *evaluator.arguments, cell_group, len(cell_group), random_states, variable_lanes, circuit.masks
+        system.charge_work(1 + len(evaluator.code) // _GATES_PER_WORK_UNIT)
+        circuit.call_kernel(
+            "scatter",
+            *evaluator.kernel_arguments,
+            cell_group,
+            len(cell_group),
+            random_states,
+            variable_lanes,
+            circuit.scratch_masks,
         )
-    return circuit.values[: circuit.inputs].copy()
+    return circuit.values[: circuit.input_count].copy()
 
 
-def _lowest(scores: Array, where: Array, most: int) -> list[tuple[int, int]]:
+def _best_positions(scores: Array, is_eligible: Array, limit: int) -> list[tuple[int, int]]:
     """Return the row and the column of the lowest eligible scores, best first."""
-    sort_keys = scores[where].astype(np.int64) << 32 | np.flatnonzero(where)
-    flat_indices = np.sort(sort_keys)[:most] & _INDEX_MASK
-    return [divmod(index, where.shape[1]) for index in flat_indices.tolist()]
+    sort_keys = scores[is_eligible].astype(np.int64) << 32 | np.flatnonzero(is_eligible)
+    flat_indices = np.sort(sort_keys)[:limit] & _INDEX_MASK
+    return [divmod(index, is_eligible.shape[1]) for index in flat_indices.tolist()]
 
 
-class Cubes:
+class CubeSearch:
     """The search for one strict and one relaxed set of CTIs. Atoms are ranked once, although the corpus may grow."""
 
-    def __init__(self, system: System, atoms: Atoms, samples: Samples, cti_sets: Sequence[Array]) -> None:
+    def __init__(self, system: TransitionSystem, atoms: Atoms, samples: Samples, cti_sets: Sequence[Array]) -> None:
         self._system = system
         self._atoms = atoms
         self._samples = samples
-        self._clouds = table = atoms.cone.on(np.hstack(cti_sets))
+        self._truth_in_ctis = table = atoms.evaluator.evaluate_table(np.hstack(cti_sets))
         # Only an atom that is true in one of the solver's CTIs can be part of a cube.
-        useful_atoms = np.flatnonzero(np.column_stack([table[:, 0], ~table[:, 0]]) & 2**MODELS - 1)
-        even_atom_counts = np.array([counts(table[:, :WORDS]), counts(table[:, WORDS:]), samples.frequencies]).take(
-            useful_atoms >> 1, 1
-        )
+        useful_atoms = np.flatnonzero(np.column_stack([table[:, 0], ~table[:, 0]]) & 2**CTIS_PER_GUESS - 1)
+        even_atom_counts = np.array(
+            [count_true(table[:, :BLOCK_WORDS]), count_true(table[:, BLOCK_WORDS:]), samples.frequencies]
+        ).take(useful_atoms >> 1, 1)
         strict_count, relaxed_count, frequency = np.where(
             useful_atoms & 1, [[LANES], [LANES], [_ALWAYS]] - even_atom_counts, even_atom_counts
         )
-        rank = atoms.costs[useful_atoms] // 2 + _LOSS[0][strict_count] + _LOSS[1][relaxed_count]
+        rank = atoms.costs[useful_atoms] // 2 + _MISS_PENALTY[0][strict_count] + _MISS_PENALTY[1][relaxed_count]
         rank += (_FREQUENCY_WEIGHT * np.log2(frequency + _FREQUENCY_SMOOTHING)).round().astype(int)
         rank += np.where(frequency > _ALMOST_ALWAYS, _ALMOST_ALWAYS_PENALTY, 0)
         rank += np.where(frequency == _ALWAYS, _ALWAYS_PENALTY, 0)
         # An atom that is true in every CTI ranks first, even if it is also true in almost every reachable state.
-        essential = np.flatnonzero((strict_count == LANES) & (relaxed_count == LANES) & atoms.varies[useful_atoms])
+        essential = np.flatnonzero((strict_count == LANES) & (relaxed_count == LANES) & atoms.is_balanced[useful_atoms])
         cheapest_first = np.argsort(atoms.costs[useful_atoms[essential]], kind="stable")
         rank[essential[cheapest_first[:_MAX_ESSENTIAL_ATOMS]]] = 0
-        self._ranked = np.sort(rank << 32 | useful_atoms) & _INDEX_MASK
+        self._ranked_atoms = np.sort(rank << 32 | useful_atoms) & _INDEX_MASK
 
-    def search(self, width: int, beam_width: int) -> dict[Cube, int]:
+    def search(self, max_atoms: int, beam_width: int) -> dict[Cube, int]:
         """Return cubes of the best `max_atoms` atoms with their prices, cheapest first. Each layer adds one atom."""
-        self._samples.flush()
-        atoms = self._ranked[:width]
+        self._samples.index_corpus()
+        atoms = self._ranked_atoms[:max_atoms]
         cube_prices = dict[Cube, int]()
         best_price = 10**9
-        rows = np.hstack([self._clouds[atoms >> 1], self._samples.truths[atoms >> 1]]) ^ -(atoms & 1)[:, None]
+        rows = (
+            np.hstack([self._truth_in_ctis[atoms >> 1], self._samples.atom_values[atoms >> 1]]) ^ -(atoms & 1)[:, None]
+        )
         costs = self._atoms.costs[atoms]
         atom_count = len(atoms)
-        kernel_arguments = address(rows), *rows.shape, address(costs), address(_LOSS)
+        kernel_arguments = array_address(rows), *rows.shape, array_address(costs), array_address(_MISS_PENALTY)
         # An entry is an unfinished cube, its cost, and the states that it covers: strict, relaxed and reachable.
         layer: list[tuple[Cube, int, Array]] = [((), 0, np.full(rows.shape[1], -1))]
         while layer:
-            self._system.charge(1)
+            self._system.charge_work(1)
             out = np.empty((len(layer), 2 * atom_count + rows.shape[1]), np.int64)
             prices = out[:, :atom_count]
             reachable_counts = out[:, atom_count : 2 * atom_count]
             for parent, (_, cost, covered) in enumerate(layer):
-                self._system.net.call("extend", *kernel_arguments, covered, best_price + _MARGIN - cost, out[parent])
+                self._system.circuit.call_kernel(
+                    "extend", *kernel_arguments, covered, best_price + _PRICE_MARGIN - cost, out[parent]
+                )
                 prices[parent] += cost
-            for parent, column in _lowest(prices, reachable_counts == 0, _MAX_FINISHED):
-                if prices[parent, column] > best_price + _MARGIN + _SPECIAL_CASE:
+            for parent, column in _best_positions(prices, reachable_counts == 0, _MAX_FINISHED):
+                if prices[parent, column] > best_price + _PRICE_MARGIN + _OVERFIT_PENALTY:
                     break
-                cube = self._minimal((*layer[parent][0], atoms.item(column)))
+                cube = self._drop_redundant_atoms((*layer[parent][0], atoms.item(column)))
                 if cube not in cube_prices:
                     price = prices.item(parent, column) if len(cube) > len(layer[parent][0]) else self._price(cube)
-                    is_overfitted = any(map(self._samples.occurs, self._atoms.siblings(cube)))
-                    cube_prices[cube] = price + _SPECIAL_CASE if is_overfitted else price
+                    is_overfitted = any(map(self._samples.occurs_in_corpus, self._atoms.shifted_cubes(cube)))
+                    cube_prices[cube] = price + _OVERFIT_PENALTY if is_overfitted else price
                     best_price = min(best_price, cube_prices[cube])
             next_layer: dict[bytes, tuple[Cube, int, Array]] = {}
             scores = prices + (_REACHABLE_WEIGHT * np.log2(reachable_counts.clip(1))).round()
-            can_grow = (reachable_counts > 0) & (prices + BASE_COST <= best_price + _MARGIN)
-            for parent, column in _lowest(scores, can_grow, _MAX_UNFINISHED):
+            can_grow = (reachable_counts > 0) & (prices + BASE_COST <= best_price + _PRICE_MARGIN)
+            for parent, column in _best_positions(scores, can_grow, _MAX_UNFINISHED):
                 cube, cost, covered = layer[parent]
                 still_covered = covered & rows[column]
                 extension = (*cube, atoms.item(column)), cost + costs.item(column), still_covered
                 # Keep only the best of the cubes that cover the same reachable states.
-                next_layer.setdefault(still_covered[2 * WORDS :].tobytes(), extension)
+                next_layer.setdefault(still_covered[2 * BLOCK_WORDS :].tobytes(), extension)
                 if len(next_layer) == (beam_width if cube else 2 * beam_width):
                     break
             layer = list(next_layer.values())
         return {
             cube: cube_prices[cube]
             for cube in sorted(cube_prices, key=cube_prices.__getitem__)
-            if cube_prices[cube] <= best_price + _MARGIN
+            if cube_prices[cube] <= best_price + _PRICE_MARGIN
         }
 
     def _price(self, cube: Cube) -> int:
-        covered_ctis = reduce(and_, (self._clouds[atom // 2] ^ -(atom % 2) for atom in cube))
-        strict_count, relaxed_count = counts(covered_ctis.reshape(2, WORDS))
-        return int(sum(map(self._atoms.costs.item, cube)) + _LOSS[0, strict_count] + _LOSS[1, relaxed_count])
+        covered_ctis = reduce(and_, (self._truth_in_ctis[atom // 2] ^ -(atom % 2) for atom in cube))
+        strict_count, relaxed_count = count_true(covered_ctis.reshape(2, BLOCK_WORDS))
+        return int(
+            sum(map(self._atoms.costs.item, cube)) + _MISS_PENALTY[0, strict_count] + _MISS_PENALTY[1, relaxed_count]
+        )
 
-    def _minimal(self, cube: Cube) -> Cube:
+    def _drop_redundant_atoms(self, cube: Cube) -> Cube:
         """Drop each earlier atom without which the cube still covers no state of the corpus."""
         for atom in cube[:-1]:
             shorter_cube = tuple([other_atom for other_atom in cube if other_atom != atom])
-            if not self._samples.occurs(shorter_cube):
+            if not self._samples.occurs_in_corpus(shorter_cube):
                 cube = shorter_cube
         return tuple(sorted(cube))

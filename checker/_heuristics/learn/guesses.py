@@ -15,52 +15,52 @@ from typing import Final
 
 import numpy as np
 
-from tidegauge.checker._heuristics.learn.net import Array, Cone, lanes
-from tidegauge.checker._heuristics.learn.system import System
-from tidegauge.checker.spec._internal.guesses import Guess, Subject
+from tidegauge.checker._heuristics.learn.batch_circuit import Array, CircuitEvaluator, true_lanes
+from tidegauge.checker._heuristics.learn.transition_system import TransitionSystem
+from tidegauge.checker.spec._internal.guesses import Guess, LemmaTemplate
 
-_MOST_ROWS: Final = 30_000
+_MAX_SAMPLES_PER_INSTANCE: Final = 30_000
 
 
-class Guesses:
+class TemplateGuesses:
     """The unrefuted guesses of one template. They are many, so only their atoms are encoded in the circuit."""
 
-    def __init__(self, system: System, template: Subject, samples: Array) -> None:
+    def __init__(self, system: TransitionSystem, template: LemmaTemplate, samples: Array) -> None:
         roots = [
-            system.now.holds(condition) for premise, atoms in template.instances for condition in (premise, *atoms)
+            system.state.holds(condition) for premise, atoms in template.instances for condition in (premise, *atoms)
         ]
-        self._subject = template
-        self._cone = Cone(system.net, roots)
-        self.all = [*self._unrefuted(self._truths(samples))]
+        self._template = template
+        self._evaluator = CircuitEvaluator(system.circuit, roots)
+        self.guesses = [*self._generate_guesses(self._distinct_valuations(samples))]
         # Pad each clause to three literals by repetition, so that all clauses fit in one array.
         literals = [
-            [2 * atom + (not is_positive) for atom, is_positive in (guess.clause * 3)[:3]] for guess in self.all
+            [2 * atom + (not is_positive) for atom, is_positive in (guess.clause * 3)[:3]] for guess in self.guesses
         ]
         self._literals = np.array(literals, np.int64).reshape(-1, 3)
 
-    def false_in(self, state: Array) -> list[Guess]:
+    def violated_in(self, state: Array) -> list[Guess]:
         """Return the guesses that are false of some instance in the state."""
-        values = self._cone.at(state).reshape(len(self._subject.instances), -1)
+        values = self._evaluator.evaluate_state(state).reshape(len(self._template.instances), -1)
         valuations = values[values[:, 0], 1:]  # Column 0 is the premise, which says whether the instance applies.
-        false_literals = _failing(valuations)[:, self._literals]
+        false_literals = _false_literals(valuations)[:, self._literals]
         is_violated = false_literals.all(axis=2).any(axis=0)
-        return [self.all[index] for index in np.flatnonzero(is_violated)]
+        return [self.guesses[index] for index in np.flatnonzero(is_violated)]
 
-    def _truths(self, samples: Array) -> Array:
+    def _distinct_valuations(self, samples: Array) -> Array:
         """Return a row for each valuation of the atoms that some instance has in a sample where its premise holds."""
         rows = dict[bytes, None]()
-        for values in np.split(self._cone.on(samples), len(self._subject.instances)):
-            sample_indices = lanes(values[0])
-            sample_indices = sample_indices[:: len(sample_indices) // _MOST_ROWS + 1]
+        for values in np.split(self._evaluator.evaluate_table(samples), len(self._template.instances)):
+            sample_indices = true_lanes(values[0])
+            sample_indices = sample_indices[:: len(sample_indices) // _MAX_SAMPLES_PER_INSTANCE + 1]
             # Each 64-bit word holds an atom's values in 64 samples.
             bits = (values[1:, sample_indices // 64] >> sample_indices % 64 & 1).astype(bool)
             rows |= dict.fromkeys(map(bytes, np.ascontiguousarray(bits.T)))
-        return np.frombuffer(b"".join(rows), bool).reshape(len(rows), len(self._subject.atoms))
+        return np.frombuffer(b"".join(rows), bool).reshape(len(rows), len(self._template.atoms))
 
-    def _unrefuted(self, valuations: Array) -> Iterator[Guess]:
+    def _generate_guesses(self, valuations: Array) -> Iterator[Guess]:
         """Yield the shortest clauses that every valuation satisfies. A clause gets a context only if it needs one."""
-        template = self._subject
-        is_false = _failing(valuations)
+        template = self._template
+        is_false = _false_literals(valuations)
         unconditional = set[tuple[int, ...]]()
         for context in (None, *template.contexts):
             rows_in_context = (is_false if context is None else is_false[valuations[:, context]]).astype(np.float32)
@@ -70,19 +70,19 @@ class Guesses:
             varying = [
                 literal
                 for literal, count in enumerate(false_counts)
-                if 0 < count < len(rows_in_context) and template.has_pairs
+                if 0 < count < len(rows_in_context) and template.allows_two_literals
             ]
             clauses: set[tuple[int, ...]] = {(literal,) for literal, count in enumerate(false_counts) if not count}
             clauses |= {(a, b) for a, b in combinations(varying, 2) if not both_false[a, b] and a // 2 != b // 2}
             new_clauses = sorted(clauses - unconditional) if len(rows_in_context) else []
             for clause in new_clauses:
                 guess = Guess(template, context, tuple((literal // 2, literal % 2 == 0) for literal in clause))
-                if guess.is_of_use:
+                if guess.is_worth_trying:
                     yield guess
             if context is None:
                 unconditional = clauses
 
 
-def _failing(valuations: Array) -> Array:
+def _false_literals(valuations: Array) -> Array:
     """Turn a column for each atom into a column for each literal, which says whether the literal is false."""
     return np.stack([~valuations, valuations], axis=2).reshape(len(valuations), 2 * valuations.shape[1])

@@ -13,35 +13,35 @@ from llvmlite import ir
 
 from tidegauge.checker._core.compile.translator.functions import as_intrinsic
 
-_VECTOR: Final = ir.VectorType(ir.IntType(64), 4)
+_BLOCK_TYPE: Final = ir.VectorType(ir.IntType(64), 4)
 
 # These cast an address to an array of 64-bit words or of bytes, which a loop can then index.
-words = as_intrinsic(signed=True)(lambda builder, address: builder.inttoptr(address, ir.IntType(64).as_pointer()))
-flags = as_intrinsic()(lambda builder, address: builder.inttoptr(address, ir.IntType(8).as_pointer()))
+words_at = as_intrinsic(signed=True)(lambda builder, address: builder.inttoptr(address, ir.IntType(64).as_pointer()))
+bytes_at = as_intrinsic()(lambda builder, address: builder.inttoptr(address, ir.IntType(8).as_pointer()))
 
 
 @as_intrinsic()
-def load(builder: Any, array_address: Any, index: Any) -> Any:
-    return builder.load(builder.gep(builder.inttoptr(array_address, _VECTOR.as_pointer()), [index]), align=8)
+def load_block(builder: Any, array_address: Any, index: Any) -> Any:
+    return builder.load(builder.gep(builder.inttoptr(array_address, _BLOCK_TYPE.as_pointer()), [index]), align=8)
 
 
 @as_intrinsic()
-def store(builder: Any, array_address: Any, index: Any, block: Any) -> None:
-    builder.store(block, builder.gep(builder.inttoptr(array_address, _VECTOR.as_pointer()), [index]), align=8)
+def store_block(builder: Any, array_address: Any, index: Any, block: Any) -> None:
+    builder.store(block, builder.gep(builder.inttoptr(array_address, _BLOCK_TYPE.as_pointer()), [index]), align=8)
 
 
 @as_intrinsic()
-def repeated(builder: Any, word: Any) -> Any:
+def broadcast(builder: Any, word: Any) -> Any:
     """Return a block that consists of four copies of a 64-bit word."""
-    first_element = builder.insert_element(_VECTOR(None), word, ir.IntType(32)(0))
+    first_element = builder.insert_element(_BLOCK_TYPE(None), word, ir.IntType(32)(0))
     return builder.shuffle_vector(first_element, first_element, ir.VectorType(ir.IntType(32), 4)(None))
 
 
 @as_intrinsic(signed=True)
-def population(builder: Any, block: Any) -> Any:
+def popcount_block(builder: Any, block: Any) -> Any:
     return builder.trunc(builder.ctpop(builder.bitcast(block, ir.IntType(256))), ir.IntType(64))
 
 
 @as_intrinsic(signed=True)
-def ones(builder: Any, word: Any) -> Any:
+def popcount_word(builder: Any, word: Any) -> Any:
     return builder.ctpop(word)

@@ -15,7 +15,15 @@ from __future__ import annotations
 from typing import Any
 
 from tidegauge.checker._core.compile.translator.functions import kernel, part, text_of
-from tidegauge.checker._heuristics.learn.intrinsics import flags, load, ones, population, repeated, store, words
+from tidegauge.checker._heuristics.learn.intrinsics import (
+    broadcast,
+    bytes_at,
+    load_block,
+    popcount_block,
+    popcount_word,
+    store_block,
+    words_at,
+)
 
 _ROW_BYTES = 32
 _STEP_BYTES = 48
@@ -27,43 +35,53 @@ _PENALTIES_PER_SET = 257  # for 0 to 256 covered states
 
 
 @part
-def _value(values: int, literal: int) -> Any:
+def _literal_value(values: int, literal: int) -> Any:
     # The shift gives all ones for a negative literal, which inverts the block.
-    return load(values, abs(literal)) ^ repeated(literal >> 63)
+    return load_block(values, abs(literal)) ^ broadcast(literal >> 63)
 
 
 @part
-def _where(condition: Any, then: Any, otherwise: Any) -> Any:
+def _select_bits(condition: Any, then: Any, otherwise: Any) -> Any:
     return otherwise ^ condition & (then ^ otherwise)
 
 
 @part
-def _run(values: int, code: int, begin: int, end: int) -> None:
+def _evaluate_rows(values: int, code: int, begin: int, end: int) -> None:
     for index in range(begin, end):
-        row = words(code + _ROW_BYTES * index)
-        store(values, row[0], _where(_value(values, row[1]), _value(values, row[2]), _value(values, row[3])))
+        row = words_at(code + _ROW_BYTES * index)
+        store_block(
+            values,
+            row[0],
+            _select_bits(
+                _literal_value(values, row[1]), _literal_value(values, row[2]), _literal_value(values, row[3])
+            ),
+        )
 
 
 @kernel
-def below(code: int, first_rows: int, roots: int, count: int, seen: int, out_rows: int) -> int:
+def below(code: int, first_rows: int, roots: int, root_count: int, visited: int, out_rows: int) -> int:
     """List in `out_rows` the rows of code on which the roots depend, and return their number.
 
     `visited` is scratch space with a flag for each gate, and is left clear.
     """
     row_count = 0
-    cursor = -count
+    cursor = -root_count
     while cursor < 4 * row_count:
         # A negative cursor runs over the roots. After that, it runs over the four literals of each listed row.
-        literal = words(roots)[~cursor] if cursor < 0 else words(code)[4 * words(out_rows)[cursor >> 2] + (cursor & 3)]
+        literal = (
+            words_at(roots)[~cursor]
+            if cursor < 0
+            else words_at(code)[4 * words_at(out_rows)[cursor >> 2] + (cursor & 3)]
+        )
         gate = abs(literal)
         cursor += 1
-        if not flags(seen)[gate]:
-            flags(seen)[gate] = 1
-            for row in range(words(first_rows)[gate], words(first_rows)[gate + 1]):
-                words(out_rows)[row_count] = row
+        if not bytes_at(visited)[gate]:
+            bytes_at(visited)[gate] = 1
+            for row in range(words_at(first_rows)[gate], words_at(first_rows)[gate + 1]):
+                words_at(out_rows)[row_count] = row
                 row_count += 1
     for index in range(row_count):
-        flags(seen)[words(code)[4 * words(out_rows)[index]]] = 0
+        bytes_at(visited)[words_at(code)[4 * words_at(out_rows)[index]]] = 0
     return row_count
 
 
@@ -73,10 +91,12 @@ def on_table(values: int, cone: Any, table: int, block_count: int, out: int) -> 
     code, input_count, row_count, roots, root_count = cone
     for block in range(block_count):
         for index in range(input_count):
-            store(values, words(code)[4 * index], load(table, words(code)[4 * index] * block_count + block))
-        _run(values, code, input_count, row_count)
+            store_block(
+                values, words_at(code)[4 * index], load_block(table, words_at(code)[4 * index] * block_count + block)
+            )
+        _evaluate_rows(values, code, input_count, row_count)
         for index in range(root_count):
-            store(out, index * block_count + block, _value(values, words(roots)[index]))
+            store_block(out, index * block_count + block, _literal_value(values, words_at(roots)[index]))
     return 0
 
 
@@ -85,10 +105,10 @@ def on_state(values: int, cone: Any, state: int, out: int) -> int:
     """Evaluate the roots in one state, which has a byte for each input. `out` gets a byte for each root."""
     code, input_count, row_count, roots, root_count = cone
     for index in range(input_count):
-        store(values, words(code)[4 * index], repeated(-1 * flags(state)[words(code)[4 * index]]))
-    _run(values, code, input_count, row_count)
+        store_block(values, words_at(code)[4 * index], broadcast(-1 * bytes_at(state)[words_at(code)[4 * index]]))
+    _evaluate_rows(values, code, input_count, row_count)
     for index in range(root_count):
-        flags(out)[index] = (words(values)[4 * abs(words(roots)[index])] != 0) == (words(roots)[index] > 0)
+        bytes_at(out)[index] = (words_at(values)[4 * abs(words_at(roots)[index])] != 0) == (words_at(roots)[index] > 0)
     return 0
 
 
@@ -98,7 +118,7 @@ def sweep(
     code: int,
     steps: int,
     order: int,
-    count: int,
+    step_count: int,
     offered_lanes: int,
     spending_lanes: int,
     next_values: int,
@@ -108,126 +128,138 @@ def sweep(
     `offered_lanes` has a mask for each offer, which is overwritten with the lanes that took the step. Only
     `spending_lanes` take a step that uses up a bounded resource, such as the number of crashes.
     """
-    for index in range(count):
-        step = words(steps + _STEP_BYTES * words(order)[index])
+    for index in range(step_count):
+        step = words_at(steps + _STEP_BYTES * words_at(order)[index])
         guard = step[0]
         spends_resource = step[1]
         # The other four words delimit three ranges of code: the step's tests, its new values and its writes.
-        _run(values, code, step[2], step[3])
-        affordable_lanes = load(spending_lanes, index) | _value(values, -spends_resource)
-        taking_lanes = load(offered_lanes, index) & _value(values, guard) & affordable_lanes
-        store(offered_lanes, index, taking_lanes)
-        if population(taking_lanes):
-            _run(values, code, step[3], step[4])
+        _evaluate_rows(values, code, step[2], step[3])
+        affordable_lanes = load_block(spending_lanes, index) | _literal_value(values, -spends_resource)
+        taking_lanes = load_block(offered_lanes, index) & _literal_value(values, guard) & affordable_lanes
+        store_block(offered_lanes, index, taking_lanes)
+        if popcount_block(taking_lanes):
+            _evaluate_rows(values, code, step[3], step[4])
             # The writes are simultaneous, so all are computed before any is stored.
             for write in range(step[4], step[5]):
-                row = words(code + _ROW_BYTES * write)
-                store(next_values, row[0], _where(taking_lanes, _value(values, row[2]), load(values, row[0])))
+                row = words_at(code + _ROW_BYTES * write)
+                store_block(
+                    next_values,
+                    row[0],
+                    _select_bits(taking_lanes, _literal_value(values, row[2]), load_block(values, row[0])),
+                )
             for write in range(step[4], step[5]):
-                store(values, words(code)[4 * write], load(next_values, words(code)[4 * write]))
+                store_block(values, words_at(code)[4 * write], load_block(next_values, words_at(code)[4 * write]))
     return 0
 
 
 @kernel
 def scatter(
-    values: int, cone: Any, cells: int, count: int, random_states: int, variable_lanes: int, mask_buffer: int
+    values: int, cone: Any, cells: int, cell_count: int, random_states: int, variable_lanes: int, mask_buffer: int
 ) -> int:
     """Randomise up to 60 cells (state variables) in turn, undoing each change in the lanes where a root turns false.
 
     Only `variable_lanes` may change. The old values are saved in `random_states`, which is thus overwritten.
     """
     code, input_count, row_count, roots, root_count = cone
-    masks = words(mask_buffer)  # For each gate, bit `cell + 1` says whether the gate depends on that cell.
-    input_ranges = words(cells)
-    _run(values, code, input_count, row_count)
-    for cell in range(count):
+    masks = words_at(mask_buffer)  # For each gate, bit `cell + 1` says whether the gate depends on that cell.
+    input_ranges = words_at(cells)
+    _evaluate_rows(values, code, input_count, row_count)
+    for cell in range(cell_count):
         for bit in range(input_ranges[2 * cell], input_ranges[2 * cell + 1]):
             masks[bit] = 2 << cell
     for index in range(input_count, row_count):
-        row = words(code + _ROW_BYTES * index)
+        row = words_at(code + _ROW_BYTES * index)
         masks[row[0]] = masks[abs(row[1])] | masks[abs(row[2])] | masks[abs(row[3])]
-    for cell in range(count):
+    for cell in range(cell_count):
         for bit in range(input_ranges[2 * cell], input_ranges[2 * cell + 1]):
-            old_value = load(values, bit)
+            old_value = load_block(values, bit)
             masks[bit] = 0
-            store(values, bit, load(random_states, bit))
-            store(random_states, bit, old_value)
+            store_block(values, bit, load_block(random_states, bit))
+            store_block(random_states, bit, old_value)
         for index in range(input_count, row_count):
             # Recompute the gates that depend on this cell, or on the previous cell, whose change was partly undone.
-            if masks[words(code)[4 * index]] & 3 << cell:
-                _run(values, code, index, index + 1)
-        accepted_lanes = load(variable_lanes, 0)
+            if masks[words_at(code)[4 * index]] & 3 << cell:
+                _evaluate_rows(values, code, index, index + 1)
+        accepted_lanes = load_block(variable_lanes, 0)
         for index in range(root_count):
-            accepted_lanes = accepted_lanes & _value(values, words(roots)[index])
+            accepted_lanes = accepted_lanes & _literal_value(values, words_at(roots)[index])
         for bit in range(input_ranges[2 * cell], input_ranges[2 * cell + 1]):
-            store(values, bit, _where(accepted_lanes, load(values, bit), load(random_states, bit)))
+            store_block(
+                values, bit, _select_bits(accepted_lanes, load_block(values, bit), load_block(random_states, bit))
+            )
     return 0
 
 
 @kernel
-def extend(rows: int, count: int, width: int, costs: int, penalties: int, cube: int, most: int, out: int) -> int:
+def extend(
+    rows: int, atom_count: int, row_words: int, costs: int, penalties: int, cube: int, max_price: int, out: int
+) -> int:
     """Score each way to add one atomic condition to a conjunction (`cube`), for the beam search in `cubes.py`.
 
     The cube and each atom's row say in which states they are true: a strict and a relaxed set of counterexamples to
     induction, followed by reachable samples. `out` gets each atom's price, and then for each atom the number of samples
     that the longer cube still covers, or -1 if the atom is useless.
     """
-    cube_words = words(cube)
-    nonzero_indices = words(out + 16 * count)
+    cube_words = words_at(cube)
+    nonzero_indices = words_at(out + 16 * atom_count)
     nonzero_count = 0
     covered_before = 0
-    for index in range(_CTI_WORDS, width):
+    for index in range(_CTI_WORDS, row_words):
         nonzero_indices[nonzero_count] = index
         nonzero_count = nonzero_count + (cube_words[index] != 0)
-        covered_before = covered_before + ones(cube_words[index])
-    for atom in range(count):
-        row = rows + 8 * width * atom
+        covered_before = covered_before + popcount_word(cube_words[index])
+    for atom in range(atom_count):
+        row = rows + 8 * row_words * atom
         covered_after = -1
-        strict_count = population(load(cube, 0) & load(row, 0))
-        relaxed_count = population(load(cube, 1) & load(row, 1))
+        strict_count = popcount_block(load_block(cube, 0) & load_block(row, 0))
+        relaxed_count = popcount_block(load_block(cube, 1) & load_block(row, 1))
         price = (
-            words(costs)[atom] + words(penalties)[strict_count] + words(penalties)[_PENALTIES_PER_SET + relaxed_count]
+            words_at(costs)[atom]
+            + words_at(penalties)[strict_count]
+            + words_at(penalties)[_PENALTIES_PER_SET + relaxed_count]
         )
-        if price <= most and cube_words[0] & words(row)[0] & _SOLVER_CTI_LANES:
+        if price <= max_price and cube_words[0] & words_at(row)[0] & _SOLVER_CTI_LANES:
             # The atom must exclude some sample, and all samples if no further atom is affordable.
             covered_after = 0
-            max_covered = 0 if price > most - _MIN_ATOM_COST else covered_before - 1
+            max_covered = 0 if price > max_price - _MIN_ATOM_COST else covered_before - 1
             for index in range(nonzero_count):
-                covered_after += ones(cube_words[nonzero_indices[index]] & words(row)[nonzero_indices[index]])
+                covered_after += popcount_word(
+                    cube_words[nonzero_indices[index]] & words_at(row)[nonzero_indices[index]]
+                )
                 if covered_after > max_covered:
                     covered_after = -1
                     break
-        words(out)[atom] = price
-        words(out)[count + atom] = covered_after
+        words_at(out)[atom] = price
+        words_at(out)[atom_count + atom] = covered_after
     return 0
 
 
 @kernel
-def novel(values: int, pairs: int, count: int, kept: int) -> int:
+def novel(values: int, pairs: int, pair_count: int, out_lanes: int) -> int:
     """Select states that together show every listed pair of literals that is true in some lane.
 
     The first block of `out_lanes` gets the selected lanes, and the second is scratch space. The pairs that no state
     shows are moved to the front of `pairs`, and their number is returned.
     """
     unseen_count = 0
-    literals = words(pairs)
-    mask_words = words(kept)
-    for index in range(count):
-        both_true = _value(values, literals[2 * index]) & _value(values, literals[2 * index + 1])
-        if not population(both_true):
+    literals = words_at(pairs)
+    mask_words = words_at(out_lanes)
+    for index in range(pair_count):
+        both_true = _literal_value(values, literals[2 * index]) & _literal_value(values, literals[2 * index + 1])
+        if not popcount_block(both_true):
             literals[2 * unseen_count] = literals[2 * index]
             literals[2 * unseen_count + 1] = literals[2 * index + 1]
             unseen_count += 1
             continue
-        store(kept, 1, both_true)
+        store_block(out_lanes, 1, both_true)
         for word in range(4):
-            if not population(both_true & load(kept, 0)):
+            if not popcount_block(both_true & load_block(out_lanes, 0)):
                 # No selected lane shows this pair yet, so select the lowest lane that does.
                 mask_words[word] |= mask_words[4 + word] & -mask_words[4 + word]
     return unseen_count
 
 
-def source(names: tuple[str, ...]) -> str:
+def kernels_as_llvm(names: tuple[str, ...]) -> str:
     """Return the named kernels as LLVM IR. A `cone` is five integers, and any other parameter is one integer."""
     parameters = {globals()[name]: list(globals()[name].__annotations__)[:-1] for name in names}
     return text_of(

@@ -20,10 +20,10 @@ from tidegauge.checker._core.prove.induction import Dropped, InductionCertificat
 from tidegauge.checker._core.trace import Trace, replay
 from tidegauge.checker._core.trace.completion import completed
 from tidegauge.checker._heuristics.learn.atoms import Atoms
-from tidegauge.checker._heuristics.learn.lemmas import Learned, learned, restored
-from tidegauge.checker._heuristics.learn.net import GaveUp, Net
-from tidegauge.checker._heuristics.learn.proof import Proof, Violated
-from tidegauge.checker._heuristics.learn.system import System
+from tidegauge.checker._heuristics.learn.batch_circuit import BatchCircuit, GaveUp
+from tidegauge.checker._heuristics.learn.lemmas import LearnedLemmas, pack_lemmas, restore_lemmas
+from tidegauge.checker._heuristics.learn.proof_search import GoalViolated, ProofSearch
+from tidegauge.checker._heuristics.learn.transition_system import TransitionSystem
 from tidegauge.checker._heuristics.learn.walks import Sample
 from tidegauge.checker.options import Options
 from tidegauge.model.errors import ModelError
@@ -35,7 +35,7 @@ from tidegauge.model.language.expr import Expr, Op
 from tidegauge.model.language.protocol import Predicate, Protocol
 
 #: If induction dropped fewer lemmas, the full search proves them as quickly as a repair would.
-_WORTH_REPAIRING: Final = 10
+_MIN_LEMMAS_TO_REPAIR: Final = 10
 _WORK_BETWEEN_POLLS: Final = 50
 _REFINEMENT_ROUNDS: Final = 3
 
@@ -61,123 +61,131 @@ class Learner:
         self._goals = goals
         self._certificate = certificate
         self._clock = clock
-        self._lost = [lemma for lemma in protocol.lemmas if lemma.name not in certificate.names]
+        self._dropped_lemmas = [lemma for lemma in protocol.lemmas if lemma.name not in certificate.names]
         self.work = 0
         self.gave_up = False
-        self._until = 0
-        self._look_at = 0
-        self._proof: Proof | None = None
-        self._turns = self._run(options, guesses)
+        self._work_limit = 0
+        self._next_poll = 0
+        self._search: ProofSearch | None = None
+        self._answers = self._generate_answers(options, guesses)
 
-    def advance(self, until: int) -> Learned | Trace | None:
+    def advance(self, until: int) -> LearnedLemmas | Trace | None:
         """Continue until there is an answer, or return None when `work` reaches `until` or the learner gives up.
 
         Pausing does not affect the answer. The first lemmas may be too few, so call this again if they cannot be
         proved. After it raises `TooWide` or `LimitReached`, the learner can only give up.
         """
-        self._until = until
+        self._work_limit = until
         answer = None
         with self._clock.phase("learning lemmas"):
             while answer is None and not self.gave_up and self.work < until:
                 try:
-                    answer = next(self._turns)
+                    answer = next(self._answers)
                 except (GaveUp, StopIteration, RecursionError):
                     self.gave_up = True
         return answer
 
-    def _charge(self, work: int) -> None:
+    def _charge_work(self, work: int) -> None:
         """Count work, and now and then report progress and check for the deadline or Ctrl-C."""
         self.work += work
-        if self.work >= self._look_at:
-            self._look_at = self.work + _WORK_BETWEEN_POLLS
-            self._clock.observer.done(min(self.work, self._until), self._until, "units of work")
+        if self.work >= self._next_poll:
+            self._next_poll = self.work + _WORK_BETWEEN_POLLS
+            self._clock.observer.done(min(self.work, self._work_limit), self._work_limit, "units of work")
             want_time()
             if self._clock.observer.interrupted():
                 raise LimitReached(Stopped.INTERRUPTED, "learning lemmas")
 
-    def _run(self, options: Options, guesses: object) -> Iterator[Learned | Trace | None]:
+    def _generate_answers(self, options: Options, guesses: object) -> Iterator[LearnedLemmas | Trace | None]:
         """Run the whole search. Yield each answer, and None wherever the search may pause."""
         protocol = self._protocol
-        system = System(protocol, self._certificate, Net(options.kept()), self._charge)
+        system = TransitionSystem(protocol, self._certificate, BatchCircuit(options.kept()), self._charge_work)
         atoms = Atoms(system, [predicate.expr for predicate in (*protocol.lemmas, *self._goals, *protocol.invariants)])
-        search = self._proof = Proof(system, atoms)
+        search = self._search = ProofSearch(system, atoms)
         # Each clause is paired with the name of the invariant or lemma that it is part of, or with "".
-        goals = [(goal.name, clause) for goal in self._goals for clause in clauses_of(goal.expr)]
+        goals = [(goal.name, clause) for goal in self._goals for clause in split_into_clauses(goal.expr)]
         if not self._certificate.in_domains:
-            goals += [("", condition) for condition in within_domains(protocol)]
-        candidates = [(lemma.name, clause) for lemma in self._lost for clause in clauses_of(lemma.expr)]
+            goals += [("", condition) for condition in in_domain_conditions(protocol)]
+        candidates = [
+            (lemma.name, clause) for lemma in self._dropped_lemmas for clause in split_into_clauses(lemma.expr)
+        ]
         # The model's optional lemmas may help with a user's invariant, but only distract from the built-in invariants.
         if not all(goal.place and goal.place.is_ours for goal in self._goals):
             # Custom code may have changed the variables that these lemmas read.
             with suppress(ModelError):
-                candidates += [("", clause) for lemma in protocol._spare_lemmas() for clause in clauses_of(lemma.expr)]
+                candidates += [
+                    ("", clause) for lemma in protocol._spare_lemmas() for clause in split_into_clauses(lemma.expr)
+                ]
         try:
-            yield from search.begin(goals, candidates + [("", clause) for clause in restored(protocol, guesses).new])
-            yield from self._repaired(search)
-            yield from search.complete()
-        except Violated as violation:
-            yield from self._traces(search, *violation.args)
+            yield from search.initialise(
+                goals, candidates + [("", clause) for clause in restore_lemmas(protocol, guesses).new_clauses]
+            )
+            yield from self._try_repair(search)
+            yield from search.prove_goals()
+        except GoalViolated as violation:
+            yield from self._traces_to_violation(search, *violation.args)
             return
-        graph = search.ledger
+        graph = search.graph
         new_lemmas = [lemma.clauses() for lemma in graph.needed if not lemma.name]
         declared_lemmas = [lemma.clauses() for lemma in graph.needed if lemma.name and lemma not in graph.goals]
-        yield learned(protocol, new_lemmas, declared_lemmas)
+        yield pack_lemmas(protocol, new_lemmas, declared_lemmas)
 
-    def _repaired(self, search: Proof) -> Iterator[Learned | None]:
+    def _try_repair(self, search: ProofSearch) -> Iterator[LearnedLemmas | None]:
         """Try to restore all dropped lemmas with a few guesses, and yield the lemmas if that seems to work.
 
         An edit usually breaks one lemma, and dozens that depend on it are dropped too. The induction checker proves
         those again much sooner than the learner would. So here they are tested only against the actions that the user
         added or that broke a lemma.
         """
-        if len(self._lost) < _WORTH_REPAIRING:
+        if len(self._dropped_lemmas) < _MIN_LEMMAS_TO_REPAIR:
             return
         protocol = self._protocol
-        unproved = {predicate.name: predicate.expr for predicate in (*self._lost, *self._goals)}
+        unproved = {predicate.name: predicate.expr for predicate in (*self._dropped_lemmas, *self._goals)}
         all_hold = ex.conjunction(unproved.values())
         failures = [failure for failure in self._certificate.dropped if failure.name in unproved]
         root_failures = [failure for failure in failures if failure.state and evaluate(all_hold, failure.state)]
         suspect_actions = {protocol.steps[failure.step].action for failure in root_failures if failure.step is not None}
         suspect_actions |= {action.name for action in protocol.actions if action._is_new}
         if (yield from search.repair(suspect_actions)):
-            new_lemmas = [lemma.clauses() for lemma in search.ledger.needed if not lemma.name]
-            yield learned(protocol, new_lemmas, [[lemma.expr] for lemma in self._lost])
+            new_lemmas = [lemma.clauses() for lemma in search.graph.needed if not lemma.name]
+            yield pack_lemmas(protocol, new_lemmas, [[lemma.expr] for lemma in self._dropped_lemmas])
 
-    def _traces(self, search: Proof, sample: Sample) -> Iterator[Trace]:
+    def _traces_to_violation(self, search: ProofSearch, sample: Sample) -> Iterator[Trace]:
         """Yield a trace for each goal that the sample violates, and nothing if it shows only a model error."""
-        state = search.system.decoded(sample.bits)
+        state = search.system.decode_state(sample.bits)
         for goal in (goal for goal in self._goals if not evaluate(goal.expr, state)):
-            run = replay(self._protocol, goal, *search.samples.walker.run_to(sample))
+            run = replay(self._protocol, goal, *search.samples.walker.path_to(sample))
             first_violation = [evaluate(goal.expr, visited_state) for visited_state in run.states].index(False)
             yield completed(replay(self._protocol, goal, run.states[0], run.steps[:first_violation]))
 
-    def nearest(self) -> Dropped | None:
+    def most_plausible_cti(self) -> Dropped | None:
         """Return a counterexample to induction (CTI) for the report: of those tried, the nearest to a reachable state.
 
         It satisfies every declared lemma and goal that may be true, so its failure is no consequence of another
         failure.
         """
-        if self._proof is None:
+        if self._search is None:
             return None
         scored_ctis: list[tuple[int, Dropped]] = []
         with self._clock.phase("choosing a counterexample"), suppress(GaveUp):
-            scored_ctis += self._counterexamples(self._proof)
+            scored_ctis += self._generate_ctis(self._search)
         return min(scored_ctis, key=lambda scored_cti: scored_cti[0])[1] if scored_ctis else None
 
-    def _counterexamples(self, search: Proof) -> Iterator[tuple[int, Dropped]]:
+    def _generate_ctis(self, search: ProofSearch) -> Iterator[tuple[int, Dropped]]:
         """Yield CTIs for each failure of the induction, each with its Hamming distance from the nearest sample."""
         system = search.system
-        encode = search.system.now.holds
+        encode = search.system.state.holds
         certificate = self._certificate
         unrefuted = {
-            predicate.name: predicate for predicate in (*self._lost, *self._goals) if predicate.name not in search.false
+            predicate.name: predicate
+            for predicate in (*self._dropped_lemmas, *self._goals)
+            if predicate.name not in search.refuted_names
         }
         assumptions = (
             certificate.invariant,
             *(predicate.expr for predicate in unrefuted.values() if not isinstance(predicate, StepInvariant)),
         )
-        solver = system.solver(map(encode, assumptions))
-        corpus = np.array([sample.bits for sample in search.samples.core])
+        solver = system.new_solver(map(encode, assumptions))
+        corpus = np.array([sample.bits for sample in search.samples.corpus])
         for failure in (
             *(failure for failure in certificate.dropped if failure.name in unrefuted),
             certificate.out_of_domain,
@@ -190,39 +198,39 @@ class Learner:
                 violation = encode(predicate.violation(transition.step))
             elif predicate is None:
                 # This failure is a step that takes a value out of its domain.
-                violation = system.net.both(encode(transition.step.enabled), -transition.guard)
+                violation = system.circuit.both(encode(transition.step.enabled), -transition.guard)
             else:
-                violation = system.net.both(transition.guard, -transition.after(encode(predicate.expr)))
-            if not solver.allows(violation):
+                violation = system.circuit.both(transition.guard, -transition.preimage(encode(predicate.expr)))
+            if not solver.is_satisfiable(violation):
                 continue
-            for nearest_sample in search.starts(transition.test):
+            for nearest_sample in search.pick_reference_samples(transition.guard_evaluator):
                 for _ in range(_REFINEMENT_ROUNDS):  # Each round starts from the sample nearest to the last CTI.
-                    solver.resemble(nearest_sample.bits)
-                    solver.allows(violation)
+                    solver.prefer_state(nearest_sample.bits)
+                    solver.is_satisfiable(violation)
                     distances = np.count_nonzero(corpus != solver.model(), axis=1)
-                    nearest_sample = search.samples.core[distances.argmin()]
-                    state = system.decoded(solver.model())
+                    nearest_sample = search.samples.corpus[distances.argmin()]
+                    state = system.decode_state(solver.model())
                     yield distances.min(), Dropped(failure.name, Reason.NOT_INDUCTIVE, state, failure.step, assumptions)
 
 
-def clauses_of(claim: Expr, depth: int = 2) -> list[Expr]:
+def split_into_clauses(formula: Expr, depth: int = 2) -> list[Expr]:
     """Return the formula's conjuncts, splitting `a | (b & c)` into `a | b` and `a | c` up to `depth` levels deep."""
-    if claim.op is Op.AND:
-        return [clause for arg in claim.args for clause in clauses_of(arg, depth)]
-    if claim.op is Op.NOT and claim.args[0].op is Op.OR:
-        return clauses_of(ex.conjunction(map(ex.negate, claim.args[0].args)), depth)
-    conjunctions = [arg for arg in claim.args if arg.op is Op.AND]
-    if claim.op is not Op.OR or not depth or len(conjunctions) != 1:
-        return [claim]
-    other_disjuncts = [arg for arg in claim.args if arg is not conjunctions[0]]
+    if formula.op is Op.AND:
+        return [clause for arg in formula.args for clause in split_into_clauses(arg, depth)]
+    if formula.op is Op.NOT and formula.args[0].op is Op.OR:
+        return split_into_clauses(ex.conjunction(map(ex.negate, formula.args[0].args)), depth)
+    conjunctions = [arg for arg in formula.args if arg.op is Op.AND]
+    if formula.op is not Op.OR or not depth or len(conjunctions) != 1:
+        return [formula]
+    other_disjuncts = [arg for arg in formula.args if arg is not conjunctions[0]]
     return [
         clause
         for arg in conjunctions[0].args
-        for clause in clauses_of(ex.disjunction([*other_disjuncts, arg]), depth - 1)
+        for clause in split_into_clauses(ex.disjunction([*other_disjuncts, arg]), depth - 1)
     ]
 
 
-def within_domains(protocol: Protocol) -> Iterator[Expr]:
+def in_domain_conditions(protocol: Protocol) -> Iterator[Expr]:
     """Yield for each step the condition that it is disabled or assigns no value outside a variable's domain."""
     for step in protocol.steps:
         out_of_domain = []

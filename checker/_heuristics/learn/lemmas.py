@@ -31,11 +31,11 @@ _BUILDERS: Final[dict[str, Callable[..., Expr]]] = {
     "if": ex.choose,
     **{builder.__name__: builder for builder in (ex.equal, ex.less, ex.add, ex.subtract, ex.multiply)},
 }
-_MISFITS: Final = (ModelError, LookupError, TypeError, ValueError)
+_INVALID_NODE_ERRORS: Final = (ModelError, LookupError, TypeError, ValueError)
 
 
 @dataclass(frozen=True)
-class Learned:
+class LearnedLemmas:
     """Lemmas that are not proved yet, with their JSON form in `stored`.
 
     The invented lemmas come first in `lemmas`, and `new_clauses` has one representative clause for each of them.
@@ -43,12 +43,12 @@ class Learned:
 
     lemmas: tuple[Predicate, ...]
     stored: Any
-    new: tuple[Expr, ...] = ()
+    new_clauses: tuple[Expr, ...] = ()
 
 
-def learned(
+def pack_lemmas(
     protocol: Protocol, new_lemmas: Sequence[Sequence[Expr]], written_lemmas: Sequence[Sequence[Expr]] = ()
-) -> Learned:
+) -> LearnedLemmas:
     """Build the predicates and the JSON form of lemmas, each of which is a clause with its symmetric copies."""
     domain_by_sort = {domain.sort: Option(domain) for domain in protocol.named_domains}
     node_indices = {
@@ -71,10 +71,10 @@ def learned(
         stored[key] = [[node_indices[clause] for clause in lemma] for lemma in lemmas]
     formulas = (Formula(Shape.ATOM, ex.conjunction(lemma)) for lemma in (*new_lemmas, *written_lemmas))
     predicates = (Predicate(f"learned lemma {number}", formula, None, "") for number, formula in enumerate(formulas, 1))
-    return Learned(tuple(predicates), stored, tuple(lemma[0] for lemma in new_lemmas))
+    return LearnedLemmas(tuple(predicates), stored, tuple(lemma[0] for lemma in new_lemmas))
 
 
-def restored(protocol: Protocol, stored: object) -> Learned:
+def restore_lemmas(protocol: Protocol, stored: object) -> LearnedLemmas:
     """Read stored lemmas, skipping whatever is malformed or has no meaning in this protocol.
 
     `stored` may be any value. The lemmas may be false after an edit, so the caller must prove them again.
@@ -97,7 +97,7 @@ def restored(protocol: Protocol, stored: object) -> Learned:
         return cells[args[0]] if operation == Op.READ.value else _BUILDERS[operation](*(nodes[arg] for arg in args))
 
     for index, node in enumerate(read_lists("nodes")):
-        with suppress(*_MISFITS):
+        with suppress(*_INVALID_NODE_ERRORS):
             expr = build_node(*node)
             if max(-expr.low, expr.high) < 2**63:  # Every value must fit in a signed 64-bit word.
                 nodes[index] = expr
@@ -110,4 +110,4 @@ def restored(protocol: Protocol, stored: object) -> Learned:
         )
         return [lemma for lemma in valid_clauses if lemma]
 
-    return learned(protocol, read_lemmas("new"), read_lemmas("written"))
+    return pack_lemmas(protocol, read_lemmas("new"), read_lemmas("written"))

@@ -11,25 +11,29 @@ from typing import Final
 
 from tidegauge.checker._core.prove.circuit import Literal
 from tidegauge.checker._heuristics.learn.samples import Samples
-from tidegauge.checker._heuristics.learn.system import Lemma, System, Transition
-from tidegauge.model.language._internal.step_invariants import substituted
+from tidegauge.checker._heuristics.learn.transition_system import Lemma, Transition, TransitionSystem
+from tidegauge.model.language._internal.step_invariants import substitute_cells
 from tidegauge.model.language.expr import Expr, Op, negate, walk
 
 #: A guess can be derived from an earlier guess. This limits the number of steps in such a chain.
-_MOST_STEPS: Final = 3
+_MAX_DEPTH: Final = 3
 
 
-class Preconditions:
-    def __init__(self, system: System, samples: Samples) -> None:
+class PreconditionGuesser:
+    def __init__(self, system: TransitionSystem, samples: Samples) -> None:
         protocol = system.protocol
         self._system = system
         self._samples = samples
-        self._shipped = {lemma.name: lemma.expr for lemma in protocol.lemmas if lemma.place and lemma.place.is_ours}
-        self._custom = {action.name for action in protocol.actions if action._is_new}
-        self._unknown = {cell.read() for cell in protocol.cells}.difference(walk(self._shipped.values()))
-        self._steps: dict[Lemma, int] = {}
+        self._builtin_lemmas = {
+            lemma.name: lemma.expr for lemma in protocol.lemmas if lemma.place and lemma.place.is_ours
+        }
+        self._user_actions = {action.name for action in protocol.actions if action._is_new}
+        self._unmentioned_variables = {cell.read() for cell in protocol.cells}.difference(
+            walk(self._builtin_lemmas.values())
+        )
+        self._depths: dict[Lemma, int] = {}
 
-    def of(self, lemma: Lemma, transition: Transition, target: Literal) -> Lemma | None:
+    def guess_lemma(self, lemma: Lemma, transition: Transition, violation_after_step: Literal) -> Lemma | None:
         """Return a lemma that keeps the transition from breaking `lemma`, or None if this heuristic does not apply.
 
         The new lemma forbids a conjunction (`cube`): the step is enabled, and `lemma` is false after it. Guards that
@@ -37,24 +41,24 @@ class Preconditions:
         may wait until those guards become true.
         """
         step = transition.step
-        depth = 0 if lemma.name in self._shipped else self._steps.get(lemma, _MOST_STEPS)
-        if depth == _MOST_STEPS or step.action not in self._custom:
+        depth = 0 if lemma.name in self._builtin_lemmas else self._depths.get(lemma, _MAX_DEPTH)
+        if depth == _MAX_DEPTH or step.action not in self._user_actions:
             return None
         # Find the symmetric copy of the lemma that the step breaks.
-        clause = lemma.clauses()[list(map(transition.after, lemma.bad)).index(target)]
+        clause = lemma.clauses()[list(map(transition.preimage, lemma.violations)).index(violation_after_step)]
         guards = step.enabled.args if step.enabled.op is Op.AND else [step.enabled]
         new_values = {update.cell: update.value for update in step.updates}
-        cube = [negate(substituted(clause, new_values)), *guards]
-        if self._unknown.isdisjoint(walk(cube)) or self._is_refuted(cube):
+        cube = [negate(substitute_cells(clause, new_values)), *guards]
+        if self._unmentioned_variables.isdisjoint(walk(cube)) or self._occurs_in_samples(cube):
             return None
-        for guard in (guard for guard in reversed(guards) if self._unknown.isdisjoint(walk([guard]))):
+        for guard in (guard for guard in reversed(guards) if self._unmentioned_variables.isdisjoint(walk([guard]))):
             shorter_cube = [condition for condition in cube if condition is not guard]
-            if not self._is_refuted(shorter_cube):
+            if not self._occurs_in_samples(shorter_cube):
                 cube = shorter_cube
         guess = Lemma(self._system, cube)
-        self._steps[guess] = depth + 1
+        self._depths[guess] = depth + 1
         return guess
 
-    def _is_refuted(self, cube: list[Expr]) -> bool:
-        self._samples.flush()
-        return self._samples.refutes(Lemma(self._system, cube))
+    def _occurs_in_samples(self, cube: list[Expr]) -> bool:
+        self._samples.index_corpus()
+        return self._samples.try_refute(Lemma(self._system, cube))

@@ -19,13 +19,22 @@ import numpy as np
 
 from tidegauge.checker._core.prove.circuit import Literal
 from tidegauge.checker._heuristics.learn.atoms import Atoms, Cube
-from tidegauge.checker._heuristics.learn.net import LANES, WORDS, Array, Cone, GaveUp, counts, lanes, packed
-from tidegauge.checker._heuristics.learn.system import Lemma, System
-from tidegauge.checker._heuristics.learn.walks import Batch, Sample, Walker
+from tidegauge.checker._heuristics.learn.batch_circuit import (
+    BLOCK_WORDS,
+    LANES,
+    Array,
+    CircuitEvaluator,
+    GaveUp,
+    count_true,
+    pack_states,
+    true_lanes,
+)
+from tidegauge.checker._heuristics.learn.transition_system import Lemma, TransitionSystem
+from tidegauge.checker._heuristics.learn.walks import Sample, SampleBatch, Walker
 
 #: This limit applies separately to the pool, the cached values of gates in the pool, and the corpus.
-_ROOM: Final = 200_000_000
-_MOST_PAIRED: Final = 1_000
+_MAX_BYTES: Final = 200_000_000
+_MAX_PAIRED_INPUTS: Final = 1_000
 _BLOCK_BYTES: Final = 32
 #: A larger pool is not searched for new pairs of values.
 _MAX_NOVELTY_BLOCKS: Final = 1024
@@ -38,147 +47,162 @@ _SHORT_SWEEPS: Final = 4
 _NEARBY_SWEEPS: Final = 6
 
 
-class Pool:
+class SamplePool:
     """Draws the samples. `refuting_samples` are the states of the corpus that deserve extra walks for refuting a
     lemma.
     """
 
-    def __init__(self, system: System) -> None:
-        self._dice = system.dice
-        self._net = system.net
-        self.initial = [Sample(system.encoded(state)) for state in system.protocol.initial]
-        self.core = list(self.initial)
-        self.surprises = list[Sample]()
+    def __init__(self, system: TransitionSystem) -> None:
+        self._rng = system.rng
+        self._circuit = system.circuit
+        self.initial = [Sample(system.encode_state(state)) for state in system.protocol.initial]
+        self.corpus = list(self.initial)
+        self.refuting_samples = list[Sample]()
         self.walker = Walker(system, self.initial[0])
-        inputs = np.sort(self._dice.permutation(np.arange(2, self._net.inputs))[:_MOST_PAIRED])
-        cells = np.tile(system.cell_of[inputs], 2)
+        inputs = np.sort(self._rng.permutation(np.arange(2, self._circuit.input_count))[:_MAX_PAIRED_INPUTS])
+        cells = np.tile(system.cell_of_input[inputs], 2)
         # These are the pairs of literals about two different state variables that no sample has satisfied yet.
         literals = np.hstack([inputs, -inputs])
-        self._unseen = np.ascontiguousarray(literals[np.argwhere(cells[:, None] < cells)])
+        self._unseen_pairs = np.ascontiguousarray(literals[np.argwhere(cells[:, None] < cells)])
 
-    def renew(self, blocks: int) -> Iterator[Batch]:
+    def renew(self, blocks: int) -> Iterator[SampleBatch]:
         """Refill the pool by long walks from initial states and short walks from the corpus, and yield each batch."""
-        blocks = min(blocks, _ROOM // (_BLOCK_BYTES * self._net.inputs))
-        pool = np.empty((self._net.inputs, WORDS * blocks), np.int64)
-        block_origins = list[tuple[Batch, int]]()
+        blocks = min(blocks, _MAX_BYTES // (_BLOCK_BYTES * self._circuit.input_count))
+        pool = np.empty((self._circuit.input_count, BLOCK_WORDS * blocks), np.int64)
+        block_origins = list[tuple[SampleBatch, int]]()
 
         def sample_in_lane(lane: int) -> Sample:
             origin, first_lane = block_origins[lane // LANES]
             return origin.sample(lane - first_lane)
 
-        self._pool = Batch(pool, sample_in_lane)
-        self._in_pool = lru_cache(_ROOM // pool[0].nbytes)(lambda gate: Cone(self._net, [gate]).on(pool)[0])
+        self._pool = SampleBatch(pool, sample_in_lane)
+        self._gate_values = lru_cache(_MAX_BYTES // pool[0].nbytes)(
+            lambda gate: CircuitEvaluator(self._circuit, [gate]).evaluate_table(pool)[0]
+        )
         while (filled_blocks := len(block_origins)) < blocks:
-            sources = (self.initial, self.surprises or self.core, self.core, self.core)
-            source = sources[self._dice.integers(len(sources))] if filled_blocks else self.initial
+            sources = (self.initial, self.refuting_samples or self.corpus, self.corpus, self.corpus)
+            source = sources[self._rng.integers(len(sources))] if filled_blocks else self.initial
             # Drawing twice favours the most recent samples.
-            max_ages = self._dice.integers(len(source), size=_STARTS_PER_WALK)
-            starts = [source[-1 - age] for age in self._dice.integers(1 + max_ages).tolist()]
+            max_ages = self._rng.integers(len(source), size=_STARTS_PER_WALK)
+            starts = [source[-1 - age] for age in self._rng.integers(1 + max_ages).tolist()]
             sweeps = min(_LONG_SWEEPS if source is self.initial else _SHORT_SWEEPS, blocks - filled_blocks)
-            batch = self.walker.walk(starts, sweeps, pool[:, WORDS * filled_blocks : WORDS * (filled_blocks + sweeps)])
+            batch = self.walker.walk(
+                starts, sweeps, pool[:, BLOCK_WORDS * filled_blocks : BLOCK_WORDS * (filled_blocks + sweeps)]
+            )
             block_origins += [(batch, LANES * filled_blocks)] * sweeps
             # Add states to the corpus that show a pair of values for the first time.
             for block in range(sweeps if blocks <= _MAX_NOVELTY_BLOCKS else 0):
-                values = batch.table[:, WORDS * block :][:, :WORDS].copy()
-                novel_lanes = np.zeros((2, WORDS), np.int64)
-                unseen_count = self._net.call("novel", values, self._unseen, len(self._unseen), novel_lanes)
-                self._unseen = self._unseen[:unseen_count]
-                self.core += map(batch.sample, LANES * block + lanes(novel_lanes[0]))
-            yield Batch(batch.table.copy(), batch.sample)
+                values = batch.table[:, BLOCK_WORDS * block :][:, :BLOCK_WORDS].copy()
+                novel_lanes = np.zeros((2, BLOCK_WORDS), np.int64)
+                unseen_count = self._circuit.call_kernel(
+                    "novel", values, self._unseen_pairs, len(self._unseen_pairs), novel_lanes
+                )
+                self._unseen_pairs = self._unseen_pairs[:unseen_count]
+                self.corpus += map(batch.sample, LANES * block + true_lanes(novel_lanes[0]))
+            yield SampleBatch(batch.table.copy(), batch.sample)
 
 
-class Samples(Pool):
+class Samples(SamplePool):
     """Finds samples that satisfy a condition or violate a lemma.
 
     `atom_values` is a table of the even atoms' values in the corpus. Atom `2n + 1` is the negation of atom `2n`.
     """
 
-    def __init__(self, system: System, atoms: Atoms) -> None:
+    def __init__(self, system: TransitionSystem, atoms: Atoms) -> None:
         super().__init__(system)
         self._atoms = atoms
-        self._table, self.truths = (np.empty((rows, 0), np.int64) for rows in (self._net.inputs, len(atoms.cone.roots)))
-        self.flushed = 0
-        self._rows = lru_cache(maxsize=None)(self._row)
+        self._corpus_table, self.atom_values = (
+            np.empty((rows, 0), np.int64) for rows in (self._circuit.input_count, len(atoms.evaluator.roots))
+        )
+        self.indexed_count = 0
+        self._atom_bits = lru_cache(maxsize=None)(self._compute_atom_bits)
 
-    def surprise(self, sample: Sample) -> None:
-        self.core.append(sample)
-        self.surprises.append(sample)
+    def add_refuting_sample(self, sample: Sample) -> None:
+        self.corpus.append(sample)
+        self.refuting_samples.append(sample)
 
-    def flush(self) -> None:
+    def index_corpus(self) -> None:
         """Bring the tables up to date with the states that were added to the corpus."""
-        if self.flushed == len(self.core):
+        if self.indexed_count == len(self.corpus):
             return
-        if len(self.core) * (len(self.truths) // 8 + self._net.inputs) > _ROOM:
+        if len(self.corpus) * (len(self.atom_values) // 8 + self._circuit.input_count) > _MAX_BYTES:
             raise GaveUp
-        first_block = self.flushed // LANES
-        self.flushed = len(self.core)
-        padded_indices = range(first_block * LANES, self.flushed + -self.flushed % LANES)
-        new_blocks = packed([self.core[index % self.flushed].bits for index in padded_indices])
-        if extra_words := first_block * WORDS + new_blocks.shape[1] - self._table.shape[1]:
-            self._table, self.truths = (
-                np.pad(table, ((0, 0), (0, extra_words))) for table in (self._table, self.truths)
+        first_block = self.indexed_count // LANES
+        self.indexed_count = len(self.corpus)
+        padded_indices = range(first_block * LANES, self.indexed_count + -self.indexed_count % LANES)
+        new_blocks = pack_states([self.corpus[index % self.indexed_count].bits for index in padded_indices])
+        if extra_words := first_block * BLOCK_WORDS + new_blocks.shape[1] - self._corpus_table.shape[1]:
+            self._corpus_table, self.atom_values = (
+                np.pad(table, ((0, 0), (0, extra_words))) for table in (self._corpus_table, self.atom_values)
             )
-        self._table[:, first_block * WORDS :] = new_blocks
-        self.truths[:, first_block * WORDS :] = self._atoms.cone.on(new_blocks)
+        self._corpus_table[:, first_block * BLOCK_WORDS :] = new_blocks
+        self.atom_values[:, first_block * BLOCK_WORDS :] = self._atoms.evaluator.evaluate_table(new_blocks)
         # Count for each even atom in how many of 1,024 states it holds, taken from all over the corpus.
         if extra_words:
-            word_indices = np.arange(_FREQUENCY_WORDS) * self.truths.shape[1] // _FREQUENCY_WORDS
-            self.frequencies = counts(self.truths.take(word_indices, axis=1))
-        self._rows.cache_clear()
+            word_indices = np.arange(_FREQUENCY_WORDS) * self.atom_values.shape[1] // _FREQUENCY_WORDS
+            self.frequencies = count_true(self.atom_values.take(word_indices, axis=1))
+        self._atom_bits.cache_clear()
 
-    def _row(self, atom: int) -> int:
-        return int.from_bytes((self.truths[atom // 2] ^ -(atom % 2)).tobytes(), "little")
+    def _compute_atom_bits(self, atom: int) -> int:
+        return int.from_bytes((self.atom_values[atom // 2] ^ -(atom % 2)).tobytes(), "little")
 
-    def occurs(self, atoms: Sequence[int]) -> bool:
+    def occurs_in_corpus(self, atoms: Sequence[int]) -> bool:
         """Return whether the atoms are true together in some state of the corpus, as of the last `index_corpus`."""
-        return not atoms or reduce(and_, map(self._rows, atoms)) != 0
+        return not atoms or reduce(and_, map(self._atom_bits, atoms)) != 0
 
-    def in_core(self, conditions: Cone, most: int = 1) -> list[Sample]:
+    def find_in_corpus(self, conditions: CircuitEvaluator, limit: int = 1) -> list[Sample]:
         """Return up to `limit` random states of the corpus in which all the conditions hold."""
-        self.flush()
-        matching_lanes = lanes(np.bitwise_and.reduce(conditions.on(self._table)))
+        self.index_corpus()
+        matching_lanes = true_lanes(np.bitwise_and.reduce(conditions.evaluate_table(self._corpus_table)))
         return [
-            self.core[index] for index in self._dice.permutation(matching_lanes[matching_lanes < self.flushed])[:most]
+            self.corpus[index]
+            for index in self._rng.permutation(matching_lanes[matching_lanes < self.indexed_count])[:limit]
         ]
 
-    def in_pool(self, literals: Sequence[Literal]) -> Sample | None:
-        rows = (self._in_pool(literal) if literal > 0 else ~self._in_pool(-literal) for literal in literals)
-        return self._any_of(self._pool, reduce(and_, rows))
+    def find_in_pool(self, literals: Sequence[Literal]) -> Sample | None:
+        rows = (self._gate_values(literal) if literal > 0 else ~self._gate_values(-literal) for literal in literals)
+        return self._pick_sample(self._pool, reduce(and_, rows))
 
-    def _any_of(self, batch: Batch, lane_mask: Array) -> Sample | None:
+    def _pick_sample(self, batch: SampleBatch, lane_mask: Array) -> Sample | None:
         """Return a random sample among the lanes that are set in the mask, or None if no lane is set."""
         if not np.count_nonzero(lane_mask):
             return None
-        word = self._dice.choice(lane_mask.nonzero()[0])
-        return batch.sample(int(64 * word + self._dice.choice(lanes(lane_mask[word : word + 1]))))
+        word = self._rng.choice(lane_mask.nonzero()[0])
+        return batch.sample(int(64 * word + self._rng.choice(true_lanes(lane_mask[word : word + 1]))))
 
-    def violation(self, lemma: Lemma, batch: Batch) -> Sample | None:
+    def find_violation(self, lemma: Lemma, batch: SampleBatch) -> Sample | None:
         """Return a state of the batch that violates the lemma, with replicas renamed to match the lemma's first
         cube.
         """
-        for cube, row in zip(lemma.images, Cone(self._net, lemma.bad).on(batch.table), strict=True):
-            if sample := self._any_of(batch, row):
-                return sample.after(*lemma.ways_back[cube])
+        for cube, row in zip(
+            lemma.cubes, CircuitEvaluator(self._circuit, lemma.violations).evaluate_table(batch.table), strict=True
+        ):
+            if sample := self._pick_sample(batch, row):
+                return sample.after(*lemma.swaps_to_first_cube[cube])
         return None
 
-    def refutes(self, lemma: Lemma) -> bool:
+    def try_refute(self, lemma: Lemma) -> bool:
         """Return whether some sample violates the lemma, and if so, add that sample to the corpus."""
-        pool_matches = ((self.in_pool(cube), swaps) for cube, swaps in lemma.ways_back.items())
+        pool_matches = ((self.find_in_pool(cube), swaps) for cube, swaps in lemma.swaps_to_first_cube.items())
         pool_violations = (match.after(*swaps) for match, swaps in pool_matches if match)
-        corpus = Batch(self._table, lambda lane: self.core[lane % self.flushed])
-        if sample := next(pool_violations, None) or self.violation(lemma, corpus):
-            self.core.append(sample)
+        corpus = SampleBatch(self._corpus_table, lambda lane: self.corpus[lane % self.indexed_count])
+        if sample := next(pool_violations, None) or self.find_violation(lemma, corpus):
+            self.corpus.append(sample)
         return sample is not None
 
-    def refutes_nearby(self, cube: Cube) -> bool:
+    def try_reach_cube(self, cube: Cube) -> bool:
         """Return whether short walks reach the cube from states that satisfy all but one of its atoms."""
         near_misses = ([self._atoms.literals[atom] for atom in cube if atom != omitted] for omitted in cube)
         starts = [
             sample
             for literals in near_misses
-            for sample in self.in_core(Cone(self._net, literals), _NEARBY_STARTS_PER_ATOM)
+            for sample in self.find_in_corpus(CircuitEvaluator(self._circuit, literals), _NEARBY_STARTS_PER_ATOM)
         ]
-        if starts and (violation := self.violation(self._atoms.lemma(cube), self.walker.walk(starts, _NEARBY_SWEEPS))):
-            self.surprise(violation)
+        if starts and (
+            violation := self.find_violation(
+                self._atoms.lemma_forbidding(cube), self.walker.walk(starts, _NEARBY_SWEEPS)
+            )
+        ):
+            self.add_refuting_sample(violation)
             return True
         return False

@@ -14,61 +14,63 @@ import pysolvers
 from pysat.solvers import MinisatGH
 
 from tidegauge.checker._core.prove.circuit import FALSE, IF, TRUE, Literal
-from tidegauge.checker._heuristics.learn.net import Array, Cone, GaveUp, Net
+from tidegauge.checker._heuristics.learn.batch_circuit import Array, BatchCircuit, CircuitEvaluator, GaveUp
 
 #: A query runs in slices, so that it can be interrupted. The first slice counts as one unit of work.
 _MAX_SLICES: Final = 200
 _CONFLICTS_PER_SLICE: Final = 2_000
 _WORK_PER_EXTRA_SLICE: Final = 100
-_add: Final = pysolvers.minisatgh_add_cl
+_add_clause: Final = pysolvers.minisatgh_add_cl
 
 
-class Solver:
+class CircuitSolver:
     """Encodes each gate as clauses when a query first uses it. `gates` has the circuit's gate for each SAT variable."""
 
-    def __init__(self, net: Net, charge_work: Callable[[int], None], facts: Iterable[Literal] = ()) -> None:
-        self._net = net
-        self._charge = charge_work
-        self._owner = MinisatGH()
-        self._sat = self._owner.minisat
-        self.gates = list(range(net.inputs))
-        self._names = {literal: literal for literal in range(1 - net.inputs, net.inputs)}
-        self._cone: Cone | None = None
+    def __init__(
+        self, circuit: BatchCircuit, charge_work: Callable[[int], None], facts: Iterable[Literal] = ()
+    ) -> None:
+        self._circuit = circuit
+        self._charge_work = charge_work
+        self._wrapper = MinisatGH()
+        self._sat = self._wrapper.minisat
+        self.gates = list(range(circuit.input_count))
+        self._sat_literals = {literal: literal for literal in range(1 - circuit.input_count, circuit.input_count)}
+        self._gate_evaluator: CircuitEvaluator | None = None
         # Numbers are in the order encoding, so an input such as `x >= 2` implies another, `x >= 1`. Inputs 0 and 1 are
         # reserved.
         for literal in self.gates[2:]:
-            _add(self._sat, (-literal, net.gates[literal][1]))
-        self.require((TRUE, *facts))
+            _add_clause(self._sat, (-literal, circuit.gates[literal][1]))
+        self.add_facts((TRUE, *facts))
 
-    def name(self, literal: Literal) -> int:
+    def encode(self, literal: Literal) -> int:
         """Return the SAT literal for a literal of the circuit, adding the Tseitin clauses of any new IF or AND
         gates.
         """
-        sat_literals = self._names
+        sat_literals = self._sat_literals
         sat = self._sat
         if literal not in sat_literals:
             number = abs(literal)
-            gate = self._net.gates[number]
-            args = [sat_literals.get(arg) or self.name(arg) for arg in gate[1:]]
+            gate = self._circuit.gates[number]
+            args = [sat_literals.get(arg) or self.encode(arg) for arg in gate[1:]]
             output = len(self.gates)
             sat_literals[number] = output
             sat_literals[-number] = -output
             self.gates.append(number)
             if gate[0] == IF:
                 for other_branch, value in (-args[0], args[1]), (args[0], args[2]):
-                    _add(sat, (other_branch, -value, output))
-                    _add(sat, (other_branch, value, -output))
+                    _add_clause(sat, (other_branch, -value, output))
+                    _add_clause(sat, (other_branch, value, -output))
             else:
                 for arg in args:
-                    _add(sat, (-output, arg))
-                _add(sat, [output, *[-arg for arg in args]])
+                    _add_clause(sat, (-output, arg))
+                _add_clause(sat, [output, *[-arg for arg in args]])
         return sat_literals[literal]
 
-    def require(self, facts: Iterable[Literal]) -> None:
+    def add_facts(self, facts: Iterable[Literal]) -> None:
         for fact in facts:
-            _add(self._sat, [self.name(fact)])
+            _add_clause(self._sat, [self.encode(fact)])
 
-    def switch(self, cubes: Iterable[Sequence[Literal]]) -> int:
+    def add_guarded(self, cubes: Iterable[Sequence[Literal]]) -> int:
         """Return a new activation literal. In a query that assumes it, none of the conjunctions in `cubes` may be
         true.
         """
@@ -76,32 +78,34 @@ class Solver:
         self.gates.append(FALSE)
         pysolvers.minisatgh_setphases(self._sat, [-activation])
         for cube in cubes:
-            _add(self._sat, [-activation, *[-self.name(literal) for literal in cube]])
+            _add_clause(self._sat, [-activation, *[-self.encode(literal) for literal in cube]])
         return activation
 
-    def switch_off(self, activation: int) -> None:
-        _add(self._sat, [-activation])
+    def deactivate(self, activation: int) -> None:
+        _add_clause(self._sat, [-activation])
 
-    def allows(self, target: Literal, activations: Iterable[int] = ()) -> bool:
+    def is_satisfiable(self, query: Literal, activations: Iterable[int] = ()) -> bool:
         """Return whether the query can be true under the activation literals. Raise `GaveUp` if that is too hard."""
-        assumptions = [self.name(target), *activations]
+        assumptions = [self.encode(query), *activations]
         for slice_number in range(_MAX_SLICES):
-            self._charge(_WORK_PER_EXTRA_SLICE if slice_number else 1)
+            self._charge_work(_WORK_PER_EXTRA_SLICE if slice_number else 1)
             pysolvers.minisatgh_cbudget(self._sat, _CONFLICTS_PER_SLICE)
             if (answer := pysolvers.minisatgh_solve_lim(self._sat, assumptions, 0, 0)) is not None:
                 return bool(answer)
         raise GaveUp
 
-    def core(self) -> set[int]:
+    def unsat_core(self) -> set[int]:
         return set(pysolvers.minisatgh_core(self._sat) or ())
 
     def model(self) -> Array:
         """Return the state that satisfied the last query, as a Boolean for each input of the circuit."""
-        return np.array([0, *pysolvers.minisatgh_model(self._sat)[: self._net.inputs - 1]]) > 0
+        return np.array([0, *pysolvers.minisatgh_model(self._sat)[: self._circuit.input_count - 1]]) > 0
 
-    def resemble(self, state: Array) -> None:
+    def prefer_state(self, state: Array) -> None:
         """Set each variable's preferred phase to its value in the state, so that the next model resembles the state."""
-        if self._cone is None or len(self._cone.roots) != len(self.gates) - 1:
-            self._cone = Cone(self._net, self.gates[1:])
+        if self._gate_evaluator is None or len(self._gate_evaluator.roots) != len(self.gates) - 1:
+            self._gate_evaluator = CircuitEvaluator(self._circuit, self.gates[1:])
         variables = np.arange(1, len(self.gates))
-        pysolvers.minisatgh_setphases(self._sat, np.where(self._cone.at(state), variables, -variables).tolist())
+        pysolvers.minisatgh_setphases(
+            self._sat, np.where(self._gate_evaluator.evaluate_state(state), variables, -variables).tolist()
+        )

@@ -16,11 +16,11 @@ from typing import Any, Final
 from tidegauge.checker._base.observer import Clock
 from tidegauge.checker._core.prove.answers import Proved
 from tidegauge.checker._core.prove.induction import InductionCertificate
-from tidegauge.checker._core.prove.rounds import confirmed
+from tidegauge.checker._core.prove.rounds import extend_with_learned_lemmas
 from tidegauge.checker._core.prove.sat import SatSolver
 from tidegauge.checker._core.prove.suggestion import Suggestion
 from tidegauge.checker._core.prove.symbolic import arbitrary
-from tidegauge.checker._heuristics.learn.lemmas import Learned
+from tidegauge.checker._heuristics.learn.lemmas import LearnedLemmas
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import Spec
 from tidegauge.model import language
@@ -34,16 +34,24 @@ from tidegauge.model.language.staging import adding
 
 _MAX_LEMMAS: Final = 10
 _MAX_LEMMA_LENGTH: Final = 1_000  # in characters
-_SIGNS: Final = {Op.AND: "&", Op.OR: "|", Op.EQUAL: "==", Op.LESS: "<", Op.ADD: "+", Op.SUBTRACT: "-", Op.MULTIPLY: "*"}
-_OPPOSITES: Final = {Op.EQUAL: "!=", Op.LESS: ">="}
+_OPERATORS: Final = {
+    Op.AND: "&",
+    Op.OR: "|",
+    Op.EQUAL: "==",
+    Op.LESS: "<",
+    Op.ADD: "+",
+    Op.SUBTRACT: "-",
+    Op.MULTIPLY: "*",
+}
+_NEGATED_OPERATORS: Final = {Op.EQUAL: "!=", Op.LESS: ">="}
 _IMPORTS: Final = ("Scalarset", "all_of", "implies", "lemma", "none", "where")
 
 
 def suggestion(
     spec: Spec,
     protocol: Protocol,
-    learned: Learned,
-    given: InductionCertificate,
+    learned: LearnedLemmas,
+    failed_proof: InductionCertificate,
     options: Options,
     clock: Clock,
     proof: InductionCertificate | None = None,
@@ -53,12 +61,12 @@ def suggestion(
     The source is executed, and the failed induction is repeated with its lemmas. The last argument may be a proof from
     the learned lemmas, which saves that repetition if the source is equivalent to them.
     """
-    lengths = (len(show_expr(protocol, clause, _MAX_LEMMA_LENGTH)) for clause in learned.new)
-    if not 0 < len(learned.new) <= _MAX_LEMMAS or max(lengths) > _MAX_LEMMA_LENGTH:
+    lengths = (len(show_expr(protocol, clause, _MAX_LEMMA_LENGTH)) for clause in learned.new_clauses)
+    if not 0 < len(learned.new_clauses) <= _MAX_LEMMAS or max(lengths) > _MAX_LEMMA_LENGTH:
         return None
     names_in_use = {predicate.name for predicate in (*protocol.lemmas, *protocol.properties, *protocol.witnesses)}
     names = (f"lemma_{number}" for number in count(1) if f"Lemma{number}" not in names_in_use)
-    bodies = {next(names): _Writer(protocol).body(clause) for clause in learned.new}
+    bodies = {next(names): _LemmaWriter(protocol).format_clause(clause) for clause in learned.new_clauses}
     source = "\n\n".join(f"@lemma\ndef {name}(state):\n    return {body}" for name, body in bodies.items())
     imports = ", ".join(name for name in _IMPORTS if re.search(rf"\b{name}\b", source))
     source = f"from {language.__name__} import {imports}\n\n{source}"
@@ -67,9 +75,11 @@ def suggestion(
     try:
         exec(source, namespace)
         pasted_lemmas = adding(replace(protocol, lemma_sources=()), [namespace[name] for name in bodies]).lemmas
-        if proof is None or not _rests_on(protocol, proof, zip(learned.lemmas, pasted_lemmas, strict=False)):
-            dropped_lemmas = [lemma for lemma in protocol.lemmas if lemma.name not in given.names]
-            proof = confirmed(protocol, goals, given, [*pasted_lemmas, *dropped_lemmas], options, clock)
+        if proof is None or not _proof_carries_over(protocol, proof, zip(learned.lemmas, pasted_lemmas, strict=False)):
+            dropped_lemmas = [lemma for lemma in protocol.lemmas if lemma.name not in failed_proof.names]
+            proof = extend_with_learned_lemmas(
+                protocol, goals, failed_proof, [*pasted_lemmas, *dropped_lemmas], options, clock
+            )
     # The language cannot name every part of the state, such as the payload of one message.
     except (ModelError, SyntaxError):
         return None
@@ -81,7 +91,7 @@ def suggestion(
     return Suggestion(text, source, True) if proves_goals else None
 
 
-def _rests_on(
+def _proof_carries_over(
     protocol: Protocol, proof: InductionCertificate, lemma_pairs: Iterable[tuple[Predicate, Predicate]]
 ) -> bool:
     """Return whether each predicate of the proof is declared in the protocol or equivalent to its pasted version."""
@@ -97,46 +107,50 @@ def _rests_on(
     return all(predicate.expr in available for predicate in proof.proved)
 
 
-class _Writer:
+class _LemmaWriter:
     """Writes one clause as source, and invents a quantified variable for each scalarset member that it meets."""
 
     def __init__(self, protocol: Protocol) -> None:
         self._protocol = protocol
-        self._named = {domain.sort: domain for domain in protocol.named_domains}
+        self._domain_by_sort = {domain.sort: domain for domain in protocol.named_domains}
         self._variables: dict[Expr, str] = {}
-        self._ranges = {domain.sort: f"Scalarset({domain.name!r}, {domain.count})" for domain in protocol.scalarsets}
+        self._iterable_by_sort = {
+            domain.sort: f"Scalarset({domain.name!r}, {domain.count})" for domain in protocol.scalarsets
+        }
 
-    def body(self, clause: Expr) -> str:
+    def format_clause(self, clause: Expr) -> str:
         """Write `a | b | c` as `implies(~a & ~b, c)`, for all distinct values of the quantified variables."""
         *other_disjuncts, conclusion = clause.args if clause.op is Op.OR else [clause]
-        premises = [self._text(negate(disjunct)) for disjunct in other_disjuncts]
-        lines = [self._text(conclusion)]
+        premises = [self._format_expr(negate(disjunct)) for disjunct in other_disjuncts]
+        lines = [self._format_expr(conclusion)]
         pairs = combinations(self._variables.items(), 2)
         inequalities = [f"({a} != {b})" for (member_a, a), (member_b, b) in pairs if member_a.sort == member_b.sort]
         premises = [*inequalities, *premises]
         if premises:
             lines = "implies(\n    {},\n    {},\n)".format("\n    & ".join(premises), *lines).splitlines()
-        if loops := [f"for {name} in {self._ranges[member.sort]}" for member, name in self._variables.items()]:
+        if loops := [
+            f"for {name} in {self._iterable_by_sort[member.sort]}" for member, name in self._variables.items()
+        ]:
             lines = ["all_of(", *(f"    {line}" for line in (*lines, *loops)), ")"]
         return "\n    ".join(lines)
 
-    def _text(self, expr: Expr) -> str:
+    def _format_expr(self, expr: Expr) -> str:
         if not expr.args:
-            return self._constant(expr) if expr.is_constant else self._cell(expr.value)
-        if expr.op is Op.NOT and expr.args[0].op not in _OPPOSITES:
-            return f"~{self._text(expr.args[0])}"
+            return self._format_constant(expr) if expr.is_constant else self._format_cell(expr.value)
+        if expr.op is Op.NOT and expr.args[0].op not in _NEGATED_OPERATORS:
+            return f"~{self._format_expr(expr.args[0])}"
         if expr.op is Op.IF:
-            return f"where({', '.join(map(self._text, expr.args))})"
-        expr, operators = (expr.args[0], _OPPOSITES) if expr.op is Op.NOT else (expr, _SIGNS)
+            return f"where({', '.join(map(self._format_expr, expr.args))})"
+        expr, operators = (expr.args[0], _NEGATED_OPERATORS) if expr.op is Op.NOT else (expr, _OPERATORS)
         left, right = expr.args[:2]
         is_option = left.op is Op.READ and isinstance(self._protocol.cells[left.value].domain, Option)
         # An optional variable stores `none` as its lowest value, so `x == low` and `x < low + 1` both test for it.
-        if is_option and expr.op in _OPPOSITES and right is constant(left.low + (expr.op is Op.LESS)):
-            return f"({self._text(left)} {operators[Op.EQUAL]} none)"
-        return f"({f' {operators[expr.op]} '.join(map(self._text, expr.args))})"
+        if is_option and expr.op in _NEGATED_OPERATORS and right is constant(left.low + (expr.op is Op.LESS)):
+            return f"({self._format_expr(left)} {operators[Op.EQUAL]} none)"
+        return f"({f' {operators[expr.op]} '.join(map(self._format_expr, expr.args))})"
 
-    def _constant(self, expr: Expr) -> str:
-        if (domain := self._named.get(expr.sort)) is None:
+    def _format_constant(self, expr: Expr) -> str:
+        if (domain := self._domain_by_sort.get(expr.sort)) is None:
             return repr(bool(expr.value) if expr.sort == BOOL else int(expr.value))
         if expr.value >= 0 and isinstance(domain, Scalarset):
             stem = re.sub(r"\W", "_", expr.sort.lower())
@@ -144,14 +158,16 @@ class _Writer:
             return self._variables.setdefault(expr, f"{stem}{number}")
         return "none" if expr.value < 0 else repr(domain.to_json(expr.value))
 
-    def _cell(self, number: int) -> str:
+    def _format_cell(self, number: int) -> str:
         """Write the access to one scalar of the state, such as `state.log[replica1][0].epoch`, by following its
         path.
         """
         path = self._protocol.cells[number].path
         text = "state"
         domain: Any = Record(**self._protocol.variables)
-        keys = [self._constant(constant(part.code, part.domain.sort)) for part in path.parts if isinstance(part, Key)]
+        keys = [
+            self._format_constant(constant(part.code, part.domain.sort)) for part in path.parts if isinstance(part, Key)
+        ]
         for part in path.parts:
             if isinstance(domain, Messages) and isinstance(part, Field) and path.names[-1] == COPIES:
                 # This scalar counts messages in flight, which source code can read only through `count`.
@@ -162,7 +178,7 @@ class _Writer:
             if isinstance(part, Key):
                 if "[" not in text and isinstance(part.domain, Scalarset):
                     # Let the quantifier range over this container, which works for any number of replicas.
-                    self._ranges[part.domain.sort] = f"{text}.members()" if isinstance(domain, Set) else text
+                    self._iterable_by_sort[part.domain.sort] = f"{text}.members()" if isinstance(domain, Set) else text
                 if isinstance(domain, Set):
                     return f"{text}.has({keys.pop(0)})"
                 text = f"{text}[{keys.pop(0)}]"

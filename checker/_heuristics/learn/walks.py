@@ -14,8 +14,8 @@ from typing import NamedTuple
 
 import numpy as np
 
-from tidegauge.checker._heuristics.learn.net import LANES, WORDS, Array, Cone, packed
-from tidegauge.checker._heuristics.learn.system import Swap, System, Transition
+from tidegauge.checker._heuristics.learn.batch_circuit import BLOCK_WORDS, LANES, Array, CircuitEvaluator, pack_states
+from tidegauge.checker._heuristics.learn.transition_system import Swap, Transition, TransitionSystem
 from tidegauge.model.language.protocol import State, Step
 
 #: The length of the trial walk that finds out which variables move only one way.
@@ -32,21 +32,21 @@ class Sample(NamedTuple):
 
     bits: Array
     parent: Sample | None = None
-    way: Transition | Swap | tuple[int, int, int] | None = None
+    derivation: Transition | Swap | tuple[int, int, int] | None = None
 
     def after(self, *moves: Transition | Swap) -> Sample:
-        return Sample(moves[0].applied(self.bits), self, moves[0]).after(*moves[1:]) if moves else self
+        return Sample(moves[0].apply(self.bits), self, moves[0]).after(*moves[1:]) if moves else self
 
 
-class Batch(NamedTuple):
+class SampleBatch(NamedTuple):
     """A table of reachable states, and a function that returns the sample in a lane."""
 
     table: Array
     sample: Callable[[int], Sample]
 
     @staticmethod
-    def of(samples: Sequence[Sample]) -> Batch:
-        return Batch(packed([sample.bits for sample in samples]), lambda lane: samples[lane % len(samples)])
+    def from_samples(samples: Sequence[Sample]) -> SampleBatch:
+        return SampleBatch(pack_states([sample.bits for sample in samples]), lambda lane: samples[lane % len(samples)])
 
 
 class Walker:
@@ -56,34 +56,36 @@ class Walker:
     resource: a variable that a guard reads and that moves only one way, such as the number of crashes.
     """
 
-    def __init__(self, system: System, initial: Sample) -> None:
+    def __init__(self, system: TransitionSystem, initial: Sample) -> None:
         self._system = system
-        self._actions = np.unique([transition.step.action for transition in system.transitions], return_inverse=True)[1]
-        self._assemble(set())
-        table = np.hstack([packed([initial.bits]), self.walk([initial], _TRIAL_SWEEPS).table])
-        earlier = table[:, :-WORDS]
-        later = table[:, WORDS:]
+        self._action_of_step = np.unique(
+            [transition.step.action for transition in system.transitions], return_inverse=True
+        )[1]
+        self._assemble_program(set())
+        table = np.hstack([pack_states([initial.bits]), self.walk([initial], _TRIAL_SWEEPS).table])
+        earlier = table[:, :-BLOCK_WORDS]
+        later = table[:, BLOCK_WORDS:]
         rising, falling = (
-            set(system.cell_of[flipped_bits.any(axis=1)]) for flipped_bits in (later & ~earlier, earlier & ~later)
+            set(system.cell_of_input[flipped_bits.any(axis=1)]) for flipped_bits in (later & ~earlier, earlier & ~later)
         )
-        self._assemble(rising ^ falling)
+        self._assemble_program(rising ^ falling)
 
-    def _assemble(self, budgets: set[int]) -> None:
+    def _assemble_program(self, resources: set[int]) -> None:
         """Lay out the steps for the native loop `sweep`. Each has code for its tests, its new values and its writes."""
-        circuit = self._system.net
-        cell_of = self._system.cell_of
+        circuit = self._system.circuit
+        cell_of = self._system.cell_of_input
         steps = []
         code = [np.empty((0, 4), np.int64)]
         end = 0
         for transition in self._system.transitions:
-            guarding_resources = budgets.intersection(cell_of[transition.test.inputs])
+            guarding_resources = resources.intersection(cell_of[transition.guard_evaluator.inputs])
             spends_resource = circuit.any_of(
                 circuit.where(bit, -new_bit, new_bit)
                 for bit, new_bit in transition.writes.items()
                 if cell_of[bit] in guarding_resources
             )
-            tests = Cone(circuit, [transition.guard, spends_resource]).code
-            updates = transition.update.code
+            tests = CircuitEvaluator(circuit, [transition.guard, spends_resource]).code
+            updates = transition.update_evaluator.code
             writes = np.array([(bit, 0, new_bit, 0) for bit, new_bit in transition.writes.items()], np.int64).reshape(
                 -1, 4
             )
@@ -94,29 +96,29 @@ class Walker:
             end = steps[-1][-1]
         self._program = circuit.values, np.vstack(code), np.array(steps, np.int64)
 
-    def walk(self, starts: Sequence[Sample], sweeps: int, out: Array | None = None) -> Batch:
+    def walk(self, starts: Sequence[Sample], sweeps: int, out: Array | None = None) -> SampleBatch:
         """Walk from the starts, which are repeated to fill the lanes, and return the states after each sweep."""
-        seed = int(self._system.dice.integers(2**62))
+        seed = int(self._system.rng.integers(2**62))
         starts = starts[:LANES]
-        table = np.empty((self._system.net.inputs, WORDS * sweeps), np.int64) if out is None else out
-        self._sweeps(starts, seed, table)
+        table = np.empty((self._system.circuit.input_count, BLOCK_WORDS * sweeps), np.int64) if out is None else out
+        self._run_sweeps(starts, seed, table)
 
         def sample(lane: int) -> Sample:
             bits = (table[:, lane // 64] >> lane % 64 & 1).astype(bool)
             return Sample(bits, starts[lane % LANES % len(starts)], (seed, sweeps, lane))
 
-        return Batch(table, sample)
+        return SampleBatch(table, sample)
 
-    def _sweeps(self, starts: Sequence[Sample], seed: int, table: Array) -> tuple[Array, Array]:
+    def _run_sweeps(self, starts: Sequence[Sample], seed: int, table: Array) -> tuple[Array, Array]:
         """Fill the table. Return for each sweep the order of the steps, and the lanes that took each step."""
-        circuit = self._system.net
+        circuit = self._system.circuit
         rng = np.random.default_rng(seed)
-        sweeps = table.shape[1] // WORDS
-        action_of_step = self._actions
-        self._system.charge(1 + sweeps * len(self._program[1]) // _CODE_ROWS_PER_WORK_UNIT)
+        sweeps = table.shape[1] // BLOCK_WORDS
+        action_of_step = self._action_of_step
+        self._system.charge_work(1 + sweeps * len(self._program[1]) // _CODE_ROWS_PER_WORK_UNIT)
 
         def random_masks(*shape: int) -> Array:
-            return np.asarray(rng.bit_generator.random_raw((*shape, WORDS))).view(np.int64)
+            return np.asarray(rng.bit_generator.random_raw((*shape, BLOCK_WORDS))).view(np.int64)
 
         action_count = len(self._system.protocol.actions)
         thrifty_lanes = random_masks()
@@ -132,25 +134,25 @@ class Walker:
         # the steps, and may always spend.
         offered_lanes = tosses[0] | tosses[1] & thrifty_lanes
         spending_lanes = tosses[2] & tosses[3] | ~thrifty_lanes
-        circuit.values[: circuit.inputs] = scratch = packed([sample.bits for sample in starts])
+        circuit.values[: circuit.input_count] = scratch = pack_states([sample.bits for sample in starts])
         for sweep, order in enumerate(orders):
             offered_lanes[sweep] &= ~disabled_lanes[sweep].take(action_of_step[order], axis=0)
             # The loop overwrites the offered lanes with the lanes that took each step.
-            circuit.call(
+            circuit.call_kernel(
                 "sweep", *self._program, order, len(order), offered_lanes[sweep], spending_lanes[sweep], scratch
             )
-            table[:, WORDS * sweep : WORDS * (sweep + 1)] = circuit.values[: circuit.inputs]
+            table[:, BLOCK_WORDS * sweep : BLOCK_WORDS * (sweep + 1)] = circuit.values[: circuit.input_count]
         return orders, offered_lanes
 
-    def run_to(self, sample: Sample) -> tuple[State, list[Step]]:
+    def path_to(self, sample: Sample) -> tuple[State, list[Step]]:
         """Return an initial state, and the steps that lead from it to the sample."""
         protocol = self._system.protocol
         ancestry = []
         steps = list[Step]()
         while sample.parent is not None:
-            ancestry.append((sample.parent, sample.way))
+            ancestry.append((sample.parent, sample.derivation))
             sample = sample.parent
-        start = self._system.decoded(sample.bits)
+        start = self._system.decode_state(sample.bits)
         for parent, derivation in reversed(ancestry):
             if isinstance(derivation, Swap):
                 start = protocol.permuted(start, derivation.permutation)
@@ -159,8 +161,8 @@ class Walker:
                 steps.append(derivation.step)
             elif derivation is not None:
                 seed, sweeps, lane = derivation
-                orders, taking_lanes = self._sweeps(
-                    [parent], seed, np.empty((len(parent.bits), WORDS * sweeps), np.int64)
+                orders, taking_lanes = self._run_sweeps(
+                    [parent], seed, np.empty((len(parent.bits), BLOCK_WORDS * sweeps), np.int64)
                 )
                 was_taken = taking_lanes[: lane // LANES + 1, :, lane % LANES // 64] >> lane % 64 & 1
                 steps += [protocol.steps[number] for number in orders[was_taken.nonzero()]]

@@ -28,15 +28,17 @@ def shortened(trace: Trace, options: Options) -> Trace:
     """Return a trace that is no longer, from the same initial state to the same invariant's violation or witness."""
     needed_steps = without_idle(trace, trace.steps)
     # If the invariant is about a step, the trace is completed with the step that violates it.
-    return _shortest_with(completed(replay(trace.protocol, trace.predicate, trace.states[0], needed_steps)), options)
+    return _search_among_own_steps(
+        completed(replay(trace.protocol, trace.predicate, trace.states[0], needed_steps)), options
+    )
 
 
-def _shortest_with(trace: Trace, options: Options) -> Trace:
+def _search_among_own_steps(trace: Trace, options: Options) -> Trace:
     """Return the shortest trace that uses only this trace's steps, in any order and any number of times.
 
     Return the trace itself if that search has too many states.
     """
-    restricted = _restricted(trace)
+    restricted = _restrict_to_trace(trace)
     # The mask stops the search at the first predicate, which is the only one.
     search = prepare(restricted, replace(options, symmetry="off")).search(
         replace(options, max_states=MOST_STATES, depth=len(trace.steps)), stop_mask=1
@@ -49,7 +51,7 @@ def _shortest_with(trace: Trace, options: Options) -> Trace:
     return replay(protocol, trace.predicate, trace.states[0], steps)
 
 
-def _restricted(trace: Trace) -> Protocol:
+def _restrict_to_trace(trace: Trace) -> Protocol:
     """Return the protocol with only the trace's steps, its first state and its predicate."""
     used_numbers = sorted({step.number for step in trace.steps})
     steps = tuple(

@@ -74,14 +74,14 @@ def simulate(
                 interrupted=observer.interrupted,
             )
         with clock.phase("replaying", to_the_end=True):
-            outcome = _Reading(protocol, walker, walk_results, options, full_protocol).outcome(spec.sought, clock)
+            outcome = _OutcomeBuilder(protocol, walker, walk_results, options, full_protocol).build(spec.sought, clock)
     except ModelFault as fault:
         raise spec.rephrase(fault) from fault
     return Simulation(outcome, walk_results.walks, depth, seed, walk_results.ended, walk_results.stopped)
 
 
 @dataclass(slots=True)
-class _Reading:
+class _OutcomeBuilder:
     """Turns the raw results of the walks into an outcome with traces.
 
     `full_protocol` has the liveness properties (`progress`), for which `protocol` has invariants. A hit identifies the
@@ -89,24 +89,24 @@ class _Reading:
     """
 
     protocol: Protocol
-    ground: Ground
-    found: Walked
+    walker: Ground
+    walk_results: Walked
     options: Options
-    whole: Protocol
-    is_patient: bool = True
+    full_protocol: Protocol
+    should_shorten: bool = True
 
-    def outcome(self, sought: tuple[str, ...], clock: Clock) -> Outcome:
+    def build(self, sought: tuple[str, ...], clock: Clock) -> Outcome:
         """Build the outcome, with traces for the witnesses that are named in `sought`.
 
         Raise the model error that a walk met, unless an invariant was violated as well.
         """
         protocol = self.protocol
-        walk_results = self.found
+        walk_results = self.walk_results
         hits = list(zip((*protocol.invariants, *protocol.witnesses), walk_results.met, strict=True))
         invariant_hits = hits[: len(protocol.invariants)]
         witness_hits = hits[len(protocol.invariants) :]
         witness_traces = {
-            predicate.name: self._shortest(predicate, hit)
+            predicate.name: self._short_trace(predicate, hit)
             for predicate, hit in witness_hits
             if predicate.name in sought
         }
@@ -116,46 +116,48 @@ class _Reading:
             explored=Explored(
                 distinct=0,
                 generated=sum(walk_results.steps_taken),
-                depth=self.ground.depth + 1,
+                depth=self.walker.depth + 1,
                 stopped=walk_results.stopped or Stopped.SAMPLED,
                 seconds=walk_results.seconds,
                 steps_taken=by_action(protocol, walk_results.steps_taken),
             ),
             symmetry=SymmetryUsed("trivial", 1, proved=False),
             invariants=(
-                *(self._invariant(predicate, hit) for predicate, hit in invariant_hits),
-                *(self._invariant(predicate, None) for predicate in protocol.progress),
+                *(self._judge_invariant(predicate, hit) for predicate, hit in invariant_hits),
+                *(self._judge_invariant(predicate, None) for predicate in protocol.progress),
             ),
             witnesses=witness_depths,
             never_enabled=(),
             phases=clock.seconds,
-            fault=None if walk_results.fault is None else fault_after(self._trace(ANYWHERE, walk_results.fault)),
+            fault=None if walk_results.fault is None else fault_after(self._replay_walk(ANYWHERE, walk_results.fault)),
             reached=tuple(trace for trace in witness_traces.values() if trace is not None),
             sought=sought,
         ).or_fault()
 
-    def _invariant(self, predicate: Predicate, hit: Way | None) -> InvariantOutcome:
+    def _judge_invariant(self, predicate: Predicate, hit: Way | None) -> InvariantOutcome:
         """Return the verdict on an invariant, or on the liveness property for which it stands."""
-        trace = self._shortest(predicate, hit)
-        liveness = next((candidate for candidate in self.whole.progress if candidate.name == predicate.name), None)
+        trace = self._short_trace(predicate, hit)
+        liveness = next(
+            (candidate for candidate in self.full_protocol.progress if candidate.name == predicate.name), None
+        )
         if trace and liveness:
-            trace = as_run(trace, self.whole, liveness)
+            trace = as_run(trace, self.full_protocol, liveness)
         trace = trace and replace(trace, _may_be_long=True)
         verdict = Verdict.VIOLATED if trace else Verdict.INCONCLUSIVE
         return InvariantOutcome(predicate.name, verdict, trace, is_about_runs=liveness is not None)
 
-    def _shortest(self, predicate: Predicate, hit: Way | None) -> Trace | None:
+    def _short_trace(self, predicate: Predicate, hit: Way | None) -> Trace | None:
         """Return the trace of a hit, shortened unless the user has pressed Ctrl-C."""
         if hit is None:
             return None
-        trace = confirmed(self._trace(predicate, hit))
+        trace = confirmed(self._replay_walk(predicate, hit))
         try:
-            return shortened(trace, self.options) if self.is_patient else trace
+            return shortened(trace, self.options) if self.should_shorten else trace
         except KeyboardInterrupt:
-            self.is_patient = False
+            self.should_shorten = False
             return trace
 
-    def _trace(self, predicate: Predicate, hit: Way) -> Trace:
-        start, numbers = self.ground.path(hit)
+    def _replay_walk(self, predicate: Predicate, hit: Way) -> Trace:
+        start, numbers = self.walker.path(hit)
         steps = [self.protocol.steps[number] for number in numbers]
         return replay(self.protocol, predicate, self.protocol.initial[start], steps)

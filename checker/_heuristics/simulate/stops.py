@@ -23,7 +23,7 @@ def with_stops(protocol: Protocol) -> Protocol:
     Properties beyond the limit on the number of predicates are left as they are.
     """
     free_slots = PREDICATE_LIMIT - len(protocol.invariants) - len(protocol.witnesses)
-    stop_invariants = (_kept_at_stops(protocol, liveness) for liveness in protocol.progress[:free_slots])
+    stop_invariants = (_build_stop_invariant(protocol, liveness) for liveness in protocol.progress[:free_slots])
     return replace(
         protocol, invariants=(*protocol.invariants, *stop_invariants), progress=protocol.progress[free_slots:]
     )
@@ -35,15 +35,15 @@ def as_run(trace: Trace, protocol: Protocol, liveness: LivenessProperty) -> Trac
     return replay(protocol, liveness, trace.states[0], trace.steps, loop_start)
 
 
-def _kept_at_stops(protocol: Protocol, liveness: LivenessProperty) -> Predicate:
+def _build_stop_invariant(protocol: Protocol, liveness: LivenessProperty) -> Predicate:
     """Build the invariant for one property. It sees only the last state, so it misses goals that an earlier state
     raised.
     """
-    stops_too_early = disjunction(_owed_at_stop(protocol, conjunct) for conjunct in liveness.conjuncts)
+    stops_too_early = disjunction(_stops_with_pending_goal(protocol, conjunct) for conjunct in liveness.conjuncts)
     return Predicate(liveness.name, Formula(Shape.ATOM, negate(stops_too_early)), liveness.place, liveness.summary)
 
 
-def _owed_at_stop(protocol: Protocol, liveness: LivenessProperty) -> Expr:
+def _stops_with_pending_goal(protocol: Protocol, liveness: LivenessProperty) -> Expr:
     """Return the condition that the system may stop in a state where the property's premise holds and its goal does
     not.
     """

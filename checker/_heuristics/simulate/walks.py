@@ -29,7 +29,7 @@ def without_idle(trace: Trace, steps: Sequence[Step]) -> Sequence[Step]:
         chunk_start = 0
         length_before = len(steps)
         while chunk_start < len(steps):
-            remaining_steps = _up_to_the_end(trace, [*steps[:chunk_start], *steps[chunk_start + chunk_size :]])
+            remaining_steps = _prefix_reaching_target(trace, [*steps[:chunk_start], *steps[chunk_start + chunk_size :]])
             if remaining_steps is None:
                 chunk_start += chunk_size
             else:
@@ -39,7 +39,7 @@ def without_idle(trace: Trace, steps: Sequence[Step]) -> Sequence[Step]:
         chunk_size = max(1, chunk_size // 2)
 
 
-def _up_to_the_end(trace: Trace, steps: Sequence[Step]) -> Sequence[Step] | None:
+def _prefix_reaching_target(trace: Trace, steps: Sequence[Step]) -> Sequence[Step] | None:
     """Return the steps up to the trace's target, or None if a step cannot be taken or the target is never reached."""
     state = trace.states[0]
     expr = trace.predicate.expr

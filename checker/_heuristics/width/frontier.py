@@ -11,7 +11,7 @@ from collections import defaultdict, deque
 from collections.abc import Iterable
 from heapq import heappop, heappush, heapreplace
 
-from tidegauge.checker._heuristics.width.tables import FALSE_LEMMAS
+from tidegauge.checker._heuristics.width.tables import FALSE_COUNT_MASK
 
 
 class Frontier:
@@ -24,37 +24,37 @@ class Frontier:
         # A heap of entries for each partition.
         self._entries: defaultdict[int, list[int]] = defaultdict(list)
         # How many states a partition had expanded when it last ran empty.
-        self._expanded: dict[int, int] = {}
+        self._saved_expansion_counts: dict[int, int] = {}
         # For each level, a heap of its nonempty partitions as (states expanded, partition).
         self._levels: defaultdict[int, list[tuple[int, int]]] = defaultdict(list)
-        self._turns: deque[list[tuple[int, int]]] = deque()
+        self._round_robin: deque[list[tuple[int, int]]] = deque()
 
     @property
-    def partitions(self) -> int:
+    def partition_count(self) -> int:
         return len(self._entries)
 
     def add(self, partitions: Iterable[int], entries: Iterable[int]) -> None:
         for partition, entry in zip(partitions, entries, strict=True):
             partition_entries = self._entries[partition]
             if not partition_entries:
-                level = self._levels[partition & FALSE_LEMMAS]
+                level = self._levels[partition & FALSE_COUNT_MASK]
                 if not level:
-                    self._turns.append(level)
-                heappush(level, (self._expanded.get(partition, 0), partition))
+                    self._round_robin.append(level)
+                heappush(level, (self._saved_expansion_counts.get(partition, 0), partition))
             heappush(partition_entries, entry)
 
-    def take(self, most: int) -> list[int]:
+    def take(self, limit: int) -> list[int]:
         """Remove up to `limit` entries. Each level in turn gives the lowest entry of its least expanded partition."""
         entries: list[int] = []
-        while self._turns and len(entries) < most:
-            level = self._turns.popleft()
+        while self._round_robin and len(entries) < limit:
+            level = self._round_robin.popleft()
             expansion_count, partition = level[0]
             partition_entries = self._entries[partition]
             entries.append(heappop(partition_entries))
             if partition_entries:
                 heapreplace(level, (expansion_count + 1, partition))
             else:
-                self._expanded[partition] = heappop(level)[0] + 1
+                self._saved_expansion_counts[partition] = heappop(level)[0] + 1
             if level:
-                self._turns.append(level)
+                self._round_robin.append(level)
         return entries

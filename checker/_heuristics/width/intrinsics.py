@@ -15,76 +15,78 @@ from llvmlite import ir
 
 from tidegauge.checker._core.compile.translator.functions import as_intrinsic
 from tidegauge.checker._core.explore.kernels.intrinsics import memory
-from tidegauge.checker._heuristics.width.program import LANES, NUMBERS, Code
+from tidegauge.checker._heuristics.width.program import LANES, NUMBER_REGISTER_BYTES, Opcode
 
-_WORD = ir.IntType(64)
-_HALF = ir.IntType(32)
-_NUMBER = ir.IntType(16)
-_NUMBERS: Final = ir.VectorType(_NUMBER, LANES)
-_TRUTHS: Final = ir.VectorType(_WORD, LANES // 64)
-_PLACES: Final = ir.VectorType(_HALF, LANES)
+_INT64 = ir.IntType(64)
+_INT32 = ir.IntType(32)
+_INT16 = ir.IntType(16)
+_NUMBER_VECTOR: Final = ir.VectorType(_INT16, LANES)
+_BOOL_VECTOR: Final = ir.VectorType(_INT64, LANES // 64)
+_SHUFFLE_MASK: Final = ir.VectorType(_INT32, LANES)
 
 # These read and write an element of an array of signed 64-bit words, given its address and the index.
-get, put = memory(64, "int")
+read_word, write_word = memory(64, "int")
 
 
 @as_intrinsic()
-def execute(builder: Any, instruction: Any, registers: Any) -> None:
+def execute_instruction(builder: Any, instruction: Any, registers: Any) -> None:
     """Emit code that runs the instruction at an address. Its five fields are an opcode, a destination and three
     operands.
     """
-    fields = builder.inttoptr(instruction, _HALF.as_pointer())
+    fields = builder.inttoptr(instruction, _INT32.as_pointer())
     opcode, destination, *operands = (
-        builder.zext(builder.load(builder.gep(fields, [_WORD(index)])), _WORD) for index in range(5)
+        builder.zext(builder.load(builder.gep(fields, [_INT64(index)])), _INT64) for index in range(5)
     )
     exit_block = builder.append_basic_block()
     switch = builder.switch(opcode, exit_block)
-    for case_opcode in Code:
+    for case_opcode in Opcode:
         block = builder.append_basic_block()
         switch.add_case(case_opcode.value, block)
         builder.position_at_end(block)
-        result = _result(builder, case_opcode, registers, operands)
+        result = _emit_operation(builder, case_opcode, registers, operands)
         builder.store(result, builder.inttoptr(builder.add(registers, destination), result.type.as_pointer()), align=8)
         builder.branch(exit_block)
     builder.position_at_end(exit_block)
 
 
-def _result(builder: Any, opcode: Code, registers: Any, operands: list[Any]) -> Any:
+def _emit_operation(builder: Any, opcode: Opcode, registers: Any, operands: list[Any]) -> Any:
     """Emit the computation for one opcode, and return the resulting vector."""
 
-    def load(register: Any, kind: ir.Type = _NUMBERS) -> Any:
-        return builder.load(builder.inttoptr(builder.add(registers, register), kind.as_pointer()), align=8)
+    def load(register: Any, vector_type: ir.Type = _NUMBER_VECTOR) -> Any:
+        return builder.load(builder.inttoptr(builder.add(registers, register), vector_type.as_pointer()), align=8)
 
     def broadcast(value: Any) -> Any:
-        first_lane = builder.insert_element(_NUMBERS(None), builder.trunc(value, _NUMBER), _HALF(0))
-        return builder.shuffle_vector(first_lane, first_lane, _PLACES(None))
+        first_lane = builder.insert_element(_NUMBER_VECTOR(None), builder.trunc(value, _INT16), _INT32(0))
+        return builder.shuffle_vector(first_lane, first_lane, _SHUFFLE_MASK(None))
 
     operand_a, operand_b, operand_c = operands
     match opcode:
-        case Code.IF_TRUTH:
-            condition, then, otherwise = (load(operand, _TRUTHS) for operand in operands)
+        case Opcode.IF_TRUTH:
+            condition, then, otherwise = (load(operand, _BOOL_VECTOR) for operand in operands)
             return builder.xor(otherwise, builder.and_(condition, builder.xor(then, otherwise)))
-        case Code.IF_NUMBER:
+        case Opcode.IF_NUMBER:
             # LLVM would take a vector of bits apart one by one. So each lane gets a copy of the 16-bit piece that holds
             # its condition, and tests its own bit there.
-            pieces = load(operand_a, ir.VectorType(_NUMBER, LANES // 16))
-            piece_per_lane = builder.shuffle_vector(pieces, pieces, _PLACES([lane // 16 for lane in range(LANES)]))
-            lane_bits = _NUMBERS([1 << lane % 16 for lane in range(LANES)])
+            pieces = load(operand_a, ir.VectorType(_INT16, LANES // 16))
+            piece_per_lane = builder.shuffle_vector(
+                pieces, pieces, _SHUFFLE_MASK([lane // 16 for lane in range(LANES)])
+            )
+            lane_bits = _NUMBER_VECTOR([1 << lane % 16 for lane in range(LANES)])
             condition = builder.icmp_unsigned("==", builder.and_(piece_per_lane, lane_bits), lane_bits)
             return builder.select(condition, load(operand_b), load(operand_c))
-        case Code.EQUAL | Code.LESS:
-            comparison = builder.icmp_signed("==" if opcode is Code.EQUAL else "<", load(operand_a), load(operand_b))
-            return builder.bitcast(comparison, _TRUTHS)
-        case Code.ADD | Code.SUBTRACT | Code.MULTIPLY:
-            operation = {Code.ADD: builder.add, Code.SUBTRACT: builder.sub, Code.MULTIPLY: builder.mul}[opcode]
+        case Opcode.EQUAL | Opcode.LESS:
+            comparison = builder.icmp_signed("==" if opcode is Opcode.EQUAL else "<", load(operand_a), load(operand_b))
+            return builder.bitcast(comparison, _BOOL_VECTOR)
+        case Opcode.ADD | Opcode.SUBTRACT | Opcode.MULTIPLY:
+            operation = {Opcode.ADD: builder.add, Opcode.SUBTRACT: builder.sub, Opcode.MULTIPLY: builder.mul}[opcode]
             return operation(load(operand_a), load(operand_b))
-        case Code.CONSTANT:
+        case Opcode.CONSTANT:
             return broadcast(operand_a)
-        case Code.FIELD:
+        case Opcode.FIELD:
             # Extract a bit field, given a register, a shift and a mask. The field may continue in the next register,
             # which the multiplication moves left by 16 minus the shift.
-            next_register = load(builder.add(operand_a, _WORD(NUMBERS)))
-            high_bits = builder.mul(next_register, broadcast(builder.lshr(_WORD(2**16), operand_b)))
+            next_register = load(builder.add(operand_a, _INT64(NUMBER_REGISTER_BYTES)))
+            high_bits = builder.mul(next_register, broadcast(builder.lshr(_INT64(2**16), operand_b)))
             low_bits = builder.lshr(load(operand_a), broadcast(operand_b))
             return builder.and_(builder.or_(low_bits, high_bits), broadcast(operand_c))
         case _:

@@ -16,19 +16,19 @@ import numpy as np
 
 from tidegauge.checker._core.compile.translator.functions import kernel, part, text_of
 from tidegauge.checker._core.explore.kernels.intrinsics import call_expand, call_violated, lowest, read_16, write_16
-from tidegauge.checker._heuristics.width.intrinsics import execute, get, put
+from tidegauge.checker._heuristics.width.intrinsics import execute_instruction, read_word, write_word
 from tidegauge.checker._heuristics.width.program import LANES
 from tidegauge.checker._heuristics.width.tables import (
-    DROPPED,
-    FAULTY,
-    INDEX,
-    KEPT,
-    ROWS,
-    SEEN,
-    STEP,
+    DROPPED_COUNT,
+    FIRST_ERROR_STATE,
+    RECENT_HASH_SLOTS,
+    ROW_COUNT,
+    ROW_INDEX_SLOTS,
     STEP_BITS,
-    UNMET,
-    Tables,
+    STEP_MASK,
+    STORED_COUNT,
+    UNMET_TARGETS,
+    SharedTables,
 )
 
 _HASH_MULTIPLIER = 0x3C6EF372FE94F82B
@@ -41,113 +41,117 @@ _SHIFT, _CELL_MASK, _FIRST_ATOM, _VALUE_MASK = range(4)
 
 
 @part
-def _mixed(word: Any) -> Any:
+def _mix_hash(word: Any) -> Any:
     word = (word ^ word >> 32 & _LOW_HALF) * _HASH_MULTIPLIER
     return word ^ word >> 32 & _LOW_HALF
 
 
 @kernel
-def generate(at: Any, parents: Any) -> Any:
+def generate(tables: Any, parent_count: Any) -> Any:
     """Append the parents' successors as candidates, unless they were seen recently, and return their number.
 
     A parent in which a step takes a value out of its domain gives a negative count, and has no successors.
     """
-    end = get(at.counts, KEPT)
-    for position in range(parents):
-        parent = get(at.parents, position)
-        successor_count = call_expand(at.expand, at.states + 8 * at.words * parent, at.successors, at.steps)
-        if successor_count < 0 and get(at.counts, FAULTY) == 0:
-            put(at.counts, FAULTY, parent + 1)
+    end = read_word(tables.counts, STORED_COUNT)
+    for position in range(parent_count):
+        parent = read_word(tables.parents, position)
+        successor_count = call_expand(
+            tables.expand, tables.states + 8 * tables.words * parent, tables.successors, tables.steps
+        )
+        if successor_count < 0 and read_word(tables.counts, FIRST_ERROR_STATE) == 0:
+            write_word(tables.counts, FIRST_ERROR_STATE, parent + 1)
         for successor in range(successor_count):
-            step = np.int64(read_16(at.steps, successor))
-            if get(at.allowed, step):
-                put(at.taken, step, 1)
+            step = np.int64(read_16(tables.steps, successor))
+            if read_word(tables.allowed, step):
+                write_word(tables.taken, step, 1)
                 state_hash = _HASH_SEED
-                for word in range(at.words):
-                    bits = get(at.successors, successor * at.words + word)
-                    put(at.states, end * at.words + word, bits)
-                    state_hash = _mixed(state_hash ^ bits)
-                put(at.links, end, parent << STEP_BITS | step)
+                for word in range(tables.words):
+                    bits = read_word(tables.successors, successor * tables.words + word)
+                    write_word(tables.states, end * tables.words + word, bits)
+                    state_hash = _mix_hash(state_hash ^ bits)
+                write_word(tables.links, end, parent << STEP_BITS | step)
                 # A duplicate does not advance the end, so the next successor overwrites it.
-                end += get(at.seen, state_hash & SEEN - 1) != state_hash
-                put(at.seen, state_hash & SEEN - 1, state_hash)
-    return end - get(at.counts, KEPT)
+                end += read_word(tables.seen, state_hash & RECENT_HASH_SLOTS - 1) != state_hash
+                write_word(tables.seen, state_hash & RECENT_HASH_SLOTS - 1, state_hash)
+    return end - read_word(tables.counts, STORED_COUNT)
 
 
 @kernel
-def classify(at: Any, count: Any) -> Any:
+def classify(tables: Any, count: Any) -> Any:
     """Compute each candidate's partition, by interpreting the lemmas on 256 candidates (lanes) at once.
 
     Return a mask that includes every target of the search that a candidate is the first to meet.
     """
     met_targets = np.int64(0)
     for block_start in range(0, count, LANES):
-        states = at.states + 8 * at.words * (get(at.counts, KEPT) + block_start)
+        states = tables.states + 8 * tables.words * (read_word(tables.counts, STORED_COUNT) + block_start)
         for lane in range(min(LANES, count - block_start)):
-            put(at.partitions, block_start + lane, 0)
+            write_word(tables.partitions, block_start + lane, 0)
             # Transpose the state into the interpreter's registers, 16 bits into each.
-            for piece in range(4 * at.words):
-                write_16(at.registers, piece * LANES + lane, read_16(states, 4 * at.words * lane + piece))
+            for piece in range(4 * tables.words):
+                write_16(tables.registers, piece * LANES + lane, read_16(states, 4 * tables.words * lane + piece))
             # One call tests eight states.
             if lane & 7 == 0:
-                met_targets |= np.int64(call_violated(at.violated_by_any, states, lane * at.words))
-        for instruction in range(at.instructions):
-            execute(at.code + _INSTRUCTION_BYTES * instruction, at.registers)
-        for lemma in range(at.lemmas):
+                met_targets |= np.int64(call_violated(tables.violated_by_any, states, lane * tables.words))
+        for instruction in range(tables.instructions):
+            execute_instruction(tables.code + _INSTRUCTION_BYTES * instruction, tables.registers)
+        for lemma in range(tables.lemmas):
             # The sum of these weights has the number of false lemmas in its low 16 bits, and a hash of their set above.
-            weight = _mixed(_mixed(lemma + 1)) << 16 | 1
+            weight = _mix_hash(_mix_hash(lemma + 1)) << 16 | 1
             for word in range(LANES // 64):
-                false_lanes = ~get(at.registers + get(at.results, lemma), word)
+                false_lanes = ~read_word(tables.registers + read_word(tables.results, lemma), word)
                 while false_lanes:
                     candidate = block_start + 64 * word + np.int64(lowest(false_lanes))
-                    put(at.partitions, candidate, get(at.partitions, candidate) + weight)
+                    write_word(tables.partitions, candidate, read_word(tables.partitions, candidate) + weight)
                     false_lanes &= false_lanes - 1
-    return met_targets & get(at.counts, UNMET)
+    return met_targets & read_word(tables.counts, UNMET_TARGETS)
 
 
 @kernel
-def sift(at: Any, count: Any) -> Any:
+def sift(tables: Any, count: Any) -> Any:
     """Keep the candidates that have an atom that is new to their row, move them together, and return their number."""
-    first_candidate = get(at.counts, KEPT)
+    first_candidate = read_word(tables.counts, STORED_COUNT)
     novel_count = 0
     for candidate in range(count):
-        link = get(at.links, first_candidate + candidate)
-        partition = get(at.partitions, candidate)
-        put(at.links, first_candidate + novel_count, link)
-        put(at.partitions, novel_count, partition)
-        row_key = _mixed(_mixed(partition + 1) + (link & STEP))
-        for word in range(at.words):
-            previous_bits = get(at.last, word)
-            bits = get(at.states, (first_candidate + candidate) * at.words + word)
-            put(at.last, word, bits)
-            put(at.states, (first_candidate + novel_count) * at.words + word, bits)
-            row_key = _mixed(row_key ^ bits & get(at.split, word))
+        link = read_word(tables.links, first_candidate + candidate)
+        partition = read_word(tables.partitions, candidate)
+        write_word(tables.links, first_candidate + novel_count, link)
+        write_word(tables.partitions, novel_count, partition)
+        row_key = _mix_hash(_mix_hash(partition + 1) + (link & STEP_MASK))
+        for word in range(tables.words):
+            previous_bits = read_word(tables.last, word)
+            bits = read_word(tables.states, (first_candidate + candidate) * tables.words + word)
+            write_word(tables.last, word, bits)
+            write_word(tables.states, (first_candidate + novel_count) * tables.words + word, bits)
+            row_key = _mix_hash(row_key ^ bits & read_word(tables.split, word))
             # Successive candidates differ in few cells, so toggle only the old and the new atom of each changed cell.
             changed_bits = previous_bits ^ bits
             while changed_bits:
-                cell = at.cells + _CELL_BYTES * (64 * word + np.int64(lowest(changed_bits)))
-                changed_bits &= ~get(cell, _CELL_MASK)
+                cell = tables.cells + _CELL_BYTES * (64 * word + np.int64(lowest(changed_bits)))
+                changed_bits &= ~read_word(cell, _CELL_MASK)
                 for value in (previous_bits, bits):
-                    atom = get(cell, _FIRST_ATOM) + (value >> get(cell, _SHIFT) & get(cell, _VALUE_MASK))
-                    put(at.atoms, atom >> 6, get(at.atoms, atom >> 6) ^ 1 << (atom & 63))
+                    atom = read_word(cell, _FIRST_ATOM) + (
+                        value >> read_word(cell, _SHIFT) & read_word(cell, _VALUE_MASK)
+                    )
+                    write_word(tables.atoms, atom >> 6, read_word(tables.atoms, atom >> 6) ^ 1 << (atom & 63))
         # Find or create the row by linear probing. A slot has the key's upper half and the row's number.
-        slot = row_key & INDEX - 1
-        while get(at.slots, slot) and (get(at.slots, slot) ^ row_key) >> 32:
-            slot = slot + 1 & INDEX - 1
-        if not get(at.slots, slot):
-            put(at.counts, ROWS, get(at.counts, ROWS) + 1)
-            put(at.slots, slot, row_key >> 32 << 32 | get(at.counts, ROWS))
-        row = at.rows + 8 * at.row_words * (get(at.slots, slot) & _LOW_HALF)
+        slot = row_key & ROW_INDEX_SLOTS - 1
+        while read_word(tables.slots, slot) and (read_word(tables.slots, slot) ^ row_key) >> 32:
+            slot = slot + 1 & ROW_INDEX_SLOTS - 1
+        if not read_word(tables.slots, slot):
+            write_word(tables.counts, ROW_COUNT, read_word(tables.counts, ROW_COUNT) + 1)
+            write_word(tables.slots, slot, row_key >> 32 << 32 | read_word(tables.counts, ROW_COUNT))
+        row = tables.rows + 8 * tables.row_words * (read_word(tables.slots, slot) & _LOW_HALF)
         new_atoms = 0
-        for word in range(at.row_words):
-            new_atoms |= get(at.atoms, word) & ~get(row, word)
-            put(row, word, get(at.atoms, word) | get(row, word))
+        for word in range(tables.row_words):
+            new_atoms |= read_word(tables.atoms, word) & ~read_word(row, word)
+            write_word(row, word, read_word(tables.atoms, word) | read_word(row, word))
         novel_count += new_atoms != 0
-    put(at.counts, KEPT, first_candidate + novel_count)
-    put(at.counts, DROPPED, get(at.counts, DROPPED) + count - novel_count)
+    write_word(tables.counts, STORED_COUNT, first_candidate + novel_count)
+    write_word(tables.counts, DROPPED_COUNT, read_word(tables.counts, DROPPED_COUNT) + count - novel_count)
     return novel_count
 
 
 def source() -> str:
     """Return the loops as LLVM IR. They serve every protocol, and so are compiled only once."""
-    return text_of(dict.fromkeys((generate, classify, sift), (Tables(*[0] * len(Tables._fields)), 0)))
+    return text_of(dict.fromkeys((generate, classify, sift), (SharedTables(*[0] * len(SharedTables._fields)), 0)))

@@ -10,20 +10,20 @@ from __future__ import annotations
 from typing import Final, NamedTuple
 
 #: The sizes of the hash tables `seen` and `slots`.
-SEEN: Final = 2**20
-INDEX: Final = 2**22
+RECENT_HASH_SLOTS: Final = 2**20
+ROW_INDEX_SLOTS: Final = 2**22
 #: The indices into `counts`. `UNMET_TARGETS` is a mask of the predicates that are still sought, and `DROPPED_COUNT`
 #: counts the states that were not novel. `FIRST_ERROR_STATE` is one more than the index of the first state in which a
 #: step had a model error, or 0.
-KEPT, ROWS, UNMET, DROPPED, FAULTY = range(5)
+STORED_COUNT, ROW_COUNT, UNMET_TARGETS, DROPPED_COUNT, FIRST_ERROR_STATE = range(5)
 #: The low bits of a partition are its number of false lemmas, and the others a hash of which they are.
-FALSE_LEMMAS: Final = 2**16 - 1
+FALSE_COUNT_MASK: Final = 2**16 - 1
 #: A link is the index of a state's parent, followed by these bits for the step.
 STEP_BITS: Final = 16
-STEP: Final = 2**STEP_BITS - 1
+STEP_MASK: Final = 2**STEP_BITS - 1
 
 
-class Tables(NamedTuple):
+class SharedTables(NamedTuple):
     """The first argument of each native loop: two function pointers, four sizes, and the addresses of arrays."""
 
     expand: int  # computes the successors of a state

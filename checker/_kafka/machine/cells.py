@@ -17,29 +17,29 @@ def cells_of(protocol: Protocol, variable: str) -> list[Cell]:
     return [cell for cell in protocol.cells if cell.path._variable == variable]
 
 
-def read_by(roots: Iterable[ex.Expr]) -> set[int]:
+def cells_read_by_any(roots: Iterable[ex.Expr]) -> set[int]:
     """Return the numbers of the cells that any of these expressions reads."""
     return {node.value for node in ex.walk(roots) if node.op is ex.Op.READ}
 
 
-def lowest(cell: Cell) -> ex.Expr:
+def reset_value(cell: Cell) -> ex.Expr:
     """Return the value that a cell has after a reset: None, 0 or False."""
     return ex.constant(cell.domain.low, cell.domain.sort)
 
 
-def is_set(cells: Collection[Cell]) -> ex.Expr:
+def is_any_set(cells: Collection[Cell]) -> ex.Expr:
     """Return the condition that one of the cells is above its lowest value."""
-    return ex.disjunction(ex.negate(ex.equal(cell.read(), lowest(cell))) for cell in cells)
+    return ex.disjunction(ex.negate(ex.equal(cell.read(), reset_value(cell))) for cell in cells)
 
 
-def effect(step: Step | None) -> dict[int, ex.Expr]:
+def assignments_of(step: Step | None) -> dict[int, ex.Expr]:
     """Return the new value of each cell that the step assigns, by the cell's number. None assigns nothing."""
     return {update.cell: update.value for update in step.updates} if step else {}
 
 
 def value_after(step: Step | None, cell: Cell) -> ex.Expr:
     """Return a cell's value after the step, in terms of the state before it."""
-    return effect(step).get(cell.number, cell.read())
+    return assignments_of(step).get(cell.number, cell.read())
 
 
 def has_no_error(step: Step) -> ex.Expr:

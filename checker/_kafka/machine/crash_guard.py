@@ -23,12 +23,16 @@ def has_original_guard(source: MachineSource, crashes: Collection[str], fixed: C
 
     The bounds in `fixed` keep their values. The others, and the cluster, are unknown.
     """
-    in_any_cluster = replace(source, is_crowd=True)
-    original_conditions = [*_conditions(replace(in_any_cluster, is_original=True), ["lose_power"], fixed)]
-    return all(conditions in original_conditions for conditions in _conditions(in_any_cluster, crashes, fixed))
+    in_any_cluster = replace(source, is_any_cluster=True)
+    original_conditions = [*_conditions_on_recovering(replace(in_any_cluster, is_original=True), ["lose_power"], fixed)]
+    return all(
+        conditions in original_conditions for conditions in _conditions_on_recovering(in_any_cluster, crashes, fixed)
+    )
 
 
-def _conditions(source: MachineSource, actions: Collection[str], fixed: Collection[str]) -> Iterator[set[Formula]]:
+def _conditions_on_recovering(
+    source: MachineSource, actions: Collection[str], fixed: Collection[str]
+) -> Iterator[set[Formula]]:
     """Yield for each step of these actions the parts of its guard that read `recovering`."""
     form, _ = symbolic_machine(source, fixed)
     functions = [action for action in form.action_functions if action.function.__name__ in actions]

@@ -18,8 +18,8 @@ from typing import NamedTuple
 
 from tidegauge.checker._core.trace.stuck import conjuncts
 from tidegauge.checker._kafka.machine.actors import CONTROLLER
-from tidegauge.checker._kafka.machine.cells import effect, read_by
-from tidegauge.checker._kafka.machine.original import Pair
+from tidegauge.checker._kafka.machine.cells import assignments_of, cells_read_by_any
+from tidegauge.checker._kafka.machine.original import MachinePair
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language.protocol import Step
 
@@ -29,28 +29,32 @@ class Exchange(NamedTuple):
 
     actor: str
     is_connected: ex.Expr  # what all those steps require of the partner
-    read: set[int]
-    written: set[int]
+    readable_cells: set[int]
+    writable_cells: set[int]
 
 
-def exchanges(pair: Pair, owners: Mapping[int, str | None]) -> Iterator[Exchange]:
+def find_exchanges(pair: MachinePair, owners: Mapping[int, str | None]) -> Iterator[Exchange]:
     """Yield the exchanges that require something of the partner.
 
     `owners` has the broker or controller that owns each cell, by the cell's number. It has no cells of messages.
     """
     steps_by_participants: dict[tuple[str, ...], list[Step]] = defaultdict(list)
     for step in pair.twins():  # all the original's steps, on the cells of the user's machine
-        if len(pair.parties(step)) == 2:
-            steps_by_participants[*pair.parties(step)].append(step)
+        if len(pair.participants(step)) == 2:
+            steps_by_participants[*pair.participants(step)].append(step)
 
     for (actor, partner), steps in steps_by_participants.items():
         partner_cells = {number for number in owners if owners[number] == partner}
         # The conditions on the partner that the guards of all these steps have in common.
-        conditions = [condition for condition in conjuncts(steps[0].enabled) if partner_cells & read_by([condition])]
+        conditions = [
+            condition for condition in conjuncts(steps[0].enabled) if partner_cells & cells_read_by_any([condition])
+        ]
         for step in steps:
             conditions = [condition for condition in conditions if condition in conjuncts(step.enabled)]
-        written_cells = {cell.number for cell in pair.added}.union(*map(effect, steps))
-        read_cells = read_by(expr for step in steps for expr in (step.enabled, *effect(step).values()))
+        written_cells = {cell.number for cell in pair.added_cells}.union(*map(assignments_of, steps))
+        read_cells = cells_read_by_any(
+            expr for step in steps for expr in (step.enabled, *assignments_of(step).values())
+        )
         # A registration requires only that its broker is fenced, which would open the controller to any such broker.
         if conditions and partner != CONTROLLER:
             yield Exchange(

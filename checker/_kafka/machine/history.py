@@ -18,8 +18,8 @@ from functools import lru_cache, wraps
 from pathlib import Path
 from typing import Any, Final
 
-from tidegauge.checker._kafka.machine.cells import lowest, value_after
-from tidegauge.checker.spec._internal.guesses import Aids
+from tidegauge.checker._kafka.machine.cells import reset_value, value_after
+from tidegauge.checker.spec._internal.guesses import Auxiliaries
 from tidegauge.model.kafka._proofs.history import FACTS, VARIABLES, history_variables, note_step
 from tidegauge.model.kafka._proofs.lemmas import past
 from tidegauge.model.language import copy_of
@@ -32,7 +32,7 @@ from tidegauge.model.language.protocol import Protocol, State, Step, Update
 from tidegauge.model.user_code import run, written_in_language
 
 #: The module from which users import the facts.
-ARGUMENT: Final = "tidegauge.model.kafka.argument"
+FACTS_MODULE: Final = "tidegauge.model.kafka.argument"
 #: Guessed lemmas are written to be pasted into a machine's file. Run alone, they need this much of it.
 _PRELUDE: Final = """\
 from __future__ import annotations
@@ -49,21 +49,21 @@ def imports_facts(trees: Iterable[ast.Module]) -> bool:
     """Whether these files import a function that reads the history. Their lemmas then need the history variables."""
     fact_names = {fact.__name__ for fact in FACTS}
     imports = (node for tree in trees for node in ast.walk(tree) if isinstance(node, ast.ImportFrom))
-    return any(alias.name in fact_names for node in imports if node.module == ARGUMENT for alias in node.names)
+    return any(alias.name in fact_names for node in imports if node.module == FACTS_MODULE for alias in node.names)
 
 
-def further_lemmas(auxiliaries: Aids) -> list[PredicateFunction]:
+def auxiliary_lemmas(auxiliaries: Auxiliaries) -> list[PredicateFunction]:
     """Return the lemmas about the history, and the guessed ones."""
     lemmas: list[PredicateFunction] = []
     if auxiliaries.has_history:
         lemmas += past.LEMMAS
     if auxiliaries.guesses:
-        lemmas += _defined_by(auxiliaries.guesses)
+        lemmas += _load_guessed_lemmas(auxiliaries.guesses)
     return lemmas
 
 
 @lru_cache(maxsize=2)
-def _defined_by(source: str) -> list[PredicateFunction]:
+def _load_guessed_lemmas(source: str) -> list[PredicateFunction]:
     """Run the very source that the report prints, so that the user can paste exactly what was proved."""
     namespace = run(Path("guessed lemmas"), written_in_language("guess", ""), ast.parse(_PRELUDE + source))
     return [value for value in namespace.values() if isinstance(value, PredicateFunction)]
@@ -76,7 +76,7 @@ def with_history(copy: Protocol) -> Protocol:
     record = Record(**variables)
     cells = extended_copy.cells
     current_values = [cell.read() for cell in cells]
-    reset_values = [*map(lowest, cells)]
+    reset_values = [*map(reset_value, cells)]
 
     def stage_history_update(before: Sequence[ex.Expr], after: Sequence[ex.Expr]) -> Draft:
         """Stage `note_step` between two states, and return the draft, which records what that assigns and requires.
@@ -110,7 +110,7 @@ def with_history(copy: Protocol) -> Protocol:
     )
 
 
-def noting_history(function: Function) -> Function:
+def add_history_updates(function: Function) -> Function:
     """Wrap the function of an action, or of the initial state, so that it also updates the history."""
 
     @wraps(function)

@@ -23,11 +23,11 @@ from functools import partial
 from typing import Final, NamedTuple, TypeAlias
 
 from tidegauge.checker._kafka.machine.actors import CONTROLLER
-from tidegauge.checker._kafka.machine.cells import cells_of, effect, is_set, lowest, value_after
-from tidegauge.checker._kafka.machine.original import Pair, declared_as
+from tidegauge.checker._kafka.machine.cells import assignments_of, cells_of, is_any_set, reset_value, value_after
+from tidegauge.checker._kafka.machine.original import MachinePair, declared_name
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language._internal.messages import RECEIVER, SENDER, Kind, networks
-from tidegauge.model.language._internal.step_invariants import substituted
+from tidegauge.model.language._internal.step_invariants import substitute_cells
 from tidegauge.model.language.domains import Range
 from tidegauge.model.language.protocol import Cell, Step
 
@@ -36,7 +36,7 @@ _HOLDER: Final = "the broker that it is stored with"
 _BROKERS: Final = "any broker"
 
 
-class _Stored(NamedTuple):
+class _MessageLayout(NamedTuple):
     """How an original stores one kind of message."""
 
     depth: int  # the length of one message's path: 3 for `replicas[A].proposal`
@@ -46,49 +46,51 @@ class _Stored(NamedTuple):
 
 
 #: By the variable. Such a message is there if its first field is set.
-_STORED: Final = {
-    "requests": _Stored(depth=2, sender=CONTROLLER, receiver=_BROKERS, is_remembered=True),
-    "unread": _Stored(depth=3, sender=CONTROLLER, receiver=_BROKERS),
-    "replicas.proposal": _Stored(depth=3, sender=_HOLDER, receiver=CONTROLLER, is_remembered=True),
-    "replicas.isr_response": _Stored(depth=3, sender=CONTROLLER, receiver=_HOLDER),
-    "replicas.late_fetch": _Stored(depth=3, sender=_HOLDER, receiver=_BROKERS),
-    "quorum.late_copies": _Stored(depth=3, sender=_BROKERS, receiver=CONTROLLER),
+_LAYOUTS: Final = {
+    "requests": _MessageLayout(depth=2, sender=CONTROLLER, receiver=_BROKERS, is_remembered=True),
+    "unread": _MessageLayout(depth=3, sender=CONTROLLER, receiver=_BROKERS),
+    "replicas.proposal": _MessageLayout(depth=3, sender=_HOLDER, receiver=CONTROLLER, is_remembered=True),
+    "replicas.isr_response": _MessageLayout(depth=3, sender=CONTROLLER, receiver=_HOLDER),
+    "replicas.late_fetch": _MessageLayout(depth=3, sender=_HOLDER, receiver=_BROKERS),
+    "quorum.late_copies": _MessageLayout(depth=3, sender=_BROKERS, receiver=CONTROLLER),
 }
 _STANDS: Final = "replicas.proposal.stands"
 #: A third party changes these fields while the message is in flight, so to see one would be to learn of its step.
-_HIDDEN: Final = (_STANDS, "replicas.late_fetch.restarted", "requests.isr")
+_HIDDEN_FIELDS: Final = (_STANDS, "replicas.late_fetch.restarted", "requests.isr")
 
 #: Conditions that together allow a step's change of a slot.
-_Way: TypeAlias = tuple[ex.Expr, ...]
+_AllowedCase: TypeAlias = tuple[ex.Expr, ...]
 
 
 @dataclass(frozen=True, eq=False)
-class Place:
+class MessageSlot:
     """The cells that can hold one message."""
 
     cells: Sequence[Cell]
     #: By an end and an actor, the condition that the actor is that end.
     ends: Mapping[tuple[str, str], ex.Expr]
     #: Those of the cells that the original has. A `Messages` variable has none.
-    shipped: Sequence[Cell] = ()
+    shipped_cells: Sequence[Cell] = ()
     #: Whether its sender can still see it, as a leader knows the ISR that it has asked for.
     is_remembered: bool = False
     #: With `per_pair`, the cells of each slot of its channel, oldest first. `channels.py` has the rules for those.
     channel: Sequence[Sequence[Cell]] = ()
     #: In a `Messages` variable, the value of each field that is a number.
-    numbers: Mapping[str, ex.Expr] = field(default_factory=dict)
+    numeric_fields: Mapping[str, ex.Expr] = field(default_factory=dict)
 
     @property
-    def is_there(self) -> ex.Expr:
+    def is_occupied(self) -> ex.Expr:
         """The condition that it holds a message: that the first field is set, or that the count is not 0."""
-        first_field = [cell for cell in self.shipped if cell.path._variable == self.shipped[0].path._variable]
-        return is_set(first_field or self.cells[:1])
+        first_field = [
+            cell for cell in self.shipped_cells if cell.path._variable == self.shipped_cells[0].path._variable
+        ]
+        return is_any_set(first_field or self.cells[:1])
 
     def is_end(self, end: str, participants: Collection[str]) -> ex.Expr:
         """Return the condition that a participant is this end of the message: `SENDER` or `RECEIVER`."""
         return ex.disjunction(self.ends[end, actor] for actor in participants)
 
-    def seen_by(
+    def cells_visible_to(
         self, participants: Collection[str], read_by_original: Collection[int]
     ) -> Iterator[tuple[ex.Expr, Cell]]:
         """Yield (condition, cell) for each cell that the participants may see under that condition.
@@ -96,18 +98,18 @@ class Place:
         A receiver sees a message, but cannot see that none is on its way. So it sees an empty slot only if the
         original's guard reads that too. `read_by_original` has the numbers of the cells that this guard reads.
         """
-        original_looks = ex.truth(any(cell.number in read_by_original for cell in self.shipped))
-        can_look = ex.disjunction((is_set(self.shipped or self.cells[:1]), original_looks))
+        original_looks = ex.truth(any(cell.number in read_by_original for cell in self.shipped_cells))
+        can_look = ex.disjunction((is_any_set(self.shipped_cells or self.cells[:1]), original_looks))
         receives = ex.conjunction((self.is_end(RECEIVER, participants), can_look))
         remembers = self.is_end(SENDER, participants) if self.is_remembered else ex.FALSE
         for cell in self.cells:
-            if cell.path._variable not in _HIDDEN:
+            if cell.path._variable not in _HIDDEN_FIELDS:
                 yield ex.disjunction((receives, remembers)), cell
             elif cell.path._variable == _STANDS:  # the controller compares the request's partition epoch with its own
                 yield receives, cell
 
 
-def places(machines: Pair, actors: Sequence[str]) -> Iterator[Place]:
+def find_message_slots(machines: MachinePair, actors: Sequence[str]) -> Iterator[MessageSlot]:
     """Yield every message slot of the copy. `actors` are the names of the brokers, and the controller."""
     message_variables = networks(machines.copy.variables)
     # Group the cells by the path of their message, such as `("replicas", "A", "proposal")`.
@@ -116,52 +118,52 @@ def places(machines: Pair, actors: Sequence[str]) -> Iterator[Place]:
         names = cell.path.names
         if network := message_variables.get(names[0]):  # the path has the variable, the kind, and then the key fields
             cells_by_path[names[: 2 + len(network._kinds[names[1]].keys)]].append(cell)
-        elif layout := _STORED.get(names[0]) or _STORED.get(declared_as(cell)):
+        elif layout := _LAYOUTS.get(names[0]) or _LAYOUTS.get(declared_name(cell)):
             cells_by_path[names[: layout.depth]].append(cell)
 
     for path, cells in cells_by_path.items():
         if network := message_variables.get(path[0]):
-            yield _new_place(network._kinds[path[1]], path, cells_by_path, actors)
+            yield _make_declared_slot(network._kinds[path[1]], path, cells_by_path, actors)
         # Without a shipped cell, it is a new variable that only has the name of another original's message.
-        elif shipped_cells := [cell for cell in cells if cell.number in machines.shared]:
-            yield _shipped_place(cells, shipped_cells, actors)
+        elif shipped_cells := [cell for cell in cells if cell.number in machines.shared_cells]:
+            yield _make_shipped_slot(cells, shipped_cells, actors)
 
 
-def _new_place(
+def _make_declared_slot(
     kind: Kind, path: tuple[str, ...], cells_by_path: Mapping[tuple[str, ...], Sequence[Cell]], actors: Sequence[str]
-) -> Place:
+) -> MessageSlot:
     """Return the slot at this path of a `Messages` variable. `cells_by_path` has the cells of every slot."""
     cells = cells_by_path[path]
     keys = dict(zip(kind.keys, path[2:], strict=True)) | dict(kind.ends)
-    ends = {(end, actor): _is_named(keys, cells, end, actor) for end in (SENDER, RECEIVER) for actor in actors}
+    ends = {(end, actor): _is_actor_at_end(keys, cells, end, actor) for end in (SENDER, RECEIVER) for actor in actors}
     # Under `per_pair`, the last key is the message's position in its channel.
     channel = [cells_by_path[*path[:-1], str(position)] for position in range(kind.per_pair)]
-    return Place(cells, ends, channel=channel, numbers=_numbers(kind, keys, cells))
+    return MessageSlot(cells, ends, channel=channel, numeric_fields=_read_numeric_fields(kind, keys, cells))
 
 
-def _shipped_place(cells: Sequence[Cell], shipped_cells: Sequence[Cell], actors: Sequence[str]) -> Place:
+def _make_shipped_slot(cells: Sequence[Cell], shipped_cells: Sequence[Cell], actors: Sequence[str]) -> MessageSlot:
     """Return the slot of one of the original's messages, with the sender and receiver that `_LAYOUTS` gives it."""
     variable, holder, *_ = cells[0].path.names
-    layout = _STORED.get(variable) or _STORED[declared_as(cells[0])]
+    layout = _LAYOUTS.get(variable) or _LAYOUTS[declared_name(cells[0])]
     actors_by_role = {CONTROLLER: [CONTROLLER], _HOLDER: [holder], _BROKERS: {*actors} - {CONTROLLER}}
     roles = (SENDER, layout.sender), (RECEIVER, layout.receiver)
     ends = {(end, actor): ex.truth(actor in actors_by_role[role]) for end, role in roles for actor in actors}
-    return Place(cells, ends, shipped_cells, layout.is_remembered)
+    return MessageSlot(cells, ends, shipped_cells, layout.is_remembered)
 
 
-def new_kinds(machines: Pair) -> dict[str, list[Place]]:
+def new_slots_by_kind(machines: MachinePair) -> dict[str, list[MessageSlot]]:
     """Return the slots of each kind of message that the copy adds, by the name that declares the kind."""
     kinds = defaultdict(list)
     # the machine of 0.6.0 is not typed: it names no actors
     if machines.base.is_typed:
         brokers = [cell.path.names[1] for cell in cells_of(machines.copy, "replicas.up")]
-        for slot in places(machines, [*brokers, CONTROLLER]):
-            if not slot.shipped:
-                kinds[declared_as(slot.cells[0])].append(slot)
+        for slot in find_message_slots(machines, [*brokers, CONTROLLER]):
+            if not slot.shipped_cells:
+                kinds[declared_name(slot.cells[0])].append(slot)
     return kinds
 
 
-def _numbers(kind: Kind, keys: Mapping[str, str], cells: Sequence[Cell]) -> dict[str, ex.Expr]:
+def _read_numeric_fields(kind: Kind, keys: Mapping[str, str], cells: Sequence[Cell]) -> dict[str, ex.Expr]:
     """Return the value of each field that is a number. It is a cell of the payload, or a key, and so a constant."""
     depth = len(cells[0].path.names) - 1  # the length of the message's own path
     payload = (cell for cell in cells[1:] if isinstance(cell.domain.without_none, Range))
@@ -172,7 +174,7 @@ def _numbers(kind: Kind, keys: Mapping[str, str], cells: Sequence[Cell]) -> dict
     return numbers
 
 
-def _is_named(keys: Mapping[str, str], cells: Sequence[Cell], end: str, actor: str) -> ex.Expr:
+def _is_actor_at_end(keys: Mapping[str, str], cells: Sequence[Cell], end: str, actor: str) -> ex.Expr:
     """Return the condition that a message of a `Messages` variable has the actor as this end.
 
     The end is a field of the payload, or else it is fixed for the slot, in `keys`. If it is neither, any actor matches.
@@ -185,82 +187,84 @@ def _is_named(keys: Mapping[str, str], cells: Sequence[Cell], end: str, actor: s
     return ex.truth(keys.get(end, actor) == actor)
 
 
-def may_change(
-    place: Place, step: Step, participants: Collection[str], original_step: Step | None, peer_steps: Sequence[Step]
+def may_change_slot(
+    slot: MessageSlot, step: Step, participants: Collection[str], original_step: Step | None, peer_steps: Sequence[Step]
 ) -> ex.Expr:
     """Return the condition that the step only sends a participant's message to this slot, or consumes one for it.
 
     To a message of the original, it may also do what `original_step` does, which has the same action and arguments. A
     new step has `peer_steps` instead, which are the original's steps of the same participants.
     """
-    change = _Change(place, step, participants)
-    allowed_cases = [*change.for_any_message()]
-    if place.shipped:
-        allowed_cases += change.by_replacing(original_step)
-        allowed_cases += change.like_the_original(original_step, peer_steps)
+    change = _SlotChange(slot, step, participants)
+    allowed_cases = [*change.general_cases()]
+    if slot.shipped_cells:
+        allowed_cases += change.replacing_cases(original_step)
+        allowed_cases += change.original_cases(original_step, peer_steps)
     else:
-        allowed_cases += change.by_counting()
+        allowed_cases += change.counting_cases()
     return ex.disjunction(map(ex.conjunction, allowed_cases))
 
 
-class _Change:
+class _SlotChange:
     """What one step does to one slot. Its methods yield the cases in which that is allowed."""
 
-    def __init__(self, place: Place, step: Step, participants: Collection[str]) -> None:
-        self._place = place
+    def __init__(self, slot: MessageSlot, step: Step, participants: Collection[str]) -> None:
+        self._slot = slot
         self._step = step
-        self._parties = participants
-        self._after = partial(substituted, values=effect(step))
-        self._if_empty = {cell.number: lowest(cell) for cell in place.cells}
+        self._participants = participants
+        self._after = partial(substitute_cells, values=assignments_of(step))
+        self._empty_values = {cell.number: reset_value(cell) for cell in slot.cells}
         # The conditions that after the step a participant is the sender, and that no message is there.
-        self._sends = self._after(place.is_end(SENDER, participants))
-        self._is_gone = ex.negate(self._after(place.is_there))
+        self._sends = self._after(slot.is_end(SENDER, participants))
+        self._is_gone = ex.negate(self._after(slot.is_occupied))
 
-    def _agrees(self, cells: Iterable[Cell], other: Step | None = None) -> ex.Expr:
+    def _has_same_effect(self, cells: Iterable[Cell], other: Step | None = None) -> ex.Expr:
         """Return the condition that the step does to the cells what the other does. None leaves them alone."""
         return ex.conjunction(ex.equal(self._after(cell.read()), value_after(other, cell)) for cell in cells)
 
-    def for_any_message(self) -> Iterator[_Way]:
+    def general_cases(self) -> Iterator[_AllowedCase]:
         """A step may leave the slot alone, or send to an empty slot."""
-        yield (self._agrees(self._place.cells),)
-        yield self._sends, ex.negate(self._place.is_there)
+        yield (self._has_same_effect(self._slot.cells),)
+        yield self._sends, ex.negate(self._slot.is_occupied)
 
-    def by_counting(self) -> Iterator[_Way]:
+    def counting_cases(self) -> Iterator[_AllowedCase]:
         """In a `Messages` variable, a receiver may lower the count by one, and a sender of the same may raise it."""
-        count = self._place.cells[0].read()
-        keeps_payload = self._agrees(self._place.cells[1:])
-        receives = self._place.is_end(RECEIVER, self._parties)
+        count = self._slot.cells[0].read()
+        keeps_payload = self._has_same_effect(self._slot.cells[1:])
+        receives = self._slot.is_end(RECEIVER, self._participants)
         # The guard must need the message. Otherwise the step could clear the network, which no receiver can do.
-        needs_message = ex.negate(substituted(self._step.enabled, self._if_empty))
+        needs_message = ex.negate(substitute_cells(self._step.enabled, self._empty_values))
         takes_one = ex.equal(self._after(count), ex.add(count, ex.constant(-1)))
         yield receives, needs_message, takes_one, ex.disjunction((keeps_payload, self._is_gone))
         yield self._sends, keeps_payload, ex.less(count, self._after(count))
 
-    def by_replacing(self, original_step: Step | None) -> Iterator[_Way]:
+    def replacing_cases(self, original_step: Step | None) -> Iterator[_AllowedCase]:
         """A sender may replace a message that the original's step assigns, and the controller any of its own.
 
         For example, `delay_fetch` overwrites the follower's last late fetch.
         """
-        slot = self._place
-        original_assigns = slot.shipped[0].number in effect(original_step)
-        controller_sends = CONTROLLER in self._parties and slot.ends[SENDER, CONTROLLER] is ex.TRUE
+        slot = self._slot
+        original_assigns = slot.shipped_cells[0].number in assignments_of(original_step)
+        controller_sends = CONTROLLER in self._participants and slot.ends[SENDER, CONTROLLER] is ex.TRUE
         if not original_assigns and not controller_sends:
             return
         # It must send even if the slot is empty, or else it could alter a message in flight. That does not apply to the
         # metadata log, which is a queue: there, a record's slot depends on which slots are empty.
         sends_afresh = ex.negate(self._is_gone)
         if "unread" not in slot.cells[0].path.names:
-            sends_afresh = substituted(sends_afresh, self._if_empty)
+            sends_afresh = substitute_cells(sends_afresh, self._empty_values)
         yield self._sends, sends_afresh
         # It may empty the slot where the original's step leaves it empty.
-        is_like_original = ex.equal(self._after(slot.is_there), substituted(slot.is_there, effect(original_step)))
+        is_like_original = ex.equal(
+            self._after(slot.is_occupied), substitute_cells(slot.is_occupied, assignments_of(original_step))
+        )
         yield self._sends, self._is_gone, is_like_original
 
-    def like_the_original(self, original_step: Step | None, peer_steps: Sequence[Step]) -> Iterator[_Way]:
+    def original_cases(self, original_step: Step | None, peer_steps: Sequence[Step]) -> Iterator[_AllowedCase]:
         """A step may do to the shipped cells what the original's step does. A new step may copy an enabled peer
         step.
         """
-        slot = self._place
+        slot = self._slot
         # When may it also change a field that the copy has added to the message?
         if slot.is_remembered:
             # Only as its sender ends it, as a leader resets its `proposal` on the response. If the controller could
@@ -270,17 +274,17 @@ class _Change:
             # A receiver always may, as a leader moves the records of `unread` up when it reads one. A sender may only
             # as the message ends: a follower cannot alter its late fetch on the way.
             may_change_added = ex.disjunction((ex.negate(self._sends), self._is_gone))
-        keeps_added = self._agrees(cell for cell in slot.cells if cell not in slot.shipped)
+        keeps_added = self._has_same_effect(cell for cell in slot.cells if cell not in slot.shipped_cells)
         for reference_step in [original_step] if original_step else peer_steps:
-            if any(cell.number in effect(reference_step) for cell in slot.shipped):
+            if any(cell.number in assignments_of(reference_step) for cell in slot.shipped_cells):
                 is_enabled = ex.TRUE if original_step else reference_step.enabled
-                does_the_same = self._agrees(slot.shipped, reference_step)
+                does_the_same = self._has_same_effect(slot.shipped_cells, reference_step)
                 yield is_enabled, does_the_same, ex.disjunction((keeps_added, may_change_added))
 
 
-def apart_from_outdating(step: Step, cells: Sequence[Cell]) -> tuple[ex.Expr, Step]:
+def split_off_outdating(step: Step, cells: Sequence[Cell]) -> tuple[ex.Expr, Step]:
     """Return the condition that the step outdates every ISR request, and the step without its updates that do so."""
     flags = [cell for cell in cells if cell.path._variable in (_STANDS, "quorum.late_copies")]
-    outdates_all = ex.negate(substituted(is_set(flags), effect(step)))
+    outdates_all = ex.negate(substitute_cells(is_any_set(flags), assignments_of(step)))
     other_updates = tuple(update for update in step.updates if all(update.cell != cell.number for cell in flags))
     return outdates_all, replace(step, updates=other_updates)

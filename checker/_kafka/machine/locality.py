@@ -33,28 +33,43 @@ from tidegauge.checker._core.prove.circuit import Literal
 from tidegauge.checker._core.prove.sat import SatSolver
 from tidegauge.checker._core.prove.symbolic import Symbolic, arbitrary
 from tidegauge.checker._core.trace.stuck import conjuncts
-from tidegauge.checker._kafka.machine.actors import CONTROLLER, owner
-from tidegauge.checker._kafka.machine.cells import cells_of, effect, has_no_error, is_set, lowest, read_by, value_after
-from tidegauge.checker._kafka.machine.channels import consumes, fills, may_change_pair
-from tidegauge.checker._kafka.machine.exchanges import Exchange, exchanges
-from tidegauge.checker._kafka.machine.in_flight import Place, apart_from_outdating, may_change, places
-from tidegauge.checker._kafka.machine.lines import Lines
-from tidegauge.checker._kafka.machine.original import Pair, declared_as
-from tidegauge.checker._kafka.machine.world import World
-from tidegauge.checker.spec._internal.edits import Weakening
+from tidegauge.checker._kafka.machine.actors import CONTROLLER, find_cell_owner
+from tidegauge.checker._kafka.machine.cells import (
+    assignments_of,
+    cells_of,
+    cells_read_by_any,
+    has_no_error,
+    is_any_set,
+    reset_value,
+    value_after,
+)
+from tidegauge.checker._kafka.machine.channels import consumes_message, fills_channel, may_change_channel
+from tidegauge.checker._kafka.machine.exchanges import Exchange, find_exchanges
+from tidegauge.checker._kafka.machine.fault_model import FaultModel
+from tidegauge.checker._kafka.machine.in_flight import (
+    MessageSlot,
+    find_message_slots,
+    may_change_slot,
+    split_off_outdating,
+)
+from tidegauge.checker._kafka.machine.original import MachinePair, declared_name
+from tidegauge.checker._kafka.machine.source_diff import SourceDiff
+from tidegauge.checker.spec._internal.edits import ChangedAssumption
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language import expr as ex
-from tidegauge.model.language._internal.step_invariants import substituted
+from tidegauge.model.language._internal.step_invariants import substitute_cells
 from tidegauge.model.language.evaluate import evaluate
 from tidegauge.model.language.protocol import Step
 
 #: Only a fault may use these.
-_BUDGETS: Final = ("crashes_left", "losses_left", "recovering")
+_FAULT_BUDGETS: Final = ("crashes_left", "losses_left", "recovering")
 #: `changed_assumptions.py` has the rules for changing these.
-_HISTORY: Final = ("acknowledged", "next_record", *_BUDGETS)
+_HISTORY_VARIABLES: Final = ("acknowledged", "next_record", *_FAULT_BUDGETS)
 
 
-def remote_uses(pair: Pair, source_diff: Lines, has_spare_slot: bool = False) -> Iterator[Weakening]:
+def find_non_local_uses(
+    pair: MachinePair, source_diff: SourceDiff, has_spare_slot: bool = False
+) -> Iterator[ChangedAssumption]:
     """Yield each use that an edited step makes of what its participants cannot know.
 
     A channel queues up to `per_pair` messages from one sender to one receiver. With `has_spare_slot`, each `per_pair`
@@ -66,184 +81,207 @@ def remote_uses(pair: Pair, source_diff: Lines, has_spare_slot: bool = False) ->
     if not steps or not pair.base.is_typed:
         return
     # A crash may drop the messages that are on their way to its broker. The verdict says so.
-    dropped_cells = {(step.number, cell.number) for step, _, slot in World(pair).drops() for cell in slot.cells}
+    dropped_cells = {
+        (step.number, cell.number)
+        for step, _, slot in FaultModel(pair).messages_dropped_by_crashes()
+        for cell in slot.cells
+    }
     state = arbitrary(pair.copy.cells)
     with SatSolver(state) as solver:
-        checker = _Locality(pair, source_diff, state, solver)
+        checker = _LocalityChecker(pair, source_diff, state, solver)
         for edited_step in steps:
             updates = tuple(
                 update for update in edited_step.updates if (edited_step.number, update.cell) not in dropped_cells
             )
             step = replace(edited_step, updates=updates)
-            yield from (*checker.writes(step), *checker.reads(step), *checker.while_down(step))
+            yield from (*checker.check_writes(step), *checker.check_reads(step), *checker.check_broker_is_up(step))
             if has_spare_slot:
-                yield from checker.floods(step)
+                yield from checker.check_flooding(step)
         if pair.base.has_messages:
-            yield from checker.on_timely_fetches()
+            yield from checker.check_timely_fetches()
 
 
-def _relevant_cells(pair: Pair) -> set[int]:
+def _relevant_cells(pair: MachinePair) -> set[int]:
     """Return the numbers of the cells that are not history, which any step may record.
 
     A new variable is history too, unless it can affect a guard or one of Kafka's variables.
     """
     steps = pair.copy.steps
-    relevant = {*pair.shared} | read_by(step.enabled for step in steps)
+    relevant = {*pair.shared_cells} | cells_read_by_any(step.enabled for step in steps)
     # Add the cells from which a relevant one is assigned, until there are no more.
     while True:
-        sources = read_by(update.value for step in steps for update in step.updates if update.cell in relevant)
+        sources = cells_read_by_any(
+            update.value for step in steps for update in step.updates if update.cell in relevant
+        )
         if sources <= relevant:
             break
         relevant |= sources
-    return {number for number in relevant if declared_as(pair.copy.cells[number]) not in _HISTORY}
+    return {number for number in relevant if declared_name(pair.copy.cells[number]) not in _HISTORY_VARIABLES}
 
 
-class _Locality:
+class _LocalityChecker:
     """The five checks, on one solver and two symbolic states. `number` is always a cell's number."""
 
-    def __init__(self, pair: Pair, source_diff: Lines, state: Symbolic, solver: SatSolver) -> None:
+    def __init__(self, pair: MachinePair, source_diff: SourceDiff, state: Symbolic, solver: SatSolver) -> None:
         self._pair = pair
-        self._lines = source_diff
+        self._source_diff = source_diff
         self._solver = solver
         self._cells = pair.copy.cells
         self._circuit = state.circuit
-        self._one = state
-        self._other = arbitrary(self._cells, state.circuit)
+        self._state = state
+        self._other_state = arbitrary(self._cells, state.circuit)
         self._relevant = _relevant_cells(pair)
         #: By a broker's name, its cell `up`.
-        self._up = {cell.path.names[1]: cell for cell in cells_of(pair.copy, "replicas.up")}
+        self._up_cells = {cell.path.names[1]: cell for cell in cells_of(pair.copy, "replicas.up")}
         #: Each cell is in one of these two: it is part of a message, or it has an owner, which may be None.
-        self._places = {cell.number: slot for slot in places(pair, [*self._up, CONTROLLER]) for cell in slot.cells}
-        self._owners = {cell.number: owner(cell) for cell in self._cells if cell.number not in self._places}
+        self._message_slots = {
+            cell.number: slot for slot in find_message_slots(pair, [*self._up_cells, CONTROLLER]) for cell in slot.cells
+        }
+        self._owners = {
+            cell.number: find_cell_owner(cell) for cell in self._cells if cell.number not in self._message_slots
+        }
         #: The original's steps that change a message, apart from crashes, as (participants, step).
-        self._messaging = [
-            (pair.parties(step).keys(), step)
+        self._messaging_steps = [
+            (pair.participants(step).keys(), step)
             for step in pair.twins()
-            if step.action != "lose_power" and effect(step).keys() & self._places.keys()
+            if step.action != "lose_power" and assignments_of(step).keys() & self._message_slots.keys()
         ]
 
-    def _private(self, step: Step) -> set[int]:
+    def _private_cells(self, step: Step) -> set[int]:
         """Return the cells that the step may use freely: its participants' own, and for a fault also the budgets."""
-        participants = self._pair.parties(step)
+        participants = self._pair.participants(step)
         private_cells = {number for number, actor in self._owners.items() if actor in participants}
         if self._pair.copy.action_named[step.action]._is_fault:
             # A new variable without an owner may be the budget of a new fault.
-            new_cells = (cell.number for cell in self._pair.added)
+            new_cells = (cell.number for cell in self._pair.added_cells)
             private_cells |= {number for number in new_cells if number in self._owners and not self._owners[number]}
-            private_cells |= {cell.number for cell in self._cells if declared_as(cell) in _BUDGETS}
+            private_cells |= {cell.number for cell in self._cells if declared_name(cell) in _FAULT_BUDGETS}
         return private_cells
 
-    def _peers(self, step: Step) -> list[Step]:
+    def _peer_steps(self, step: Step) -> list[Step]:
         """Return the original's steps that this step's participants could take, and that change a message."""
-        return [peer for actors, peer in self._messaging if actors <= self._pair.parties(step).keys()]
+        return [peer for actors, peer in self._messaging_steps if actors <= self._pair.participants(step).keys()]
 
-    def _finding(self, step: Step, name: str, description: str, lines: Iterable[SourceLocation | None]) -> Weakening:
+    def _make_finding(
+        self, step: Step, name: str, description: str, lines: Iterable[SourceLocation | None]
+    ) -> ChangedAssumption:
         """Make a finding about the variable `name`, at the edit behind the lines.
 
         `description` may have the placeholders {name} and {who}.
         """
-        actor_names = " and ".join(self._pair.parties(step).values()) or "a fault without an actor"
-        location = self._lines.behind(step.action, [*lines])
-        return Weakening(step.action, name, description.format(name=name, who=actor_names), location, ex.TRUE)
+        actor_names = " and ".join(self._pair.participants(step).values()) or "a fault without an actor"
+        location = self._source_diff.blame_line(step.action, [*lines])
+        return ChangedAssumption(step.action, name, description.format(name=name, who=actor_names), location, ex.TRUE)
 
-    def _classified(self, finding: Weakening, cells: set[int], covered: set[int]) -> Weakening:
+    def _classify_finding(self, finding: ChangedAssumption, cells: set[int], covered: set[int]) -> ChangedAssumption:
         """Note in a finding about these cells whether another actor owns one, and whether an exchange covers all."""
         return finding._replace(is_remote=any(map(self._owners.get, cells)), is_merged=cells <= covered)
 
     @cached_property
     def _exchanges(self) -> list[Exchange]:
-        return [*exchanges(self._pair, self._owners)]
+        return [*find_exchanges(self._pair, self._owners)]
 
-    def _exchange(self, step: Step) -> Exchange:
+    def _matching_exchange(self, step: Step) -> Exchange:
         """Return the exchange that a new step of its actor is like. If there is none, nothing is covered."""
         if step.action not in self._pair.original.action_named:
             for exchange in self._exchanges:
-                if exchange.actor in self._pair.parties(step) and self._holds_if_taken(exchange.is_connected, step):
+                if exchange.actor in self._pair.participants(step) and self._is_proved_if_taken(
+                    exchange.is_connected, step
+                ):
                     return exchange
         return Exchange("", ex.FALSE, set(), set())
 
     # What it reads
 
-    def reads(self, step: Step) -> Iterator[Weakening]:
+    def check_reads(self, step: Step) -> Iterator[ChangedAssumption]:
         """Yield a finding for each variable that the step depends on, and that its participants cannot see."""
-        private_cells = self._private(step)
+        private_cells = self._private_cells(step)
         original_step = self._pair.twin(step)
-        peer_steps = self._peers(step)
-        original_effect = effect(original_step)
-        original_effects = [original_effect, *map(effect, peer_steps)]
+        peer_steps = self._peer_steps(step)
+        original_effect = assignments_of(original_step)
+        original_effects = [original_effect, *map(assignments_of, peer_steps)]
 
         # The guard must hold in the other state too, and each edited value must be the same there. Each claim is
         # listed with the expression that it is about.
-        claims = [(step.enabled, self._other.holds(step.enabled))]
-        for number, value in effect(step).items():
+        claims = [(step.enabled, self._other_state.holds(step.enabled))]
+        for number, value in assignments_of(step).items():
             if number not in self._relevant or value is original_effect.get(number):
                 continue
             if number in private_cells:
-                claims.append((value, self._same([value])))
-            elif number in self._places:
+                claims.append((value, self._states_agree_on([value])))
+            elif number in self._message_slots:
                 # A message may also depend on what its slot holds, and on what the original would put there.
-                inputs = (*self._queue(number), *(values[number] for values in original_effects if number in values))
-                claims.append((value, self._circuit.implies(self._same(inputs), self._same([value]))))
+                inputs = (
+                    *self._queue_contents(number),
+                    *(values[number] for values in original_effects if number in values),
+                )
+                claims.append(
+                    (value, self._circuit.implies(self._states_agree_on(inputs), self._states_agree_on([value])))
+                )
         # Whether the step consumes a message of a channel must not show that no other is on its way.
-        for slot in dict.fromkeys(self._places.get(number) for number in effect(step) if number in self._relevant):
+        for slot in dict.fromkeys(
+            self._message_slots.get(number) for number in assignments_of(step) if number in self._relevant
+        ):
             if slot and slot.channel:
-                is_consumed = consumes(slot, step, self._pair.parties(step))
-                claims.append((is_consumed, self._same([is_consumed])))
+                is_consumed = consumes_message(slot, step, self._pair.participants(step))
+                claims.append((is_consumed, self._states_agree_on([is_consumed])))
 
         # Only an expression that reads a foreign cell needs a proof.
-        open_claims = [(source, claim) for source, claim in claims if read_by([source]) - private_cells]
+        open_claims = [(source, claim) for source, claim in claims if cells_read_by_any([source]) - private_cells]
         if not open_claims:
             return
         premise = self._circuit.all_of(self._premises(step, private_cells, original_step, peer_steps))
         for source, claim in open_claims:
-            if self._holds(claim, premise):
+            if self._is_proved(claim, premise):
                 continue
-            for name, cells in self._needed(self._circuit.implies(premise, claim), read_by([source]) - private_cells):
-                lines = [condition.place for condition in step.guard if cells & read_by([condition.expr])]
-                lines += (update.place for update in step.updates if cells & read_by([update.value]))
-                finding = self._finding(step, name, "read a value of {name} that {who} cannot see", lines)
-                yield self._classified(finding, cells, self._exchange(step).read)
+            for name, cells in self._find_needed_variables(
+                self._circuit.implies(premise, claim), cells_read_by_any([source]) - private_cells
+            ):
+                lines = [condition.place for condition in step.guard if cells & cells_read_by_any([condition.expr])]
+                lines += (update.place for update in step.updates if cells & cells_read_by_any([update.value]))
+                finding = self._make_finding(step, name, "read a value of {name} that {who} cannot see", lines)
+                yield self._classify_finding(finding, cells, self._matching_exchange(step).readable_cells)
 
-    def _queue(self, at: int) -> Iterator[ex.Expr]:
+    def _queue_contents(self, number: int) -> Iterator[ex.Expr]:
         """Return the values that decide where a message is put, and whether it is there already.
 
         These are the cells of its slot, or of its whole queue: its channel, or one epoch's part of the metadata log.
         """
-        if channel := self._places[at].channel:
+        if channel := self._message_slots[number].channel:
             return (cell.read() for cells in channel for cell in cells)
-        prefix = self._cells[at].path.names[:2]  # in the metadata log, `unread` and the epoch
-        if prefix[0] == "unread" and self._places[at].shipped:
+        prefix = self._cells[number].path.names[:2]  # in the metadata log, `unread` and the epoch
+        if prefix[0] == "unread" and self._message_slots[number].shipped_cells:
             return (cell.read() for cell in self._cells if cell.path.names[:2] == prefix)
-        return (cell.read() for cell in self._places[at].cells)
+        return (cell.read() for cell in self._message_slots[number].cells)
 
     def _premises(
         self, step: Step, private_cells: set[int], original_step: Step | None, peer_steps: Sequence[Step]
     ) -> Iterator[Literal]:
         """Yield the premises: the step runs in the first state, and its participants cannot tell the states apart."""
-        holds_in_first = self._one.holds
-        holds_in_second = self._other.holds
+        holds_in_first = self._state.holds
+        holds_in_second = self._other_state.holds
         implies = self._circuit.implies
-        values = effect(step)
+        values = assignments_of(step)
         yield holds_in_first(step.enabled)
         yield holds_in_first(has_no_error(step))
         yield holds_in_second(has_no_error(step))
 
         # The states agree on the participants' variables. A step that takes a fresh record id may know that id.
-        id_cells = {number for number in values if declared_as(self._cells[number]) == "next_record"}
-        yield self._same(self._cells[number].read() for number in private_cells | id_cells)
+        id_cells = {number for number in values if declared_name(self._cells[number]) == "next_record"}
+        yield self._states_agree_on(self._cells[number].read() for number in private_cells | id_cells)
 
         # They agree on the messages that the participants see in the first state.
-        participants = self._pair.parties(step)
-        read_by_original = read_by([original_step.enabled]) if original_step else set()
-        for slot in dict.fromkeys(self._places.values()):
-            for is_seen, cell in slot.seen_by(participants, read_by_original):
-                yield implies(holds_in_first(is_seen), self._same([cell.read()]))
+        participants = self._pair.participants(step)
+        read_by_original = cells_read_by_any([original_step.enabled]) if original_step else set()
+        for slot in dict.fromkeys(self._message_slots.values()):
+            for is_seen, cell in slot.cells_visible_to(participants, read_by_original):
+                yield implies(holds_in_first(is_seen), self._states_agree_on([cell.read()]))
 
         # The original step's non-local reads stay allowed: the values that it gives the participants' variables, the
         # branches that it takes, and its guard.
-        results = [value for number, value in effect(original_step).items() if number in private_cells]
+        results = [value for number, value in assignments_of(original_step).items() if number in private_cells]
         branches = (node.args[0] for node in ex.walk(results) if node.op is ex.Op.IF)
-        yield self._same((*results, *branches))
+        yield self._states_agree_on((*results, *branches))
         if original_step:
             yield from (
                 implies(holds_in_first(condition), holds_in_second(condition))
@@ -253,57 +291,59 @@ class _Locality:
         # Where the step newly sends what a peer step does, it may use that step's non-local reads too.
         newly_sent_cells = {
             number
-            for number in values.keys() & self._places.keys()
-            if values[number] is not effect(original_step).get(number)
+            for number in values.keys() & self._message_slots.keys()
+            if values[number] is not assignments_of(original_step).get(number)
         }
         for peer in peer_steps:
-            cells = [self._cells[number] for number in newly_sent_cells & effect(peer).keys()]
+            cells = [self._cells[number] for number in newly_sent_cells & assignments_of(peer).keys()]
             # It sends where it would set one of these cells even if all were empty.
-            sends = substituted(substituted(is_set(cells), values), {cell.number: lowest(cell) for cell in cells})
+            sends = substitute_cells(
+                substitute_cells(is_any_set(cells), values), {cell.number: reset_value(cell) for cell in cells}
+            )
             yield from (
                 implies(holds_in_first(sends), implies(holds_in_first(condition), holds_in_second(condition)))
                 for condition in conjuncts(peer.enabled)
             )
 
-    def _needed(self, claim: Literal, foreign_cells: set[int]) -> list[tuple[str, set[int]]]:
+    def _find_needed_variables(self, claim: Literal, foreign_cells: set[int]) -> list[tuple[str, set[int]]]:
         """Return the fewest foreign variables on which the states must agree for the claim, each with its cells.
 
         If the solver finds no such set, return them all.
         """
         cells_by_name: dict[str, set[int]] = defaultdict(set)
         for number in sorted(foreign_cells):
-            cells_by_name[declared_as(self._cells[number])].add(number)
+            cells_by_name[declared_name(self._cells[number])].add(number)
         # Each variable, by the literal that says that the states agree on it.
         variables = {
-            self._same(self._cells[number].read() for number in sorted(cells)): (name, cells)
+            self._states_agree_on(self._cells[number].read() for number in sorted(cells)): (name, cells)
             for name, cells in cells_by_name.items()
         }
-        return [variables[literal] for literal in self._solver._fewest(claim, [*variables]) or variables]
+        return [variables[literal] for literal in self._solver._minimal_premises(claim, [*variables]) or variables]
 
     # What it changes
 
-    def writes(self, step: Step) -> Iterator[Weakening]:
+    def check_writes(self, step: Step) -> Iterator[ChangedAssumption]:
         """Yield a finding for each foreign cell that the step changes, unless the original's step does the same.
 
         A message is foreign too, but the step may send or consume one.
         """
-        participants = self._pair.parties(step)
+        participants = self._pair.participants(step)
         original_step = self._pair.twin(step)
-        peer_steps = self._peers(step)
-        original_effect = effect(original_step)
-        foreign_cells = self._relevant - self._private(step)
+        peer_steps = self._peer_steps(step)
+        original_effect = assignments_of(original_step)
+        foreign_cells = self._relevant - self._private_cells(step)
         # Each case is a condition and a part of the step. A change of a message is allowed if, in some case, the
         # condition holds and that part obeys the rules for messages.
         cases = [(ex.TRUE, step)]
         if CONTROLLER in participants:  # it may begin a partition epoch, which outdates the requests of all brokers
-            cases.append(apart_from_outdating(step, [self._cells[number] for number in self._pair.shared]))
+            cases.append(split_off_outdating(step, [self._cells[number] for number in self._pair.shared_cells]))
 
         @cache
-        def is_allowed(place: Place) -> ex.Expr:
-            if place.channel:
-                return may_change_pair(place, step, participants)
+        def is_allowed(slot: MessageSlot) -> ex.Expr:
+            if slot.channel:
+                return may_change_channel(slot, step, participants)
             return ex.disjunction(
-                ex.conjunction((condition, may_change(place, part, participants, original_step, peer_steps)))
+                ex.conjunction((condition, may_change_slot(slot, part, participants, original_step, peer_steps)))
                 for condition, part in cases
             )
 
@@ -311,33 +351,33 @@ class _Locality:
             if update.cell not in foreign_cells or update.value is original_effect.get(update.cell):
                 continue
             cell = self._cells[update.cell]
-            slot = self._places.get(update.cell)
+            slot = self._message_slots.get(update.cell)
             is_unchanged = ex.equal(update.value, cell.read())
             is_like_original = ex.equal(update.value, value_after(original_step, cell))
             allowed = ex.disjunction((is_unchanged, is_like_original, is_allowed(slot) if slot else ex.FALSE))
             if slot and slot.channel:  # to leave a channel as it is may be to hold back a message
                 allowed = is_allowed(slot)
-            if not self._holds_if_taken(allowed, step):
+            if not self._is_proved_if_taken(allowed, step):
                 description = "change a value of {name} that does not belong to {who}"
                 if slot:
                     description = "change the messages in {name} other than by sending or receiving as {who}"
-                finding = self._finding(step, declared_as(cell), description, [update.place])
-                yield self._classified(finding, {update.cell}, self._exchange(step).written)
+                finding = self._make_finding(step, declared_name(cell), description, [update.place])
+                yield self._classify_finding(finding, {update.cell}, self._matching_exchange(step).writable_cells)
 
-    def floods(self, step: Step) -> Iterator[Weakening]:
+    def check_flooding(self, step: Step) -> Iterator[ChangedAssumption]:
         """Yield a finding for each channel that the step can fill, which would push out all earlier messages."""
         description = "send more to one pair in {name} than per_pair allows, and so push out all older messages"
         for update in step.updates:
-            slot = self._places.get(update.cell)
+            slot = self._message_slots.get(update.cell)
             # Ask once for each channel, at the cell that says whether its last slot is taken.
             if not slot or not slot.channel or update.cell != slot.channel[-1][0].number:
                 continue
-            if not self._holds_if_taken(ex.negate(fills(slot, step, self._pair.parties(step))), step):
-                yield self._finding(step, declared_as(slot.cells[0]), description, [update.place])
+            if not self._is_proved_if_taken(ex.negate(fills_channel(slot, step, self._pair.participants(step))), step):
+                yield self._make_finding(step, declared_name(slot.cells[0]), description, [update.place])
 
     # Whether a leader treats all fetches alike
 
-    def on_timely_fetches(self) -> Iterator[Weakening]:
+    def check_timely_fetches(self) -> Iterator[ChangedAssumption]:
         """Yield a finding for each cell of a leader that shows whether a fetch came at once.
 
         A leader cannot know that, or that its response will arrive. So a fetch must do to the leader what the same
@@ -354,95 +394,103 @@ class _Locality:
             arrival_step = steps.get(("late_fetch_arrives", step.arguments[:2]))
             if not send_step or not arrival_step:  # a removed step is reported elsewhere
                 continue
-            changes_leader = leader in map(self._owners.get, (*effect(step), *effect(pair.twin(step))))
+            changes_leader = leader in map(self._owners.get, (*assignments_of(step), *assignments_of(pair.twin(step))))
             if changes_leader and any(map(pair.is_custom, (step, send_step, arrival_step))):
-                yield from self._unlike_late_fetch(leader, step, send_step, arrival_step)
+                yield from self._compare_with_late_fetch(leader, step, send_step, arrival_step)
 
-    def _unlike_late_fetch(
+    def _compare_with_late_fetch(
         self, leader: str, timely_step: Step, send_step: Step, arrival_step: Step
-    ) -> Iterator[Weakening]:
+    ) -> Iterator[ChangedAssumption]:
         """Yield a finding for each cell of the leader in which a timely fetch differs from a send and its arrival."""
         description = "give the leader's {name} another value than late_fetch_arrives gives it for the same request"
-        once_sent = partial(substituted, values=effect(send_step))
+        once_sent = partial(substitute_cells, values=assignments_of(send_step))
         is_served = ex.conjunction((send_step.enabled, once_sent(arrival_step.enabled)))
         for number in sorted(self._relevant):
             if self._owners.get(number) != leader:
                 continue
             cell = self._cells[number]
             late_value = ex.choose(is_served, once_sent(value_after(arrival_step, cell)), cell.read())
-            if not self._holds_if_taken(ex.equal(value_after(timely_step, cell), late_value), timely_step):
+            if not self._is_proved_if_taken(ex.equal(value_after(timely_step, cell), late_value), timely_step):
                 lines = (
                     update.place for update in (*timely_step.updates, *arrival_step.updates) if update.cell == number
                 )
-                yield self._finding(timely_step, declared_as(cell), description, lines)
+                yield self._make_finding(timely_step, declared_name(cell), description, lines)
 
     # Whether its broker runs
 
-    def while_down(self, step: Step) -> Iterator[Weakening]:
+    def check_broker_is_up(self, step: Step) -> Iterator[ChangedAssumption]:
         """Yield a finding for each participant that may be down when the step runs."""
         if self._pair.copy.action_named[step.action]._is_fault:  # a fault may hit a broker that is down
             return
         original_step = self._pair.twin(step)
-        for name, role in self._pair.parties(step).items():
-            if name not in self._up:
+        for name, role in self._pair.participants(step).items():
+            if name not in self._up_cells:
                 continue
-            is_up = self._up[name].read()
+            is_up = self._up_cells[name].read()
             # A step may restart its broker. And where the original's step runs too, the edit is not to blame.
             may_run = ex.disjunction(
-                (is_up, substituted(is_up, effect(step)), original_step.enabled if original_step else ex.FALSE)
+                (
+                    is_up,
+                    substitute_cells(is_up, assignments_of(step)),
+                    original_step.enabled if original_step else ex.FALSE,
+                )
             )
-            never_while_down = -self._one.holds(ex.conjunction((step.enabled, ex.negate(may_run))))
+            never_while_down = -self._state.holds(ex.conjunction((step.enabled, ex.negate(may_run))))
             # Try without the lemmas first, since they take time to prove.
-            if not self._holds(never_while_down) and not self._holds(never_while_down, *self._lemmas):
+            if not self._is_proved(never_while_down) and not self._is_proved(
+                never_while_down, *self._down_broker_lemmas
+            ):
                 description = f"run while {role} is down. Add require(own.up) for that broker"
-                yield self._finding(step, "replicas.up", description, [])
+                yield self._make_finding(step, "replicas.up", description, [])
 
     @cached_property
-    def _lemmas(self) -> Collection[Literal]:
+    def _down_broker_lemmas(self) -> Collection[Literal]:
         """Invariants of the form "what a crash resets stays so while the broker is down".
 
         With them, a guard such as `own.leader == leader` shows that its broker is up.
         """
         copy = self._pair.copy
         updates = (update for step in copy.steps if step.action == "lose_power" for update in step.updates)
-        reset_cells = {update.cell for update in updates if update.value is lowest(self._cells[update.cell])}
+        reset_cells = {update.cell for update in updates if update.value is reset_value(self._cells[update.cell])}
         claims = [
-            ex.disjunction((self._up[cell.path.names[1]].read(), ex.negate(is_set([cell]))))
+            ex.disjunction((self._up_cells[cell.path.names[1]].read(), ex.negate(is_any_set([cell]))))
             for cell in self._cells
-            if cell.number in reset_cells and owner(cell) in self._up
+            if cell.number in reset_cells and find_cell_owner(cell) in self._up_cells
         ]
-        claims += [cell.read() for cell in self._up.values()]  # true if the bounds allow no crash
+        claims += [cell.read() for cell in self._up_cells.values()]  # true if the bounds allow no crash
 
         # Drop claims until the rest are inductive (the Houdini algorithm).
         lemmas = [lemma for lemma in claims if all(evaluate(lemma, state) for state in copy.initial)]
-        cells_by_lemma = {lemma: read_by([lemma]) for lemma in lemmas}
+        cells_by_lemma = {lemma: cells_read_by_any([lemma]) for lemma in lemmas}
         previous_lemmas: list[ex.Expr] = []
         while lemmas != previous_lemmas:
             previous_lemmas = lemmas
             for step in copy.steps:
-                affected = [lemma for lemma in lemmas if not cells_by_lemma[lemma].isdisjoint(effect(step))]
+                affected = [lemma for lemma in lemmas if not cells_by_lemma[lemma].isdisjoint(assignments_of(step))]
                 if not affected:
                     continue
-                holds_after = self._one.after(step.updates).holds
-                premises = [*map(self._one.holds, (*lemmas, step.enabled, has_no_error(step)))]
-                if not self._holds(self._circuit.all_of(map(holds_after, affected)), *premises):
+                holds_after = self._state.after(step.updates).holds
+                premises = [*map(self._state.holds, (*lemmas, step.enabled, has_no_error(step)))]
+                if not self._is_proved(self._circuit.all_of(map(holds_after, affected)), *premises):
                     lemmas = [
-                        lemma for lemma in lemmas if lemma not in affected or self._holds(holds_after(lemma), *premises)
+                        lemma
+                        for lemma in lemmas
+                        if lemma not in affected or self._is_proved(holds_after(lemma), *premises)
                     ]
-        return [*map(self._one.holds, lemmas)]
+        return [*map(self._state.holds, lemmas)]
 
     # The solver
 
-    def _same(self, values: Iterable[ex.Expr]) -> Literal:
+    def _states_agree_on(self, values: Iterable[ex.Expr]) -> Literal:
         """Return the literal that says that each of these has the same value in both states."""
         return self._circuit.all_of(
-            self._circuit.equal(self._one.value(value), self._other.value(value)) for value in values
+            self._circuit.equal(self._state.value(value), self._other_state.value(value)) for value in values
         )
 
-    def _holds(self, claim: Literal, *premises: Literal) -> bool:
+    def _is_proved(self, claim: Literal, *premises: Literal) -> bool:
         """Whether the solver proves that the premises imply the claim."""
         return isinstance(self._solver.prove(claim, premises), Proved)
 
-    def _holds_if_taken(self, claim: ex.Expr, step: Step) -> bool:
+    def _is_proved_if_taken(self, claim: ex.Expr, step: Step) -> bool:
         """Whether the solver proves the claim for every state in which the step runs without a model error."""
-        return self._holds(*map(self._one.holds, (claim, step.enabled, has_no_error(step))))
+        return self._is_proved(*map(self._state.holds, (claim, step.enabled, has_no_error(step))))

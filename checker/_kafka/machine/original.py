@@ -17,10 +17,10 @@ from dataclasses import replace
 from functools import lru_cache, partial
 from typing import Any, Final, cast
 
-from tidegauge.checker._kafka.machine.actors import parties, want_actors
+from tidegauge.checker._kafka.machine.actors import find_participants, require_actors
 from tidegauge.checker._kafka.machine.cells import cells_of
-from tidegauge.checker._kafka.machine.lines import FUNCTION
-from tidegauge.checker._kafka.machine.staging import with_kept_steps
+from tidegauge.checker._kafka.machine.source_diff import MACHINE_FUNCTION
+from tidegauge.checker._kafka.machine.staging import stage_with_cached_steps
 from tidegauge.checker._kafka.machine.stamps import STAMPED, Original
 from tidegauge.checker._kafka.spec.source import KafkaSource, kafka_source
 from tidegauge.checker.spec.table import Table
@@ -34,10 +34,10 @@ from tidegauge.model.language.protocol import Cell, Protocol, State, Step
 from tidegauge.model.user_code import run, written_in_language
 
 #: The truncation policy that every machine runs with.
-POLICY: Final = "kip-279"
+MACHINE_POLICY: Final = "kip-279"
 
 
-def spec_of(base: Original, on_fetch: bool = False) -> Document:
+def load_equivalent_spec(base: Original, on_fetch: bool = False) -> Document:
     """Return the shipped spec that the machine equals. With `on_fetch`, its followers truncate on a fetch (KIP-595)."""
     if on_fetch and base.spec_on_fetch:
         return load_document(base.spec_on_fetch)
@@ -45,16 +45,16 @@ def spec_of(base: Original, on_fetch: bool = False) -> Document:
 
 
 @lru_cache(maxsize=8)
-def full_model(base: Original, bounds: Bounds, on_fetch: bool = False) -> KafkaSource:
+def equivalent_full_model(base: Original, bounds: Bounds, on_fetch: bool = False) -> KafkaSource:
     """Return the variant of the full, configurable model (`model/kafka`) that the machine equals, at these bounds."""
-    document = spec_of(base, on_fetch)
+    document = load_equivalent_spec(base, on_fetch)
     return replace(kafka_source(Table(document, (), dict(document.data))), size=bounds)
 
 
 @lru_cache(maxsize=3)
-def definition_of(base: Original) -> Any:
+def load_original_function(base: Original) -> Any:
     """Return the function that stages the machine. The file is ours and frozen, so it needs no inspection."""
-    return run(base.path, written_in_language("machine", ""), ast.parse(base.path.read_bytes()))[FUNCTION]
+    return run(base.path, written_in_language("machine", ""), ast.parse(base.path.read_bytes()))[MACHINE_FUNCTION]
 
 
 def run_original(base: Original, on_fetch: bool, bounds: Mapping[str, Any]) -> Any:
@@ -62,26 +62,26 @@ def run_original(base: Original, on_fetch: bool, bounds: Mapping[str, Any]) -> A
 
     The machine with messages has no parameter `on_fetch`."""
     switches = {"on_fetch": on_fetch} if base.spec_on_fetch else {}
-    return definition_of(base)(policy=load_policy(POLICY), **switches, **bounds)
+    return load_original_function(base)(policy=load_policy(MACHINE_POLICY), **switches, **bounds)
 
 
 @lru_cache(maxsize=4)
-def _original(base: Original, on_fetch: bool, **bounds: int) -> Protocol:
+def _stage_original(base: Original, on_fetch: bool, **bounds: int) -> Protocol:
     """Stage the machine. A typed one takes its steps from the cache, if they are there."""
     stage = partial(run_original, base, on_fetch, bounds)
     if base.is_typed:
-        return with_kept_steps(stage, base, on_fetch, bounds)
+        return stage_with_cached_steps(stage, base, on_fetch, bounds)
     return cast("Protocol", stage())
 
 
-def stage_ahead(text: str, bounds: Mapping[str, int]) -> None:
+def prestage_original(text: str, bounds: Mapping[str, int]) -> None:
     """Stage the original that a copy's text names, as in `__original__ = "small 1"`, so that it is cached.
 
     A wrong guess costs only time.
     """
     for stamp, base in STAMPED.items():
         if f'"{stamp}"' in text:
-            _original(base, False, **bounds)
+            _stage_original(base, False, **bounds)
 
 
 def truncates_on_fetch(actions: Container[str]) -> bool:
@@ -89,34 +89,34 @@ def truncates_on_fetch(actions: Container[str]) -> bool:
     return "fetch_diverging" in actions and "ask_and_truncate" not in actions
 
 
-def declared_as(cell: Cell) -> str:
+def declared_name(cell: Cell) -> str:
     """Return the name of a cell's variable as a spec declares it: `replicas.log`, for any part of any log."""
     return ".".join(cell.path._variable.split(".")[:2])
 
 
-class Pair(Twins):
+class MachinePair(Twins):
     """A staged copy beside its staged original, at the same bounds.
 
     The base class matches each step with its twin, the original's step with the same action and arguments. Raises
     `ModelError` unless the copy has every variable of the original, with its domain, and names its actors.
     """
 
-    def __init__(self, copy: Protocol, base: Original, bounds: dict[str, int], place: SourceLocation | None) -> None:
+    def __init__(self, copy: Protocol, base: Original, bounds: dict[str, int], location: SourceLocation | None) -> None:
         on_fetch = truncates_on_fetch(copy.action_named)
         self.copy = copy
         self.base = base
         #: The variant of Kafka's full model that the original equals.
-        self.kafka = full_model(base, Bounds(**bounds), on_fetch)
-        super().__init__(copy, _original(base, on_fetch, **bounds))
+        self.kafka = equivalent_full_model(base, Bounds(**bounds), on_fetch)
+        super().__init__(copy, _stage_original(base, on_fetch, **bounds))
         #: The copy's number for each cell of the original.
-        self.shared = _shared(self.original, copy, place)
-        _want_parameters(self.original, copy)
+        self.shared_cells = _map_shared_cells(self.original, copy, location)
+        _require_same_parameters(self.original, copy)
         #: The actions with a step that the original lacks or defines differently.
-        self.edited = {step.action for step in copy.steps if self.is_custom(step)}
+        self.edited_actions = {step.action for step in copy.steps if self.is_custom(step)}
         #: The cells that the original lacks.
-        self.added = [cell for cell in copy.cells if cell.number not in self.shared]
+        self.added_cells = [cell for cell in copy.cells if cell.number not in self.shared_cells]
         if base.is_typed:
-            want_actors(copy, self.original)
+            require_actors(copy, self.original)
         # The machine of 0.6.0 names no actors, so there is nothing to compare a copy's `by=` with.
         elif with_actor := [action for action in copy.actions if action._by]:
             raise ModelError(
@@ -125,14 +125,14 @@ class Pair(Twins):
                 instead="Move your edits to a file from tidegauge new NAME --machine, or remove by=",
             )
 
-    def parties(self, step: Step) -> dict[str, str]:
+    def participants(self, step: Step) -> dict[str, str]:
         """Return who takes a step, such as `{"B": "follower", "A": "leader"}`. The copy may have removed its action."""
         if not self.base.is_typed:
             return {}
         machine = self.copy if step.action in self.copy.action_named else self.original
-        return parties(machine, self.original, step)
+        return find_participants(machine, self.original, step)
 
-    def effect(self, step: Step, before: State, after: State) -> State | None:
+    def apply_original_step(self, step: Step, before: State, after: State) -> State | None:
         """Return the state to which the step's twin would lead from `before`, even if it is not enabled there.
 
         The copy's new variables have their values from `after`. Return None if there is no twin, or if it would leave
@@ -140,14 +140,14 @@ class Pair(Twins):
         """
         if (original_step := self.twin(step)) is None:
             return None
-        values = {cell: before[cell] for cell in self.shared}
+        values = {cell: before[cell] for cell in self.shared_cells}
         values |= {update.cell: int(evaluate(update.value, before)) for update in original_step.updates}
         if not all(value in self.copy.cells[cell].domain.codes() for cell, value in values.items()):
             return None
         return tuple(values.get(cell, value) for cell, value in enumerate(after))
 
 
-def _shared(original: Protocol, copy: Protocol, place: SourceLocation | None) -> list[int]:
+def _map_shared_cells(original: Protocol, copy: Protocol, location: SourceLocation | None) -> list[int]:
     """Return the copy's number for each cell of the original. Raises `ModelError` if the copy lacks one."""
     numbers = {(cell.path, cell.domain): cell.number for cell in copy.cells}
     for cell in original.cells:
@@ -156,14 +156,14 @@ def _shared(original: Protocol, copy: Protocol, place: SourceLocation | None) ->
             problem = "changes the domain of" if cells_of(copy, name) else "lacks"
             raise ModelError(
                 f"the machine {problem} the variable {name}",
-                where=place,
+                where=location,
                 why="Kafka's properties and lemmas read the original's variables",
                 instead="Declare it as the original does, even if it is unused. You may add others",
             )
     return [numbers[cell.path, cell.domain] for cell in original.cells]
 
 
-def _want_parameters(original: Protocol, copy: Protocol) -> None:
+def _require_same_parameters(original: Protocol, copy: Protocol) -> None:
     """Raise `ModelError` unless Kafka's actions begin with the original's parameters, by which steps are matched."""
     for action in copy.actions:
         if action.name not in original.action_named:

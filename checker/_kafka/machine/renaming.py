@@ -13,35 +13,35 @@ from difflib import SequenceMatcher
 from symtable import SymbolTable, symtable
 
 
-def comparable(node: object, renamed: Mapping[str, str]) -> str:
+def to_comparable_text(node: object, renamed: Mapping[str, str]) -> str:
     """Return a syntax tree as text without positions, in which the names in `renamed` are replaced."""
     match node:
         case ast.Name(name):
             return renamed.get(name, name)
         case ast.arg(name, annotation):
-            return f"{renamed.get(name, name)}: {comparable(annotation, renamed)}"
+            return f"{renamed.get(name, name)}: {to_comparable_text(annotation, renamed)}"
         case ast.Subscript(ast.Name("Optional"), inner):  # the same as `inner | None`
-            return comparable(ast.BinOp(inner, ast.BitOr(), ast.Constant(None)), renamed)
+            return to_comparable_text(ast.BinOp(inner, ast.BitOr(), ast.Constant(None)), renamed)
         case ast.AST():
-            return type(node).__name__ + comparable([value for _, value in ast.iter_fields(node)], renamed)
+            return type(node).__name__ + to_comparable_text([value for _, value in ast.iter_fields(node)], renamed)
         case list():
-            return f"({', '.join(comparable(child, renamed) for child in node)})"
+            return f"({', '.join(to_comparable_text(child, renamed) for child in node)})"
     return repr(node)
 
 
-def renamed_locals(edited: ast.FunctionDef, original: ast.FunctionDef) -> dict[str, str]:
+def find_renamed_locals(edited: ast.FunctionDef, original: ast.FunctionDef) -> dict[str, str]:
     """Return the original's name for each local that the copy's function has renamed.
 
     The pairing is a guess, but it cannot hide an edit. Each pair has two names that only one of the functions uses, so
     the renaming never changes what the copy does.
     """
-    in_copy = _names(edited)
-    in_original = _names(original)
+    in_copy = _collect_names(edited)
+    in_original = _collect_names(original)
     if in_copy.keys() <= in_original.keys():
         return {}
     if any(isinstance(node, ast.Nonlocal) for node in ast.walk(edited)):  # it may assign a name that is not its own
         return {}
-    global_names = _globals(symtable(ast.unparse(edited), edited.name, "exec"))
+    global_names = _collect_globals(symtable(ast.unparse(edited), edited.name, "exec"))
     new_locals = [name for name, is_bound in in_copy.items() if is_bound and name not in global_names]
     old_locals = [name for name, is_bound in in_original.items() if is_bound]
     # Align the two lists by the names that they share, and pair the others by position.
@@ -53,7 +53,7 @@ def renamed_locals(edited: ast.FunctionDef, original: ast.FunctionDef) -> dict[s
     return {name: old_name for name, old_name in pairs if name not in in_original and old_name not in in_copy}
 
 
-def _names(function: ast.FunctionDef) -> dict[str, bool]:
+def _collect_names(function: ast.FunctionDef) -> dict[str, bool]:
     """Return the names in a function in the order of its text, each with whether the function binds it."""
     is_bound: dict[str, bool] = {}
     nodes = (node for node in ast.walk(function) if isinstance(node, ast.Name | ast.arg))
@@ -65,7 +65,7 @@ def _names(function: ast.FunctionDef) -> dict[str, bool]:
     return is_bound
 
 
-def _globals(table: SymbolTable) -> set[str]:
+def _collect_globals(table: SymbolTable) -> set[str]:
     """Return the names that are global in this scope, or in any scope inside it."""
     names = {symbol.get_name() for symbol in table.get_symbols() if symbol.is_global()}
-    return names.union(*map(_globals, table.get_children()))
+    return names.union(*map(_collect_globals, table.get_children()))

@@ -14,13 +14,13 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Any, Final, cast
 
-from tidegauge.checker._kafka.machine.cells import cells_of, effect, is_set
-from tidegauge.checker._kafka.machine.original import Pair
-from tidegauge.checker._kafka.machine.question import RULES, isr_requests_stay_in_flight, keeps_isr_requests
+from tidegauge.checker._kafka.machine.cells import assignments_of, cells_of, is_any_set
+from tidegauge.checker._kafka.machine.changed_assumptions import RULES, isr_requests_stay_in_flight, keeps_isr_requests
+from tidegauge.checker._kafka.machine.original import MachinePair
 from tidegauge.checker.spec._internal.edits import Shortcut
 from tidegauge.model.language import Truth, all_of, implies, invariant, lemma, protocol
 from tidegauge.model.language import expr as ex
-from tidegauge.model.language._internal.step_invariants import StepInvariant, substituted
+from tidegauge.model.language._internal.step_invariants import StepInvariant, substitute_cells
 
 #: Kafka's lemmas that are enough to justify the shortcuts of the originals. They are proved again for each copy.
 _LEMMAS: Final = (
@@ -60,7 +60,7 @@ def refused_isr_requests_are_outdated(state: Any) -> Truth:
 _FURTHER_LEMMAS: Final = {"leader_gives_up_request": lemma(refused_isr_requests_are_outdated)}
 
 
-def list_shortcuts(pair: Pair) -> Iterator[Shortcut]:
+def list_shortcuts(pair: MachinePair) -> Iterator[Shortcut]:
     """Yield a shortcut for each action in which the original forgets an ISR request.
 
     `isr_requests_stay_in_flight` would not do as the rule here. It takes any step after which no request stands for
@@ -77,7 +77,7 @@ def list_shortcuts(pair: Pair) -> Iterator[Shortcut]:
         breaches = []
         for step in pair.copy.steps:
             if step.action == action:
-                stands_afterwards = substituted(is_set(flags), effect(step))
-                keeps_partition_epoch = substituted(stands_afterwards, all_standing)
+                stands_afterwards = substitute_cells(is_any_set(flags), assignments_of(step))
+                keeps_partition_epoch = substitute_cells(stands_afterwards, all_standing)
                 breaches.append((step, ex.conjunction((violation(step), keeps_partition_epoch))))
         yield Shortcut(action, variable, harm, breaches, rule, exemption, _LEMMAS, _FURTHER_LEMMAS.get(action))

@@ -17,22 +17,22 @@ from functools import lru_cache, partial
 from pathlib import Path
 from typing import Any, Final
 
+from tidegauge.checker._kafka.machine.fault_model import add_message_losses
 from tidegauge.checker._kafka.machine.history import imports_facts
-from tidegauge.checker._kafka.machine.lines import FUNCTION, Lines
 from tidegauge.checker._kafka.machine.original import (
-    POLICY,
-    Pair,
-    definition_of,
-    full_model,
+    MACHINE_POLICY,
+    MachinePair,
+    equivalent_full_model,
+    load_original_function,
     run_original,
     truncates_on_fetch,
 )
-from tidegauge.checker._kafka.machine.staging import in_part
+from tidegauge.checker._kafka.machine.source_diff import MACHINE_FUNCTION, SourceDiff
+from tidegauge.checker._kafka.machine.staging import stage_only_actions
 from tidegauge.checker._kafka.machine.stamps import STAMPED, UNSTAMPED, Original
 from tidegauge.checker._kafka.machine.variant import as_variant, with_claims
-from tidegauge.checker._kafka.machine.world import with_losses
 from tidegauge.checker._kafka.spec.vocabulary import HELPERS
-from tidegauge.checker.spec._internal.guesses import NO_AIDS, Aids
+from tidegauge.checker.spec._internal.guesses import NO_AUXILIARIES, Auxiliaries
 from tidegauge.checker.spec.protocol_source import option_of, prints_aside
 from tidegauge.checker.spec.user_protocol import EXTRA_PER_PAIR, UserSource, called
 from tidegauge.model.errors import ModelError, SourceLocation, UsageError
@@ -42,7 +42,15 @@ from tidegauge.model.language.protocol import Protocol
 from tidegauge.model.user_code import definition
 
 #: The bounds that every machine has, with their defaults.
-BOUNDS: Final = {"replicas": 3, "log_size": 3, "records": 3, "epochs": 4, "crashes": 2, "losses": 2, "min_insync": 2}
+DEFAULT_MACHINE_BOUNDS: Final = {
+    "replicas": 3,
+    "log_size": 3,
+    "records": 3,
+    "epochs": 4,
+    "crashes": 2,
+    "losses": 2,
+    "min_insync": 2,
+}
 
 
 @dataclass(frozen=True)
@@ -51,154 +59,160 @@ class MachineSource(UserSource):
 
     _is_machine = True
     is_original: bool = False  # it stands for the machine that its file is a copy of
-    is_bare: bool = False  # it has only invariants, lemmas and steps, which is all that induction needs
-    losing: tuple[str, ...] = ()  # further kinds of message that the network loses
-    only: frozenset[str] | None = None  # it has the steps of only these actions
-    is_crowd: bool = False  # in its symbolic form, the number of replicas and min ISR are unknown too
-    aids: Aids = NO_AIDS  # history variables and auxiliary lemmas, which only a proof may use
+    is_for_induction: bool = False  # it has only invariants, lemmas and steps, which is all that induction needs
+    lossy_kinds: tuple[str, ...] = ()  # further kinds of message that the network loses
+    only_actions: frozenset[str] | None = None  # it has the steps of only these actions
+    is_any_cluster: bool = False  # in its symbolic form, the number of replicas and min ISR are unknown too
+    aids: Auxiliaries = NO_AUXILIARIES  # history variables and auxiliary lemmas, which only a proof may use
 
     @property
     def size(self) -> dict[str, int]:
         """Its bounds, without those that the copy adds."""
-        return {name: value for name, value in self.sizes if name in BOUNDS}
+        return {name: value for name, value in self.sizes if name in DEFAULT_MACHINE_BOUNDS}
 
     @property
     def base(self) -> Original:
         """The machine that its file is a copy of."""
-        return self.lines().original
+        return self.source_diff().original
 
     @property
     def reads_history(self) -> bool:
         """Whether the file's lemmas, or its overrides of definitions in Kafka's lemmas, read history variables."""
         file = UserSource(self.name, self.path, self.function)
-        return self.base.has_epoch_history and _imports_facts(file, self._definition())
+        return self.base.has_epoch_history and _imports_history_functions(file, self._definition())
 
     @property
-    def has_own_lemmas(self) -> bool:
+    def includes_user_lemmas(self) -> bool:
         """Whether this form has the file's lemmas and overrides. If they read history variables, it must have those."""
         return self.aids.has_history or not self.reads_history
 
-    def pair(self) -> Pair:
+    def pair(self) -> MachinePair:
         """Return the staged copy beside its original."""
-        return self._parts()[0]
+        return self._pair_and_variant()[0]
 
-    def lines(self) -> Lines:
+    def source_diff(self) -> SourceDiff:
         """Return the differences in the text. They do not depend on the bounds, so the cache's key has none."""
-        return _lines(UserSource(self.name, self.path, self.function), self._definition())
+        return _diff_with_original(UserSource(self.name, self.path, self.function), self._definition())
 
     @prints_aside()
     def as_written(self) -> Protocol:
         """Stage the copy without Kafka's properties and lemmas."""
         # Refuse bounds that are too large before any staging.
-        full_model(self.base, Bounds(**self.size))._require_size()
-        copy = self._with_all_steps() if self.only is None else in_part(partial(self.called, {}), self.only)
-        if self.has_own_lemmas:
+        equivalent_full_model(self.base, Bounds(**self.size))._require_size()
+        copy = (
+            self._stage_all_steps()
+            if self.only_actions is None
+            else stage_only_actions(partial(self.run_with_bounds, {}), self.only_actions)
+        )
+        if self.includes_user_lemmas:
             return copy
         # The file's lemmas and overrides cannot be staged without the history variables, so drop them.
         return replace(copy, lemma_sources=(), _terms={}, _as_given=((), {}))
 
-    def _with_all_steps(self) -> Protocol:
+    def _stage_all_steps(self) -> Protocol:
         """Stage every step of the copy, and the steps that lose the messages in `lossy_kinds`."""
-        copy = self._called_with(self._policy())
+        copy = self._build_with(self._policy_argument())
         # Staging records comparisons such as `offset > 5`, to warn if the bounds let one come out only one way. Only
         # edited comparisons are reported, so drop the others. `site[1]` is a comparison's call stack.
-        involves_edit = self.lines().involves_edit
+        involves_edit = self.source_diff().involves_edit
         margins = {
             owner: {site: uses for site, uses in sites.items() if involves_edit(site[1])}
             for owner, sites in copy._margins.items()
         }
-        if self.losing:
-            copy = with_losses(copy, self.losing)
+        if self.lossy_kinds:
+            copy = add_message_losses(copy, self.lossy_kinds)
         return replace(copy, _margins=margins)
 
-    def called(self, bounds: Mapping[str, Any]) -> Any:
+    def run_with_bounds(self, bounds: Mapping[str, Any]) -> Any:
         """Run the file with these bounds in place of its own, and without any cache."""
         if self.is_original:
             on_fetch = truncates_on_fetch(self.pair().copy.action_named)
             return run_original(self.base, on_fetch, {**self.size, **bounds})
-        return called(self.path, self._definition(), {**self.bounds(), **bounds, **self._policy()})
+        return called(self.path, self._definition(), {**self.bounds(), **bounds, **self._policy_argument()})
 
-    def _policy(self) -> dict[str, Any]:
+    def _policy_argument(self) -> dict[str, Any]:
         """Return the truncation policy as the argument `policy`, if the copy has that parameter without a default."""
-        is_needed = _defaults(self._definition()).get("policy") is inspect.Parameter.empty
-        return {"policy": load_policy(POLICY)} if is_needed else {}
+        is_needed = _parameter_defaults(self._definition()).get("policy") is inspect.Parameter.empty
+        return {"policy": load_policy(MACHINE_POLICY)} if is_needed else {}
 
     def protocol(self) -> Protocol:
         """Stage the copy as a variant of Kafka."""
-        if self.is_bare:
+        if self.is_for_induction:
             return with_claims(self.as_written(), self.base, Bounds(**self.size), self.aids)
         if self.is_original:
-            pair, variant = self._parts()
+            pair, variant = self._pair_and_variant()
             return replace(pair.original, _on_request=variant._on_request)
         with self._limit_bits():
-            _, variant = self._parts()
-        return self._checked(variant)
+            _, variant = self._pair_and_variant()
+        return self._validate_protocol(variant)
 
     def names(self) -> dict[str, Any]:
         return {**HELPERS, **super().names()}
 
     def with_bounds(self, changes: Mapping[str, int], owner: str) -> UserSource:
-        Bounds(**{name: value for name, value in changes.items() if name in BOUNDS})  # refuses 0 replicas
+        Bounds(
+            **{name: value for name, value in changes.items() if name in DEFAULT_MACHINE_BOUNDS}
+        )  # refuses 0 replicas
         # This bound enlarges every message queue (`per_pair`). No file declares it, so it is added on first use.
         if EXTRA_PER_PAIR in changes and EXTRA_PER_PAIR not in self.bounds():
             return replace(self, sizes=(*self.sizes, (EXTRA_PER_PAIR, 0))).with_bounds(changes, owner)
         return super().with_bounds(changes, owner)
 
-    def _parts(self) -> tuple[Pair, Protocol]:
+    def _pair_and_variant(self) -> tuple[MachinePair, Protocol]:
         """Return the pair and the variant. Two fields do not affect them, and are cleared to share a cache entry."""
-        return _staged(replace(self, is_original=False, is_crowd=False), self._definition())
+        return _stage_pair_and_variant(replace(self, is_original=False, is_any_cluster=False), self._definition())
 
 
 @lru_cache(maxsize=8)
-def _staged(source: MachineSource, function: Callable[..., Any]) -> tuple[Pair, Protocol]:
+def _stage_pair_and_variant(source: MachineSource, function: Callable[..., Any]) -> tuple[MachinePair, Protocol]:
     """Stage the copy and its original. `function` is part of the key, since an edit of the file gives another."""
-    pair = Pair(source.as_written(), source.base, source.size, definition(function))
-    return pair, as_variant(pair, definition(function), source.lines(), source.aids)
+    pair = MachinePair(source.as_written(), source.base, source.size, definition(function))
+    return pair, as_variant(pair, definition(function), source.source_diff(), source.aids)
 
 
 @lru_cache(maxsize=2)
-def _lines(source: UserSource, _function: Callable[..., Any]) -> Lines:
+def _diff_with_original(source: UserSource, _function: Callable[..., Any]) -> SourceDiff:
     """Compare the user's files with the original. `_function` is only part of the cache's key."""
     # `first=1` skips the copy's own file, and leaves those that it imports.
-    return Lines(source.path, source._syntax(), [*source._syntax_of_files(first=1).items()])
+    return SourceDiff(source.path, source._syntax(), [*source._syntax_of_files(start=1).items()])
 
 
 @lru_cache(maxsize=2)
-def _imports_facts(source: UserSource, _function: Callable[..., Any]) -> bool:
-    return imports_facts([source._syntax(), *source._syntax_of_files(first=1).values()])
+def _imports_history_functions(source: UserSource, _function: Callable[..., Any]) -> bool:
+    return imports_facts([source._syntax(), *source._syntax_of_files(start=1).values()])
 
 
-def _defaults(function: Callable[..., Any]) -> dict[str, Any]:
+def _parameter_defaults(function: Callable[..., Any]) -> dict[str, Any]:
     return {name: parameter.default for name, parameter in inspect.signature(function).parameters.items()}
 
 
-def machine_source(name: str, path: Path) -> MachineSource:
+def load_machine_source(name: str, path: Path) -> MachineSource:
     """Load a copy, which runs its file. Any further parameter with an integer as its default is a bound too."""
     if any(path.resolve() == original.path.resolve() for original in (UNSTAMPED, *STAMPED.values())):
         raise UsageError(f"{path} is what copies are compared with", instead="Run tidegauge new NAME --machine")
-    source = MachineSource(name, path, FUNCTION)
+    source = MachineSource(name, path, MACHINE_FUNCTION)
     function = source._definition()
     if not callable(function):
         raise ModelError(f"{source.function} is no function", where=SourceLocation(str(path), 0))
-    copy_defaults = _defaults(function)
-    original_defaults = _defaults(definition_of(source.base))
+    copy_defaults = _parameter_defaults(function)
+    original_defaults = _parameter_defaults(load_original_function(source.base))
     # The machine of 0.6.0 has other defaults than today's. A copy may have either, and is compared with the nearer.
     differing = (
-        [bound for bound in BOUNDS if copy_defaults.get(bound) != defaults[bound]]
-        for defaults in (BOUNDS, original_defaults)
+        [bound for bound in DEFAULT_MACHINE_BOUNDS if copy_defaults.get(bound) != defaults[bound]]
+        for defaults in (DEFAULT_MACHINE_BOUNDS, original_defaults)
     )
     if changed_bounds := min(differing, key=len):
-        raise _changed_bound(source, function, changed_bounds[0])
+        raise _changed_bound_error(source, function, changed_bounds[0])
     extra_bounds = {
         key: value for key, value in copy_defaults.items() if type(value) is int and key not in original_defaults
     }
-    return replace(source, sizes=tuple((BOUNDS | extra_bounds).items()))
+    return replace(source, sizes=tuple((DEFAULT_MACHINE_BOUNDS | extra_bounds).items()))
 
 
-def _changed_bound(source: MachineSource, function: Callable[..., Any], bound: str) -> ModelError:
+def _changed_bound_error(source: MachineSource, function: Callable[..., Any], bound: str) -> ModelError:
     """Return the error for a copy that has moved or removed a bound, or has changed its default."""
-    location = source.lines().behind(bound, [])
-    if bound not in _defaults(function) and location.file != str(source.path):
+    location = source.source_diff().blame_line(bound, [])
+    if bound not in _parameter_defaults(function) and location.file != str(source.path):
         return ModelError(
             f"the parameter {bound} is declared in a second module",
             where=location,

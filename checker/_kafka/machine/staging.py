@@ -14,53 +14,53 @@ from functools import partial
 from typing import Any, Final, cast
 
 from tidegauge.checker._base.cache import IN_USE, key_of, source_hash
-from tidegauge.checker._kafka.machine.lines import FUNCTION
+from tidegauge.checker._kafka.machine.source_diff import MACHINE_FUNCTION
 from tidegauge.model._internal.switches import UNSTAGED, switched
 from tidegauge.model.language.protocol import Protocol
 from tidegauge.model.language.staging import protocol
 
-_KIND: Final = "originals"
+_CACHE_KIND: Final = "originals"
 
 
-class _StepsOf(frozenset[str]):
+class _StepFilter(frozenset[str]):
     """A set of actions that also contains their steps, as traces name them: with `write`, it has `write(leader=A)`."""
 
     def __contains__(self, step: object) -> bool:
         return super().__contains__(str(step).partition("(")[0])
 
 
-def in_part(run: Callable[[], Any], actions: Collection[str]) -> Protocol:
+def stage_only_actions(run: Callable[[], Any], actions: Collection[str]) -> Protocol:
     """Call `run`, which runs a machine's file. Stage the steps of only these actions, and no liveness property."""
-    with switched(UNSTAGED, partial(_staged, _StepsOf(actions))):
+    with switched(UNSTAGED, partial(_stage_filtered, _StepFilter(actions))):
         return cast("Protocol", run())
 
 
-def _staged(
-    only: _StepsOf, variables: Any, start: Any, actions: Any, predicates: Any, domains: Any, rules: Any
+def _stage_filtered(
+    step_filter: _StepFilter, variables: Any, start: Any, actions: Any, predicates: Any, domains: Any, rules: Any
 ) -> Protocol:
     """Stage only some steps. This takes the place of the call of `protocol` with which the file ends."""
     with switched(UNSTAGED, None):  # or this call would come back here
         return protocol(
-            FUNCTION,
+            MACHINE_FUNCTION,
             variables=variables,
             initial=start,
             actions=actions,
             **predicates,
             domains=domains,
             mechanisms=rules,
-            _only=only,
+            _only=step_filter,
         )
 
 
-def with_kept_steps(run: Callable[[], Any], *identity: object) -> Protocol:
+def stage_with_cached_steps(run: Callable[[], Any], *identity: object) -> Protocol:
     """Call `run`, which stages a machine, but take the steps from the cache if they are there.
 
     This is only for a shipped machine, since the key covers tidegauge's sources and `identity`, and no user's file.
     """
     cache = IN_USE.get()
     key = key_of(source_hash(), repr(identity)) if cache.directory else ""
-    if cached_bytes := cache.load(_KIND, key):
-        without_steps = in_part(run, ())  # the rest is staged anew, since functions cannot be stored
+    if cached_bytes := cache.load(_CACHE_KIND, key):
+        without_steps = stage_only_actions(run, ())  # the rest is staged anew, since functions cannot be stored
         steps, possible_actions = pickle.loads(cached_bytes)  # the cache is trusted
         actions = tuple(replace(action, possible=action.name in possible_actions) for action in without_steps.actions)
         return replace(without_steps, actions=actions, steps=steps)
@@ -68,5 +68,5 @@ def with_kept_steps(run: Callable[[], Any], *identity: object) -> Protocol:
     if cache.directory:
         # An action's flag `possible` is a result of staging its steps, so it is stored with them.
         possible_actions = [action.name for action in machine.actions if action.possible]
-        cache.store(_KIND, key, pickle.dumps((machine.steps, possible_actions)))
+        cache.store(_CACHE_KIND, key, pickle.dumps((machine.steps, possible_actions)))
     return machine

@@ -17,12 +17,12 @@ from functools import lru_cache
 from pathlib import Path
 from typing import Any, cast
 
-from tidegauge.checker._kafka.machine.history import further_lemmas, noting_history
-from tidegauge.checker._kafka.machine.lines import FUNCTION
-from tidegauge.checker._kafka.machine.original import full_model, truncates_on_fetch
+from tidegauge.checker._kafka.machine.history import add_history_updates, auxiliary_lemmas
+from tidegauge.checker._kafka.machine.original import equivalent_full_model, truncates_on_fetch
 from tidegauge.checker._kafka.machine.source import MachineSource
-from tidegauge.checker._kafka.machine.variant import MAIN, other_readings, with_terms
-from tidegauge.checker._kafka.machine.visible import VISIBLE, noting_visible
+from tidegauge.checker._kafka.machine.source_diff import MACHINE_FUNCTION
+from tidegauge.checker._kafka.machine.variant import MAIN_INVARIANTS, list_lemma_variants, with_terms
+from tidegauge.checker._kafka.machine.visible import VISIBLE, add_visible_updates
 from tidegauge.model._internal.switches import UNSTAGED, switched
 from tidegauge.model.errors import ModelError, SourceLocation
 from tidegauge.model.kafka import Bounds
@@ -30,29 +30,29 @@ from tidegauge.model.kafka._proofs.history import history_variables
 from tidegauge.model.kafka._proofs.lemmas.readings import enough_replicas_keep_commits
 from tidegauge.model.kafka._proofs.lemmas.restated import Terms
 from tidegauge.model.kafka._staging.symbolic import symbolic_kafka, unknown_bounds
-from tidegauge.model.language._internal.restated import Restated, terms_among
-from tidegauge.model.language._internal.variables import variables_of
+from tidegauge.model.language._internal.restated import Restated, collect_restated_terms
+from tidegauge.model.language._internal.variables import resolve_variables
 from tidegauge.model.language._symbolic import Form, bound
-from tidegauge.model.language._symbolic.terms import CROWD, QUORUM
+from tidegauge.model.language._symbolic.terms import MIN_ISR_BOUND, REPLICAS_BOUND
 from tidegauge.model.language.domains import Map
 from tidegauge.model.language.marks import PredicateFunction, Role
 
 
-def _unstaged(variables: Any, start: Any, actions: Any, predicates: Any, domains: Any, rules: Any) -> Form:
+def _collect_form(variables: Any, start: Any, actions: Any, predicates: Any, domains: Any, rules: Any) -> Form:
     """Collect the parts unstaged. This takes the place of the call of `protocol` with which the file ends."""
     functions = [*predicates["invariants"], *predicates["lemmas"]]
-    return Form(variables_of(variables), start, [*actions], functions, domains or {}, rules or {})
+    return Form(resolve_variables(variables), start, [*actions], functions, domains or {}, rules or {})
 
 
 def unstaged_copy(source: MachineSource, bounds: Mapping[str, Any]) -> Form:
     """Run the file at these bounds, and stage none of its functions."""
-    with switched(UNSTAGED, _unstaged):
-        copy: Form = source.called(bounds)
+    with switched(UNSTAGED, _collect_form):
+        copy: Form = source.run_with_bounds(bounds)
     return copy
 
 
 @lru_cache(maxsize=2)
-def _want_one_meaning(source: MachineSource, _function: object) -> None:
+def _require_same_meaning(source: MachineSource, _function: object) -> None:
     """Raise `ModelError` for code that could do something else with unknown bounds than with known ones.
 
     `_function` is only part of the key, since an edit of any of the files gives another."""
@@ -67,11 +67,11 @@ def _want_one_meaning(source: MachineSource, _function: object) -> None:
     for path, tree in trees.items():
         for is_refused, problem, instead in forbidden_code:
             if node := next(filter(is_refused, ast.walk(tree)), None):
-                raise _refusal(path, node, problem, instead)
-    _want_protocol_last(source, next(iter(trees.values())))
+                raise _refusal_error(path, node, problem, instead)
+    _require_protocol_last(source, next(iter(trees.values())))
 
 
-def _want_protocol_last(source: MachineSource, tree: ast.Module) -> None:
+def _require_protocol_last(source: MachineSource, tree: ast.Module) -> None:
     """Raise `ModelError` unless the call of `protocol` is the last thing that the machine does.
 
     Ordinary staging runs the actions inside that call, but this form runs them after the whole file. So anything that
@@ -80,28 +80,28 @@ def _want_protocol_last(source: MachineSource, tree: ast.Module) -> None:
     last_statement = tree.body[-1]
     if not source.base.is_typed:  # the machine of 0.6.0 is one function
         for statement in tree.body:
-            if isinstance(statement, ast.FunctionDef) and statement.name == FUNCTION:
+            if isinstance(statement, ast.FunctionDef) and statement.name == MACHINE_FUNCTION:
                 last_statement = statement.body[-1]
     callee = getattr(getattr(last_statement, "value", None), "func", None)  # the `f` of `x = f(...)` or `return f(...)`
     if getattr(callee, "id", "") != "protocol":
         problem = "the machine does not end with protocol(...)"
-        raise _refusal(source.path, last_statement, problem, "Move other statements before that call")
+        raise _refusal_error(source.path, last_statement, problem, "Move other statements before that call")
 
     # In `name: annotation = protocol(...)`, the annotation runs after the call.
     if isinstance(last_statement, ast.AnnAssign) and not isinstance(last_statement.annotation, ast.Name | ast.Constant):
         problem = "the annotation of the last statement is code"
-        raise _refusal(source.path, last_statement, problem, "Write one name, or put it in quotes")
+        raise _refusal_error(source.path, last_statement, problem, "Write one name, or put it in quotes")
 
     # The assignment to `name` comes after the call too, so no other code may use `name`. Nor may any use `protocol`.
     parts = [callee, getattr(last_statement, "target", None), *getattr(last_statement, "targets", ())]
-    reserved_names = {node: node.id for part in filter(None, parts) for node in _names(part)}
-    for node in _names(tree):
+    reserved_names = {node: node.id for part in filter(None, parts) for node in _name_nodes(part)}
+    for node in _name_nodes(tree):
         if node.id in reserved_names.values() and node not in reserved_names:
             problem = f"the machine uses {node.id} before its end"
-            raise _refusal(source.path, node, problem, "Use that name in the last statement only")
+            raise _refusal_error(source.path, node, problem, "Use that name in the last statement only")
 
 
-def _refusal(path: Path, node: ast.AST, problem: str, instead: str) -> ModelError:
+def _refusal_error(path: Path, node: ast.AST, problem: str, instead: str) -> ModelError:
     return ModelError(
         problem,
         where=SourceLocation(str(path), getattr(node, "lineno", 0)),
@@ -131,7 +131,7 @@ def _defines_protocol(node: ast.AST) -> bool:
     return getattr(node, "name", "") == "protocol"
 
 
-def _names(tree: ast.AST) -> list[ast.Name]:
+def _name_nodes(tree: ast.AST) -> list[ast.Name]:
     return [node for node in ast.walk(tree) if isinstance(node, ast.Name)]
 
 
@@ -141,37 +141,41 @@ def symbolic_machine(source: MachineSource, fixed: Collection[str]) -> tuple[For
     The bounds in `fixed`, and those that the copy adds, keep their values. Raises `ModelError` if its declarations need
     the value of another.
     """
-    _want_one_meaning(MachineSource(source.name, source.path, source.function), source._definition())
+    _require_same_meaning(MachineSource(source.name, source.path, source.function), source._definition())
     base = source.base
     size = Bounds(**source.size)
-    symbolic_bounds = unknown_bounds(full_model(base, size).variant, size, fixed)
-    if source.is_crowd:
-        symbolic_bounds |= {CROWD: 1, QUORUM: 1}  # the number of brokers and min ISR, each at least 1
+    symbolic_bounds = unknown_bounds(equivalent_full_model(base, size).variant, size, fixed)
+    if source.is_any_cluster:
+        symbolic_bounds |= {REPLICAS_BOUND: 1, MIN_ISR_BOUND: 1}  # the number of brokers and min ISR, each at least 1
     copy = unstaged_copy(source, {name: bound(name, minimum) for name, minimum in symbolic_bounds.items()})
-    if source.is_crowd and not cast("Map", copy.variables["replicas"]).key._is_crowd:
+    if source.is_any_cluster and not cast("Map", copy.variables["replicas"]).key._is_crowd:
         raise ModelError("the number of brokers is not `replicas`", where=SourceLocation(str(source.path), 0))
 
     # The lemmas and the main properties come from the configurable model of Kafka that the unedited machine equals.
     on_fetch = truncates_on_fetch({action.function.__name__ for action in copy.action_functions})
-    kafka = symbolic_kafka(full_model(base, size, on_fetch).variant, size, symbolic_bounds, requested=MAIN)
+    kafka = symbolic_kafka(
+        equivalent_full_model(base, size, on_fetch).variant, size, symbolic_bounds, requested=MAIN_INVARIANTS
+    )
     kafka_claims = [
-        predicate for predicate in kafka.functions if predicate.role is Role.LEMMA or predicate.name in MAIN
+        predicate for predicate in kafka.functions if predicate.role is Role.LEMMA or predicate.name in MAIN_INVARIANTS
     ]
     # The file may have lemmas, and may restate terms of Kafka's lemmas, such as `electable`. If these need history
     # variables that this form lacks, they are left out. A restated term is no claim, and goes into the mechanisms.
     user_functions = [
-        predicate for predicate in copy.functions if source.has_own_lemmas or not _is_for_proofs(predicate)
+        predicate for predicate in copy.functions if source.includes_user_lemmas or not _is_for_proofs(predicate)
     ]
     user_claims = [
-        predicate for predicate in user_functions if predicate.name not in MAIN and not isinstance(predicate, Restated)
+        predicate
+        for predicate in user_functions
+        if predicate.name not in MAIN_INVARIANTS and not isinstance(predicate, Restated)
     ]
-    terms = Terms(terms_among(user_functions))
+    terms = Terms(collect_restated_terms(user_functions))
     mechanisms = {**with_terms(kafka.mechanisms, terms, source.aids.has_history), **copy.mechanisms}
 
     def lemma_variants() -> dict[str, tuple[PredicateFunction, Mapping[str, object]]]:
         """Return variants of Kafka's lemmas to try if those fail, by name and each with its mechanisms."""
         lemmas = [predicate for predicate in kafka_claims if predicate.role is Role.LEMMA]
-        variants = other_readings(source.pair(), lemmas, mechanisms)
+        variants = list_lemma_variants(source.pair(), lemmas, mechanisms)
         # With the lemma that counts replicas, z3 takes minutes and often gives up.
         return {name: (lemma, rules) for name, lemma, rules in variants if lemma is not enough_replicas_keep_commits}
 
@@ -179,8 +183,8 @@ def symbolic_machine(source: MachineSource, fixed: Collection[str]) -> tuple[For
     form = Form(
         {**copy.variables, VISIBLE: kafka.variables[VISIBLE]},
         copy.start,
-        [noting_visible(action, base.is_typed) for action in copy.action_functions],
-        kafka_claims + further_lemmas(source.aids) + user_claims,
+        [add_visible_updates(action, base.is_typed) for action in copy.action_functions],
+        kafka_claims + auxiliary_lemmas(source.aids) + user_claims,
         {**kafka.domains, **copy.domains},
         mechanisms,
         kafka.meanings,
@@ -201,8 +205,8 @@ def _with_history(form: Form) -> Form:
     return replace(
         form,
         variables={**form.variables, **history_variables(form.variables)},
-        start=form.start and noting_history(form.start),
+        start=form.start and add_history_updates(form.start),
         action_functions=[
-            replace(action, function=noting_history(action.function)) for action in form.action_functions
+            replace(action, function=add_history_updates(action.function)) for action in form.action_functions
         ],
     )

@@ -15,21 +15,26 @@ from dataclasses import replace
 from functools import lru_cache
 from typing import Any, cast
 
-from tidegauge.checker._core.trace.reason import quoted
-from tidegauge.checker._kafka.machine.original import Pair, declared_as, full_model, spec_of
-from tidegauge.checker._kafka.machine.question import OF_THE_QUESTION, weakenings
+from tidegauge.checker._core.trace.reason import quote_expression
+from tidegauge.checker._kafka.machine.changed_assumptions import PROTECTED_VARIABLES, find_changed_assumptions
+from tidegauge.checker._kafka.machine.fault_model import FaultModel
+from tidegauge.checker._kafka.machine.original import (
+    MachinePair,
+    declared_name,
+    equivalent_full_model,
+    load_equivalent_spec,
+)
 from tidegauge.checker._kafka.machine.shortcuts import list_shortcuts
 from tidegauge.checker._kafka.machine.source import MachineSource
-from tidegauge.checker._kafka.machine.variant import MAIN, terms_in
+from tidegauge.checker._kafka.machine.variant import MAIN_INVARIANTS, terms_in
 from tidegauge.checker._kafka.machine.visible import VISIBLE, repeats_acknowledged
-from tidegauge.checker._kafka.machine.world import World
 from tidegauge.checker._kafka.spec.bounds_table import KafkaBounds
 from tidegauge.checker._kafka.spec.traits import KafkaTraits
 from tidegauge.checker.options import QUICK
-from tidegauge.checker.spec._internal.edits import Deviation, Shortcut, Weakening
-from tidegauge.checker.spec._internal.guesses import Aids, Subject
+from tidegauge.checker.spec._internal.edits import ChangedAssumption, Deviation, Shortcut
+from tidegauge.checker.spec._internal.guesses import Auxiliaries, LemmaTemplate
 from tidegauge.checker.spec._internal.keys import MERGED_REQUEST, RESTRICTS
-from tidegauge.checker.spec._internal.traits import Place, Traits
+from tidegauge.checker.spec._internal.traits import KeyLocator, Traits
 from tidegauge.checker.spec.proof import SIZELESS, SIZES
 from tidegauge.checker.spec.sweep import SWEEP
 from tidegauge.checker.spec.toml_file import COUNTS, EXPECT, INVARIANTS, PROGRESS, Document
@@ -44,13 +49,13 @@ from tidegauge.model.language.expr import Expr
 from tidegauge.model.language.protocol import Protocol, State, Step
 
 #: What the machine with late messages merges into one step.
-_WITH_MESSAGES = (
+_MERGED_WITH_MESSAGES = (
     "a fetch and its response, which is lost or comes at once",
     "sending and refusing an AlterPartition with an old partition epoch",
     "the late fetches of one follower, of which only the last is kept",
 )
 #: A run that loses a record if A can commit it without C.
-_LAGGING = (
+_LAGGING_FOLLOWER_RUN = (
     "write(leader=A)",
     "fetch_record(follower=B, leader=A)",
     "fetch_nothing(follower=B, leader=A)",
@@ -64,54 +69,54 @@ class MachineTraits(Traits):
     """The answers for a spec whose protocol is a copy of a machine."""
 
     source: MachineSource
-    glosses = KafkaTraits.glosses
-    abridged = staticmethod(abridged)
+    invariant_summaries = KafkaTraits.invariant_summaries
+    abridge_sentence = staticmethod(abridged)
 
     @property
-    def _kafka(self) -> KafkaTraits:
+    def _full_model_traits(self) -> KafkaTraits:
         """The answers for the variant of the full, configurable model (`model/kafka`) that the original equals."""
-        return KafkaTraits(full_model(self.source.base, Bounds(**self.source.size)))
+        return KafkaTraits(equivalent_full_model(self.source.base, Bounds(**self.source.size)))
 
     def stretched_bounds(self) -> dict[str, str]:
         """Return the bounds that `--stretch` raises."""
-        return self._kafka.stretched_bounds()
+        return self._full_model_traits.stretched_bounds()
 
     def bounds_table(self) -> KafkaBounds:
         return KafkaBounds()
 
     def smaller_bounds(self) -> list[dict[str, int]]:
-        return self._kafka.smaller_bounds()
+        return self._full_model_traits.smaller_bounds()
 
     def merged_steps(self) -> list[str]:
         """List the steps of real Kafka that the machine merges into one, although that can hide a loss."""
-        merged = _WITH_MESSAGES if self.source.base.has_messages else ["a fetch and its response"]
-        return [*self._kafka.merged_steps(), *merged]
+        merged = _MERGED_WITH_MESSAGES if self.source.base.has_messages else ["a fetch and its response"]
+        return [*self._full_model_traits.merged_steps(), *merged]
 
     def unreleased_fixes(self) -> list[str]:
-        return self._kafka.unreleased_fixes()
+        return self._full_model_traits.unreleased_fixes()
 
     def without_code(self, _document: Document) -> MachineSource:
         """Return the unedited machine."""
         return replace(self.source, is_original=True)
 
     def for_induction(self, actions: Collection[str] | None, /) -> MachineSource:
-        return replace(self.source, is_bare=True, only=None if actions is None else frozenset(actions))
+        return replace(self.source, is_for_induction=True, only_actions=None if actions is None else frozenset(actions))
 
-    def symbolic_form(self, fixed: Collection[str], _requested: Collection[str], _place: Place) -> tuple[Any, Any]:
+    def symbolic_form(self, fixed: Collection[str], _requested: Collection[str], _place: KeyLocator) -> tuple[Any, Any]:
         from tidegauge.checker._kafka.machine.symbolic import symbolic_machine
 
         return symbolic_machine(self.source, fixed)
 
-    def require_sizeless(self) -> None:
+    def require_all_sizes_support(self) -> None:
         """Accept any copy for the method `all-sizes`: code without a symbolic form gets a bounded verdict."""
 
     def edits(self) -> MachineEdits:
         return MachineEdits(self.source)
 
-    def completed(self, document: Document) -> Document:
+    def with_default_keys(self, document: Document) -> Document:
         """Fill in the spec's defaults: each property of the file is checked and must hold, and nothing is declared."""
         vocabulary = self.source.vocabulary()
-        shipped_spec = spec_of(self.source.base)
+        shipped_spec = load_equivalent_spec(self.source.base)
         # The default is a proof for all sizes, unless one of these keys shows that the spec is about certain sizes.
         size_keys = (*(("bounds", name) for name in SIZES), (SWEEP,), (EXPECT, COUNTS))
         is_for_all_sizes = self.source.base.is_typed and not any(key in document.lines for key in size_keys)
@@ -129,7 +134,7 @@ class MachineTraits(Traits):
         data = {**defaults, **document.data}
         # A value of another type is left as it is, for the loader to report.
         if isinstance(invariants := data[INVARIANTS], list):  # naming one's own must not drop Durability
-            data[INVARIANTS] = [*invariants, *(name for name in MAIN if name not in invariants)]
+            data[INVARIANTS] = [*invariants, *(name for name in MAIN_INVARIANTS if name not in invariants)]
         liveness = data[PROGRESS]
         if isinstance(liveness, list) and liveness and RECOVERABILITY not in liveness:  # only [] leaves it out
             data[PROGRESS] = [*liveness, RECOVERABILITY]
@@ -143,35 +148,35 @@ class MachineTraits(Traits):
 class MachineEdits:
     """How a copy differs from its original."""
 
-    lagging: Sequence[tuple[str, ...]] = (_LAGGING,)
+    lagging_replica_runs: Sequence[tuple[str, ...]] = (_LAGGING_FOLLOWER_RUN,)
 
     def __init__(self, source: MachineSource) -> None:
         self._source = source
-        self._lines = source.lines()
+        self._source_diff = source.source_diff()
         # These parts of the interface are only passed on.
         self.as_written = source.as_written
-        self.is_edited = self._lines.is_edited
-        self.diff = self._lines.diff
-        self.quote = self._lines.quote
+        self.is_edited = self._source_diff.is_edited
+        self.diff = self._source_diff.diff
+        self.quote = self._source_diff.quote
         # Stored advice from the original: its plans of recovery, what its proof needed, and runs that refute its
         # mutants.
-        self.sketch = self._lines.original.sketch
-        self.records = self._lines.original.records
-        self.mined = self._lines.original.runs
-        self.original_name = self._lines.original.name
+        self.recovery_proof_file = self._source_diff.original.sketch
+        self.instantiations_file = self._source_diff.original.records
+        self.mutant_runs_file = self._source_diff.original.runs
+        self.original_name = self._source_diff.original.name
 
     @property
-    def _pair(self) -> Pair:
+    def _pair(self) -> MachinePair:
         """The staged copy and original. They are staged on first use, since some questions need only the text."""
         return self._source.pair()
 
     def in_any_cluster(self) -> MachineSource | None:
         """Return the copy with an unknown number of brokers. Only the small machine has a proof for that."""
-        return replace(self._source, is_crowd=True) if self._lines.original.has_any_cluster_proof else None
+        return replace(self._source, is_any_cluster=True) if self._source_diff.original.has_any_cluster_proof else None
 
-    def with_aids(self, aids: Aids) -> MachineSource:
+    def with_auxiliaries(self, auxiliaries: Auxiliaries) -> MachineSource:
         """Return the copy with the history variables and auxiliary lemmas that a proof adds."""
-        return replace(self._source, aids=aids)
+        return replace(self._source, aids=auxiliaries)
 
     def reads_history(self) -> bool:
         return self._source.reads_history
@@ -179,47 +184,51 @@ class MachineEdits:
     def can_use_history(self) -> bool:
         """Whether history variables exist for this original, have new state to explain, and clash with no name."""
         pair = self._pair
-        return pair.base.has_epoch_history and bool(pair.added) and VARIABLES.keys().isdisjoint(pair.copy.variables)
+        return (
+            pair.base.has_epoch_history and bool(pair.added_cells) and VARIABLES.keys().isdisjoint(pair.copy.variables)
+        )
 
     def without_steps_of(self, actions: Collection[str]) -> MachineSource:
         """Return the copy without the steps of these actions, unless they are crashes."""
         remaining_actions = self._pair.copy.action_named.keys() - actions
-        return replace(self._source, only=frozenset(remaining_actions | self.world().crashes()))
+        return replace(self._source, only_actions=frozenset(remaining_actions | self.fault_model().crash_actions()))
 
     def crash_line(self) -> SourceLocation:
-        return self.line("lose_power", None)
+        return self.responsible_edit("lose_power", None)
 
     def changed_assumption(self, fixed: Collection[str]) -> str:
         """Return a warning if the crashes have Kafka's guard in this cluster, but perhaps not in others."""
         from tidegauge.checker._kafka.machine.crash_guard import has_original_guard
 
-        fault_model = self.world()
-        if fault_model.has_usual_assumption() and not has_original_guard(self._source, fault_model.crashes(), fixed):
+        fault_model = self.fault_model()
+        if fault_model.has_original_assumption() and not has_original_guard(
+            self._source, fault_model.crash_actions(), fixed
+        ):
             return "in others, the condition on recovering in lose_power, or in another crash, may not be Kafka's."
         return ""
 
-    def like_the_original(self) -> Collection[str]:
+    def unchanged_actions(self) -> Collection[str]:
         """Return the actions that have exactly the original's steps, at these bounds."""
         pair = self._pair
         if not pair.base.is_typed:
             return ()
         # The actions with a step that only one of the two has. A missing step does not count as edited.
         differing = {action for action, _ in pair.copy.step_numbers.keys() ^ pair.original.step_numbers.keys()}
-        return pair.original.action_named.keys() - pair.edited - differing
+        return pair.original.action_named.keys() - pair.edited_actions - differing
 
-    def with_action_at(self, place: SourceLocation) -> Protocol:
+    def with_action_at(self, location: SourceLocation) -> Protocol:
         """Stage only the action whose function has this line, or all actions if it is in no action's."""
-        owner = self._lines.owner(place)
-        part = replace(self._source, only=frozenset([owner])).as_written()
+        owner = self._source_diff.owner_of(location)
+        part = replace(self._source, only_actions=frozenset([owner])).as_written()
         return part if owner in part.action_named else self.as_written()
 
     def variables(self) -> Collection[str]:
         """Return what a spec may write after `ACTION:` under `restricts`."""
-        return dict.fromkeys((*map(declared_as, self._pair.copy.cells), MERGED_REQUEST))
+        return dict.fromkeys((*map(declared_name, self._pair.copy.cells), MERGED_REQUEST))
 
     def actions(self) -> Collection[str]:
         """Return the actions that run an edited line."""
-        return [*filter(self._lines.reaches_edit, self._pair.copy.action_named)]
+        return [*filter(self._source_diff.reaches_edit, self._pair.copy.action_named)]
 
     def new_actions(self) -> Collection[str]:
         pair = self._pair
@@ -228,12 +237,12 @@ class MachineEdits:
     def largest_number(self) -> int:
         """Return the largest number that the edit brings in. A check at lower bounds could miss what it does."""
         size = self._source.size
-        numbers = [0, self._lines.largest_number()]
+        numbers = [0, self._source_diff.largest_number()]
         numbers += (value for name, value in self._source.sizes if name not in size)
 
         # The new domains, of values and of keys. Those that the original has too grow with the bounds.
         original_domains = {cell.domain.without_none for cell in self._pair.original.cells}
-        for cell in self._pair.added:
+        for cell in self._pair.added_cells:
             domains = (cell.domain, *(getattr(part, "domain", cell.domain) for part in cell.path.parts))
             numbers += (domain.high for domain in domains if domain.without_none not in original_domains)
 
@@ -246,27 +255,29 @@ class MachineEdits:
             )  # smaller ones are mostly the bounds
         return max(numbers)
 
-    def world(self) -> World:
+    def fault_model(self) -> FaultModel:
         """Return what the copy assumes of crashes, the disk and the network."""
-        return World(self._pair)
+        return FaultModel(self._pair)
 
-    def losing(self, kinds: Collection[str]) -> MachineSource:
+    def with_lossy_messages(self, kinds: Collection[str]) -> MachineSource:
         """Return the copy on a network that also loses these kinds of message."""
-        return replace(self._source, losing=tuple(kinds))
+        return replace(self._source, lossy_kinds=tuple(kinds))
 
     def with_one_more_per_pair(self) -> UserSource:
         """Return the copy with room for one more message in each queue between two actors."""
         extra = self._source.bounds().get(EXTRA_PER_PAIR, 0)
         return self._source.with_bounds({EXTRA_PER_PAIR: extra + 1}, self._source.name)
 
-    def subjects(self) -> list[Subject]:
+    def lemma_templates(self) -> list[LemmaTemplate]:
         """Return what lemmas may be guessed about, such as each new kind of message."""
-        from tidegauge.checker._kafka.machine.subjects import DISTINCT, Subjects
+        from tidegauge.checker._kafka.machine.lemma_templates import DISTINCT_BOUNDS, LemmaTemplates
         from tidegauge.checker._kafka.machine.symbolic import unstaged_copy
 
-        if not self._lines.original.is_typed:
+        if not self._source_diff.original.is_typed:
             return []
-        return [*Subjects(self._pair, unstaged_copy(self._source, DISTINCT).variables, self._source.protocol())]
+        return [
+            *LemmaTemplates(self._pair, unstaged_copy(self._source, DISTINCT_BOUNDS).variables, self._source.protocol())
+        ]
 
     def terms_in(self, lemma: str) -> list[str]:
         """Return the terms of one of Kafka's lemmas that the copy could restate, such as `electable`."""
@@ -281,60 +292,63 @@ class MachineEdits:
         names = {VISIBLE: "first committed"}
         return names | VARIABLES if self._source.aids.has_history else names
 
-    def weakenings(self) -> Iterator[Weakening]:
-        return iter(_weakenings_of(self._source, self._pair))
+    def assumption_changes(self) -> Iterator[ChangedAssumption]:
+        return iter(_cached_changed_assumptions(self._source, self._pair))
 
-    def _found_weakenings(self) -> Iterator[Weakening]:
+    def _find_changed_assumptions(self) -> Iterator[ChangedAssumption]:
         """Yield the edits that change what a verdict means, and the edits that use what their actor cannot know."""
-        from tidegauge.checker._kafka.machine.locality import remote_uses
+        from tidegauge.checker._kafka.machine.locality import find_non_local_uses
 
-        yield from weakenings(self._pair, self._lines)
-        yield from remote_uses(self._pair, self._lines)
-        if self.world().per_pair():
+        yield from find_changed_assumptions(self._pair, self._source_diff)
+        yield from find_non_local_uses(self._pair, self._source_diff)
+        if self.fault_model().per_pair():
             # A loss is also looked for with room for one more message between two actors, so check the edits there too.
             # With room for only one, to take a message back and send another looks just like sending.
-            edited_actions = frozenset((*self.actions(), *self._pair.edited))
-            with_room = replace(cast("MachineSource", self.with_one_more_per_pair()), only=edited_actions)
-            yield from remote_uses(with_room.pair(), self._lines, has_spare_slot=True)
+            edited_actions = frozenset((*self.actions(), *self._pair.edited_actions))
+            with_room = replace(cast("MachineSource", self.with_one_more_per_pair()), only_actions=edited_actions)
+            yield from find_non_local_uses(with_room.pair(), self._source_diff, has_spare_slot=True)
 
     def list_shortcuts(self) -> Iterator[Shortcut]:
         return list_shortcuts(self._pair)
 
-    def is_of_the_question(self, variable: str) -> bool:
+    def affects_assumptions(self, variable: str) -> bool:
         """Whether a verdict's meaning rests on this variable, as it does on `acknowledged`."""
-        return variable in OF_THE_QUESTION
+        return variable in PROTECTED_VARIABLES
 
-    def line(self, action: str, place: SourceLocation | None) -> SourceLocation:
+    def responsible_edit(self, action: str, location: SourceLocation | None) -> SourceLocation:
         """Return the edited line to blame for a difference that shows at this line of the action."""
-        return self._lines.behind(action, [place])
+        return self._source_diff.blame_line(action, [location])
 
-    def causes(self, steps: Sequence[Step], states: Sequence[State]) -> Iterator[Deviation]:
+    def find_deviations(self, steps: Sequence[Step], states: Sequence[State]) -> Iterator[Deviation]:
         """Yield each edit by which a step of this trace departs from the original, with the state if it is undone.
 
         Steps are numbered from 1.
         """
         pair = self._pair
-        if steps and tuple(states[0][cell] for cell in pair.shared) not in pair.original.initial:
-            yield Deviation(1, self.line("initial", None), None, "The original does not start in the state before it.")
+        if steps and tuple(states[0][cell] for cell in pair.shared_cells) not in pair.original.initial:
+            yield Deviation(
+                1, self.responsible_edit("initial", None), None, "The original does not start in the state before it."
+            )
         for number, (step, before, after) in enumerate(zip(steps, states, states[1:], strict=False), start=1):
             # The state without the edit. The original has none of the new variables, so they stay as they were.
-            original_after = pair.effect(step, before, after) or before
+            original_after = pair.apply_original_step(step, before, after) or before
             unedited = [
-                original_after[cell] if cell in pair.shared else before[cell] for cell in range(len(pair.copy.cells))
+                original_after[cell] if cell in pair.shared_cells else before[cell]
+                for cell in range(len(pair.copy.cells))
             ]
             differing_cells = [cell for cell, value in enumerate(unedited) if value != after[cell]]
             if original_step := pair.twin(step):
-                yield from self._refusals(number, step, original_step, before)
-                lines = {cell: self._lines.of_effect(step, original_step, [cell]) for cell in differing_cells}
-                for place, reverted_state in _undone_by_line(lines, unedited, after):
+                yield from self._guard_deviations(number, step, original_step, before)
+                lines = {cell: self._source_diff.blame_effect(step, original_step, [cell]) for cell in differing_cells}
+                for place, reverted_state in _revert_each_line(lines, unedited, after):
                     yield Deviation(number, place, reverted_state)
             elif differing_cells:  # a new step is one edit as a whole
                 reverted_state = (*unedited, *after[len(unedited) :])
                 guards = tuple(condition.expr for condition in step.guard)
-                details = tuple(self._details(number, step, before, after))
-                yield Deviation(number, self.line(step.action, None), reverted_state, "", guards, details)
+                details = tuple(self._line_deviations(number, step, before, after))
+                yield Deviation(number, self.responsible_edit(step.action, None), reverted_state, "", guards, details)
 
-    def _refusals(self, number: int, step: Step, original_step: Step, before: State) -> Iterator[Deviation]:
+    def _guard_deviations(self, number: int, step: Step, original_step: Step, before: State) -> Iterator[Deviation]:
         """Yield a deviation for each condition of the original's guard that is false before the step."""
         added_conditions = [
             condition.expr
@@ -344,21 +358,21 @@ class MachineEdits:
         for condition in original_step.guard:
             if evaluate(condition.expr, before):
                 continue
-            place = self.line(step.action, condition.place)
+            place = self.responsible_edit(step.action, condition.place)
             text = "The original refuses this step."
             # Quote the condition, unless the diff of the edit shows its line anyway.
             if condition.place and condition.place.source().partition("  #")[0] not in " ".join(self.diff(place)):
-                text = f"The original refuses this step by `{quoted(condition.place)}`."
+                text = f"The original refuses this step by `{quote_expression(condition.place)}`."
             yield Deviation(number, place, before, text, (condition.expr, *added_conditions))
 
-    def _details(self, number: int, step: Step, before: State, after: State) -> Iterator[Deviation]:
+    def _line_deviations(self, number: int, step: Step, before: State, after: State) -> Iterator[Deviation]:
         """Yield a deviation for each line by which a new step changes the state."""
         changes = (update for update in step.updates if before[update.cell] != after[update.cell])
-        lines = {update.cell: self._lines.within(step.action, update.place) for update in changes}
-        for place, reverted_state in _undone_by_line(lines, before, after):
+        lines = {update.cell: self._source_diff.line_in_action(step.action, update.place) for update in changes}
+        for place, reverted_state in _revert_each_line(lines, before, after):
             yield Deviation(number, place, reverted_state)
 
-    def lacking(self, state: State) -> list[str]:
+    def removed_actions_enabled_in(self, state: State) -> list[str]:
         """Return the actions that the copy has removed, and that the original could take in this state."""
         pair = self._pair
         removed_steps = (step for step in pair.twins() if step.action not in pair.copy.action_named)
@@ -366,12 +380,12 @@ class MachineEdits:
 
 
 @lru_cache(maxsize=4)
-def _weakenings_of(source: MachineSource, _pair: Pair) -> list[Weakening]:
+def _cached_changed_assumptions(source: MachineSource, _pair: MachinePair) -> list[ChangedAssumption]:
     """Cache the findings, since both a proof and the report ask. `_pair` is in the key: an edit gives another."""
-    return [*MachineEdits(source)._found_weakenings()]
+    return [*MachineEdits(source)._find_changed_assumptions()]
 
 
-def _undone_by_line(
+def _revert_each_line(
     lines: Mapping[int, SourceLocation | None], old_values: Sequence[int], after: State
 ) -> Iterator[tuple[SourceLocation, State]]:
     """Yield each line, with the state `after` in which the cells that this line sets have their `old_values`.

@@ -17,7 +17,7 @@ from dataclasses import replace
 from functools import wraps
 from typing import Any, Final
 
-from tidegauge.checker._kafka.machine.cells import cells_of, effect, value_after
+from tidegauge.checker._kafka.machine.cells import assignments_of, cells_of, value_after
 from tidegauge.model.language import copy_of, first, maximum, where
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language._symbolic import Op
@@ -52,7 +52,7 @@ def with_visible(copy: Protocol, kafka: Protocol, is_typed: bool) -> Protocol:
 
     def visible_updates(step: Step) -> Iterator[Update]:
         """Yield the updates of `visible`. An offset that has a record keeps it."""
-        if effect(step).keys().isdisjoint(cell.number for cell in acknowledged):
+        if assignments_of(step).keys().isdisjoint(cell.number for cell in acknowledged):
             return
         for offset, cell in enumerate(visible):
             no_record = ex.constant(cell.domain.low)
@@ -79,7 +79,7 @@ def repeats_acknowledged(protocol: Protocol) -> ex.Expr:
     )
 
 
-def noting_visible(action: ActionFunction, is_typed: bool) -> ActionFunction:
+def add_visible_updates(action: ActionFunction, is_typed: bool) -> ActionFunction:
     """Wrap an action of the symbolic form, so that it also updates `visible`, as the steps of `with_visible` do."""
 
     @wraps(action.function)
@@ -90,10 +90,10 @@ def noting_visible(action: ActionFunction, is_typed: bool) -> ActionFunction:
         if state.acknowledged._term is acknowledged._term:  # the same formula, so the action has not assigned it
             return
         if before._domain.key._is_crowd:  # the number of brokers is unknown, so no loop can list them
-            _note_crowd(state, before)
+            _note_commits_of_any_broker(state, before)
         elif is_typed:
             for replica in list(before):
-                _note_broker(state, before[replica].high_watermark, state.replicas[replica])
+                _note_commits_of_broker(state, before[replica].high_watermark, state.replicas[replica])
         else:
             _note_acknowledged(state)
 
@@ -103,30 +103,30 @@ def noting_visible(action: ActionFunction, is_typed: bool) -> ActionFunction:
 # In each of these, `entry` gives the new value of `visible` at an offset, from the `old` value.
 
 
-def _note_broker(state: Any, start: Any, broker: Any) -> None:
+def _note_commits_of_broker(state: Any, start: Any, broker: Any) -> None:
     """Note the records that one broker's high watermark has passed since it was at `start`."""
 
-    def entry(at: Any, old: Any) -> Any:
-        return where(old.is_none & (start <= at) & (at < broker.high_watermark), broker.log[at].id, old)
+    def entry(offset: Any, old: Any) -> Any:
+        return where(old.is_none & (start <= offset) & (offset < broker.high_watermark), broker.log[offset].id, old)
 
     state.visible = state.visible.mapped(entry)
 
 
-def _note_crowd(state: Any, before: Any) -> None:
+def _note_commits_of_any_broker(state: Any, before: Any) -> None:
     """Note what any broker has committed, when their number is unknown. `before` is the brokers before the step."""
 
-    def commit(replica: Any, at: Any) -> tuple[Any, Any]:
+    def commit(replica: Any, offset: Any) -> tuple[Any, Any]:
         broker = state.replicas[replica]
-        return (before[replica].high_watermark <= at) & (at < broker.high_watermark), broker.log[at].id
+        return (before[replica].high_watermark <= offset) & (offset < broker.high_watermark), broker.log[offset].id
 
-    def entry(at: Any, old: Any) -> Any:
-        return where(old.is_none, first((commit(replica, at) for replica in before), otherwise=old), old)
+    def entry(offset: Any, old: Any) -> Any:
+        return where(old.is_none, first((commit(replica, offset) for replica in before), otherwise=old), old)
 
     # `PUT(before, broker, value)` is the formula for a change of one broker. That needs no quantifier.
     replicas_formula = state.replicas._term
     if replicas_formula.op is Op.PUT and replicas_formula.args[0] is before._term:
         broker = wrap(replicas_formula.args[1])
-        _note_broker(state, before[broker].high_watermark, state.replicas[broker])
+        _note_commits_of_broker(state, before[broker].high_watermark, state.replicas[broker])
     else:
         state.visible = state.visible.mapped(entry)
 
@@ -135,7 +135,7 @@ def _note_acknowledged(state: Any) -> None:
     """Note at each offset the last record that `acknowledged` has there. -1 stands for none."""
     offsets = state.acknowledged
 
-    def entry(at: Any, old: Any) -> Any:
-        return where(old.is_none, maximum(where(offsets[record] == at, record, -1) for record in offsets), old)
+    def entry(offset: Any, old: Any) -> Any:
+        return where(old.is_none, maximum(where(offsets[record] == offset, record, -1) for record in offsets), old)
 
     state.visible = state.visible.mapped(entry)

@@ -10,7 +10,7 @@ from tidegauge.checker._base.text import BLANK, Line, Style, faint, grid, plain,
 from tidegauge.checker._kafka.new.start import Started
 
 # By a file's name. A key that begins with `.` or `-` matches the end of a name.
-_WHAT = {
+_FILE_PURPOSES = {
     ".toml": "the spec: rules, invariants, expected results",
     "-broken.toml": "the same without truncation, expected to be violated",
     "policy.py": "your truncation policy",
@@ -26,13 +26,13 @@ _WHAT = {
 
 def new_report(folder: Path, started: Started, width: int) -> tuple[Line, ...]:
     """Return the report on the project `started`, which was written to `folder`, wrapped to `width` columns."""
-    return tuple(_lines(folder, started, width))
+    return tuple(_report_lines(folder, started, width))
 
 
-def _lines(folder: Path, project: Started, width: int) -> Iterator[Line]:
+def _report_lines(folder: Path, project: Started, width: int) -> Iterator[Line]:
     yield from wrapped(f"{folder} is ready:", width, Style.HEADING)
     yield BLANK
-    yield from grid([[plain(name), faint(_meaning(name))] for name in project.names])
+    yield from grid([[plain(name), faint(_describe_file(name))] for name in project.names])
     yield BLANK
     if project.workflow is not None:
         workflow_note = f"{project.workflow} is a GitHub workflow; it must be at the top of the repository."
@@ -48,7 +48,9 @@ def _lines(folder: Path, project: Started, width: int) -> Iterator[Line]:
         yield Line((plain(f"  {command}"),))
 
 
-def _meaning(name: str) -> str:
+def _describe_file(name: str) -> str:
     """Return the purpose under the longest matching key. Only the test, which is named after the project, has none."""
-    matching_keys = sorted((key for key in _WHAT if name == key or (key[0] in ".-" and name.endswith(key))), key=len)
-    return _WHAT[matching_keys[-1]] if matching_keys else "a test for pytest"
+    matching_keys = sorted(
+        (key for key in _FILE_PURPOSES if name == key or (key[0] in ".-" and name.endswith(key))), key=len
+    )
+    return _FILE_PURPOSES[matching_keys[-1]] if matching_keys else "a test for pytest"

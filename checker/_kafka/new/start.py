@@ -25,7 +25,7 @@ from tidegauge.model.kafka._staging.templates import MECHANISMS, rule_text
 from tidegauge.model.kafka.registry import SHIPPED_FEATURES
 
 #: For each template of the default project, the name of the file that it becomes.
-_NAMES: Final = {
+_FILE_NAMES: Final = {
     "README.md.txt": "README.md",
     "spec.toml.txt": "$NAME.toml",
     "broken.toml.txt": "$NAME-broken.toml",
@@ -34,7 +34,7 @@ _NAMES: Final = {
     "test.py.txt": "$TEST.py",
     "gitignore.txt": ".gitignore",
 }
-_NAME: Final = re.compile(r"[A-Za-z][A-Za-z0-9]*([-_][A-Za-z0-9]+)*")
+_VALID_NAME: Final = re.compile(r"[A-Za-z][A-Za-z0-9]*([-_][A-Za-z0-9]+)*")
 
 #: GitHub reads workflows of this folder at the top of a repository, and no others.
 _WORKFLOWS: Final = Path(".github/workflows")
@@ -60,7 +60,7 @@ def start(folder: Path) -> Started:
     to the repository's root. Raises `UsageError` for a name that files and tests cannot have, and `OutputError` if
     something is in the way.
     """
-    name = _free(folder)
+    name = _require_usable_folder(folder)
     repository = work_tree(folder)
     root = Path(os.path.relpath(repository or folder))
     workflow = root / _WORKFLOWS / f"{name}.yml"
@@ -73,9 +73,10 @@ def start(folder: Path) -> Started:
         "PACKAGE": installed_from(metadata.distribution("tidegauge").read_text("direct_url.json")),
     }
     texts = {
-        Template(target).substitute(substitutions): _text(source, substitutions) for source, target in _NAMES.items()
+        Template(target).substitute(substitutions): _render_template(source, substitutions)
+        for source, target in _FILE_NAMES.items()
     }
-    workflow_text = _text("workflow.yml.txt", substitutions)
+    workflow_text = _render_template("workflow.yml.txt", substitutions)
     write_folder(folder, texts if repository else {**texts, (_WORKFLOWS / workflow.name).as_posix(): workflow_text})
     if repository:
         write_text(workflow, workflow_text)
@@ -90,9 +91,9 @@ def start_rule(folder: Path, feature: str) -> Started:
     if feature not in MECHANISMS:
         message = f"{feature!r} is not a feature that takes a custom rule"
         raise UsageError(message, instead=nearest(feature, MECHANISMS))
-    name = _free(folder)
-    texts = {"rule.py": rule_text(feature), f"{name}.toml": _rule_spec(feature)}
-    if recovery := _recovery_spec(feature):
+    name = _require_usable_folder(folder)
+    texts = {"rule.py": rule_text(feature), f"{name}.toml": _render_rule_spec(feature)}
+    if recovery := _render_recovery_spec(feature):
         texts[f"{name}-recovery.toml"] = recovery
     write_folder(folder, texts)
     return Started(tuple(texts))
@@ -100,16 +101,19 @@ def start_rule(folder: Path, feature: str) -> Started:
 
 def start_mechanism(folder: Path) -> Started:
     """Create a project with an example of a mechanism (further state and actions), and a spec that lists it."""
-    texts = {"mechanism.py": _text("mechanism.py.txt", {}), f"{_free(folder)}.toml": _text("mechanism.toml.txt", {})}
+    texts = {
+        "mechanism.py": _render_template("mechanism.py.txt", {}),
+        f"{_require_usable_folder(folder)}.toml": _render_template("mechanism.toml.txt", {}),
+    }
     write_folder(folder, texts)
     return Started(tuple(texts))
 
 
 def start_machine(folder: Path, messages: bool = False) -> Started:
     """Create a project with a copy of the one-file Kafka state machine, with late `messages` or without, and a spec."""
-    _free(folder)
+    _require_usable_folder(folder)
     code = (MESSAGES if messages else SMALL).path.read_text(encoding="utf-8")
-    texts = {"machine.py": code, "machine.toml": _text("machine.toml.txt", {})}
+    texts = {"machine.py": code, "machine.toml": _render_template("machine.toml.txt", {})}
     write_folder(folder, texts)
     return Started(tuple(texts))
 
@@ -120,13 +124,13 @@ fetch_requests = "arrive"
 """
 
 #: These rules are whole actions, so the spec must declare under `restricts` which of Kafka's actions they replace.
-_REPLACED: Final = {
+_REPLACED_ACTIONS: Final = {
     "crash": '["lose_power"]  # rule.py starts as a process crash, which loses no record',
     "restart": '["register_uncleanly", "register_uncleanly_and_elect"]  # rule.py takes their place',
 }
 
 #: For each feature that Kafka 4.4's preset does not use: a shipped spec that does, and the invariants to check.
-_OPTIONAL: Final = {
+_OPTIONAL_FEATURE_SPECS: Final = {
     "truncation_fencing": ("brokers/kip-320-two-replicas", "Durability", "Agreement"),
     "retention": ("lifecycle/retention", "Durability", "LogStartInRange"),
     "batches": ("lifecycle/batches", "Durability", "QuietReplicasAgree"),
@@ -144,45 +148,48 @@ _OPTIONAL: Final = {
 _SAFETY_ONLY: Final = ("tiering", "retries", "producer_state", "follower_sequence")
 
 
-def _needed_by(feature: str) -> str:
+def _find_required_feature(feature: str) -> str:
     """Return the feature itself if it is optional, and otherwise the first feature that it needs, or ""."""
-    return feature if feature in _OPTIONAL else "".join(SHIPPED_FEATURES[feature].needs).partition("=")[0]
+    return feature if feature in _OPTIONAL_FEATURE_SPECS else "".join(SHIPPED_FEATURES[feature].needs).partition("=")[0]
 
 
-def _recovery_spec(feature: str) -> str:
+def _render_recovery_spec(feature: str) -> str:
     """Return a second spec, which checks that the partition can recover once faults stop, or "" if there is none.
 
     The specs of optional features can get stuck even with shipped rules. The assumption that prevents this would weaken
     their check of safety, so recovery has a spec of its own.
     """
-    if (required_feature := _needed_by(feature)) not in _OPTIONAL or required_feature in _SAFETY_ONLY:
+    if (
+        required_feature := _find_required_feature(feature)
+    ) not in _OPTIONAL_FEATURE_SPECS or required_feature in _SAFETY_ONLY:
         return ""
     if required_feature == "truncation_fencing":
         # Its usual spec has the ZooKeeper controller, which can empty the ISR even under that assumption.
         base = "strong/policy-kip-279"
         epochs = "4"
     else:
-        base = _OPTIONAL[required_feature][0]
+        base = _OPTIONAL_FEATURE_SPECS[required_feature][0]
         epochs = "2"
-    return _text("recovery.toml.txt", {"FEATURE": feature, "BASE": base, "EPOCHS": epochs})
+    return _render_template("recovery.toml.txt", {"FEATURE": feature, "BASE": base, "EPOCHS": epochs})
 
 
-def _rule_spec(feature: str) -> str:
-    if (required_feature := _needed_by(feature)) in _OPTIONAL:
-        base, *invariants = _OPTIONAL[required_feature]
+def _render_rule_spec(feature: str) -> str:
+    if (required_feature := _find_required_feature(feature)) in _OPTIONAL_FEATURE_SPECS:
+        base, *invariants = _OPTIONAL_FEATURE_SPECS[required_feature]
         expect = "\n".join(f'{name} = "holds"' for name in invariants)
         substitutions = {"FEATURE": feature, "BASE": base, "INVARIANTS": json.dumps(invariants), "EXPECT": expect}
-        return _text("rule-of-mechanism.toml.txt", substitutions)
+        return _render_template("rule-of-mechanism.toml.txt", substitutions)
     fetch_setting = _NO_LATE_FETCHES if feature == "fetch_fencing" else ""
-    return _text(
-        "rule.toml.txt", {"FEATURE": feature, "MERGED": fetch_setting, "RESTRICTS": _REPLACED.get(feature, "[]")}
+    return _render_template(
+        "rule.toml.txt",
+        {"FEATURE": feature, "MERGED": fetch_setting, "RESTRICTS": _REPLACED_ACTIONS.get(feature, "[]")},
     )
 
 
-def _free(folder: Path) -> str:
+def _require_usable_folder(folder: Path) -> str:
     """Return the project's name, after checking that it is valid and that the folder is missing or empty."""
     name = folder.absolute().name
-    if _NAME.fullmatch(name) is None:
+    if _VALID_NAME.fullmatch(name) is None:
         message = f"{name!r} cannot be the name of a project: specs and tests are called after it"
         raise UsageError(message, instead="Use letters, digits, - and _, such as our-policy")
     if os.path.lexists(folder) and not (folder.is_dir() and not any(folder.iterdir())):
@@ -190,8 +197,8 @@ def _free(folder: Path) -> str:
     return name
 
 
-def _text(source: str, words: dict[str, str]) -> str:
-    return Template(files(skeleton).joinpath(source).read_text(encoding="utf-8")).substitute(words)
+def _render_template(template_name: str, substitutions: dict[str, str]) -> str:
+    return Template(files(skeleton).joinpath(template_name).read_text(encoding="utf-8")).substitute(substitutions)
 
 
 def installed_from(record: str | None) -> str:

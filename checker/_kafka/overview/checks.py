@@ -21,8 +21,8 @@ from tidegauge.checker._core.results.outcome import Outcome, unfinished
 from tidegauge.checker._core.trace.trace_file import file_name, load_within
 from tidegauge.checker._decide.groups.bounded import BoundedCheck
 from tidegauge.checker._decide.groups.rows import Row as PlanRow
-from tidegauge.checker._decide.methods.known_runs import along
-from tidegauge.checker._decide.outcome.bounded import replayed_outcome
+from tidegauge.checker._decide.methods.known_runs import evidence_from_traces
+from tidegauge.checker._decide.outcome.bounded import build_replayed_outcome
 from tidegauge.checker._kafka.overview.entries import REPLAYABLE
 from tidegauge.checker.options import AUTO, Options
 from tidegauge.checker.run import check
@@ -34,8 +34,8 @@ from tidegauge.model.errors import TraceError
 REPLAY: Final = "replay"
 
 
-def checked(
-    specs: Sequence[Spec], options: Options, observer: Observer, on_row: Callable[[int, Row], None], replays: bool
+def check_with_cache(
+    specs: Sequence[Spec], options: Options, observer: Observer, on_row: Callable[[int, Row], None], may_replay: bool
 ) -> Comparison:
     """Check the specs that have no cached result, and cache the conclusive results.
 
@@ -43,7 +43,7 @@ def checked(
     """
     # Unless the user has changed a spec, use the smaller bounds in its table `[quick]`.
     specs = [spec.at_quick_bounds() if spec.is_as_written else spec for spec in specs]
-    keys = [answer_key(spec, options, str(replays)) for spec in specs]
+    keys = [answer_key(spec, options, str(may_replay)) for spec in specs]
     cache = options.kept()
     rows: dict[int, Row] = {}
     for position, key in enumerate(keys):
@@ -63,7 +63,7 @@ def checked(
         options,
         observer,
         record_result,
-        _check=replay_or_check if replays else None,
+        _check=replay_or_check if may_replay else None,
     )
     return Comparison(tuple(rows[position] for position in range(len(specs))))
 
@@ -75,18 +75,18 @@ def replay_or_check(spec: Spec, options: Options, observer: Observer) -> Outcome
     if spec.name not in REPLAYABLE:
         return check(spec, options, observer)
     try:
-        bounded_check = BoundedCheck.of(spec, options, options.clock(observer))
+        bounded_check = BoundedCheck.from_spec(spec, options, options.clock(observer))
         # Run a plan whose only method is the replay.
-        bounded_check.run_plan([PlanRow("shipped traces", _shipped_traces)])
+        bounded_check.run_plan([PlanRow("shipped traces", _replay_shipped_traces)])
     except KeyboardInterrupt as interruption:
         return unfinished(spec.invariants, reason_of(interruption))
-    if bounded_check.limit or not bounded_check.undecided:
-        return replayed_outcome(bounded_check, AUTO)
+    if bounded_check.limit or not bounded_check.undecided_invariants:
+        return build_replayed_outcome(bounded_check, AUTO)
     # Use the spec's own method. No search of current/kafka would end, so that spec lists runs to replay.
     return check(spec, replace(options, method=None), observer)
 
 
-def _shipped_traces(bounded_check: BoundedCheck) -> Iterator[Evidence]:
+def _replay_shipped_traces(bounded_check: BoundedCheck) -> Iterator[Evidence]:
     """Yield as evidence the shipped traces that still violate their invariant, in the expected number of steps."""
     spec = bounded_check.spec
     assert spec is not None
@@ -94,4 +94,4 @@ def _shipped_traces(bounded_check: BoundedCheck) -> Iterator[Evidence]:
         with suppress(TraceError):
             trace = load_within(counterexamples_folder() / file_name(spec, name), spec, bounded_check.protocol).trace
             if (trace.predicate.name, len(trace.steps)) == (name, spec.expect[name].steps):
-                yield from along(bounded_check, [trace], REPLAY)
+                yield from evidence_from_traces(bounded_check, [trace], REPLAY)

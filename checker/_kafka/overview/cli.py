@@ -18,15 +18,15 @@ import click
 from tidegauge.checker._base.observer import SILENT
 from tidegauge.checker._commands.report.console import Console, live_progress
 from tidegauge.checker._commands.suite.row import Row
-from tidegauge.checker._kafka.overview.checks import checked
+from tidegauge.checker._kafka.overview.checks import check_with_cache
 from tidegauge.checker._kafka.overview.entries import (
     DIVERGENCE,
     LOSS,
     PINNED_PROBE,
     STRONG,
     Entry,
-    by_assumption,
     pinned_entries,
+    split_by_assumption,
     uniform_entries,
 )
 from tidegauge.checker._kafka.overview.report import Overview
@@ -67,7 +67,7 @@ def command(model: ModelChoice, options: Options, output: Path, json_file: str |
     if json_file and not model.invariants:
         json_only = (LOSS, DIVERGENCE)
     model = replace(model, invariants=tuple(dict.fromkeys(model.invariants)) or STRONG)
-    overview = Overview(_entries(model, json_only, options, is_pinned), is_pinned, json_only)
+    overview = Overview(_load_entries(model, json_only, options, is_pinned), is_pinned, json_only)
     require_writable(output, json_file)
     console = Console(quiet or json_file == STANDARD_OUTPUT)
     with live_progress(quiet) as observer:
@@ -77,7 +77,7 @@ def command(model: ModelChoice, options: Options, output: Path, json_file: str |
             with observer._hidden():
                 console.show(overview.add(position, row, min(console.width, WIDTH)))
 
-        comparison = checked(overview.specs, options, observer, print_row, replays=is_pinned)
+        comparison = check_with_cache(overview.specs, options, observer, print_row, may_replay=is_pinned)
     trace_folder = TraceFolder()
     for row in comparison.rows:
         trace_folder.add_texts(row.spec, row.traces, output)
@@ -89,11 +89,11 @@ def command(model: ModelChoice, options: Options, output: Path, json_file: str |
     return comparison.exit_code
 
 
-def _entries(model: ModelChoice, json_only: tuple[str, ...], options: Options, is_pinned: bool) -> list[Entry]:
+def _load_entries(model: ModelChoice, json_only: tuple[str, ...], options: Options, is_pinned: bool) -> list[Entry]:
     """Return the rows of the tables, each with the specs that must be checked for it."""
     if not is_pinned:
         names = tuple(name for labels in TABLES.values() for name in labels)
         specs = chosen_specs(names, replace(model, invariants=(*json_only, *model.invariants)), options)
-        return uniform_entries([part for spec in specs for part in by_assumption(spec)])
+        return uniform_entries([part for spec in specs for part in split_by_assumption(spec)])
     with options.clock(SILENT).phase(LOADING):
         return pinned_entries(model.invariants, json_only)

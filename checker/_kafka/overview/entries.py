@@ -28,10 +28,12 @@ PROOF_BOUNDS: Final = {"replicas": 3, "log_size": 2, "records": 2, "epochs": 8, 
 #: Stored states before a pinned search starts again with reductions. Nearly all need them, so a longer try is wasted.
 PINNED_PROBE: Final = 300_000
 
-_FIXED: Final = f"{CURRENT.preset}-fixed"
+_PRESET_WITH_FIXES: Final = f"{CURRENT.preset}-fixed"
 
 #: The heading of the table for the model with operators' actions. The presets in `TABLES` have no such actions.
-WHOLE: Final = f"Kafka {CURRENT.version}, modelled with acks=all, late messages, failed disks and operations"
+ALL_OPERATIONS_TABLE: Final = (
+    f"Kafka {CURRENT.version}, modelled with acks=all, late messages, failed disks and operations"
+)
 
 #: The specs that check the `STRONG` pair for the policies in `TABLES`.
 _STRONG_SPECS: Final = {
@@ -47,35 +49,38 @@ _STRONG_SPECS: Final = {
 REPLAYABLE: Final = (CURRENT.preset, "current/kafka")
 
 
-class _Check(NamedTuple):
+class _PinnedCheck(NamedTuple):
     """Bounds, and for each invariant the length of its shortest counterexample there, or None if it is proved."""
 
     bounds: Mapping[str, int]
     steps: Mapping[str, int | None]
 
 
-def _proof(*invariants: str, **bounds: int) -> _Check:
-    return _Check({**PROOF_BOUNDS, **bounds}, dict.fromkeys(invariants))
+def _expect_proof(*invariants: str, **bounds: int) -> _PinnedCheck:
+    return _PinnedCheck({**PROOF_BOUNDS, **bounds}, dict.fromkeys(invariants))
 
 
-def _search(steps: Mapping[str, int], records: int, epochs: int, crashes: int = 0) -> _Check:
+def _expect_violations(steps: Mapping[str, int], records: int, epochs: int, crashes: int = 0) -> _PinnedCheck:
     """Pin a check to the smallest bounds that are known to have these counterexamples."""
     bounds = {"log_size": 1, "records": records, "epochs": epochs, "crashes": crashes, "losses": min(1, crashes)}
-    return _Check({"replicas": 3, **bounds}, steps)
+    return _PinnedCheck({"replicas": 3, **bounds}, steps)
 
 
 #: The checks of the weaker invariants, by spec and then by row label. An empty label stands for that in `TABLES`.
-_ROWS: Final[Mapping[str, Mapping[str, Sequence[_Check]]]] = {
-    "policies/truncation-none": {"": [_search({LOSS: 10, DIVERGENCE: 9}, records=2, epochs=3)]},
-    "policies/truncation-high-watermark": {"": [_search({LOSS: 10, DIVERGENCE: 15}, records=2, epochs=3)]},
-    "policies/truncation-kip-101": {"": [_search({LOSS: 13, DIVERGENCE: 12}, records=2, epochs=4)]},
-    "policies/truncation-unfenced": {"": [_search({LOSS: 12, DIVERGENCE: 13}, records=2, epochs=4)]},
-    "policies/truncation": {"": [_proof(LOSS, DIVERGENCE)]},
-    "policies/truncation-on-fetch": {"": [_proof(LOSS, DIVERGENCE)]},
-    CURRENT.preset: {"": [_search({LOSS: 12}, records=1, epochs=4), _proof(DIVERGENCE)]},
-    _FIXED: {
-        "fixed, at most 1 crash": [_proof(LOSS, DIVERGENCE, crashes=1, losses=1)],
-        "fixed, more crashes": [_search({LOSS: 14}, records=1, epochs=4, crashes=2), _proof(DIVERGENCE)],
+_WEAK_INVARIANT_ROWS: Final[Mapping[str, Mapping[str, Sequence[_PinnedCheck]]]] = {
+    "policies/truncation-none": {"": [_expect_violations({LOSS: 10, DIVERGENCE: 9}, records=2, epochs=3)]},
+    "policies/truncation-high-watermark": {"": [_expect_violations({LOSS: 10, DIVERGENCE: 15}, records=2, epochs=3)]},
+    "policies/truncation-kip-101": {"": [_expect_violations({LOSS: 13, DIVERGENCE: 12}, records=2, epochs=4)]},
+    "policies/truncation-unfenced": {"": [_expect_violations({LOSS: 12, DIVERGENCE: 13}, records=2, epochs=4)]},
+    "policies/truncation": {"": [_expect_proof(LOSS, DIVERGENCE)]},
+    "policies/truncation-on-fetch": {"": [_expect_proof(LOSS, DIVERGENCE)]},
+    CURRENT.preset: {"": [_expect_violations({LOSS: 12}, records=1, epochs=4), _expect_proof(DIVERGENCE)]},
+    _PRESET_WITH_FIXES: {
+        "fixed, at most 1 crash": [_expect_proof(LOSS, DIVERGENCE, crashes=1, losses=1)],
+        "fixed, more crashes": [
+            _expect_violations({LOSS: 14}, records=1, epochs=4, crashes=2),
+            _expect_proof(DIVERGENCE),
+        ],
     },
 }
 
@@ -98,31 +103,37 @@ def pinned_entries(shown: Sequence[str], hidden: Sequence[str] = ()) -> list[Ent
     invariants = (*hidden, *shown)
     for table, labels in TABLES.items():
         for name, default_label in labels.items():
-            for number, (label, checks) in enumerate(_ROWS[name].items()):
+            for number, (label, checks) in enumerate(_WEAK_INVARIANT_ROWS[name].items()):
                 # by path, since the user's project may have a spec of that name too
                 path = shipped_specs()[name]
                 specs = [
-                    _spec(load_spec(path), check, invariants) for check in checks if set(check.steps) & set(invariants)
+                    _pin_spec(load_spec(path), check, invariants)
+                    for check in checks
+                    if set(check.steps) & set(invariants)
                 ]
                 if number:  # a spec's second row needs a name of its own
                     specs = [replace(spec, name=f"{name}/more-crashes") for spec in specs]
                 if name in _STRONG_SPECS:
-                    specs += _selected(load_spec(_STRONG_SPECS[name]), shown)
+                    specs += _restrict_to_invariants(load_spec(_STRONG_SPECS[name]), shown)
                 entries += [Entry(table, label or default_label, tuple(specs))]
-    return [entry for entry in (*entries, *_whole(shown)) if entry.specs]
+    return [entry for entry in (*entries, *_all_operations_entries(shown)) if entry.specs]
 
 
-def _whole(invariants: Sequence[str]) -> Iterator[Entry]:
+def _all_operations_entries(invariants: Sequence[str]) -> Iterator[Entry]:
     """Yield the rows for Kafka as released and as fixed. Both assume the same faults, so only the fixes differ."""
     if set(invariants) & set(STRONG):
         released = load_spec("current/kafka")
         fixed = load_spec("current/kafka-fixed")
         with_assumption = released.changed(features={"assumption": fixed.all_features()["assumption"]})
-        yield Entry(WHOLE, "as released", _selected(replace(with_assumption, expect=released.expect), invariants))
-        yield Entry(WHOLE, "with unreleased fixes", _selected(fixed, invariants))
+        yield Entry(
+            ALL_OPERATIONS_TABLE,
+            "as released",
+            _restrict_to_invariants(replace(with_assumption, expect=released.expect), invariants),
+        )
+        yield Entry(ALL_OPERATIONS_TABLE, "with unreleased fixes", _restrict_to_invariants(fixed, invariants))
 
 
-def _selected(spec: Spec, invariants: Sequence[str]) -> tuple[Spec, ...]:
+def _restrict_to_invariants(spec: Spec, invariants: Sequence[str]) -> tuple[Spec, ...]:
     """Return the spec with only those of the invariants that it has, or no spec if it has none of them."""
     names = [name for name in invariants if name in spec.invariants]
     if not names:
@@ -130,7 +141,7 @@ def _selected(spec: Spec, invariants: Sequence[str]) -> tuple[Spec, ...]:
     return (spec.changed(invariants=names),)
 
 
-def _spec(spec: Spec, check: _Check, invariants: Sequence[str]) -> Spec:
+def _pin_spec(spec: Spec, check: _PinnedCheck, invariants: Sequence[str]) -> Spec:
     expect = {name: Expectation(check.steps[name]) for name in invariants if name in check.steps}
     return replace(spec.changed(check.bounds, invariants=list(expect)), expect=expect)
 
@@ -141,7 +152,7 @@ def uniform_entries(specs: Sequence[Spec]) -> list[Entry]:
     return [Entry(table, label, tuple(spec for spec in specs if spec.name == name)) for table, name, label in rows]
 
 
-def by_assumption(spec: Spec) -> list[Spec]:
+def split_by_assumption(spec: Spec) -> list[Spec]:
     """Split a spec, since only the `STRONG` invariants are checked under the assumption that limits unclean stops."""
     strong_names = [name for name in spec.invariants if name in STRONG]
     other_names = [name for name in spec.invariants if name not in STRONG]
@@ -149,7 +160,7 @@ def by_assumption(spec: Spec) -> list[Spec]:
     return [spec.changed(features=features, invariants=names) for features, names in parts if names]
 
 
-def merged(rows: Sequence[Row]) -> Row:
+def merge_results(rows: Sequence[Row]) -> Row:
     """Combine the results of an entry's specs into one. The bounds and counts are those of the first spec."""
     first_row, *other_rows = rows
     verdicts = tuple(verdict for row in rows for verdict in row.outcome.invariants)

@@ -20,13 +20,13 @@ from tidegauge.checker._commands.report.result import comparison_document
 from tidegauge.checker._commands.suite.row import Row
 from tidegauge.checker._kafka.overview.checks import REPLAY
 from tidegauge.checker._kafka.overview.entries import (
+    ALL_OPERATIONS_TABLE,
     DIVERGENCE,
     LOSS,
     PROOF_BOUNDS,
     STRONG,
-    WHOLE,
     Entry,
-    merged,
+    merge_results,
     uniform_entries,
 )
 from tidegauge.checker._kafka.overview.tables import TABLES
@@ -38,7 +38,7 @@ from tidegauge.checker.spec.wording import bounds_text, checking
 from tidegauge.model.kafka.releases import CURRENT
 
 # The saved counterexamples, by the spec's name and then by invariant.
-_Stored: TypeAlias = Mapping[str, Mapping[str, Path]]
+_TracePaths: TypeAlias = Mapping[str, Mapping[str, Path]]
 
 _WIDEST_CELL: Final = len("holds, not exercised")
 _POLICIES, _PRESETS = TABLES
@@ -46,7 +46,7 @@ _CAPTIONS: Final = {
     _POLICIES: "Truncation policies (check --policy NAME), in a simplified, bug-free Kafka",
     _PRESETS: f'{_PRESETS} without operations ("fixed": with four fixes that no release has)',
 }
-_QUESTIONS: Final = {
+_INVARIANT_MEANINGS: Final = {
     "Durability": "is each acknowledged record on a replica, and on the active leader?",
     "Agreement": "do any two logs match below both of their high watermarks?",
 }
@@ -62,93 +62,99 @@ class Overview:
         self.specs = [spec for entry in entries for spec in entry.specs]
         self._entries = entries
         self._is_pinned = is_pinned
-        self._names = list(dict.fromkeys(name for spec in self.specs for name in spec.invariants if name not in hidden))
-        self._shown = [entry for entry in entries if any(map(self._is_shown, entry.specs))]
-        self._tables = {entry.table: entry.specs[-1] for entry in self._shown}
-        label_width = max(len(f"  {entry.label}") for entry in self._shown)
-        self._widths = [label_width, *(max(len(name), _WIDEST_CELL) for name in self._names)]
-        self._checks: dict[int, Row] = {}
-        self._rows: list[Row] = []
+        self._columns = list(
+            dict.fromkeys(name for spec in self.specs for name in spec.invariants if name not in hidden)
+        )
+        self._shown_entries = [entry for entry in entries if any(map(self._is_shown, entry.specs))]
+        self._spec_by_table = {entry.table: entry.specs[-1] for entry in self._shown_entries}
+        label_width = max(len(f"  {entry.label}") for entry in self._shown_entries)
+        self._widths = [label_width, *(max(len(name), _WIDEST_CELL) for name in self._columns)]
+        self._spec_results: dict[int, Row] = {}
+        self._entry_results: list[Row] = []
 
     def _is_shown(self, spec: Spec) -> bool:
-        return any(name in self._names for name in spec.invariants)
+        return any(name in self._columns for name in spec.invariants)
 
     def add(self, position: int, row: Row, width: int) -> list[Line]:
         """Record the check of one spec. Returns the lines that can now be printed, in the tables' order."""
-        self._checks[position] = row
+        self._spec_results[position] = row
         lines: list[Line] = []
         positions = iter(range(len(self.specs)))
         for number, entry in enumerate(self._entries):
             entry_positions = list(islice(positions, len(entry.specs)))
-            if number == len(self._rows) and all(index in self._checks for index in entry_positions):
-                self._rows.append(merged([self._checks[index] for index in entry_positions]))
-                if entry in self._shown:
-                    lines += self._lines(number, width)
+            if number == len(self._entry_results) and all(index in self._spec_results for index in entry_positions):
+                self._entry_results.append(merge_results([self._spec_results[index] for index in entry_positions]))
+                if entry in self._shown_entries:
+                    lines += self._format_entry(number, width)
         return lines
 
-    def _lines(self, number: int, width: int) -> Iterator[Line]:
+    def _format_entry(self, number: int, width: int) -> Iterator[Line]:
         """Yield an entry's table row, after any headings that begin with it."""
         entry = self._entries[number]
-        row = self._rows[number]
-        table_entries = [other for other in self._shown if other.table == entry.table]
-        if entry is self._shown[0]:
-            for name in filter(_QUESTIONS.__contains__, self._names):
-                yield from wrapped(f"{name}: {_QUESTIONS[name]}", width)
-            yield self._aligned([(text, Style.HEADING) for text in ("", *self._names)])
+        row = self._entry_results[number]
+        table_entries = [other for other in self._shown_entries if other.table == entry.table]
+        if entry is self._shown_entries[0]:
+            for name in filter(_INVARIANT_MEANINGS.__contains__, self._columns):
+                yield from wrapped(f"{name}: {_INVARIANT_MEANINGS[name]}", width)
+            yield self._align_cells([(text, Style.HEADING) for text in ("", *self._columns)])
         if entry is table_entries[0]:
             yield from wrapped(_CAPTIONS.get(entry.table, entry.table), width, Style.HEADING)
         cells = {verdict.name: worded_cell(row, verdict) for verdict in row.outcome.invariants}
         replay_mark = []
         if self._is_replayed(row):
             replay_mark.append(faint(REPLAYED))
-        yield self._aligned(
-            [plain(f"  {entry.label}"), *(cells.get(name, plain("")) for name in self._names), *replay_mark]
+        yield self._align_cells(
+            [plain(f"  {entry.label}"), *(cells.get(name, plain("")) for name in self._columns), *replay_mark]
         )
         if entry is table_entries[-1] and not self._is_pinned:
             yield from wrapped(f"({bounds_text(row.spec)})", width, Style.FAINT)
 
     def _is_replayed(self, row: Row) -> bool:
         return any(
-            verdict.method in (REPLAY, QUICK) for verdict in row.outcome.invariants if verdict.name in self._names
+            verdict.method in (REPLAY, QUICK) for verdict in row.outcome.invariants if verdict.name in self._columns
         )
 
-    def _aligned(self, cells: Sequence[Piece]) -> Line:
+    def _align_cells(self, cells: Sequence[Piece]) -> Line:
         """Align one row by laying it out above a blank row of the columns' widths, since later rows are not known
         yet.
         """
         return grid([cells, [plain(" " * width) for width in (*self._widths, 0)[: len(cells)]]], margin="")[0]
 
-    def notes(self, stored: _Stored, width: int, seconds: float | None) -> Iterator[Line]:
+    def notes(self, stored: _TracePaths, width: int, seconds: float | None) -> Iterator[Line]:
         """Yield what the tables assume and do not cover, and the command that draws a `stored` counterexample."""
-        rows = self._rows
-        yield from self._assumption(width)
-        for name, text in skipped(self.specs[0], self._names).items():
+        rows = self._entry_results
+        yield from self._format_assumptions(width)
+        for name, text in skipped(self.specs[0], self._columns).items():
             yield from wrapped(f"{name} {text}.", width, Style.WARNING)
-        has_crash = any(row.crashes.get(name) for row in rows for name in self._names)
+        has_crash = any(row.crashes.get(name) for row in rows for name in self._columns)
         crash_note = f"{CRASH} marks a crash." if has_crash else ""
         replay_note = "Replayed: a stored trace, maybe not shortest." if any(map(self._is_replayed, rows)) else ""
-        cache_note = reuse_text([row._is_cached for row in self._checks.values()])
-        bounds_note = _pinned_bounds(self.specs[0], self._tables.get(WHOLE)) if self._is_pinned else ""
+        cache_note = reuse_text([row._is_cached for row in self._spec_results.values()])
+        bounds_note = (
+            _describe_pinned_bounds(self.specs[0], self._spec_by_table.get(ALL_OPERATIONS_TABLE))
+            if self._is_pinned
+            else ""
+        )
         yield from wrapped(" ".join(filter(None, (bounds_note, crash_note, replay_note, cache_note))), width)
-        if _PRESETS in self._tables:
+        if _PRESETS in self._spec_by_table:
             uncovered = ", ".join(bug.name for bug in CURRENT.unmodelled)
             yield from wrapped(f"The rows without operations miss these losses: {uncovered}.", width, Style.WARNING)
         if not self._is_pinned:
-            yield from _next_election(rows, width)
+            yield from _suggest_another_election(rows, width)
         for text, style in dict.fromkeys(remark for row in rows for remark in remarks(row)):
             yield from wrapped(text, width, style)
         if not self._is_pinned:
             yield from wrapped(totals(rows, seconds), width)
-        for name in self._names:  # a loss before a divergence
+        for name in self._columns:  # a loss before a divergence
             if paths := [str(path) for spec in self.specs if (path := stored.get(spec.name, {}).get(name))]:
                 command = shlex.join(["tidegauge", "export", min(paths, key=len), "-o", "out.svg"])
                 yield Line((("Picture: ", Style.HEADING), plain(command)))
                 break
 
-    def _assumption(self, width: int) -> Iterator[Line]:
-        names = [name for name in self._names if name in STRONG]
-        scope = "" if names == self._names else f" for {listed(names)}"
-        if operations_spec := self._tables.get(WHOLE):
+    def _format_assumptions(self, width: int) -> Iterator[Line]:
+        names = [name for name in self._columns if name in STRONG]
+        scope = "" if names == self._columns else f" for {listed(names)}"
+        if operations_spec := self._spec_by_table.get(ALL_OPERATIONS_TABLE):
             # Without operations, only the first clause of the assumption can be broken.
             heading = f"Assumptions{scope} (the policies make only the first; ELR: eligible leader replicas):"
             yield from wrapped(heading, width, Style.HEADING)
@@ -156,7 +162,7 @@ class Overview:
         elif text := next(filter(None, map(assumption_of, self.specs)), ""):
             yield from wrapped(f"Assumption{scope}: {text}.", width, Style.WARNING)
 
-    def document(self, stored: _Stored) -> dict[str, Any]:
+    def document(self, stored: _TracePaths) -> dict[str, Any]:
         """Return the JSON form, with a result for each entry. Each invariant has its own check's bounds and
         assumption.
         """
@@ -166,8 +172,8 @@ class Overview:
             }
             for entry in self._entries
         }
-        document = comparison_document(self._rows, paths)
-        cached_flags = iter(self._checks[position]._is_cached for position in range(len(self.specs)))
+        document = comparison_document(self._entry_results, paths)
+        cached_flags = iter(self._spec_results[position]._is_cached for position in range(len(self.specs)))
         for entry, entry_json in zip(self._entries, document["results"], strict=True):
             for spec, is_cached in zip(entry.specs, cached_flags, strict=False):
                 assumption_json = {"assumes": assumption_of(spec)} if assumption_of(spec) else {}
@@ -178,17 +184,17 @@ class Overview:
         return {**document, "unmodelled_losses": unmodelled_document(CURRENT, CURRENT.unmodelled)}
 
 
-def _pinned_bounds(policy: Spec, whole: Spec | None) -> str:
+def _describe_pinned_bounds(policy_spec: Spec, operations_spec: Spec | None) -> str:
     """Say which bounds the proofs cover. All have the same min ISR, replicas and log size, so those are given once."""
-    policy_bounds = {**policy.all_bounds(), **PROOF_BOUNDS}
-    main_bounds = whole.all_bounds() if whole else policy_bounds
+    policy_bounds = {**policy_spec.all_bounds(), **PROOF_BOUNDS}
+    main_bounds = operations_spec.all_bounds() if operations_spec else policy_bounds
     size_text = "1 partition, {replicas} replicas, min ISR {min_insync}, log size {log_size}, ".format_map(main_bounds)
     depth_template = "{records} records, {epochs} epochs, {crashes} crashes"
-    policy_text = f" (policies: {depth_template.format_map(policy_bounds)})" if whole else ""
+    policy_text = f" (policies: {depth_template.format_map(policy_bounds)})" if operations_spec else ""
     return f"Proofs cover {size_text}{depth_template.format_map(main_bounds)} that lose unflushed data{policy_text}."
 
 
-def _next_election(rows: Sequence[Row], width: int) -> Iterator[Line]:
+def _suggest_another_election(rows: Sequence[Row], width: int) -> Iterator[Line]:
     """Suggest one more epoch if logs diverge but no record is lost, which may only mean that the epochs ran out."""
     for loss, divergence in (STRONG, (LOSS, DIVERGENCE)):
         diverged_specs = (row.spec for row in rows if divergence in row.traces and loss not in row.traces)

@@ -21,12 +21,12 @@ _SMALL: Final = {"log_size": 3, "records": 3, "epochs": 4, "crashes": 2, "losses
 _FIRST_LOOK: Final = {"log_size": 3, "records": 4, "epochs": 5, "crashes": 1, "losses": 1}
 #: A second round of truncation needs 3 records and 5 epochs.
 LIVENESS: Final = {"replicas": 2, "min_insync": 1, "log_size": 2, "records": 3, "epochs": 5, "crashes": 0, "losses": 0}
-_MOST_RECORDS: Final = 9
-_MOST_EPOCHS: Final = 7
-_MOST_CRASHES: Final = 5
-_MOST_FOR_RECOVERY: Final = 6
+_MAX_RECORDS: Final = 9
+_MAX_EPOCHS: Final = 7
+_MAX_CRASHES: Final = 5
+_MAX_RECOVERY_SIZE: Final = 6
 # Each is (log_size, records, epochs, crashes, losses).
-_RUNGS: Final = (
+_COMPLETE_SEARCH_SIZES: Final = (
     (1, 1, 2, 0, 0),
     (1, 1, 2, 1, 1),
     (1, 1, 3, 1, 1),
@@ -37,23 +37,23 @@ _RUNGS: Final = (
 )
 
 
-def _logs_of(size: int) -> dict[str, int]:
+def _log_bounds(size: int) -> dict[str, int]:
     """Return bounds with one record more than fits a log, so that even a full log can diverge."""
     return {"log_size": size, "records": size + 1}
 
 
 def _edits_elections(edits: Edits) -> bool:
-    return not edits.world().elections().isdisjoint(edits.actions())
+    return not edits.fault_model().election_actions().isdisjoint(edits.actions())
 
 
-def _raised(edits: Edits, number: int) -> tuple[dict[str, int], dict[str, int], dict[str, int]]:
+def _bounds_above(edits: Edits, largest_constant: int) -> tuple[dict[str, int], dict[str, int], dict[str, int]]:
     """Return bounds for longer logs, more crashes and more epochs, each above the number if that is affordable."""
-    target = number + 2
-    crashes = min(max(target, 3), _MOST_CRASHES)
+    target = largest_constant + 2
+    crashes = min(max(target, 3), _MAX_CRASHES)
     if any(action.startswith("register") for action in edits.actions()):  # an edited restart may count crashes
-        crashes = _MOST_CRASHES
-    longer_logs = _logs_of(min(max(target, 4), _MOST_RECORDS - 1))
-    more_epochs = {"records": 4, "epochs": min(max(target, 5), _MOST_EPOCHS)}
+        crashes = _MAX_CRASHES
+    longer_logs = _log_bounds(min(max(target, 4), _MAX_RECORDS - 1))
+    more_epochs = {"records": 4, "epochs": min(max(target, 5), _MAX_EPOCHS)}
     return longer_logs, dict.fromkeys(COUNTS, crashes), more_epochs
 
 
@@ -72,35 +72,37 @@ class KafkaBounds:
     )
     #: Other clusters to search. `len(isr) >= 2` fails in the first, and a leader that waits for two followers in the
     #: second.
-    PROBES: tuple[Bounds, ...] = (
+    FALLBACK_CLUSTERS: tuple[Bounds, ...] = (
         {"replicas": 3, "min_insync": 3},
         {"replicas": 5, "min_insync": 3, "log_size": 2, "records": 2},
     )
     # Ever larger bounds at which to try a complete search.
-    LADDER: tuple[Bounds, ...] = tuple(dict(zip(_SMALL, sizes, strict=True)) for sizes in _RUNGS)
+    COMPLETE_SEARCH_BOUNDS: tuple[Bounds, ...] = tuple(
+        dict(zip(_SMALL, sizes, strict=True)) for sizes in _COMPLETE_SEARCH_SIZES
+    )
     # used if the code cannot be analysed
-    UNKNOWN_NUMBER: int = _MOST_RECORDS
+    DEFAULT_LARGEST_CONSTANT: int = _MAX_RECORDS
 
-    def fewest_replicas(self, own: Bounds) -> Bounds:
-        return {"replicas": min(own["replicas"], max(2, own.get("min_insync", 0)))}
+    def fewest_replicas(self, spec_bounds: Bounds) -> Bounds:
+        return {"replicas": min(spec_bounds["replicas"], max(2, spec_bounds.get("min_insync", 0)))}
 
     def at_least(self, size: int) -> Bounds:
         """Return the small bounds, each raised to at least this size."""
         return {name: max(small_value, size) for name, small_value in _SMALL.items()}
 
-    def growing(self) -> Iterator[Bounds]:
+    def growing_bounds(self) -> Iterator[Bounds]:
         """Yield ever larger bounds. Logs, epochs and crashes first grow apart, since a search gets less far with
         all.
         """
         log_size = _SMALL["log_size"]
-        for increase in range(1, _MOST_RECORDS - log_size):
-            if (epochs := _SMALL["epochs"] + increase) <= _MOST_EPOCHS:
+        for increase in range(1, _MAX_RECORDS - log_size):
+            if (epochs := _SMALL["epochs"] + increase) <= _MAX_EPOCHS:
                 yield _SMALL | {"records": log_size + increase, "epochs": epochs}
-            yield _SMALL | _logs_of(log_size + increase)
-            if (crashes := _SMALL["crashes"] + increase) <= _MOST_CRASHES:
+            yield _SMALL | _log_bounds(log_size + increase)
+            if (crashes := _SMALL["crashes"] + increase) <= _MAX_CRASHES:
                 yield _SMALL | dict.fromkeys(COUNTS, crashes)
-        for size in (log_size + 2, _MOST_RECORDS - 1):
-            yield dict.fromkeys(COUNTS, _MOST_CRASHES) | _logs_of(size) | {"epochs": _MOST_EPOCHS}
+        for size in (log_size + 2, _MAX_RECORDS - 1):
+            yield dict.fromkeys(COUNTS, _MAX_CRASHES) | _log_bounds(size) | {"epochs": _MAX_EPOCHS}
 
     def more_elections(self, edits: Edits) -> Iterator[Bounds]:
         """Yield more epochs if an election is edited. Such a rule may need six epochs and a long search to go wrong."""
@@ -108,55 +110,55 @@ class KafkaBounds:
             yield _SMALL | {"epochs": 5}
             yield _SMALL | {"epochs": 6}
 
-    def long_runs(self, edits: Edits, number: int) -> Iterator[Bounds]:
+    def long_runs(self, edits: Edits, largest_constant: int) -> Iterator[Bounds]:
         """Yield bounds that only the fewest replicas can afford: first with everything raised, then the longest
         logs.
         """
-        longer_logs, more_crashes, more_epochs = _raised(edits, number)
+        longer_logs, more_crashes, more_epochs = _bounds_above(edits, largest_constant)
         yield more_epochs | longer_logs | more_crashes
-        yield _SMALL | _logs_of(_MOST_RECORDS - 1)
+        yield _SMALL | _log_bounds(_MAX_RECORDS - 1)
 
-    def one_larger(self, edits: Edits, number: int) -> Iterator[Bounds]:
+    def one_larger(self, edits: Edits, largest_constant: int) -> Iterator[Bounds]:
         """Yield the small bounds with one thing raised at a time, which is affordable with all replicas."""
-        longer_logs, more_crashes, more_epochs = _raised(edits, number)
+        longer_logs, more_crashes, more_epochs = _bounds_above(edits, largest_constant)
         yield _SMALL | longer_logs
         yield _SMALL | more_crashes
         if more_epochs["epochs"] > 6 or not _edits_elections(edits):  # otherwise those epochs were tried already
             yield _SMALL | more_epochs
 
-    def in_cluster(self, replicas: int, quorum: int, lifted: Collection[str]) -> Bounds:
+    def in_cluster(self, replicas: int, min_isr: int, raisable_bounds: Collection[str]) -> Bounds:
         """Return the bounds at which to look for a violation with this many replicas and this min ISR.
 
         Crashes and losses rise to one below min ISR, if they are symbolic in the proof. Logs get shorter as replicas
         are added, to keep the search affordable.
         """
-        bounds = {"replicas": replicas, "min_insync": quorum}
-        bounds |= {name: quorum - 1 for name in COUNTS if name in lifted and quorum - 1 > _SMALL[name]}
+        bounds = {"replicas": replicas, "min_insync": min_isr}
+        bounds |= {name: min_isr - 1 for name in COUNTS if name in raisable_bounds and min_isr - 1 > _SMALL[name]}
         if replicas > 5:
             return bounds | {"log_size": 1, "records": 1, "epochs": 2}
         if replicas > 3:
             return bounds | {"log_size": 2, "records": 2}
         return bounds
 
-    def for_liveness(self, number: int) -> list[Bounds]:
+    def for_liveness(self, largest_constant: int) -> list[Bounds]:
         """Return bounds at which every state can be searched.
 
         Long logs come first, because a follower may get stuck only if it has much to truncate.
         """
-        size = max(6, min(number + 2, _MOST_RECORDS))
+        size = max(6, min(largest_constant + 2, _MAX_RECORDS))
         long_logs = LIVENESS | {"log_size": size, "records": size, "epochs": 2}
-        if number > 2:
+        if largest_constant > 2:
             return [long_logs, LIVENESS | {"log_size": 4, "records": 5, "epochs": 4}, LIVENESS]
         return [long_logs, LIVENESS]
 
-    def for_recovery(self, number: int) -> Bounds:
+    def for_recovery(self, largest_constant: int) -> Bounds:
         """Return the bounds for proving that the partition can recover. Fewer records or crashes hide known bugs."""
-        size = min(max(_SMALL["records"], number + 2), _MOST_FOR_RECOVERY)
+        size = min(max(_SMALL["records"], largest_constant + 2), _MAX_RECOVERY_SIZE)
         return _SMALL | {"log_size": size, "records": size}
 
-    def for_stalls(self, number: int) -> Bounds:
+    def for_stuck_states(self, largest_constant: int) -> Bounds:
         """Return larger bounds at which to sample for stuck states, or none if the number calls for none."""
-        size = min(number + 2, _MOST_FOR_RECOVERY)
+        size = min(largest_constant + 2, _MAX_RECOVERY_SIZE)
         if size <= _SMALL["records"]:
             return {}
         return {name: size for name in _SMALL if name != "epochs"}

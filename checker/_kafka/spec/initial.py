@@ -40,20 +40,20 @@ def initial_from(table: Table, replicas: int) -> Initial:
     names = [individual_name(number) for number in range(replicas)]
     table.want_only((*OF_PARTITION, *names))
     return Initial(
-        replicas=tuple(_replica(table.table(name)) for name in names),
+        replicas=tuple(_parse_replica_state(table.table(name)) for name in names),
         leader_epoch=table.count("leader_epoch", 0) or 0,
-        leader=_member(table, "leader", names),
-        isr=_members(table, "isr", names),
-        eligible=_members(table, "eligible", names),
-        last_leader=_member(table, "last_leader", names),
-        fenced=_members(table, "fenced", names),
-        removed=_members(table, "removed", names),
-        adding=_members(table, "adding", names),
-        committed=tuple(number for (number,) in _matches(table, "committed", RECORD, "m0")),
+        leader=_parse_replica_name(table, "leader", names),
+        isr=_parse_replica_names(table, "isr", names),
+        eligible=_parse_replica_names(table, "eligible", names),
+        last_leader=_parse_replica_name(table, "last_leader", names),
+        fenced=_parse_replica_names(table, "fenced", names),
+        removed=_parse_replica_names(table, "removed", names),
+        adding=_parse_replica_names(table, "adding", names),
+        committed=tuple(number for (number,) in _parse_pattern_list(table, "committed", RECORD, "m0")),
     )
 
 
-def _member(table: Table, key: str, names: list[str]) -> int | None:
+def _parse_replica_name(table: Table, key: str, names: list[str]) -> int | None:
     if key not in table.values:
         return None
     name = table.text(key)
@@ -62,25 +62,25 @@ def _member(table: Table, key: str, names: list[str]) -> int | None:
     return names.index(name)
 
 
-def _members(table: Table, key: str, names: list[str]) -> tuple[int, ...]:
+def _parse_replica_names(table: Table, key: str, names: list[str]) -> tuple[int, ...]:
     return tuple(names.index(name) for name in table.names(key, names, "replica", []))
 
 
-def _replica(table: Table | None) -> InitialReplica:
+def _parse_replica_state(table: Table | None) -> InitialReplica:
     if table is None:
         return InitialReplica()
     table.want_only(OF_REPLICA)
-    log = tuple((record, epoch) for record, epoch in _matches(table, "log", IN_LOG, "m0(e0)"))
+    log = tuple((record, epoch) for record, epoch in _parse_pattern_list(table, "log", IN_LOG, "m0(e0)"))
     return InitialReplica(
         log=log,
         high_watermark=table.count("high_watermark", 0) or 0,
-        epoch_cache=_epoch_cache(table.table("epoch_cache"), log),
+        epoch_cache=_parse_epoch_cache(table.table("epoch_cache"), log),
         up=table.flag("up"),
         clean=table.flag("clean"),
     )
 
 
-def _matches(table: Table, key: str, pattern: str, example: str) -> Iterator[tuple[int, ...]]:
+def _parse_pattern_list(table: Table, key: str, pattern: str, example: str) -> Iterator[tuple[int, ...]]:
     """Yield the numbers that the pattern's groups match, for each string in the list under `key`."""
     values = table.values.get(key, [])
     if not isinstance(values, list):
@@ -92,7 +92,7 @@ def _matches(table: Table, key: str, pattern: str, example: str) -> Iterator[tup
         yield tuple(map(int, match.groups()))
 
 
-def _epoch_cache(table: Table | None, log: tuple[tuple[int, int], ...]) -> tuple[tuple[int, int], ...]:
+def _parse_epoch_cache(table: Table | None, log: tuple[tuple[int, int], ...]) -> tuple[tuple[int, int], ...]:
     if table is None:
         return epochs_of(log)
     for key in table.values:
@@ -116,19 +116,19 @@ def initial_document(initial: Initial) -> dict[str, Any]:
     """Return the table from which `initial_from` would read this state."""
     entries = {
         "leader_epoch": initial.leader_epoch,
-        **{key: _name(getattr(initial, key)) for key in ONE},
+        **{key: _replica_name(getattr(initial, key)) for key in ONE},
         **{key: [individual_name(member) for member in getattr(initial, key)] for key in SEVERAL},
         "committed": [f"m{record}" for record in initial.committed],
     }
-    replicas = {individual_name(number): _said(replica) for number, replica in enumerate(initial.replicas)}
-    return {**_telling(entries), **replicas}
+    replicas = {individual_name(number): _replica_document(replica) for number, replica in enumerate(initial.replicas)}
+    return {**_drop_defaults(entries), **replicas}
 
 
-def _name(member: int | None) -> str | None:
+def _replica_name(member: int | None) -> str | None:
     return None if member is None else individual_name(member)
 
 
-def _said(replica: InitialReplica) -> dict[str, Any]:
+def _replica_document(replica: InitialReplica) -> dict[str, Any]:
     entries: dict[str, Any] = {
         "log": [f"m{record}(e{epoch})" for record, epoch in replica.log],
         "high_watermark": replica.high_watermark,
@@ -136,11 +136,11 @@ def _said(replica: InitialReplica) -> dict[str, Any]:
         "clean": replica.clean,
     }
     if replica.epoch_cache == epochs_of(replica.log):
-        return _telling(entries)
-    return _telling(entries) | {"epoch_cache": {f"e{epoch}": start for epoch, start in replica.epoch_cache}}
+        return _drop_defaults(entries)
+    return _drop_defaults(entries) | {"epoch_cache": {f"e{epoch}": start for epoch, start in replica.epoch_cache}}
 
 
-def _telling(entries: Mapping[str, Any]) -> dict[str, Any]:
+def _drop_defaults(entries: Mapping[str, Any]) -> dict[str, Any]:
     return {key: value for key, value in entries.items() if value not in (None, [], 0)}
 
 
@@ -148,11 +148,11 @@ def initial_text(document: Mapping[str, Any]) -> str:
     """Put the table into words: `leader epoch 1, eligible B, …; A: log m0(e0), high watermark 1; B: …`."""
     partition = {key: value for key, value in document.items() if key in OF_PARTITION}
     replicas = {key: value for key, value in document.items() if key not in OF_PARTITION}
-    parts = [f"{name}: {_in_words(replica) or 'nothing'}" for name, replica in replicas.items()]
-    return "; ".join(filter(None, [_in_words(partition), *parts]))
+    parts = [f"{name}: {_format_entries(replica) or 'nothing'}" for name, replica in replicas.items()]
+    return "; ".join(filter(None, [_format_entries(partition), *parts]))
 
 
-def _in_words(entries: Mapping[str, Any]) -> str:
+def _format_entries(entries: Mapping[str, Any]) -> str:
     return ", ".join(f"{key.replace('_', ' ')}{_value_text(value)}" for key, value in entries.items())
 
 

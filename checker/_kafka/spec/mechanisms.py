@@ -53,7 +53,7 @@ class UserMechanisms:
 def user_mechanisms(top: Table) -> UserMechanisms:
     """Return the mechanisms that a spec's top-level table lists. Raises `SpecError`."""
     files = top.values.get(MECHANISMS, [])
-    if not _are_files(files):
+    if not _is_python_file_list(files):
         raise top.error(f"{MECHANISMS} is {shown(files)}", MECHANISMS, instead='List Python files: ["my_kip.py"]')
     paths = tuple(top.own_file(MECHANISMS, file) for file in files)
     for index, path in enumerate(paths):
@@ -68,7 +68,7 @@ def user_mechanisms_of(document: Mapping[str, Any], code: Sequence[Path]) -> Use
     Opening a trace must not run arbitrary files, so each must be in `code`, the files that the user has allowed.
     """
     files = document.get(MECHANISMS, [])
-    if not _are_files(files):
+    if not _is_python_file_list(files):
         raise TraceError(f"{MECHANISMS} is not a list of Python files")
     paths = []
     for file in files:
@@ -86,5 +86,5 @@ def file_among(code: Sequence[Path], file: str) -> Path | None:
     return min(same_name, key=lambda path: (path.parts[-len(parts) :] != parts, len(path.parts)), default=None)
 
 
-def _are_files(files: object) -> bool:
+def _is_python_file_list(files: object) -> bool:
     return isinstance(files, list) and all(isinstance(file, str) and file.endswith(SUFFIX) for file in files)

@@ -25,9 +25,9 @@ Request: TypeAlias = tuple[Spec, Mapping[str, str], Mapping[str, int | str]]
 MOST_TRIED: Final = 5_000
 
 # The features that decide whether a bound has any effect.
-_FOR_BOUND: Final = {"crashes": ("crash",), "losses": ("crash", "controller"), "min_insync": ("acks",)}
+_FEATURES_BY_BOUND: Final = {"crashes": ("crash",), "losses": ("crash", "controller"), "min_insync": ("acks",)}
 #: Tried first, so that a suggestion does not bring in an old bug.
-_PREFERRED: Final = ("kip-279", "matching-prefix")
+_PREFERRED_CHOICES: Final = ("kip-279", "matching-prefix")
 
 
 def missing_features(requests: Sequence[Request]) -> Iterator[dict[str, str]]:
@@ -47,17 +47,19 @@ def missing_features(requests: Sequence[Request]) -> Iterator[dict[str, str]]:
         if not queue:
             return
         extra_settings = queue.popleft()
-        blamed_features = next(filter(None, (_blamed(request, extra_settings) for request in requests)), ())
+        blamed_features = next(
+            filter(None, (_find_blamed_features(request, extra_settings) for request in requests)), ()
+        )
         if extra_settings and not blamed_features:
             yield extra_settings
         for name in (name for name in blamed_features if name in choices and name not in extra_settings):
-            for choice in sorted(choices[name], key=lambda choice: choice not in _PREFERRED):
+            for choice in sorted(choices[name], key=lambda choice: choice not in _PREFERRED_CHOICES):
                 if (key := frozenset({*extra_settings.items(), (name, choice)})) not in seen:
                     seen.add(key)
                     queue.append({**extra_settings, name: choice})
 
 
-def _blamed(request: Request, extra_settings: Mapping[str, str]) -> Sequence[str]:
+def _find_blamed_features(request: Request, extra_settings: Mapping[str, str]) -> Sequence[str]:
     """Return the features of which one has to change, or none if the request is valid with the extra settings."""
     spec, features, bounds = request
     if not isinstance(spec.protocol_source, KafkaSource):
@@ -72,4 +74,4 @@ def _blamed(request: Request, extra_settings: Mapping[str, str]) -> Sequence[str
             return (*suspects, "truncates")
         return suspects
     unused_bounds = (bound for bound in (*bounds, *implied_bounds) if bound in rules.unused_bounds)
-    return [name for bound in unused_bounds for name in _FOR_BOUND.get(bound, ())]
+    return [name for bound in unused_bounds for name in _FEATURES_BY_BOUND.get(bound, ())]

@@ -18,10 +18,10 @@ from tidegauge.model.errors import SourceLocation
 from tidegauge.model.kafka._staging.custom_mechanism import load_mechanisms
 
 # A name, the warning to give if no spec uses it, its location, and whether it counts as used for this spec.
-Offer: TypeAlias = tuple[str, str, SourceLocation, bool]
+CodeUsage: TypeAlias = tuple[str, str, SourceLocation, bool]
 
 
-def offers(paths: Sequence[Path], chosen: Mapping[str, str]) -> Iterator[Offer]:
+def list_code_usage(paths: Sequence[Path], chosen_features: Mapping[str, str]) -> Iterator[CodeUsage]:
     """Yield the usage of each choice but a default, of each `install` in the folder, and of unmentioned functions.
 
     A function or a file counts as used if the folder mentions it anywhere else, outside comments.
@@ -31,7 +31,7 @@ def offers(paths: Sequence[Path], chosen: Mapping[str, str]) -> Iterator[Offer]:
             (feature.name, choice) for feature in mechanism.features for choice in feature.choices[1:]
         ):
             warning = f'No spec selects {name} = "{choice}", so that choice is not checked.'
-            yield f"{name}={choice}", warning, SourceLocation(str(path), 0), chosen.get(name) == choice
+            yield f"{name}={choice}", warning, SourceLocation(str(path), 0), chosen_features.get(name) == choice
         sibling_files = sorted((*path.parent.glob("*.py"), *path.parent.glob("*.toml")))
         texts = {file: re.sub(r"(?<!\S)#.*", "", source_text(file)) for file in sibling_files}
         word_counts = Counter(re.findall(r"\w+", " ".join(texts.values())))

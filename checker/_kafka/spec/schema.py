@@ -44,13 +44,13 @@ Schema: TypeAlias = dict[str, Any]
 
 DIALECT: Final = "https://json-schema.org/draft/2020-12/schema"
 
-_COUNTED: Final = {
+_COUNT_DESCRIPTIONS: Final = {
     "distinct": "States, without any reduction.",
     "orbits": "States up to symmetry.",
     "depth": "Breadth-first levels; the initial state is at depth 1.",
     "generated": "Successors, the initial state not included.",
 }
-_BOUNDED: Final = {
+_BOUND_DESCRIPTIONS: Final = {
     "replicas": "How many replicas there are.",
     "log_size": "How many records one log can hold.",
     "records": "How many records producers may write.",
@@ -60,9 +60,12 @@ _BOUNDED: Final = {
     "min_insync": "min.insync.replicas. Only for variants that observe producers.",
 }
 
-_MEMBER: Final = f"^[{individual_name(0)}-{individual_name(MOST_INDIVIDUALS - 1)}]$"
-_ONE: Final = {"leader": "The leader, if any.", "last_leader": "The last known leader, if there is no leader."}
-_SEVERAL: Final = {
+_REPLICA_PATTERN: Final = f"^[{individual_name(0)}-{individual_name(MOST_INDIVIDUALS - 1)}]$"
+_SINGLE_REPLICA_KEYS: Final = {
+    "leader": "The leader, if any.",
+    "last_leader": "The last known leader, if there is no leader.",
+}
+_REPLICA_LIST_KEYS: Final = {
     "isr": "The in-sync replicas.",
     "eligible": "The eligible leader replicas (KIP-966).",
     "fenced": "Fenced brokers.",
@@ -76,8 +79,8 @@ def spec_schema() -> Schema:
 
     It allows the names of all variants together, since which names a spec may use is known only once it is loaded.
     """
-    vocabulary = _every_vocabulary()
-    keys = _keys()
+    vocabulary = _merge_vocabularies()
+    keys = _top_level_schemas()
     return {
         "$schema": DIALECT,
         "title": "tidegauge spec",
@@ -88,7 +91,7 @@ def spec_schema() -> Schema:
         # A spec that extends another may take any key from there.
         "anyOf": [
             {"required": [EXTENDS]},
-            {"required": [PROTOCOL], "properties": {PROTOCOL: _text(f"{re.escape(SUFFIX)}$")}},
+            {"required": [PROTOCOL], "properties": {PROTOCOL: _string_schema(f"{re.escape(SUFFIX)}$")}},
             *(
                 {"required": ["title", model_key, goal_key]}
                 for model_key in (VARIANT, PROTOCOL)
@@ -96,7 +99,7 @@ def spec_schema() -> Schema:
             ),
         ],
         # Only the user's code knows the names and bounds that it defines, so those are checked only for plain Kafka.
-        "if": {"anyOf": [{"required": [PROTOCOL]}, {"required": [MECHANISMS]}, _perhaps_inherited()]},
+        "if": {"anyOf": [{"required": [PROTOCOL]}, {"required": [MECHANISMS]}, _may_inherit_protocol()]},
         "then": {
             "not": {
                 "required": [PROTOCOL],
@@ -104,7 +107,8 @@ def spec_schema() -> Schema:
             }
         },
         "else": {
-            "properties": _bounds_of_kafka(vocabulary) | {FEATURES: {"propertyNames": {"enum": list(_features())}}},
+            "properties": _kafka_bounds_and_actions(vocabulary)
+            | {FEATURES: {"propertyNames": {"enum": list(_feature_schemas())}}},
             "if": {"required": [OWN_INVARIANTS]},
             "else": {"properties": _kafka_properties(vocabulary)},
         },
@@ -116,7 +120,7 @@ def render() -> str:
     return json.dumps(spec_schema(), indent=2, ensure_ascii=False) + "\n"
 
 
-def _keys() -> dict[str, Schema]:
+def _top_level_schemas() -> dict[str, Schema]:
     line = {"type": "string", "pattern": "^[^\\u0000-\\u001f\\u007f-\\u009f]*$"}
     return {
         "title": line | {"minLength": 1, "description": "What the spec is, in one line."},
@@ -135,40 +139,48 @@ def _keys() -> dict[str, Schema]:
             "description": "A custom protocol: FILE:FUNCTION, in or below the spec's directory. The "
             "function's parameters are the bounds. A FILE alone is an edited copy of the state machine.",
         },
-        MECHANISMS: _names("Python files beside the spec or below its folder that add to the Kafka protocol.")
-        | {"items": _text(f"{re.escape(SUFFIX)}$")},
+        MECHANISMS: _name_list_schema(
+            "Python files beside the spec or below its folder that add to the Kafka protocol."
+        )
+        | {"items": _string_schema(f"{re.escape(SUFFIX)}$")},
         OWN_INVARIANTS: {
             "type": "string",
             "pattern": f"{re.escape(SUFFIX)}$",
             "description": "A Python file with custom invariants, in or below the spec's directory.",
         },
-        INVARIANTS: _names("The invariants to check."),
-        PROGRESS: _names("The liveness properties to check."),
+        INVARIANTS: _name_list_schema("The invariants to check."),
+        PROGRESS: _name_list_schema("The liveness properties to check."),
         DEADLOCK: {
             "type": "boolean",
             "description": "Also check NoDeadlock: every non-terminal state has an enabled step.",
         },
-        "reachable": _names("Witnesses: predicates that must be reachable."),
-        "never_enabled": _names("Actions that may stay disabled at these bounds."),
-        "restricts": _names("Actions of Kafka that custom code is meant to block; gate --strict fails on any other."),
-        "durable": _names("For a machine: the new variables of a broker that a crash keeps, or takes for the disk."),
-        "reliable": _names("For a machine: the kinds of message whose loss would leave the partition stuck."),
+        "reachable": _name_list_schema("Witnesses: predicates that must be reachable."),
+        "never_enabled": _name_list_schema("Actions that may stay disabled at these bounds."),
+        "restricts": _name_list_schema(
+            "Actions of Kafka that custom code is meant to block; gate --strict fails on any other."
+        ),
+        "durable": _name_list_schema(
+            "For a machine: the new variables of a broker that a crash keeps, or takes for the disk."
+        ),
+        "reliable": _name_list_schema(
+            "For a machine: the kinds of message whose loss would leave the partition stuck."
+        ),
         "strictness": {"description": "For a machine: with 2, gate --strict fails on more warnings.", "enum": [1, 2]},
-        "bounds": _own_bounds("How large the model is."),
-        FEATURES: _table("Single rules in which the spec differs from its variant.", _features())
+        "bounds": _any_bounds_schema("How large the model is."),
+        FEATURES: _table_schema("Single rules in which the spec differs from its variant.", _feature_schemas())
         | {"additionalProperties": {"type": "string"}},
-        INITIAL: _initial(),
-        EXPECT: _expect(),
-        "gate": _table("Additional checks for `tidegauge gate`.", {COUNTS: _exact()}),
-        "quick": _own_bounds("Smaller bounds for overviews, where they differ from [bounds]."),
+        INITIAL: _initial_schema(),
+        EXPECT: _expect_table_schema(),
+        "gate": _table_schema("Additional checks for `tidegauge gate`.", {COUNTS: _exact_counts_schema()}),
+        "quick": _any_bounds_schema("Smaller bounds for overviews, where they differ from [bounds]."),
         SWEEP: {
             "type": "object",
             "description": "Bounds with several values each: check goes through all combinations.",
-            "additionalProperties": {"type": "array", "items": _whole(0), "minItems": 1, "uniqueItems": True},
+            "additionalProperties": {"type": "array", "items": _integer_schema(0), "minItems": 1, "uniqueItems": True},
             "minProperties": 1,
         },
-        "certify": _certify(),
-        SCENARIOS: {"type": "object", "additionalProperties": _scenario()},
+        "certify": _certify_schema(),
+        SCENARIOS: {"type": "object", "additionalProperties": _scenario_schema()},
         "method": {
             "enum": [*METHODS, SIZELESS],
             "description": "auto tries induction; quick also stops at the first counterexample; "
@@ -177,26 +189,30 @@ def _keys() -> dict[str, Schema]:
     }
 
 
-def _scenario() -> Schema:
+def _scenario_schema() -> Schema:
     steps = {"type": "array", "items": {"type": "string"}}
     description = "A run: its steps, a condition that is true after them, and steps that are then refused."
-    return _table(description, {"steps": steps, "then": _text(r"\S"), "refused": steps}) | {"minProperties": 1}
+    return _table_schema(description, {"steps": steps, "then": _string_schema(r"\S"), "refused": steps}) | {
+        "minProperties": 1
+    }
 
 
-def _certify() -> Schema:
+def _certify_schema() -> Schema:
     keys = {
-        "bounds": _own_bounds("The proof's bounds, where they differ from [bounds]."),
-        "invariants": _names("What to prove; by default every invariant that is not expected to be violated."),
+        "bounds": _any_bounds_schema("The proof's bounds, where they differ from [bounds]."),
+        "invariants": _name_list_schema(
+            "What to prove; by default every invariant that is not expected to be violated."
+        ),
         "all_sizes": {
             "description": "true: prove them for all sizes instead. A list: also prove these for all sizes.",
-            "anyOf": [{"type": "boolean"}, _names("Invariants that are expected to hold.")],
+            "anyOf": [{"type": "boolean"}, _name_list_schema("Invariants that are expected to hold.")],
         },
-        "fixed": _names("Of crashes and losses, those that keep their values in the proof for all sizes."),
+        "fixed": _name_list_schema("Of crashes and losses, those that keep their values in the proof for all sizes."),
     }
-    return _table("An inductive proof that `tidegauge gate` requires. It is not inherited.", keys)
+    return _table_schema("An inductive proof that `tidegauge gate` requires. It is not inherited.", keys)
 
 
-def _perhaps_inherited() -> Schema:
+def _may_inherit_protocol() -> Schema:
     """Specs that may inherit a custom protocol from the spec that they extend: a file, or a shipped example."""
     examples = [name for name in shipped_specs() if name.startswith(EXAMPLES)]
     short_names = [name.rpartition("/")[2] for name in examples]
@@ -208,10 +224,15 @@ def _perhaps_inherited() -> Schema:
     }
 
 
-def _bounds_of_kafka(vocabulary: Vocabulary) -> dict[str, Schema]:
+def _kafka_bounds_and_actions(vocabulary: Vocabulary) -> dict[str, Schema]:
     sweep_schema = {"propertyNames": {"enum": list(asdict(Bounds()))}}
     actions = {"items": {"enum": list(vocabulary.actions)}}
-    return {"never_enabled": actions, "bounds": _bounds(), "quick": _bounds(defaults=False), SWEEP: sweep_schema}
+    return {
+        "never_enabled": actions,
+        "bounds": _kafka_bounds_schema(),
+        "quick": _kafka_bounds_schema(defaults=False),
+        SWEEP: sweep_schema,
+    }
 
 
 def _kafka_properties(vocabulary: Vocabulary) -> dict[str, Schema]:
@@ -224,7 +245,7 @@ def _kafka_properties(vocabulary: Vocabulary) -> dict[str, Schema]:
     }
 
 
-def _table(description: str, properties: dict[str, Schema]) -> Schema:
+def _table_schema(description: str, properties: dict[str, Schema]) -> Schema:
     return {
         "type": "object",
         "description": description,
@@ -233,18 +254,25 @@ def _table(description: str, properties: dict[str, Schema]) -> Schema:
     }
 
 
-def _names(description: str) -> Schema:
+def _name_list_schema(description: str) -> Schema:
     return {"type": "array", "items": {"type": "string"}, "uniqueItems": True, "description": description}
 
 
-def _own_bounds(description: str) -> Schema:
-    return {"type": "object", "description": description, "additionalProperties": _whole(0) | {"maximum": LARGEST}}
+def _any_bounds_schema(description: str) -> Schema:
+    return {
+        "type": "object",
+        "description": description,
+        "additionalProperties": _integer_schema(0) | {"maximum": LARGEST},
+    }
 
 
-def _bounds(defaults: bool = True) -> Schema:
+def _kafka_bounds_schema(defaults: bool = True) -> Schema:
     properties: dict[str, Schema] = {}
     for name, default in asdict(Bounds()).items():
-        integer = _whole(_least_bound(name)) | {"maximum": LARGEST_BOUND, "description": _BOUNDED[name]}
+        integer = _integer_schema(_least_bound(name)) | {
+            "maximum": LARGEST_BOUND,
+            "description": _BOUND_DESCRIPTIONS[name],
+        }
         properties[name] = integer | ({"default": default} if defaults else {})
     return {"properties": properties, "additionalProperties": False}
 
@@ -257,77 +285,88 @@ def _least_bound(name: str) -> int:
     return 0
 
 
-def _features() -> dict[str, Schema]:
-    return {feature.name: _feature(feature) for feature in fields(Variant)}
+def _feature_schemas() -> dict[str, Schema]:
+    return {feature.name: _feature_schema(feature) for feature in fields(Variant)}
 
 
-def _feature(feature: Field[Any]) -> Schema:
+def _feature_schema(feature: Field[Any]) -> Schema:
     doc = feature.metadata["doc"]
     choices = {"enum": list(feature.metadata["choices"])}
     # A feature marked "own" also takes a user's `file.py:function`, and `truncation` takes a whole `file.py`.
-    user_code = _text(re.escape(SUFFIX) + (r":\w+$" if feature.metadata["own"] else "$"))
+    user_code = _string_schema(re.escape(SUFFIX) + (r":\w+$" if feature.metadata["own"] else "$"))
     allowed = {"anyOf": [choices, user_code]} if feature.name == "truncation" or feature.metadata["own"] else choices
     return {**allowed, "default": feature.default, "description": f"{doc[:1].upper()}{doc[1:]}."}
 
 
-def _initial() -> Schema:
-    replica_name = {"type": "string", "pattern": _MEMBER}
+def _initial_schema() -> Schema:
+    replica_name = {"type": "string", "pattern": _REPLICA_PATTERN}
     partition_keys = {
-        "leader_epoch": _whole(0) | {"description": "The last leader epoch that the controller gave."},
-        **{key: replica_name | {"description": text} for key, text in _ONE.items()},
-        **{key: _names(text) | {"items": replica_name} for key, text in _SEVERAL.items()},
-        "committed": _names("Records that were acknowledged, and could be read.") | {"items": _text(RECORD)},
+        "leader_epoch": _integer_schema(0) | {"description": "The last leader epoch that the controller gave."},
+        **{key: replica_name | {"description": text} for key, text in _SINGLE_REPLICA_KEYS.items()},
+        **{key: _name_list_schema(text) | {"items": replica_name} for key, text in _REPLICA_LIST_KEYS.items()},
+        "committed": _name_list_schema("Records that were acknowledged, and could be read.")
+        | {"items": _string_schema(RECORD)},
     }
-    table = _table("The state that everything starts from, instead of the variant's own.", partition_keys)
-    return table | {"patternProperties": {_MEMBER: _initial_replica()}}
+    table = _table_schema("The state that everything starts from, instead of the variant's own.", partition_keys)
+    return table | {"patternProperties": {_REPLICA_PATTERN: _initial_replica_schema()}}
 
 
-def _initial_replica() -> Schema:
-    starts = {"type": "object", "additionalProperties": False, "patternProperties": {EPOCH: _whole(0)}}
+def _initial_replica_schema() -> Schema:
+    starts = {"type": "object", "additionalProperties": False, "patternProperties": {EPOCH: _integer_schema(0)}}
     parts: dict[str, Schema] = {
-        "log": {"type": "array", "items": _text(IN_LOG), "description": "A record and its epoch at each offset."},
-        "high_watermark": _whole(0) | {"description": "The offset up to which it knows records to be committed."},
+        "log": {
+            "type": "array",
+            "items": _string_schema(IN_LOG),
+            "description": "A record and its epoch at each offset.",
+        },
+        "high_watermark": _integer_schema(0)
+        | {"description": "The offset up to which it knows records to be committed."},
         "epoch_cache": starts | {"description": "Where epochs start, if not as the log has it."},
         "up": {"type": "boolean", "description": "The broker has started but has no metadata yet."},
         "clean": {"type": "boolean", "description": "The broker shut down cleanly."},
     }
-    return _table("What one replica has.", parts)
+    return _table_schema("What one replica has.", parts)
 
 
-def _text(pattern: str) -> Schema:
+def _string_schema(pattern: str) -> Schema:
     return {"type": "string", "pattern": pattern}
 
 
-def _expect() -> Schema:
-    counts = {name: _whole(minimum) | {"description": _COUNTED[name]} for name, minimum in LEAST_COUNT.items()}
-    table = _table("Exact sizes of the state space.", counts) | {"minProperties": 1}
+def _expect_table_schema() -> Schema:
+    counts = {
+        name: _integer_schema(minimum) | {"description": _COUNT_DESCRIPTIONS[name]}
+        for name, minimum in LEAST_COUNT.items()
+    }
+    table = _table_schema("Exact sizes of the state space.", counts) | {"minProperties": 1}
     return {
         "type": "object",
         "description": "What is expected of each invariant at these bounds.",
         "properties": {COUNTS: table},
         "minProperties": 1,
-        "additionalProperties": _expectation(),
+        "additionalProperties": _expectation_schema(),
     }
 
 
-def _expectation() -> Schema:
-    violated = _table("Violated, with a shortest counterexample of this many steps.", {VIOLATED: _whole(1)})
+def _expectation_schema() -> Schema:
+    violated = _table_schema(
+        "Violated, with a shortest counterexample of this many steps.", {VIOLATED: _integer_schema(1)}
+    )
     steps = {"type": "array", "items": {"type": "string"}, "minItems": 1}
-    replayed = _table("Violated by these steps, which are replayed in place of a search.", {VIOLATED_BY: steps})
+    replayed = _table_schema("Violated by these steps, which are replayed in place of a search.", {VIOLATED_BY: steps})
     return {"oneOf": [{"const": HOLDS}, violated | {"required": [VIOLATED]}, replayed | {"required": [VIOLATED_BY]}]}
 
 
-def _exact() -> Schema:
+def _exact_counts_schema() -> Schema:
     return {"const": EXACT, "description": "Compare every count given, with a second search if necessary."}
 
 
-def _whole(minimum: int) -> Schema:
+def _integer_schema(minimum: int) -> Schema:
     return {"type": "integer", "minimum": minimum}
 
 
-def _every_vocabulary() -> Vocabulary:
+def _merge_vocabularies() -> Vocabulary:
     """Return the names that any variant offers to a spec."""
-    vocabularies = [vocabulary._offered for vocabulary in _vocabularies()]
+    vocabularies = [vocabulary._with_optional_properties for vocabulary in _sample_vocabularies()]
     return Vocabulary(
         tuple(dict.fromkeys(name for vocabulary in vocabularies for name in vocabulary.invariants)),
         tuple(dict.fromkeys(name for vocabulary in vocabularies for name in vocabulary.witnesses)),
@@ -336,14 +375,14 @@ def _every_vocabulary() -> Vocabulary:
     )
 
 
-def _vocabularies() -> Iterator[Vocabulary]:
+def _sample_vocabularies() -> Iterator[Vocabulary]:
     """Yield the vocabularies of variants that differ from a named variant in one feature, and in what that needs.
 
     There are too many variants to try them all, but this leaves out no choice of any feature.
     """
     seen_variants = set[Variant]()
     seen_names = set[str]()
-    for base_variant, change in itertools.product(NAMED_VARIANTS.values(), list(_changes())):
+    for base_variant, change in itertools.product(NAMED_VARIANTS.values(), list(_single_feature_changes())):
         with contextlib.suppress(UsageError, ModelError):  # these rules do not go together
             variant = base_variant.changed(change)
             if variant not in seen_variants:
@@ -354,19 +393,21 @@ def _vocabularies() -> Iterator[Vocabulary]:
                     seen_names |= names
 
 
-def _changes() -> Iterator[dict[str, str]]:
+def _single_feature_changes() -> Iterator[dict[str, str]]:
     """Yield each choice of each feature, alone and with each of the settings that it may need."""
     for feature in fields(Variant):
-        needs = [_pair(need) for need in feature.metadata["needs"]]
+        needs = [_parse_settings(need) for need in feature.metadata["needs"]]
         for choice, prerequisites in itertools.product(feature.metadata["choices"], [{}, *needs]):
             yield {**prerequisites, feature.name: choice}
             for choice_need in feature.metadata["choice_needs"].get(choice, ()):
-                yield {**prerequisites, **_pair(choice_need), feature.name: choice}
+                yield {**prerequisites, **_parse_settings(choice_need), feature.name: choice}
     # Some actions exist only where these meet.
-    yield _pair("batches=up-to-two with retention=delete with fetch_answers=may-be-late with consumer=from-leader")
+    yield _parse_settings(
+        "batches=up-to-two with retention=delete with fetch_answers=may-be-late with consumer=from-leader"
+    )
 
 
-def _pair(text: str) -> dict[str, str]:
+def _parse_settings(text: str) -> dict[str, str]:
     return dict(pair.split("=") for pair in text.split(WITH))
 
 

@@ -46,73 +46,75 @@ def split_settings(
         if name in bound_names:
             if not re.fullmatch(r"-?\d{1,9}", str(value)):
                 raise UsageError(f"{name} is {value!r}", key=name, instead="Use an integer")
-            _assign(new_bounds, bound_names[name], int(value))
+            _set_without_conflict(new_bounds, bound_names[name], int(value))
         # only Kafka's names have dots, so this is a feature of the model
         elif "." not in name:
-            _assign(features, name, canonical_rule(name, value))
-        elif name not in _TO_FEATURES:
-            suggestion = nearest(name, [*BOUND_NAMES, *_TO_FEATURES, "acks"])
+            _set_without_conflict(features, name, canonical_rule(name, value))
+        elif name not in _TRANSLATORS:
+            suggestion = nearest(name, [*BOUND_NAMES, *_TRANSLATORS, "acks"])
             raise UsageError(f"the Kafka setting {name!r} is not modelled", key=name, instead=suggestion)
     # Kafka's settings come last, since their meaning depends on the features chosen above.
     implied_features: dict[str, str] = {}
-    for name, translate in _TO_FEATURES.items():
+    for name, translate in _TRANSLATORS.items():
         if name in settings:
             implied_features |= translate(name, str(settings[name]), asdict(rules) | features | implied_features)
     for name, rule in implied_features.items():
-        _assign(features, name, rule)
+        _set_without_conflict(features, name, rule)
     return features, new_bounds
 
 
-def _switch(name: str, value: str, current: Mapping[str, str]) -> dict[str, str]:
+def _translate_switch(name: str, value: str, current: Mapping[str, str]) -> dict[str, str]:
     feature, rule_if_true, rule_if_false = SWITCHES[name]
     if value.lower() not in ("true", "false"):
         raise UsageError(f"{name} is {value!r}", key=name, instead="Write true or false")
     return (
         {feature: rule_if_true}
         if value.lower() == "true"
-        else _replacing(name, current, feature, (rule_if_true,), rule_if_false)
+        else _replace_rule(name, current, feature, (rule_if_true,), rule_if_false)
     )
 
 
-def _unclean_election(name: str, value: str, current: Mapping[str, str]) -> dict[str, str]:
+def _translate_unclean_election(name: str, value: str, current: Mapping[str, str]) -> dict[str, str]:
     """With ELR, add unclean elections to the current rule instead of replacing it.
 
     Kafka's `PartitionChangeBuilder.electAnyLeader` still tries the eligible replicas and the last known leader first.
     """
     if value.lower() == "true" and current["controller"] == "kraft" and current["restart"] in _ELR_RESTARTS:
         return {"election_by_hand": "unclean"}
-    return _switch(name, value, current)
+    return _translate_switch(name, value, current)
 
 
-def _controlled_shutdown(name: str, value: str, current: Mapping[str, str]) -> dict[str, str]:
+def _translate_shutdown(name: str, value: str, current: Mapping[str, str]) -> dict[str, str]:
     """Translate the switch. Under KRaft, it also lets a leader without a successor stop."""
     is_kraft = value.lower() == "true" and current["controller"] == "kraft"
-    return _switch(name, value, current) | ({"clean_stops": "any"} if is_kraft else {})
+    return _translate_switch(name, value, current) | ({"clean_stops": "any"} if is_kraft else {})
 
 
-def _eligible_replicas(name: str, value: str, current: Mapping[str, str]) -> dict[str, str]:
+def _translate_elr_version(name: str, value: str, current: Mapping[str, str]) -> dict[str, str]:
     """Return the rules in which Kafka 4 differs with and without ELR. Unclean elections stay enabled."""
     if value not in ("0", "1"):
         raise UsageError(f"{name} is {value!r}", key=name, instead="Write 0 or 1")
     if current["controller"] != "kraft":
         raise UsageError(f"{name} needs the KRaft controller", key=name, instead="Use a spec in kraft/ or releases/")
     if value == "0":
-        election = _replacing(name, current, "election", _ELR_ELECTIONS, "clean")
-        return election | _replacing(name, current, "restart", _ELR_RESTARTS, "leaves-isr")
-    election = _replacing(name, current, "election", ("clean", "unclean"), "last-known")
+        election = _replace_rule(name, current, "election", _ELR_ELECTIONS, "clean")
+        return election | _replace_rule(name, current, "restart", _ELR_RESTARTS, "leaves-isr")
+    election = _replace_rule(name, current, "election", ("clean", "unclean"), "last-known")
     unclean = {"election_by_hand": "unclean"} if current["election"] == "unclean" else {}
-    return election | unclean | _replacing(name, current, "restart", ("leaves-isr",), _ELR_RESTARTS[0])
+    return election | unclean | _replace_rule(name, current, "restart", ("leaves-isr",), _ELR_RESTARTS[0])
 
 
-def _flush(name: str, value: str, current: Mapping[str, str]) -> dict[str, str]:
+def _translate_flush_interval(name: str, value: str, current: Mapping[str, str]) -> dict[str, str]:
     """Treat every interval above one record as background flushing, since it guarantees nothing."""
     if not re.fullmatch(r"[1-9][0-9]{0,18}", value):
         raise UsageError(f"{name} is {value!r}", key=name, instead="Use a positive integer")
     rule = "before-it-counts"
-    return {"flush": rule} if value == "1" else _replacing(name, current, "flush", (rule,), "background")
+    return {"flush": rule} if value == "1" else _replace_rule(name, current, "flush", (rule,), "background")
 
 
-def _replacing(name: str, current: Mapping[str, str], feature: str, old: tuple[str, ...], new: str) -> dict[str, str]:
+def _replace_rule(
+    name: str, current: Mapping[str, str], feature: str, old: tuple[str, ...], new: str
+) -> dict[str, str]:
     """Set the feature to `new` if it has one of the `old` rules. Any other shipped rule stays."""
     # a user's rule, written `file.py:function`
     if ":" in current[feature]:
@@ -126,15 +128,15 @@ _ELR_ELECTIONS: Final = ("eligible", "last-known", "longest-log", "longest-log-o
 
 #: Setting -> the features for its value, given the current rules. Applied in this order: ELR changes what an unclean
 #: election is, and a topic's setting overrides the broker's.
-_TO_FEATURES: Final[dict[str, Callable[[str, str, Mapping[str, str]], dict[str, str]]]] = {
-    "eligible.leader.replicas.version": _eligible_replicas,
-    "unclean.leader.election.enable": _unclean_election,
-    "controlled.shutdown.enable": _controlled_shutdown,
-    "log.flush.interval.messages": _flush,
-    "flush.messages": _flush,
+_TRANSLATORS: Final[dict[str, Callable[[str, str, Mapping[str, str]], dict[str, str]]]] = {
+    "eligible.leader.replicas.version": _translate_elr_version,
+    "unclean.leader.election.enable": _translate_unclean_election,
+    "controlled.shutdown.enable": _translate_shutdown,
+    "log.flush.interval.messages": _translate_flush_interval,
+    "flush.messages": _translate_flush_interval,
 }
 
 
-def _assign(chosen: dict[str, T], name: str, value: T) -> None:
-    if chosen.setdefault(name, value) != value:
-        raise UsageError(f"{name} is set to both {chosen[name]} and {value}", key=name, instead="Set it once")
+def _set_without_conflict(values: dict[str, T], name: str, value: T) -> None:
+    if values.setdefault(name, value) != value:
+        raise UsageError(f"{name} is set to both {values[name]} and {value}", key=name, instead="Set it once")

@@ -50,7 +50,7 @@ def estimate(variant: Variant, bounds: Bounds, mechanisms: UserMechanisms | None
     """Return the size of `kafka(variant, bounds)` with the user's extensions. Takes the same time for any bounds."""
     extensions = mechanisms or UserMechanisms()
     model = assemble(variant, bounds, None, extensions.paths, extensions.chosen)
-    cells, bits = _size(Record(**model.state()))
+    cells, bits = _count_cells_and_bits(Record(**model.state()))
     parameter_lists = [
         parameters_of(part.function, model.domains) for part in model.parts if isinstance(part, ActionFunction)
     ]
@@ -58,23 +58,23 @@ def estimate(variant: Variant, bounds: Bounds, mechanisms: UserMechanisms | None
     return Estimate(bounds.replicas, cells, bits, steps)
 
 
-def _size(domain: Domain) -> tuple[int, int]:
+def _count_cells_and_bits(domain: Domain) -> tuple[int, int]:
     match domain:
         case Map(key, value):
-            return _times(key.size, _size(value))
+            return _scale_size(key.size, _count_cells_and_bits(value))
         case Set(element):
             # one flag for each possible element
             return element.size, element.size
         case Sequence(capacity=capacity, slot=slot):
-            cells, bits = _times(capacity, _size(slot))
+            cells, bits = _scale_size(capacity, _count_cells_and_bits(slot))
             # one more cell has the length
             return cells + 1, bits + capacity.bit_length()
         case Record(fields=fields):
-            parts = [_size(part) for part in fields.values()]
+            parts = [_count_cells_and_bits(part) for part in fields.values()]
             return sum(cells for cells, _ in parts), sum(bits for _, bits in parts)
         case Scalar():
             return 1, domain.bits
 
 
-def _times(count: int, size: tuple[int, int]) -> tuple[int, int]:
+def _scale_size(count: int, size: tuple[int, int]) -> tuple[int, int]:
     return count * size[0], count * size[1]

@@ -53,7 +53,7 @@ from tidegauge.model.user_code import SUFFIX as OWN_POLICY
 
 TRUNCATION: Final = "truncation"  # the feature whose rule may be a file of the user's own
 # For each feature with separate messages, a variable that a stored state has only if the feature is on.
-_VARIABLES: Final = {"fetch_requests": "'late_fetch'", "isr_messages": "'late_copies'"}
+_MESSAGE_VARIABLES: Final = {"fetch_requests": "'late_fetch'", "isr_messages": "'late_copies'"}
 
 #: Named variants in which every property holds (a test checks their specs).
 SAFE: Final = ("published/kip-320", "brokers/kip-320", "brokers/truncate-on-fetch")
@@ -99,7 +99,7 @@ class KafkaSource:
         return self.folder / rule if rule.endswith(OWN_POLICY) else None
 
     @property
-    def _own_rules(self) -> dict[str, Path]:
+    def _user_rule_files(self) -> dict[str, Path]:
         """The files of the user's own rules, by feature."""
         # This avoids `asdict`, which is slow.
         rules = ((feature.name, getattr(self.rules, feature.name)) for feature in fields(self.rules))
@@ -108,14 +108,14 @@ class KafkaSource:
     @property
     def variant(self) -> Variant:
         """The rules, with the user's own files as paths that can be opened."""
-        user_rules = {name: f"{path}:{_name_in_file(self.rules, name)}" for name, path in self._own_rules.items()}
+        user_rules = {name: f"{path}:{_name_in_file(self.rules, name)}" for name, path in self._user_rule_files.items()}
         policy = {} if self.policy is None else {TRUNCATION: str(self.policy)}
         return replace(self.rules, **user_rules, **policy) if user_rules or policy else self.rules
 
     @property
     def code(self) -> tuple[Path, ...]:
         """The user's files that staging runs."""
-        files = (*dict.fromkeys(self._own_rules.values()), *self.mechanisms.paths)
+        files = (*dict.fromkeys(self._user_rule_files.values()), *self.mechanisms.paths)
         if self.policy is None:
             return files
         return (self.policy, *files)
@@ -153,7 +153,9 @@ class KafkaSource:
         return {**self.used_bounds(), **HELPERS}
 
     def _require_size(self) -> None:
-        size = estimate(self.variant, self.size, self.mechanisms) if self.code else _estimate(self.rules, self.size)
+        size = (
+            estimate(self.variant, self.size, self.mechanisms) if self.code else _cached_estimate(self.rules, self.size)
+        )
         if problems := size.problems:
             bounds = ", ".join(f"{name} {value}" for name, value in self.used_bounds().items())
             message = f"the bounds ({bounds}) are too large to be checked exhaustively: {', '.join(problems)}"
@@ -169,7 +171,9 @@ class KafkaSource:
         if not self.code and not self._as_in_0_4:
             return kafka(*arguments)
         stated_messages = self._stated.intersection(MESSAGES)
-        cache_entry = _kept(self.variant, self.size, self.initial, self.mechanisms, stated_messages, self._as_in_0_4)
+        cache_entry = _protocol_cache_entry(
+            self.variant, self.size, self.initial, self.mechanisms, stated_messages, self._as_in_0_4
+        )
         if not cache_entry or not all(is_current(*file_version) for file_version in cache_entry[0][1]):
             with files_read() as files, switched(AS_IN_0_4, self._as_in_0_4):
                 staged = fitting(*arguments, keep=self._stated)
@@ -198,7 +202,7 @@ class KafkaSource:
             if name not in current_bounds:
                 raise UsageError(f"there is no bound {name!r}", instead=nearest(name, current_bounds))
         size = Bounds(**{**current_bounds, **changes})
-        require_use_for([name for name in _useless(size, self.rules) if name in changes], self, owner)
+        require_use_for([name for name in _find_useless_bounds(size, self.rules) if name in changes], self, owner)
         # A bound that a change of features has left unused goes back to its default.
         default_values = {name: getattr(Bounds(), name) for name in self.rules.unused_bounds}
         source = replace(self, size=replace(size, **default_values))
@@ -206,7 +210,7 @@ class KafkaSource:
         if is_lowered and source._has_unlimited_losses and source._loses_without_limit():
             message = "losses=0 sets no limit on a custom crash rule"
             raise UsageError(message, instead="Give 1 or more, or write a rule that keeps the log")
-        return source._honouring_losses(is_stated=is_lowered)
+        return source._with_losses_checked(is_stated=is_lowered)
 
     def _ignored_bounds(self) -> list[str]:
         """Return the bounds that are 0 and yet do not limit a custom crash rule. A default of 0 losses does not
@@ -215,13 +219,13 @@ class KafkaSource:
         if not is_user_rule(self.rules.crash):
             return []
         ignored = []
-        if not self.size.crashes and self._assigned_by_crashes():
+        if not self.size.crashes and self._paths_assigned_by_crashes():
             ignored.append("crashes")
         if self._states_losses and not self.size.losses and self._loses_without_limit():
             ignored.append("losses")
         return ignored
 
-    def _assigned_by_crashes(self) -> list[set[tuple[str, ...]]]:
+    def _paths_assigned_by_crashes(self) -> list[set[tuple[str, ...]]]:
         """The paths that each crash step assigns."""
         is_custom = is_user_rule(self.rules.crash)
         if not (is_custom or self.size.crashes):
@@ -233,7 +237,7 @@ class KafkaSource:
         )
         return [paths for step, paths in paths_by_step if step.action == name or ("crashes_left",) in paths]
 
-    def _honouring_losses(self, *, is_stated: bool) -> KafkaSource:
+    def _with_losses_checked(self, *, is_stated: bool) -> KafkaSource:
         """Raise `UsageError` if losses = 0 was asked for, now or earlier, and shipped crashes lose records anyway."""
         is_stated = is_stated or self._states_losses
         if is_stated and not self.size.losses and not is_user_rule(self.rules.crash) and self._loses_without_limit():
@@ -244,7 +248,7 @@ class KafkaSource:
     def _loses_without_limit(self) -> bool:
         if self.rules.counts_losses or self.rules.crash in ("none", "process"):
             return False
-        return any("log" in names for paths in self._assigned_by_crashes() for names in paths)
+        return any("log" in names for paths in self._paths_assigned_by_crashes() for names in paths)
 
     def with_settings(self, changes: Mapping[str, str]) -> KafkaSource:
         """Apply the features that `--set` gives, and refuse a change of fencing that would have no effect."""
@@ -268,18 +272,18 @@ class KafkaSource:
                 raise UsageError(
                     f"{name} is a bound, not a feature", instead=f"Write {option_of(name)} {changes[name]}"
                 )
-        for rule in filter(_is_own, changes.values()):
+        for rule in filter(_is_user_code, changes.values()):
             if not watched(Path(_file_of(rule))).exists():
                 raise UsageError(f"there is no file {_file_of(rule)!r}")
         # All the user's files are relative to one folder, which must stay while an unchanged rule refers to it.
-        keeps_user_rule = any(_is_own(rule) for name, rule in asdict(self.rules).items() if name not in changes)
+        keeps_user_rule = any(_is_user_code(rule) for name, rule in asdict(self.rules).items() if name not in changes)
         folder = self.folder if keeps_user_rule else Path()
-        new_rules = {name: _seen_from(folder, rule) for name, rule in changes.items()}
+        new_rules = {name: _make_relative_to(folder, rule) for name, rule in changes.items()}
         rules, mechanisms = self.mechanisms.setting(self.rules, new_rules)
         source = replace(self, rules=rules, folder=folder, mechanisms=mechanisms, _stated=self._stated.union(changes))
         earlier_fallbacks = (fallback for fallback in self._conflict if fallback[0] not in changes)
         source = replace(source, _conflict=(*earlier_fallbacks, *ruled_out(asdict(self.rules) | new_rules, rules)))
-        return source.validated() if any(map(_is_own, new_rules.values())) else source
+        return source.validated() if any(map(_is_user_code, new_rules.values())) else source
 
     def with_bounds_table(self, table: Table) -> KafkaSource:
         table.want_only(self.bounds())
@@ -287,10 +291,10 @@ class KafkaSource:
         for name in table.values:
             with blaming(table.place(name)):
                 size = replace(size, **{name: table.bound(name)})
-        for name in _useless(size, self.rules):
+        for name in _find_useless_bounds(size, self.rules):
             raise table.error(f"this spec does not use the bound {name}", name, instead="Remove it")
         with blaming(table.place("losses")):
-            return replace(self, size=size)._honouring_losses(is_stated="losses" in table.values)
+            return replace(self, size=size)._with_losses_checked(is_stated="losses" in table.values)
 
     def with_initial(self, table: Table) -> KafkaSource:
         initial = initial_from(table, self.size.replicas)
@@ -321,11 +325,11 @@ class KafkaSource:
         return rephrase(fault, self.variant.truncation)
 
 
-_estimate = lru_cache(maxsize=500)(estimate)  # only for shipped rules, since a user's files may change
+_cached_estimate = lru_cache(maxsize=500)(estimate)  # only for shipped rules, since a user's files may change
 
 
 @lru_cache(maxsize=MOST_KEPT)
-def _kept(*_source: object) -> list[tuple[Protocol, set[tuple[Path, bytes]]]]:
+def _protocol_cache_entry(*_source: object) -> list[tuple[Protocol, set[tuple[Path, bytes]]]]:
     """Return the list that holds a source's last staged protocol, with the versions of the files that staging read."""
     return []
 
@@ -336,7 +340,7 @@ def differences(rules: Variant, named: Variant) -> dict[str, str]:
     return {name: getattr(rules, name) for name in names if getattr(rules, name) != getattr(named, name)}
 
 
-def _useless(bounds: Bounds, variant: Variant) -> list[str]:
+def _find_useless_bounds(bounds: Bounds, variant: Variant) -> list[str]:
     """Return the bounds that the variant does not use, unless they have their defaults, such as 0 crashes."""
     return [name for name in variant.unused_bounds if getattr(bounds, name) != getattr(Bounds(), name)]
 
@@ -349,14 +353,14 @@ def kafka_source(top: Table) -> KafkaSource:
     name = top.text(VARIANT)
     if name not in NAMED_VARIANTS:
         raise top.error(f"there is no variant {shown(name)}", VARIANT, instead=nearest(name, NAMED_VARIANTS))
-    rules, mechanisms = _rules(top, name)
+    rules, mechanisms = _parse_rules(top, name)
     stated_features = top.values.get(FEATURES, {})
     fallback = tuple(ruled_out(asdict(named_variant(name)) | stated_features, rules))
-    source = KafkaSource(name, rules, folder=_folder(top), mechanisms=mechanisms)
+    source = KafkaSource(name, rules, folder=_find_user_folder(top), mechanisms=mechanisms)
     return replace(source, _stated=frozenset(stated_features), _conflict=fallback)
 
 
-def _rules(top: Table, name: str) -> tuple[Variant, UserMechanisms]:
+def _parse_rules(top: Table, name: str) -> tuple[Variant, UserMechanisms]:
     table = top.table(FEATURES)
     mechanisms = user_mechanisms(top)
     if table is None:
@@ -365,8 +369,10 @@ def _rules(top: Table, name: str) -> tuple[Variant, UserMechanisms]:
     for feature, rule in rules.items():
         if not isinstance(rule, str):
             raise table.error(f"the feature {shown(feature)} is {shown(rule)}", feature, instead="Give a string")
-        if _is_own(rule) and table.folder(feature) != _folder(top):  # from an extended spec in another folder
-            rules[feature] = os.path.relpath(table.folder(feature) / rule, _folder(top))
+        if _is_user_code(rule) and table.folder(feature) != _find_user_folder(
+            top
+        ):  # from an extended spec in another folder
+            rules[feature] = os.path.relpath(table.folder(feature) / rule, _find_user_folder(top))
         elif feature in HIDEABLE and table.document._is_shipped(FEATURES, feature):
             rules[feature] = Inherited(rule)  # a shipped spec may have gained it after the user's code was written
     try:
@@ -375,14 +381,14 @@ def _rules(top: Table, name: str) -> tuple[Variant, UserMechanisms]:
         raise table.error(error.what, error.key, why=error.why, instead=error.instead) from error
 
 
-def _folder(top: Table) -> Path:
+def _find_user_folder(top: Table) -> Path:
     """Return the folder of the spec that names the user's rules. Raises `SpecError` if a rule's file is missing."""
     table = top.table(FEATURES)
     folder = Path()
     if not table:
         return folder
     for feature, rule in table.values.items():
-        if _is_own(rule):
+        if _is_user_code(rule):
             folder = table.folder(feature)
             file = _file_of(rule)
             if not watched(folder / file).exists():
@@ -390,7 +396,7 @@ def _folder(top: Table) -> Path:
     return folder
 
 
-def _is_own(rule: object) -> bool:
+def _is_user_code(rule: object) -> bool:
     """Whether a rule is in a file of the user's own: a truncation policy, or `my_rule.py:its_name`."""
     return isinstance(rule, str) and (rule.endswith(OWN_POLICY) or is_user_rule(rule))
 
@@ -404,9 +410,9 @@ def _name_in_file(rules: Variant, feature: str) -> str:
     return str(getattr(rules, feature)).rpartition(":")[2]
 
 
-def _seen_from(folder: Path, rule: str) -> str:
+def _make_relative_to(folder: Path, rule: str) -> str:
     """Turn a user's rule that is named from the working directory into one that is relative to the spec's folder."""
-    return os.path.relpath(rule, folder) if _is_own(rule) and folder != Path() else rule
+    return os.path.relpath(rule, folder) if _is_user_code(rule) and folder != Path() else rule
 
 
 # From a trace
@@ -430,24 +436,26 @@ def kafka_source_of(document: Mapping[str, Any], code: Sequence[Path], policy: P
         raise TraceError(f"{FALLBACK} must give a text for {' or '.join(MERGED)}")
     # Messages that its states have were kept then, whatever today's fallback would decide.
     message_features = frozenset(
-        name for name, variable in _VARIABLES.items() if variable in str(document.get("states"))
+        name for name, variable in _MESSAGE_VARIABLES.items() if variable in str(document.get("states"))
     )
     base_source = KafkaSource(
         name, named_variant(name), mechanisms=user_mechanisms_of(document, code), _stated=message_features
     )
-    return replace(base_source.with_features(_with_files(features, code, policy)), _conflict=tuple(reasons.items()))
+    return replace(
+        base_source.with_features(_resolve_user_files(features, code, policy)), _conflict=tuple(reasons.items())
+    )
 
 
-def _with_files(features: dict[str, str], code: Sequence[Path], policy: Path | None) -> dict[str, str]:
+def _resolve_user_files(features: dict[str, str], code: Sequence[Path], policy: Path | None) -> dict[str, str]:
     """The features of a trace with the user's own files as they are named now."""
     resolved_features = dict(features)
     for feature, rule in features.items():
-        if feature == TRUNCATION and _is_own(rule):
+        if feature == TRUNCATION and _is_user_code(rule):
             file = policy or file_among(code, rule)
             if file is None:
                 raise unknown_code("a custom truncation policy", rule, ", or the file: --policy path/to/policy.py")
             resolved_features[feature] = str(file)
-        elif _is_own(rule):
+        elif _is_user_code(rule):
             file = file_among(code, user_file(rule))
             function = rule.rpartition(":")[2]
             if file is None:

@@ -21,13 +21,13 @@ from tidegauge.checker._kafka.printer import KafkaPrinter
 from tidegauge.checker._kafka.spec.bounds_table import KafkaBounds
 from tidegauge.checker._kafka.spec.initial import initial_text
 from tidegauge.checker._kafka.spec.mechanisms import UserMechanisms
-from tidegauge.checker._kafka.spec.offers import Offer, offers
+from tidegauge.checker._kafka.spec.offers import CodeUsage, list_code_usage
 from tidegauge.checker._kafka.spec.settings import canonical_rule, split_settings
 from tidegauge.checker._kafka.spec.size import estimate
 from tidegauge.checker._kafka.spec.source import KafkaSource, differences
 from tidegauge.checker._kafka.spec.vocabulary import kafka_vocabulary
 from tidegauge.checker.spec._internal.keys import FEATURES, INITIAL
-from tidegauge.checker.spec._internal.traits import Change, OtherRules, Place, Traits
+from tidegauge.checker.spec._internal.traits import KeyLocator, OtherRules, SourceChange, Traits
 from tidegauge.checker.spec.proof import COUNTS, SIZES
 from tidegauge.checker.spec.protocol_source import ProtocolSource, Vocabulary, prints_aside, sized_for_proofs
 from tidegauge.checker.spec.toml_file import Document, load_document
@@ -56,14 +56,14 @@ if TYPE_CHECKING:
     from tidegauge.model.language._symbolic import Form
     from tidegauge.model.language.protocol import Protocol
 
-_SUFFIX: Final = "-messages"
-_STEPS: Final = {
+_MESSAGES_SUFFIX: Final = "-messages"
+_MERGED_STEP_TEXTS: Final = {
     "isr_messages": "AlterPartition responses and metadata records",
     "fetch_requests": "fetch requests and their arrival",
 }
 #: The bounds that `--stretch` raises, each with any partner that rises with it. Without its partner, a further record
 #: would fit no log, and a further crash could lose nothing.
-_RAISED: Final = {
+_STRETCH_PARTNERS: Final = {
     "epochs": "",
     "records": "log_size",
     "crashes": "losses",
@@ -72,10 +72,10 @@ _RAISED: Final = {
     "losses": "",
 }
 #: No known loss or divergence needs more.
-_ENOUGH: Final = {"log_size": 3, "records": 3, "epochs": 4, "crashes": 2, "losses": 2}
-_GLOSSES: Final = {"Durability": "no acks=all loss", "Agreement": "no divergence below the high watermark"}
+_SUFFICIENT_BOUNDS: Final = {"log_size": 3, "records": 3, "epochs": 4, "crashes": 2, "losses": 2}
+_INVARIANT_MEANINGS: Final = {"Durability": "no acks=all loss", "Agreement": "no divergence below the high watermark"}
 #: The defaults of these features leave a failure out of the model, and fix nothing.
-_LEFT_OUT: Final = ("page_cache", "fetch_recording", "failed_directory")
+_OMITTED_FAILURES: Final = ("page_cache", "fetch_recording", "failed_directory")
 # Variables that no real node could change, each with the change by which a user's code would hide behaviour.
 _BOOKKEEPING: Final = {
     **dict.fromkeys(("next_epoch", "next_record", "recovering"), "raised"),
@@ -86,20 +86,20 @@ _BOOKKEEPING: Final = {
     **dict.fromkeys(("late_fetch", "further_fetches", "stalled_fetches", "answers", "waiting"), "assigned"),
     **dict.fromkeys(("deleting", "removal_epochs", "first_min_insync", "deleted_records"), "assigned"),
 }
-_FORMER_MOST_BITS: Final = 512
+_MAX_STATE_BITS_IN_0_3: Final = 512
 
 
 def merged_name(variant: str) -> str:
     """Return the name of the variant with merged steps, which earlier releases' presets had in place of this one."""
-    return variant.removesuffix(_SUFFIX)
+    return variant.removesuffix(_MESSAGES_SUFFIX)
 
 
 class CustomTraits(Traits):
     """The answers for a user's own protocol. It may call `kafka()`, and so have Kafka's invariants and fallback."""
 
     # by invariant: what it skips, and a stronger invariant
-    stronger = STRONGER | EXEMPT
-    glosses = _GLOSSES
+    stronger_invariants = STRONGER | EXEMPT
+    invariant_summaries = _INVARIANT_MEANINGS
     printer = KafkaPrinter
 
     def fallback(self) -> dict[str, str]:
@@ -107,7 +107,7 @@ class CustomTraits(Traits):
             return dict(self.source.protocol()._conflict)
         return {}
 
-    def slips(self) -> dict[SourceLocation, str]:
+    def misnaming_warnings(self) -> dict[SourceLocation, str]:
         """Return warnings for the user's lines that misname a parameter or a choice."""
         return self._wiring().slips
 
@@ -135,7 +135,7 @@ class CustomTraits(Traits):
         return {name: fallback_text(name, reason) for name, reason in self.fallback().items()}
 
     def merged_steps(self) -> list[str]:
-        return [steps for name, steps in _STEPS.items() if name in self.fallback()]
+        return [steps for name, steps in _MERGED_STEP_TEXTS.items() if name in self.fallback()]
 
 
 class KafkaTraits(CustomTraits):
@@ -146,12 +146,12 @@ class KafkaTraits(CustomTraits):
     # those that release 0.2.0 lacks
     later_features = HIDEABLE
     # shortens the sentence of a step
-    abridged = staticmethod(abridged)
+    abridge_sentence = staticmethod(abridged)
     # says what a step does wrong
-    mistake = staticmethod(mistake)
+    describe_mistake = staticmethod(mistake)
     bookkeeping = _BOOKKEEPING
 
-    def sizes(self) -> Collection[str]:
+    def monotone_bounds(self) -> Collection[str]:
         """Return the bounds that only limit runs, so that a run at lower values is also a run at higher values.
 
         That may exclude crashes and losses: a custom crash rule, or the ZooKeeper controller, may take 0 for no limit.
@@ -160,20 +160,22 @@ class KafkaTraits(CustomTraits):
             return (*SIZES, *COUNTS)
         return SIZES
 
-    def split(self, settings: Mapping[str, str], bounds: Mapping[str, int]) -> tuple[dict[str, str], dict[str, int]]:
+    def split_settings(
+        self, settings: Mapping[str, str], bounds: Mapping[str, int]
+    ) -> tuple[dict[str, str], dict[str, int]]:
         return split_settings(settings, bounds, self.source.rules)
 
-    def stating(self, bounds: Collection[str]) -> KafkaSource:
+    def with_explicit_bounds(self, bounds: Collection[str]) -> KafkaSource:
         """Note that the user gave these bounds explicitly. Raises `UsageError` if `losses=0` would be ignored."""
-        return self.source._honouring_losses(is_stated=True) if "losses" in bounds else self.source
+        return self.source._with_losses_checked(is_stated=True) if "losses" in bounds else self.source
 
-    def fitted(self, stated: Collection[str] = (), change: Change = lambda same: same) -> ProtocolSource:
+    def fit_features(self, stated: Collection[str] = (), change: SourceChange = lambda same: same) -> ProtocolSource:
         """Apply `change` to the source, and switch off the messages that do not fit its custom code or its bounds.
 
         Each call first restores the messages and decides anew, except for features that the user has stated.
         """
         source = self.source
-        if not source.name.endswith(_SUFFIX):
+        if not source.name.endswith(_MESSAGES_SUFFIX):
             return change(source)
         left_out = dict(source._left_out)
         stated = source._stated.union(stated)
@@ -205,7 +207,7 @@ class KafkaTraits(CustomTraits):
         used_bounds = self.source.used_bounds()
         if used_bounds.get("losses", 0) >= used_bounds.get("crashes", 0):
             used_bounds.pop("losses", None)  # every crash may lose records already
-        return {name: partner for name, partner in _RAISED.items() if name in used_bounds}
+        return {name: partner for name, partner in _STRETCH_PARTNERS.items() if name in used_bounds}
 
     def bounds_table(self) -> KafkaBounds:
         return KafkaBounds()
@@ -217,8 +219,8 @@ class KafkaTraits(CustomTraits):
         spec_bounds = self.source.used_bounds()
         min_replicas = max(2, self.source.size.min_insync)
         limits = (
-            {**_ENOUGH, "replicas": min_replicas},
-            {**_ENOUGH, "replicas": min_replicas + 1, "records": 1, "log_size": 1},
+            {**_SUFFICIENT_BOUNDS, "replicas": min_replicas},
+            {**_SUFFICIENT_BOUNDS, "replicas": min_replicas + 1, "records": 1, "log_size": 1},
         )
         sizes = [{name: limit for name, limit in caps.items() if limit < spec_bounds.get(name, 0)} for caps in limits]
         return [bounds for bounds in sizes if bounds]
@@ -226,7 +228,7 @@ class KafkaTraits(CustomTraits):
     def has_custom_crashes(self) -> bool:
         return is_user_rule(self.source.features.get("crash", ""))
 
-    def fixes(self, actions: Collection[str]) -> Iterator[OtherRules]:
+    def known_fixes(self, actions: Collection[str]) -> Iterator[OtherRules]:
         """Yield the source with the fix for each known bug that it has, and that a trace of these actions can show."""
         for bug, faulty_rule, action, rule in FIXES:
             ((name, fixed),) = bug.fix.items()
@@ -236,8 +238,8 @@ class KafkaTraits(CustomTraits):
                     fault = f"{FAULTS.get(bug.name, 'has a known bug')} ({bug.name})"
                     yield OtherRules(f"the fix for {bug.name}", source, f"With {name}={fixed}, {rule}.", fault)
 
-    def offers(self) -> Iterator[Offer]:
-        return offers(self.source.mechanisms.paths, self.source.mechanisms.chosen)
+    def custom_definitions(self) -> Iterator[CodeUsage]:
+        return list_code_usage(self.source.mechanisms.paths, self.source.mechanisms.chosen)
 
     def other_choices(self) -> Iterator[OtherRules]:
         """Yield the source with Kafka's policy in place of the user's, and with each other choice of a custom
@@ -264,7 +266,7 @@ class KafkaTraits(CustomTraits):
         return kafka_vocabulary(self.source.variant, _keep=self.source._stated, _requested=requested)
 
     def symbolic_form(
-        self, fixed: Collection[str], requested: Collection[str], place: Place
+        self, fixed: Collection[str], requested: Collection[str], place: KeyLocator
     ) -> tuple[Form, dict[str, int]]:
         """Return the model with symbolic bounds, for a proof for all sizes, and the least value of each such bound."""
         from tidegauge.model.kafka._staging.symbolic import symbolic_kafka, unknown_bounds
@@ -280,7 +282,7 @@ class KafkaTraits(CustomTraits):
         ), symbolic_bounds
 
     @prints_aside()
-    def require_sizeless(self) -> None:
+    def require_all_sizes_support(self) -> None:
         """Refuse to prove a policy without the function `cut`, since KIP-279's would be proved in its place."""
         if (path := self.source.policy) and "cut" not in read_policy(path):
             instead = f"Define cut({', '.join(FUNCTIONS['cut'])}), or import Kafka's from {kip_279.__name__}"
@@ -315,7 +317,7 @@ class KafkaTraits(CustomTraits):
         """Return the source with shipped rules in place of the user's code, or None if no code can block a step."""
         source = self.source
         # A policy cannot call `require`, but on a fetch its answer decides which step is taken.
-        user_features = [*source._own_rules]
+        user_features = [*source._user_rule_files]
         if source.policy and source.rules.truncates == "on-fetch":
             user_features.append("truncation")
         if not (user_features or source.mechanisms.paths):
@@ -348,7 +350,7 @@ class KafkaTraits(CustomTraits):
             bug.name
             for bug, faulty, *_ in FIXES
             for name, fixed in bug.fix.items()
-            if rules["controller"] == "kraft" and rules[name] != faulty and name not in _LEFT_OUT
+            if rules["controller"] == "kraft" and rules[name] != faulty and name not in _OMITTED_FAILURES
             if not any(SHIPPED_FEATURES[name]._unmet(rules | {name: rule}) for rule in (faulty, fixed))
         ]
 
@@ -363,7 +365,7 @@ class KafkaTraits(CustomTraits):
 
     def merged_steps(self) -> list[str]:
         rules = self.source._as_staged().rules
-        merged = [steps for name, steps in _STEPS.items() if getattr(rules, name) == MERGED[name]]
+        merged = [steps for name, steps in _MERGED_STEP_TEXTS.items() if getattr(rules, name) == MERGED[name]]
         if rules.shutdown == "controlled" and rules.clean_stops != "any":
             merged.append("a leader's clean stop and its handover")
         if rules.controller != "kraft":  # only the KRaft controller has these messages
@@ -401,7 +403,7 @@ class KafkaTraits(CustomTraits):
         merged = {
             name: rule for name, rule in MERGED.items() if name in unstated and getattr(source.rules, name) != rule
         }
-        is_wide = merged and estimate(source.variant, source.size, source.mechanisms).bits > _FORMER_MOST_BITS
+        is_wide = merged and estimate(source.variant, source.size, source.mechanisms).bits > _MAX_STATE_BITS_IN_0_3
         return merged if is_wide else {}
 
     def default_features(self) -> dict[str, str]:

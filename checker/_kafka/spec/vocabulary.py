@@ -41,10 +41,10 @@ def kafka_vocabulary(variant: Variant, *, _keep: Collection[str] = (), _requeste
     has_user_policy = variant.truncation.endswith(SUFFIX)
     effective_variant = variant.changed({"truncation": DEFAULT}) if has_user_policy else variant
     if effective_variant.is_shipped:
-        return _vocabulary(effective_variant, _requested)
+        return _shipped_vocabulary(effective_variant, _requested)
     return vocabulary_of(fitting(effective_variant, SMALLEST, keep=_keep)._including(_requested))
 
 
 @cache
-def _vocabulary(variant: Variant, requested: tuple[str, ...]) -> Vocabulary:
+def _shipped_vocabulary(variant: Variant, requested: tuple[str, ...]) -> Vocabulary:
     return vocabulary_of(kafka(variant, SMALLEST)._including(requested))

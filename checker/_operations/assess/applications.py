@@ -12,11 +12,11 @@ import re
 from collections.abc import Collection
 from typing import Final
 
-from tidegauge.checker._operations.assess.harmless import SETTING, are_usual_options
+from tidegauge.checker._operations.assess.harmless import MODELLED_NAME, are_safe_jvm_options
 from tidegauge.checker._operations.assess.mounts import Mount
 
 
-class Kind(enum.Enum):
+class ImageKind(enum.Enum):
     """What an image does to Kafka. Each value is a pattern of whole product names, since a word such as `console`
     may be in any application's name.
     """
@@ -34,13 +34,13 @@ class Kind(enum.Enum):
     UNKNOWN = ""
 
 
-_OF_KAFKA: Final = re.compile(
+_KAFKA_MENTION: Final = re.compile(
     r"kafka|kcat|redpanda|\brpk\b|strimzi|confluent|topic|producer|jikkou|bootstrap.?server|:\d?909[1-9]|/connectors"
     r"|\b(?:server|broker|controller)[\w-]{0,9}\.properties",
     re.IGNORECASE,
 )
 #: Addresses, credentials, names, sizes and times, and all that concerns consumers or formats.
-_VARIABLE: Final = re.compile(
+_HARMLESS_VARIABLE: Final = re.compile(
     r"SSL|TLS|SASL|SECURITY|AUTH|CONSUMER|GROUP|OFFSET|COMPRESSION|SERIALIZER|CONVERTER|SCHEMA|RETR[YI]|TIMEOUT|LOG4J"
     r"|INTERCEPTOR|IDEMPOTEN"
     r"|(?:SERVERS?|BROKERS?|HOSTS?|PORT|UR[IL]S?|ADDR(?:ESS)?|ENDPOINTS?|CONNECT|LISTENERS|TOPICS?|NAME|PREFIX|ID|USER"
@@ -49,29 +49,33 @@ _VARIABLE: Final = re.compile(
 _CONCERNS_TOPICS: Final = re.compile(r"(?i)topic|producer|(?<![a-z])(?:rf|isr|replicas|replication)(?![a-z])")
 _ADDRESSES: Final = re.compile(r"(?:[\w./:-]+:\d{4,5},?)++")
 #: Names only: no NAME=VALUE, and no single digit after a colon, which in `orders:6:1` is a replication factor.
-_NAMES: Final = re.compile(r"(?:[\w./@%*^, -]|:(?!\d\b))*+")
-_ARGUMENTS: Final = re.compile(
+_NAME_LIST: Final = re.compile(r"(?:[\w./@%*^, -]|:(?!\d\b))*+")
+_STRICT_COMMAND: Final = re.compile(
     r"(?:(?:--(?:concurrency|workers|threads|prefetch-multiplier)[= ]\d+|-w ?\d+|&&"
     r"|(?:--[\w.-]+=)?(?!(?:-[A-Za-z]?)?\d(?: |$))(?:[\w./@%,;-]|:(?!\d\b))++)(?:\s+|$))*+"
 )
-_WORDS: Final = re.compile(r"[\w./@%,:;=&\s-]*")
+_LENIENT_COMMAND: Final = re.compile(r"[\w./@%,:;=&\s-]*")
 _OPTION_VALUE: Final = re.compile(r"(?:\s--[\w-]++[= ]|:)\$++(?:\w+|\{[\w:-]++\})")
 _SCRIPT: Final = re.compile(r"\.sh\b|\b(?:ba)?sh [^-]")
-_LABEL: Final = re.compile(r"(?:traefik|prometheus|org\.opencontainers|com\.datadoghq|co\.elastic)\.|[^=]*description=")
-_KEYS: Final = re.compile(r"(?i)(?:\.(?:jks|p12|pem|crt|key|keytab|jar)|jaas\.conf|store|localtime)$")
+_HARMLESS_LABEL: Final = re.compile(
+    r"(?:traefik|prometheus|org\.opencontainers|com\.datadoghq|co\.elastic)\.|[^=]*description="
+)
+_KEY_OR_JAR_FILE: Final = re.compile(r"(?i)(?:\.(?:jks|p12|pem|crt|key|keytab|jar)|jaas\.conf|store|localtime)$")
 _CONFIGURATION: Final = re.compile(r"(?i)(?:\.(?:properties|ya?ml|toml)|^conf(?:ig)?s?)$")
-_FOLDER: Final = re.compile(r"(?i)[\w-]*(?:secrets|certs|ssl|tls|jaas|logs|data|plugins|jars|components|mod|modules)")
+_HARMLESS_FOLDER: Final = re.compile(
+    r"(?i)[\w-]*(?:secrets|certs|ssl|tls|jaas|logs|data|plugins|jars|components|mod|modules)"
+)
 
 
-def kind(image: str) -> Kind:
+def classify_image(image: str) -> ImageKind:
     name = image.partition("@")[0].rpartition("/")[2].partition(":")[0]
     name = name.removeprefix("cp-").removeprefix("enterprise-")
-    return next((image_kind for image_kind in Kind if re.fullmatch(image_kind.value, name)), Kind.UNKNOWN)
+    return next((image_kind for image_kind in ImageKind if re.fullmatch(image_kind.value, name)), ImageKind.UNKNOWN)
 
 
-def names_kafka(text: str, hosts: Collection[str] = ()) -> bool:
+def mentions_kafka(text: str, hosts: Collection[str] = ()) -> bool:
     words = {*re.findall(r"[\w-]+", text), *re.findall(r"[\w.-]+", text)}
-    return bool(_OF_KAFKA.search(text) or SETTING.search(text)) or not words.isdisjoint(hosts)
+    return bool(_KAFKA_MENTION.search(text) or MODELLED_NAME.search(text)) or not words.isdisjoint(hosts)
 
 
 def has_old_producer(image: str, service_text: str) -> bool:
@@ -87,49 +91,61 @@ def has_old_producer(image: str, service_text: str) -> bool:
     )
 
 
-def is_plain_variable(name: str, text: str) -> bool:
+def is_harmless_variable(name: str, text: str) -> bool:
     """Judge a variable of an unknown image, which may have any name for a setting.
 
     The usual names of the modelled settings pass here, because `check_client` checks their values.
     """
     name = re.sub(r"\W", "_", name.upper())
     text = re.sub(r"\$\{\w++(?::?-)?([^{}]*)\}", r"\1", text)  # ${NAME:-default} becomes its default
-    if SETTING.search(name) or _ADDRESSES.fullmatch(text) or (name.endswith("_OPTS") and are_usual_options(text)):
+    if (
+        MODELLED_NAME.search(name)
+        or _ADDRESSES.fullmatch(text)
+        or (name.endswith("_OPTS") and are_safe_jvm_options(text))
+    ):
         return True
-    if _CONCERNS_TOPICS.search(name.replace("PRODUCER", "")) and not _NAMES.fullmatch(text):
+    if _CONCERNS_TOPICS.search(name.replace("PRODUCER", "")) and not _NAME_LIST.fullmatch(text):
         return False
-    if not (_VARIABLE.search(name) or _NAMES.fullmatch(text)) and _CONCERNS_TOPICS.search(text):
+    if not (_HARMLESS_VARIABLE.search(name) or _NAME_LIST.fullmatch(text)) and _CONCERNS_TOPICS.search(text):
         return False
     is_topic = "TOPIC" in name and re.fullmatch(r"[A-Za-z_][\w.-]*", text)
-    return bool(is_topic or _VARIABLE.search(name) or not ("KAFKA" in name or _CONCERNS_TOPICS.search(name)))
+    return bool(is_topic or _HARMLESS_VARIABLE.search(name) or not ("KAFKA" in name or _CONCERNS_TOPICS.search(name)))
 
 
-def is_plain_command(command: str, image: str, hosts: Collection[str], uses_kafka: bool) -> bool:
+def is_harmless_command(command: str, image: str, hosts: Collection[str], uses_kafka: bool) -> bool:
     """Whether the command only starts the service's own code. `image` is empty if the project builds the service,
     whose scripts then count as its code unless it uses Kafka.
     """
-    program_prefix = re.escape(image.rpartition("/")[2][:5]) if kind(image) is Kind.PASSIVE else "-"
-    if kind(image) is not Kind.UNKNOWN and re.match(rf"-|(?!kafka-){program_prefix}[\w-]*(?: |$)", command):
-        return not SETTING.search(command)
-    is_allowed = _ARGUMENTS.fullmatch(command) if uses_kafka else _WORDS.fullmatch(_OPTION_VALUE.sub(" ", command))
-    return bool(is_allowed) and not (names_kafka(command, hosts) or (_SCRIPT.search(command) and (uses_kafka or image)))
+    program_prefix = re.escape(image.rpartition("/")[2][:5]) if classify_image(image) is ImageKind.PASSIVE else "-"
+    if classify_image(image) is not ImageKind.UNKNOWN and re.match(
+        rf"-|(?!kafka-){program_prefix}[\w-]*(?: |$)", command
+    ):
+        return not MODELLED_NAME.search(command)
+    is_allowed = (
+        _STRICT_COMMAND.fullmatch(command)
+        if uses_kafka
+        else _LENIENT_COMMAND.fullmatch(_OPTION_VALUE.sub(" ", command))
+    )
+    return bool(is_allowed) and not (
+        mentions_kafka(command, hosts) or (_SCRIPT.search(command) and (uses_kafka or image))
+    )
 
 
-def is_plain_label(label: str) -> bool:
+def is_harmless_label(label: str) -> bool:
     """Whether the label holds no command, which a scheduler might run."""
-    is_allowed = _LABEL.match(label) or re.fullmatch(r"[^=]*(?:=[\w.:@,-]*)?", label)
-    return bool(is_allowed) and not (SETTING.search(label) or _SCRIPT.search(label))
+    is_allowed = _HARMLESS_LABEL.match(label) or re.fullmatch(r"[^=]*(?:=[\w.:@,-]*)?", label)
+    return bool(is_allowed) and not (MODELLED_NAME.search(label) or _SCRIPT.search(label))
 
 
-def is_plain_mount(mount: Mount, is_built: bool, uses_kafka: bool) -> bool:
+def is_harmless_mount(mount: Mount, is_built: bool, uses_kafka: bool) -> bool:
     """Whether the mount holds data, keys or the project's own code, and so no configuration."""
     names = [path.rpartition("/")[2] for path in (mount.source, mount.target)]
     if mount.kind in ("volume", "tmpfs") or (mount.name and not uses_kafka):
         return True
     if any(map(_CONFIGURATION.search, names)) and not re.fullmatch("secrets|certs|ssl|tls|jaas", names[0]):
         return False
-    if mount.target.startswith("/run/secrets/") or any(map(_KEYS.search, names)):
+    if mount.target.startswith("/run/secrets/") or any(map(_KEY_OR_JAR_FILE.search, names)):
         return True
     is_code = is_built or mount.source == "." or re.fullmatch(r"(?:/usr/src)?/(?:app|src|code)", mount.target)
     is_folder = mount.kind == "bind" and names[0] and not re.search(r"\w\.\w|conf|docker$", " ".join(names[::-1]))
-    return bool((is_code and is_folder and not names_kafka(names[1])) or _FOLDER.fullmatch(names[0]))
+    return bool((is_code and is_folder and not mentions_kafka(names[1])) or _HARMLESS_FOLDER.fullmatch(names[0]))

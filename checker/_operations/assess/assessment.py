@@ -40,12 +40,12 @@ from tidegauge.model.kafka._bugs import RAISED_MIN_ISR
 from tidegauge.model.kafka.releases import KnownBug, Release
 
 #: The scenarios with the most failures come first, since their proofs also cover those with fewer failures.
-_ORDER: Final = (
+_SCENARIO_ORDER: Final = (
     *("power-loss-and-stop", "dropped-directory", "replaced-disk", "power-loss", "process-crash"),
     *("rolling-restart", "reassignment", "min-isr-change", "elections"),
 )
 _ELECTIONS: Final = SCENARIOS["elections"]
-RAISING: Final = f"With ELR, raising {MIN_ISR} can itself lose a write ({RAISED_MIN_ISR.name})."
+RAISED_MIN_ISR_WARNING: Final = f"With ELR, raising {MIN_ISR} can itself lose a write ({RAISED_MIN_ISR.name})."
 
 
 @dataclass(frozen=True, slots=True)
@@ -121,19 +121,19 @@ class Assessment:
     not_modelled: tuple[str, ...] = ()
     _as_released: bool = field(default=False, kw_only=True)
 
-    def _counted(self, result: GroupResult) -> tuple[Cell, ...]:
+    def _deciding_cells(self, result: GroupResult) -> tuple[Cell, ...]:
         return result._released if self._as_released else result.cells
 
     @property
-    def _unclear(self) -> list[str]:
+    def _unclear_notes(self) -> list[str]:
         """The notes on what could change a modelled setting and was not understood."""
         return list(dict.fromkeys(note for result in self.groups for note in result.group._scope.unclear))
 
     def verdict(self, scenario: str) -> Verdict:
         """Return the worst verdict of all groups. A required scenario holds only if all input was understood."""
-        cells = (cell for result in self.groups for cell in self._counted(result))
+        cells = (cell for result in self.groups for cell in self._deciding_cells(result))
         verdicts = {cell.answer.verdict for cell in cells if cell.scenario.name == scenario}
-        verdicts |= {Verdict.INCONCLUSIVE} if self._unclear and scenario in self.required else set()
+        verdicts |= {Verdict.INCONCLUSIVE} if self._unclear_notes and scenario in self.required else set()
         return next(
             verdict for verdict in (Verdict.VIOLATED, Verdict.INCONCLUSIVE, Verdict.HOLDS) if verdict in verdicts
         )
@@ -145,7 +145,7 @@ class Assessment:
             verdicts = set(map(self.verdict, self.required))
             if Verdict.VIOLATED in verdicts:
                 return ExitCode.FAILED
-            if self._unclear:
+            if self._unclear_notes:
                 return ExitCode.MISTAKE
         else:
             verdicts = {cell.answer.verdict for result in self.groups for cell in result.all_cells}
@@ -154,7 +154,7 @@ class Assessment:
 
 
 @dataclass(frozen=True, slots=True)
-class Finding:
+class InterimResult:
     """A cell that has just been decided, or has got its fix."""
 
     group: int
@@ -170,7 +170,7 @@ def assess(
     options: Options = DEFAULTS,
     observer: Observer = SILENT,
     quick: bool = False,
-    _decided: Callable[[Finding], None] = lambda _finding: None,
+    _decided: Callable[[InterimResult], None] = lambda _finding: None,
     *,
     _as_released: bool = False,
     _reuses: bool = False,
@@ -184,29 +184,29 @@ def assess(
     decider = Decider(options, observer, _reuses=_reuses)
     scenarios = [scenario for name, scenario in SCENARIOS.items() if name in required or not (quick and required)]
     assessors = [
-        _Asker(number, len(groups), group, release, scenarios, decider, observer, _decided)
+        _GroupAssessor(number, len(groups), group, release, scenarios, decider, observer, _decided)
         for number, group in enumerate(groups, 1)
     ]
-    sorted_scenarios = sorted(scenarios, key=lambda scenario: _ORDER.index(scenario.name))
+    sorted_scenarios = sorted(scenarios, key=lambda scenario: _SCENARIO_ORDER.index(scenario.name))
     required_scenarios, other_scenarios = (
         [scenario for scenario in sorted_scenarios if (scenario.name in required) == is_required]
         for is_required in (True, False)
     )
     for scenario, assessor in product(required_scenarios, assessors):
         if _as_released:
-            assessor.released(scenario, searches=True)
+            assessor.check_as_released(scenario, searches=True)
         else:
-            assessor.with_fixed_bugs(scenario)
+            assessor.check_with_bugs_fixed(scenario)
     for assessor in assessors:
-        assessor.released_elections()
+        assessor.find_election_loss()
     for scenario, assessor in product((*required_scenarios, *other_scenarios), assessors):
-        assessor.with_fixed_bugs(scenario)
+        assessor.check_with_bugs_fixed(scenario)
     for scenario, assessor in product(sorted_scenarios, assessors):
-        assessor.released(scenario, searches=_as_released or not quick)
-    results = [assessor.result(quick) for assessor in assessors]
+        assessor.check_as_released(scenario, searches=_as_released or not quick)
+    results = [assessor.build_result(quick) for assessor in assessors]
     if not quick:
         decider._needs_traces = False  # the report shows no trace for a rejected fix
-        results = [assessor.with_fixes(result) for assessor, result in zip(assessors, results, strict=True)]
+        results = [assessor.add_fixes(result) for assessor, result in zip(assessors, results, strict=True)]
         results = [with_warnings(result, release) for result in results]
     required = tuple(dict.fromkeys(required))
     return Assessment(release, tuple(results), required, decider.stopped, _as_released=_as_released)
@@ -218,69 +218,73 @@ def with_warnings(result: GroupResult, release: Release) -> GroupResult:
     No result shows these bugs: fixes are checked without other bugs and with settings that never change, and a group
     without ELR does not list the bugs that ELR would bring.
     """
-    return replace(result, group=replace(result.group, notes=result.group.notes | warnings_of(result, release)))
+    return replace(
+        result, group=replace(result.group, notes=result.group.notes | collect_fix_warnings(result, release))
+    )
 
 
-def warnings_of(result: GroupResult, release: Release) -> set[str]:
+def collect_fix_warnings(result: GroupResult, release: Release) -> set[str]:
     changed_settings = {name for cell in result.all_cells if cell.fix for name in cell.fix.changes}
     notes = set()
     if ELR in changed_settings and (names := ", ".join(bug.name for bug in bugs_of(release) if bug.needs_elr)):
         notes.add(f"The fix {ELR}=1 exposes known bugs: {names}.")
     if MIN_ISR in changed_settings and result.group.settings.elr and RAISED_MIN_ISR in release.bugs:
-        notes.add(RAISING)
+        notes.add(RAISED_MIN_ISR_WARNING)
     return notes
 
 
 @dataclass(frozen=True, slots=True)
-class _Asker:
+class _GroupAssessor:
     """The questions about one group. `cells` and `released_cells` collect the answers, by scenario."""
 
     number: int
-    total: int
+    group_count: int
     group: Group
     release: Release
-    asked: Sequence[Scenario]
+    scenarios: Sequence[Scenario]
     decider: Decider
     observer: Observer
-    decided: Callable[[Finding], None]
+    on_result: Callable[[InterimResult], None]
     cells: dict[Scenario, Cell] = field(default_factory=dict)
     released_cells: dict[Scenario, Cell] = field(default_factory=dict)
 
-    def announced(self, cell: Cell, bug: KnownBug | None = None, *, as_released: bool = False) -> Cell:
+    def announce(self, cell: Cell, bug: KnownBug | None = None, *, as_released: bool = False) -> Cell:
         if not self.decider.stopped:
-            self.decided(Finding(self.number, cell, bug, as_released))
+            self.on_result(InterimResult(self.number, cell, bug, as_released))
         return cell
 
-    def _named(self, spec: Spec, name: str, purpose: str = "") -> Spec:
-        self.observer.spec(f"group {self.number} of {self.total}, {name}{purpose}")
+    def _name_and_show_spec(self, spec: Spec, name: str, purpose: str = "") -> Spec:
+        self.observer.spec(f"group {self.number} of {self.group_count}, {name}{purpose}")
         return replace(spec, name=f"group-{self.number}/{name}")
 
     # With the modelled bugs fixed, or all but one
 
-    def with_fixed_bugs(self, scenario: Scenario) -> None:
+    def check_with_bugs_fixed(self, scenario: Scenario) -> None:
         if scenario not in self.cells:
-            self.cells[scenario] = self.announced(self.cell(scenario))
+            self.cells[scenario] = self.announce(self.decide_cell(scenario))
 
-    def cell(self, scenario: Scenario, bug: KnownBug | None = None, trial_settings: Durability | None = None) -> Cell:
+    def decide_cell(
+        self, scenario: Scenario, bug: KnownBug | None = None, trial_settings: Durability | None = None
+    ) -> Cell:
         settings = trial_settings or self.group.settings
         name = f"{bug.name}-bug-{scenario.name}" if bug else scenario.name
-        spec = self._named(
+        spec = self._name_and_show_spec(
             spec_for(self.release, settings, scenario, bug), name, ", trying a fix" if trial_settings else ""
         )
-        covering_spec = None if self.decider._knows(spec) else self._shared(settings, scenario, bug)
+        covering_spec = None if self.decider._knows(spec) else self._find_covering_spec(settings, scenario, bug)
         answer = (
             self.decider._without_search(replace(covering_spec, name=spec.name), proves=True) if covering_spec else None
         )
         # The decider reuses the proof of a combined scenario by itself, but not a proof with several bugs.
         if not (bug and answer and answer.verdict is Verdict.HOLDS):
             answer = self.decider.decide(spec)
-        return _judged(scenario, settings, answer, spec)
+        return _make_cell(scenario, settings, answer, spec)
 
-    def _shared(self, settings: Durability, scenario: Scenario, bug: KnownBug | None) -> Spec | None:
+    def _find_covering_spec(self, settings: Durability, scenario: Scenario, bug: KnownBug | None) -> Spec | None:
         """Return a wider spec whose proof would answer this question and others, if that proof is likely to succeed."""
         if bug is None:
             is_likely_safe = settings.replicas == 1 or (settings.acks == "all" and not settings.unclean)
-            combined = combined_scenario(settings, scenario, self.asked) if is_likely_safe else None
+            combined = combined_scenario(settings, scenario, self.scenarios) if is_likely_safe else None
             return spec_for(self.release, settings, combined) if combined else None
         if bug in EXPANSIONS and settings.min_isr == settings.replicas:
             bug_features = {name: rule for expansion_bug in EXPANSIONS for name, rule in expansion_bug.features.items()}
@@ -295,19 +299,21 @@ class _Asker:
     # As released
 
     def _released_spec(self, scenario: Scenario) -> Spec:
-        return self._named(released_spec(self.release, self.group.settings, scenario), f"as-released-{scenario.name}")
+        return self._name_and_show_spec(
+            released_spec(self.release, self.group.settings, scenario), f"as-released-{scenario.name}"
+        )
 
-    def released_elections(self) -> Answer | None:
+    def find_election_loss(self) -> Answer | None:
         """Return the loss that elections alone cause as released, if it is known or a stored run shows it."""
         answer = self.decider._without_search(self._released_spec(_ELECTIONS), proves=False)
         if answer is None or answer._loss is None:
             return None
         if _ELECTIONS not in self.released_cells:
-            self.released_cells[_ELECTIONS] = self.announced(Cell(_ELECTIONS, answer), as_released=True)
+            self.released_cells[_ELECTIONS] = self.announce(Cell(_ELECTIONS, answer), as_released=True)
         return answer
 
-    def released(self, scenario: Scenario, *, searches: bool) -> None:
-        election_loss = self.released_elections()
+    def check_as_released(self, scenario: Scenario, *, searches: bool) -> None:
+        election_loss = self.find_election_loss()
         if scenario in self.released_cells:
             return
         if election_loss:
@@ -316,36 +322,40 @@ class _Asker:
         spec = self._released_spec(scenario)
         answer = self.decider.decide(spec) if searches else self.decider._without_search(spec, proves=True)
         if answer:
-            cell = _judged(scenario, self.group.settings, answer, spec)
-            self.released_cells[scenario] = self.announced(cell, as_released=True)
+            cell = _make_cell(scenario, self.group.settings, answer, spec)
+            self.released_cells[scenario] = self.announce(cell, as_released=True)
 
     # Single bugs, and fixes
 
-    def result(self, quick: bool) -> GroupResult:
+    def build_result(self, quick: bool) -> GroupResult:
         bugs = (bug for bug in bugs_of(self.release) if self.group.settings.elr or not bug.needs_elr)
         return GroupResult(
             self.number,
             self.group,
-            tuple(self.cells[scenario] for scenario in self.asked),
-            tuple(self._bug(bug, quick) for bug in bugs),
+            tuple(self.cells[scenario] for scenario in self.scenarios),
+            tuple(self._check_bug(bug, quick) for bug in bugs),
             _released=tuple(
-                self.released_cells[scenario] for scenario in self.asked if scenario in self.released_cells
+                self.released_cells[scenario] for scenario in self.scenarios if scenario in self.released_cells
             ),
         )
 
-    def _bug(self, bug: KnownBug, quick: bool) -> BugResult:
+    def _check_bug(self, bug: KnownBug, quick: bool) -> BugResult:
         if bug not in TRIGGERS or quick:
             return BugResult(bug, reason="--quick was given" if bug in TRIGGERS else "assess does not model it")
         trigger_scenario = SCENARIOS[TRIGGERS[bug].scenario]
-        safe_scenarios = [scenario for scenario in self.asked if self.cells[scenario].answer.verdict is Verdict.HOLDS]
+        safe_scenarios = [
+            scenario for scenario in self.scenarios if self.cells[scenario].answer.verdict is Verdict.HOLDS
+        ]
         if trigger_scenario not in safe_scenarios:
             return BugResult(bug, reason=f"{trigger_scenario.name} is not known to be safe without it")
         return BugResult(
             bug,
-            tuple(self._until_spoiled(bug, safe_scenarios if trigger_scenario is _ELECTIONS else [trigger_scenario])),
+            tuple(
+                self._check_until_unsafe(bug, safe_scenarios if trigger_scenario is _ELECTIONS else [trigger_scenario])
+            ),
         )
 
-    def _until_spoiled(self, bug: KnownBug, scenarios: Sequence[Scenario]) -> Iterator[Cell]:
+    def _check_until_unsafe(self, bug: KnownBug, scenarios: Sequence[Scenario]) -> Iterator[Cell]:
         """Yield the bug's cells, up to the first that is not safe.
 
         A scenario that is safe as released needs no check. Of the others, only `scenarios[0]` gets more than a replay.
@@ -356,79 +366,81 @@ class _Asker:
                 yield cell
                 continue
             if scenario is scenarios[0]:
-                cell = self.cell(scenario, bug)
-            elif cell._by_elections or not (loss_cell := self._replayed(scenario, bug)):
+                cell = self.decide_cell(scenario, bug)
+            elif cell._by_elections or not (loss_cell := self._replay_with_bug(scenario, bug)):
                 continue
             else:
                 cell = loss_cell
-            yield self.announced(cell, bug)
+            yield self.announce(cell, bug)
             if cell.answer.verdict is not Verdict.HOLDS:
                 return
 
-    def _replayed(self, scenario: Scenario, bug: KnownBug) -> Cell | None:
-        spec = self._named(
+    def _replay_with_bug(self, scenario: Scenario, bug: KnownBug) -> Cell | None:
+        spec = self._name_and_show_spec(
             spec_for(self.release, self.group.settings, scenario, bug), f"{bug.name}-bug-{scenario.name}"
         )
         answer = self.decider._without_search(spec, proves=False)
-        return _judged(scenario, self.group.settings, answer, spec) if answer else None
+        return _make_cell(scenario, self.group.settings, answer, spec) if answer else None
 
-    def with_fixes(self, result: GroupResult) -> GroupResult:
+    def add_fixes(self, result: GroupResult) -> GroupResult:
         """Look for a fix for each loss. A bug that needs ELR gets none, since turning ELR off is known to avoid it."""
 
         def add_fix(cell: Cell, bug: KnownBug | None = None) -> Cell:
             if not cell.answer._loss or (bug and (bug.needs_elr or cell.scenario.name != TRIGGERS[bug].scenario)):
                 return cell
-            return self.announced(replace(cell, fix=self._fix(cell.scenario, bug)), bug)
+            return self.announce(replace(cell, fix=self._find_fix(cell.scenario, bug)), bug)
 
-        cells = {name: add_fix(self.cells[SCENARIOS[name]]) for name in _ORDER}
-        cells |= self._agreeing({key: cell for key, cell in cells.items() if cell.fix and MIN_ISR in cell.fix.changes})
+        cells = {name: add_fix(self.cells[SCENARIOS[name]]) for name in _SCENARIO_ORDER}
+        cells |= self._unify_min_isr(
+            {key: cell for key, cell in cells.items() if cell.fix and MIN_ISR in cell.fix.changes}
+        )
         bugs = tuple(
             replace(bug_result, cells=tuple(add_fix(cell, bug_result.bug) for cell in bug_result.cells))
             for bug_result in result.bugs
         )
-        return replace(result, cells=tuple(cells[scenario.name] for scenario in self.asked), bugs=bugs)
+        return replace(result, cells=tuple(cells[scenario.name] for scenario in self.scenarios), bugs=bugs)
 
-    def _agreeing(self, cells: dict[str, Cell]) -> dict[str, Cell]:
+    def _unify_min_isr(self, cells: dict[str, Cell]) -> dict[str, Cell]:
         """Redo the fixes with the lowest of their min ISR values that works for all, since a group has one min ISR."""
         proposed_values = sorted({int(cell.fix.changes[MIN_ISR]) for cell in cells.values() if cell.fix})
         if len(proposed_values) < 2:
             return {}
         for min_isr in proposed_values:
             fixed_cells = {
-                name: replace(cell, fix=self._fix(cell.scenario, None, min_isr)) for name, cell in cells.items()
+                name: replace(cell, fix=self._find_fix(cell.scenario, None, min_isr)) for name, cell in cells.items()
             }
             if all(cell.fix and cell.fix.answer for cell in fixed_cells.values()):
-                return {name: self.announced(cell) for name, cell in fixed_cells.items()}
+                return {name: self.announce(cell) for name, cell in fixed_cells.items()}
         return {}
 
-    def _fix(self, scenario: Scenario, bug: KnownBug | None, min_isr: int | None = None) -> Fix:
+    def _find_fix(self, scenario: Scenario, bug: KnownBug | None, min_isr: int | None = None) -> Fix:
         is_conclusive = True
         for settings in stricter(self.group.settings, self.release):
             if min_isr not in (None, settings.min_isr):
                 continue
             if self.cells[_ELECTIONS].answer._loss and self._loses_by_elections(settings):
                 continue
-            answer = self.cell(scenario, bug, settings).answer
+            answer = self.decide_cell(scenario, bug, settings).answer
             if answer.verdict is Verdict.HOLDS:
                 return Fix(settings.changes_from(self.group.settings), answer, is_conclusive)
             is_conclusive &= answer.verdict is Verdict.VIOLATED
         return Fix(is_conclusive=is_conclusive)
 
     def _loses_by_elections(self, settings: Durability) -> bool:
-        spec = self._named(spec_for(self.release, settings, _ELECTIONS), _ELECTIONS.name, ", trying a fix")
+        spec = self._name_and_show_spec(spec_for(self.release, settings, _ELECTIONS), _ELECTIONS.name, ", trying a fix")
         answer = self.decider._without_search(spec, proves=False)
         return bool(answer and answer._loss)
 
 
-def _judged(scenario: Scenario, settings: Durability, answer: Answer, spec: Spec) -> Cell:
+def _make_cell(scenario: Scenario, settings: Durability, answer: Answer, spec: Spec) -> Cell:
     """Wrap the answer, and make it inconclusive where the model's verdict does not carry over to the real case."""
     if settings.acks == "0" and answer.verdict is Verdict.HOLDS:
         answer = Answer(Verdict.INCONCLUSIVE, spec, reason="with acks=0 a record may never reach a broker")
-    if scenario.wipes_disk and answer._loss and not _only_wipes(answer._loss.run):
+    if scenario.wipes_disk and answer._loss and not _always_wipes_disk(answer._loss.run):
         answer = Answer(Verdict.INCONCLUSIVE, spec, reason="the counterexample found keeps part of the disk")
     return Cell(scenario, answer)
 
 
-def _only_wipes(run: Run) -> bool:
+def _always_wipes_disk(run: Run) -> bool:
     """Whether every power loss in the run keeps no record. Only then does the run show a replaced disk."""
     return all(re.search(r"\bkept=0\b", step) for step in run if step.startswith("lose_power("))

@@ -22,7 +22,7 @@ class Trigger(NamedTuple):
 
     scenario: str
     features: Mapping[str, str]
-    route: Mapping[str, str] = {}
+    isolating_features: Mapping[str, str] = {}
     more_epochs: int = 0
 
 
@@ -37,7 +37,7 @@ TRIGGERS: Final = {
     _bugs.RAISED_MIN_ISR: Trigger("min-isr-change", {"min_insync_fencing": "none"}),
 }
 #: These are scenarios of their own, so every verdict counts them.
-_ORDINARY: Final = (_bugs.DROPPED_DIRECTORY, _bugs.UNFLUSHED_RESTART)
+_ORDINARY_BEHAVIOUR: Final = (_bugs.DROPPED_DIRECTORY, _bugs.UNFLUSHED_RESTART)
 #: Both let a follower join the ISR that the leader does not wait for.
 EXPANSIONS: Final = (_bugs.FORGOTTEN_EXPANSION, _bugs.OVERTAKEN_REQUEST)
 
@@ -52,10 +52,10 @@ def not_assessed(release: Release) -> tuple[KnownBug, ...]:
     """Return the bugs that `assess` does not model. One is in the shipped specs of the releases, but needs delayed
     fetch requests, which `assess` leaves out.
     """
-    return _bugs.by_evidence(bug for bug in release.bugs if bug not in TRIGGERS and bug not in _ORDINARY)
+    return _bugs.by_evidence(bug for bug in release.bugs if bug not in TRIGGERS and bug not in _ORDINARY_BEHAVIOUR)
 
 
-def assumed_fixes(features: Mapping[str, str], release: Release, has_elr: bool, scenario: str) -> list[str]:
+def list_assumed_fixes(features: Mapping[str, str], release: Release, has_elr: bool, scenario: str) -> list[str]:
     """Name the bugs of this scenario that these features switch off.
 
     The bug of a raised min ISR counts even without ELR (eligible leader replicas), since the proof uses its fix,

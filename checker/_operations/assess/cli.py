@@ -22,11 +22,11 @@ from tidegauge.checker._commands.report.compare import reuse_text
 from tidegauge.checker._commands.report.console import live_progress, warn
 from tidegauge.checker._commands.report.error_stream import print_note
 from tidegauge.checker._core.trace.trace_file import to_document
-from tidegauge.checker._operations.assess.assessment import Assessment, Finding, GroupResult, assess
-from tidegauge.checker._operations.assess.decide import ONE_RECORD, Answer, strengthened
+from tidegauge.checker._operations.assess.assessment import Assessment, GroupResult, InterimResult, assess
+from tidegauge.checker._operations.assess.decide import ONE_RECORD, Answer, add_stronger_invariants
 from tidegauge.checker._operations.assess.groups import grouped, overrides_of
 from tidegauge.checker._operations.assess.inputs import read_inputs
-from tidegauge.checker._operations.assess.refusals import not_understood
+from tidegauge.checker._operations.assess.refusals import unclear_input_error
 from tidegauge.checker._operations.assess.report import assess_document, assess_pages, assess_report
 from tidegauge.checker._operations.assess.report_words import finding_text
 from tidegauge.checker._operations.assess.settings import SCENARIOS, released_spec, spec_for
@@ -39,11 +39,11 @@ from tidegauge.model.errors import ExitCode, UsageError
 from tidegauge.model.kafka.releases import RELEASES, Release, release
 
 
-def _release(_context: click.Context, _option: click.Parameter, version: str | None) -> Release | None:
-    return None if version is None else _named(version)
+def _parse_kafka_option(_context: click.Context, _option: click.Parameter, version: str | None) -> Release | None:
+    return None if version is None else _look_up_release(version)
 
 
-def _named(version: str) -> Release:
+def _look_up_release(version: str) -> Release:
     """Return the release, and warn if `version` is older than the patch level whose bugs are known."""
     kafka = release(version)
     patch = version.split(".")[2:]
@@ -56,7 +56,7 @@ def _named(version: str) -> Release:
 @click.argument("files", nargs=-1, type=PATH, metavar="[FILE]...")
 @click.option(
     "--kafka",
-    callback=_release,
+    callback=_parse_kafka_option,
     metavar="VERSION",
     help=f"One of {', '.join(RELEASES)}. Default: the version in the files.",
 )
@@ -101,18 +101,18 @@ def command(
     input that was not fully understood; 3 inconclusive.
     """
     inputs = read_inputs(files)
-    kafka = kafka or _named(stated_version(inputs))
+    kafka = kafka or _look_up_release(stated_version(inputs))
     note_other_versions(inputs, kafka)
     groups = grouped(inputs, overrides_of(settings), kafka)
-    spec_files = _spec_files(spec, len(groups))
+    spec_files = _name_spec_files(spec, len(groups))
     json_files = [Path(json_file)] if json_file else []
-    _require_outputs([*spec_files, *json_files], files)
+    _refuse_overwriting_inputs([*spec_files, *json_files], files)
     require_writable(output, json_file)
     if report is not None:
         require_reportable(report)
     with live_progress(quiet) as observer:
 
-        def show(finding: Finding) -> None:
+        def show(finding: InterimResult) -> None:
             if not quiet:
                 with observer._hidden():
                     print_note(finding_text(finding))
@@ -121,16 +121,16 @@ def command(
             groups, kafka, require, options, observer, quick, show, _as_released=as_released, _reuses=True
         )
     assessment = replace(assessment, not_modelled=tuple(sorted(inputs.not_modelled)))
-    traces = _stored(assessment, output)
+    traces = _store_traces(assessment, output)
     footer = _write_report_and_footer(assessment, traces, report, spec_files)
     document = assess_document(assessment, traces.paths)
     report_lines = partial(assess_report, assessment, traces.paths, _verbose=verbose)
     emit(lambda width: (*report_lines(width), *footer), document, json_file, quiet)
     for file, result in zip(spec_files, assessment.groups, strict=False):
-        write_text(file, _spec_text(assessment, result))
+        write_text(file, _render_group_spec(assessment, result))
     traces.raise_failure()
     if assessment.exit_code is ExitCode.MISTAKE:
-        raise not_understood(assessment._unclear)
+        raise unclear_input_error(assessment._unclear_notes)
     return assessment.exit_code
 
 
@@ -142,12 +142,12 @@ def _write_report_and_footer(
     if report is not None:
         footer += traces.add_report(report, assess_pages(assessment))
     footer += [line(f"To continue: {shlex.join(['tidegauge', 'check', str(file)])}") for file in spec_files]
-    if text := reuse_text([answer._is_cached for answer in _answers(assessment)]):
+    if text := reuse_text([answer._is_cached for answer in _collect_answers(assessment)]):
         footer.append(line(text, Style.FAINT))
     return footer
 
 
-def _stored(assessment: Assessment, output: Path) -> TraceFolder:
+def _store_traces(assessment: Assessment, output: Path) -> TraceFolder:
     """Write the counterexamples. Those of Kafka as released get a subfolder, so that a scenario's name matches one
     file of a group.
     """
@@ -157,33 +157,35 @@ def _stored(assessment: Assessment, output: Path) -> TraceFolder:
         for name, answer in {cell.answer.spec.name: cell.answer for cell in result.all_cells}.items():
             if loss := answer._loss:
                 folder = output / "as-released" if name in released_names else output
-                document = loss.document or to_document(answer._whole_trace(), answer.spec)
+                document = loss.document or to_document(answer._build_trace(), answer.spec)
                 text = json.dumps({**document, "spec": name}, indent=1, ensure_ascii=False) + "\n"
                 traces.add_texts(answer.spec, {loss.invariant: text}, folder)
     return traces
 
 
-def _answers(assessment: Assessment) -> list[Answer]:
+def _collect_answers(assessment: Assessment) -> list[Answer]:
     cells = [cell for result in assessment.groups for cell in result.all_cells]
     return [cell.answer for cell in cells] + [cell.fix.answer for cell in cells if cell.fix and cell.fix.answer]
 
 
-def _spec_files(first_file: Path | None, count: int) -> list[Path]:
+def _name_spec_files(first_file: Path | None, count: int) -> list[Path]:
     if first_file is None:
         return []
     require_writable(None, str(first_file))
     return [first_file, *(first_file.with_stem(f"{first_file.stem}-{number}") for number in range(2, count + 1))]
 
 
-def _require_outputs(outputs: Sequence[Path], inputs: Sequence[Path]) -> None:
+def _refuse_overwriting_inputs(outputs: Sequence[Path], inputs: Sequence[Path]) -> None:
     for path in outputs:
         if path.is_file() and any(path.samefile(input_file) for input_file in inputs):
             raise UsageError(f"{path} is an input and would be overwritten", instead="Name another file")
 
 
-def _spec_text(assessment: Assessment, result: GroupResult) -> str:
+def _render_group_spec(assessment: Assessment, result: GroupResult) -> str:
     """Return the spec of the first unsafe scenario, or else of the last. If any is required, only those count."""
-    cells = [cell for cell in assessment._counted(result) if cell.scenario.name in (assessment.required or SCENARIOS)]
+    cells = [
+        cell for cell in assessment._deciding_cells(result) if cell.scenario.name in (assessment.required or SCENARIOS)
+    ]
     cell = next((candidate for candidate in cells if candidate.answer.verdict is not Verdict.HOLDS), cells[-1])
     if loss := cell.answer._loss:
         has_one_record = sum(step.startswith("write(") for step in loss.run) == 1  # far fewer states
@@ -193,4 +195,4 @@ def _spec_text(assessment: Assessment, result: GroupResult) -> str:
     spec = (released_spec if assessment._as_released else spec_for)(
         assessment.release, result.group.settings, cell.scenario
     )
-    return f'method = "{AUTO}"\n{spec_text(strengthened(spec), spec.title, {})}'
+    return f'method = "{AUTO}"\n{spec_text(add_stronger_invariants(spec), spec.title, {})}'

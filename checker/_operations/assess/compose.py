@@ -17,12 +17,18 @@ from typing import Final
 from tidegauge.checker._operations.assess import applications, harmless, yaml_tree
 from tidegauge.checker._operations.assess import mounts as mounting
 from tidegauge.checker._operations.assess import variables as env
-from tidegauge.checker._operations.assess.applications import Kind, names_kafka
-from tidegauge.checker._operations.assess.commands import START, Commands, is_one_value
+from tidegauge.checker._operations.assess.applications import ImageKind, mentions_kafka
+from tidegauge.checker._operations.assess.commands import START_SCRIPT, CommandReader, is_one_value
 from tidegauge.checker._operations.assess.facts import Inputs, Origin, Syntax, Values
-from tidegauge.checker._operations.assess.harmless import SETTING, are_usual_options, check_client, normal, note_image
+from tidegauge.checker._operations.assess.harmless import (
+    MODELLED_NAME,
+    are_safe_jvm_options,
+    check_client,
+    normalise_path,
+    note_image,
+)
 from tidegauge.checker._operations.assess.mounts import Mount
-from tidegauge.checker._operations.assess.refusals import INSTEAD, with_commands
+from tidegauge.checker._operations.assess.refusals import ASK_CLUSTER, add_example_commands
 from tidegauge.checker._operations.assess.variables import Image
 from tidegauge.checker._operations.assess.yaml_tree import Tree
 from tidegauge.checker._operations.configuration import SIZE_LIMIT, Setting, is_placeholder
@@ -32,11 +38,11 @@ from tidegauge.model.text_files import read_text
 EXTENDS_LIMIT: Final = 16
 COMMAND_LIMIT: Final = 2**17
 
-_RENDER: Final = "Pass the output of docker compose config"
-_SEVERAL: Final = "this variable may add options or settings, or load other code"
-_COMMAND: Final = "this command may change topics or settings"
+_RENDER_ADVICE: Final = "Pass the output of docker compose config"
+_VARIABLE_NOTE: Final = "this variable may add options or settings, or load other code"
+_COMMAND_NOTE: Final = "this command may change topics or settings"
 _CLASH: Final = "this node may not join the others: it has another cluster id, or the same node id or log directory"
-_UNREAD: Final = "any program can choose its own acks and create or change topics, and these are not read: "
+_APP_NOTE: Final = "any program can choose its own acks and create or change topics, and these are not read: "
 _IMAGES: Final = {
     Image.APACHE: r"apache/kafka(?:-native)?",
     Image.CONFLUENT: r"confluentinc/(?:cp-kafka|cp-server|cp-enterprise-kafka|confluent-local)",
@@ -44,7 +50,7 @@ _IMAGES: Final = {
 }
 _SERVER: Final = re.compile(r"kafka-server-start|kafka\.Kafka\b")
 _CLIENT: Final = re.compile(r"kafka-(?:topics|configs|acls|console|storage)|\b(?:sleep infinity|tail -f)")
-_SETS_UP: Final = re.compile(r"topic|init|setup|admin|provis|tool|terraform|tofu|pulumi|ansible")
+_SETUP_NAME: Final = re.compile(r"topic|init|setup|admin|provis|tool|terraform|tofu|pulumi|ansible")
 _TOP_KEYS: Final = "version name services networks volumes configs secrets models include"
 #: The keys that are read, and those that concern only resources, networks, privileges or when a service starts.
 _SERVICE_KEYS: Final = """
@@ -55,7 +61,7 @@ _SERVICE_KEYS: Final = """
     mem_reservation mem_swappiness memswap_limit network_mode networks oom_kill_disable oom_score_adj pids_limit
     platform ports privileged profiles pull_policy read_only restart security_opt shm_size stdin_open stop_grace_period
     sysctls tty ulimits user userns_mode uts working_dir"""
-_OWN_KEYS: Final = "image container_name hostname networks ports profiles"
+_IDENTITY_KEYS: Final = "image container_name hostname networks ports profiles"
 _DEFAULT_FILES: Final = ("compose.yaml", "compose.yml", "docker-compose.yml", "docker-compose.yaml")  # by preference
 _KAFKA_LOG = "/tmp/kafka-logs"
 _SAMPLE_LOG = "/tmp/kraft-combined-logs"
@@ -70,58 +76,58 @@ class _Service:
 
     name: str
     layers: list[Tree]
-    own: Values = field(default_factory=dict)
+    environment: Values = field(default_factory=dict)
     variables: Values = field(default_factory=dict)
 
     def get(self, key: str) -> Tree:
         return next((layer[key] for layer in self.layers if key in layer.mapping()), Tree(self.layers[0].where))
 
-    def every(self, key: str) -> Iterator[Tree]:
+    def entries(self, key: str) -> Iterator[Tree]:
         for layer in reversed(self.layers):
-            yield from _listed(layer[key])
+            yield from _as_list(layer[key])
 
     def command(self) -> str:
         return " ".join(word for key in ("entrypoint", "command") for word in self.get(key).words())
 
     def texts(self, key: str) -> Iterator[tuple[SourceLocation, str]]:
         """The entries under a key, with those of a mapping as NAME=VALUE."""
-        for entry in self.every(key):
+        for entry in self.entries(key):
             for name, where in (entry.places or {}).items():
                 yield where, f"{name}={' '.join([*(entry[name].pairs or ()), *entry[name].words()])}"
             if entry.text is not None:
                 yield entry.where, entry.text
 
     def aliases(self) -> Iterator[str]:
-        networks = [entry[name] for entry in self.every("networks") for name in entry.pairs or ()]
+        networks = [entry[name] for entry in self.entries("networks") for name in entry.pairs or ()]
         for names in (self.get("hostname"), self.get("container_name"), *(network["aliases"] for network in networks)):
             yield from names.words()
 
-    def reference(self) -> str:
+    def image_name(self) -> str:
         """Return the image's name, or an empty string for a service that is built, since that may be anything."""
         return "" if self.get("build") else self.get("image").text or ""
 
     def mounts(self, volumes: Tree) -> list[Mount]:
         keys = ("volumes", "tmpfs", "configs", "secrets")
-        return [mounting.mount(key, entry, volumes) for key in keys for entry in self.every(key)]
+        return [mounting.parse_mount(key, entry, volumes) for key in keys for entry in self.entries(key)]
 
-    def image(self) -> tuple[Image | None, str]:
+    def kafka_image(self) -> tuple[Image | None, str]:
         """Return which of the known Kafka images the service runs, if any, and its tag."""
         for image, pattern in _IMAGES.items():
-            if match := re.search(rf"(?:^|[/}}]){pattern}(?::([^@]*))?(?:@.*)?$", self.reference()):
+            if match := re.search(rf"(?:^|[/}}]){pattern}(?::([^@]*))?(?:@.*)?$", self.image_name()):
                 return image, match[1] or ""
         return None, ""
 
 
 def is_compose(document: Tree) -> bool:
-    return bool(_services(document)) or "include" in (document.pairs or ())
+    return bool(_find_services(document)) or "include" in (document.pairs or ())
 
 
 def has_images(document: Tree) -> bool:
     """Whether a service names an image. This tells a Compose file from a Helm chart's values with `services`."""
-    return any("image" in (trees[0].pairs or ()) for trees in _services(document).mapping().values())
+    return any("image" in (trees[0].pairs or ()) for trees in _find_services(document).mapping().values())
 
 
-def _services(document: Tree) -> Tree:
+def _find_services(document: Tree) -> Tree:
     """Return the mapping of services. The first version of the format has them at the top level."""
     if document.pairs and "services" in document.pairs:
         return document["services"] if document["services"].pairs else Tree(document.where)
@@ -146,46 +152,48 @@ class Project:
     def read(self, document: Tree) -> None:
         """Add the nodes, topics and notes of one document to the inputs. Raises `UsageError`."""
         if document["include"]:
-            raise UsageError("the included files may define brokers", where=document["include"].where, instead=_RENDER)
+            raise UsageError(
+                "the included files may define brokers", where=document["include"].where, instead=_RENDER_ADVICE
+            )
         inputs = self._inputs
-        tree = _services(document)
+        tree = _find_services(document)
         volumes = document["volumes"]
         self._check_file(document, tree)
         names = [name for name in tree.mapping() if tree is not document or not name.startswith("x-")]
-        services = [self._service(name, tree) for name in names]
+        services = [self._load_service(name, tree) for name in names]
         mounts = {service.name: service.mounts(volumes) for service in services}
         uses = Counter(source for group in mounts.values() for source in {mount.source for mount in group} - {""})
         nodes = {service.name: service for service in services if _is_node(service)}
         if not nodes:
             message = "this is a Compose file in which no service is known to be a Kafka broker"
-            raise with_commands(UsageError(message, where=tree.where, instead=INSTEAD))
+            raise add_example_commands(UsageError(message, where=tree.where, instead=ASK_CLUSTER))
         shared = {source for source, count in uses.items() if count > 1}
-        logs = [log for name, node in nodes.items() for log in self._node(node, mounts[name], shared)]
+        logs = [log for name, node in nodes.items() for log in self._read_node(node, mounts[name], shared)]
         # REST proxies, Connect and the like pass requests on.
         gateways = [
             service
             for service in services
-            if service.name in nodes or applications.kind(service.reference()) is Kind.CLIENT
+            if service.name in nodes or applications.classify_image(service.image_name()) is ImageKind.CLIENT
         ]
         hosts = {service.name for service in gateways}
         hosts |= {name for service in gateways for name in service.aliases()}
-        app_names = [service.name for service in services if service.name not in nodes and not service.image()[0]]
-        programs_note = _UNREAD + ", ".join(re.sub(r"[^\w.-]", "?", name[:60]) for name in app_names)
+        app_names = [service.name for service in services if service.name not in nodes and not service.kafka_image()[0]]
+        programs_note = _APP_NOTE + ", ".join(re.sub(r"[^\w.-]", "?", name[:60]) for name in app_names)
         for app in (service for service in services if service.name not in nodes):
             app_mounts = mounts[app.name]
-            if app.image()[0]:
+            if app.kafka_image()[0]:
                 mounting.check_targets(inputs, app_mounts, (), shared)
-            _other(inputs, app, app_mounts, hosts, _has_a_log(app, app_mounts, logs))
-            if not app.image()[0]:
+            _check_app(inputs, app, app_mounts, hosts, _can_reach_log(app, app_mounts, logs))
+            if not app.kafka_image()[0]:
                 inputs.note(app.layers[0].where, programs_note)
             built_images = [*app.get("image").words(), *app.get("build").words()] if app.get("build") else []
-            if built_images and any(node.reference() in built_images for node in nodes.values()):
+            if built_images and any(node.image_name() in built_images for node in nodes.values()):
                 inputs.unclear(app.get("build").where, "this builds the image that a node runs")
 
     def _check_file(self, document: Tree, services: Tree) -> None:
         """Note what lies outside the services, above all other files that Compose would find and merge by itself."""
         if services is not document:
-            for where in document.others(_TOP_KEYS):
+            for where in document.unknown_keys(_TOP_KEYS):
                 self._inputs.unclear(where, "this key of a Compose file is not known")
         for content in (trees[0]["content"] for trees in document["configs"].mapping().values()):
             check_client(self._inputs, "", content.text or "", content.where)
@@ -193,7 +201,7 @@ class Project:
             for name, where in (tree.places or {}).items():
                 if section == "services" and name in self._nodes:
                     message = f"this service is also defined at {self._nodes[name]}"
-                    raise UsageError(message, where=tree[name].where, instead=_RENDER)
+                    raise UsageError(message, where=tree[name].where, instead=_RENDER_ADVICE)
                 if (section, name) in self._names and tree[name].pairs:
                     self._inputs.unclear(where, "Compose merges this with its namesake in another file")
                 self._names.add((section, name))
@@ -206,7 +214,7 @@ class Project:
             if not sibling.samefile(file):
                 self._inputs.unclear(SourceLocation(str(sibling), 1), "Compose reads this file too, or instead")
         dotenv = file.with_name(".env")
-        text = self._inputs._unasked(dotenv)
+        text = self._inputs._read_implicit_file(dotenv)
         for match in re.finditer(r"(?m)^[ \t]*(?:export )?COMPOSE_FILE\b[ =:'\"]*([^'\"\n]*)", text):
             if match[1].strip().removeprefix("./") != file.name and (is_default or file.name in match[1]):
                 where = SourceLocation(str(dotenv), text.count("\n", 0, match.start()) + 1)
@@ -214,48 +222,54 @@ class Project:
         if used_names := set(re.findall(r"\$\{?(\w+)", " ".join(services.words()).replace("$$", ""))):
             self._inputs.note(services.where, "each ${VARIABLE} from the shell is assumed to be a single value")
             for name, variable in env.parse_env(text, str(dotenv)).items():
-                if name in used_names and not are_usual_options(variable.text) and not is_one_value("", variable.text):
-                    self._inputs.unclear(variable.where or document.where, _SEVERAL)
+                if (
+                    name in used_names
+                    and not are_safe_jvm_options(variable.text)
+                    and not is_one_value("", variable.text)
+                ):
+                    self._inputs.unclear(variable.where or document.where, _VARIABLE_NOTE)
 
-    def brokers(self, nodes: int) -> int:
+    def count_brokers(self, nodes: int) -> int:
         """Count the brokers, or return 0 if the cluster may have more. `nodes` counts the nodes in all input files."""
         return 0 if self._is_partial or max(self._voters, nodes) > len(self._nodes) else self._brokers
 
-    def _service(self, name: str, services: Tree) -> _Service:
+    def _load_service(self, name: str, services: Tree) -> _Service:
         service = _Service(name, [services[name]])
         while base := service.layers[-1]["extends"]:
             if base.pairs is not None and base["file"]:
-                services = _services(self._document(base["file"]))
+                services = _find_services(self._load_document(base["file"]))
             layer = services[(base if base.pairs is None else base["service"]).text or ""]
             if not layer or len(service.layers) > EXTENDS_LIMIT:
                 message = f"the extended service is missing, or more than {EXTENDS_LIMIT} steps away"
-                raise UsageError(message, where=base.where, instead=_RENDER)
+                raise UsageError(message, where=base.where, instead=_RENDER_ADVICE)
             service.layers.append(layer)
         for layer in reversed(service.layers):
-            service.own |= env.by_name(_environment(layer["environment"]))
-        files = [self._env_file(service, entry) for entry in service.every("env_file")]
+            service.environment |= env.index_by_name(_read_environment(layer["environment"]))
+        files = [self._load_env_file(service, entry) for entry in service.entries("env_file")]
         distinct_files = {id(env_file): env_file for env_file in files}  # a repeated file keeps its first place
         for env_file in distinct_files.values():
             service.variables |= env_file
-        service.variables |= service.own
+        service.variables |= service.environment
         return service
 
-    def _document(self, reference: Tree) -> Tree:
-        path = _existing(reference)
+    def _load_document(self, reference: Tree) -> Tree:
+        path = _require_file(reference)
         if path not in self._documents:
-            documents = yaml_tree.documents(read_text(path, limit=yaml_tree.SIZE_LIMIT, fallback="latin-1"), str(path))
+            documents = yaml_tree.parse_documents(
+                read_text(path, limit=yaml_tree.SIZE_LIMIT, fallback="latin-1"), str(path)
+            )
             self._documents[path] = documents[0] if documents else Tree(reference.where)
         return self._documents[path]
 
-    def _env_file(self, service: _Service, entry: Tree) -> Values:
+    def _load_env_file(self, service: _Service, entry: Tree) -> Values:
         """Read an env file. Only a likely broker's must exist, since applications' env files are seldom shared."""
         options, reference = (entry, entry["path"]) if entry.pairs else (Tree(entry.where), entry)
-        is_needed = options["required"].text != "false" and _is_likely(service)
+        is_needed = options["required"].text != "false" and _is_likely_node(service)
         if not is_needed and not mounting.is_file(reference.where, reference.text or ""):
-            remark = self._inputs.unclear if _is_likely(service) else self._inputs.note
+            remark = self._inputs.unclear if _is_likely_node(service) else self._inputs.note
             remark(reference.where, "this env file was not found")
             return {}
-        path = _existing(reference)
+        path = _require_file(reference)
         is_raw = options["format"].text == "raw"
         parsed = self.env_files.setdefault(path.resolve(), {})
         if is_raw not in parsed:
@@ -263,24 +277,24 @@ class Project:
             parsed[is_raw] = env.parse_env(text, str(path), is_raw)
         return parsed[is_raw]
 
-    def _node(self, service: _Service, mounts: Sequence[Mount], shared: Collection[str]) -> list[Mount]:
+    def _read_node(self, service: _Service, mounts: Sequence[Mount], shared: Collection[str]) -> list[Mount]:
         """Add a Kafka node to the inputs, and return the mounts that hold its logs and metadata."""
         inputs = self._inputs
-        image, tag = service.image()
-        properties = env.properties(inputs, service.variables, image)
-        node = env.node_of(inputs, properties)
+        image, tag = service.kafka_image()
+        properties = env.to_properties(inputs, service.variables, image)
+        node = env.build_node(inputs, properties)
         where = service.get("image").where
         env.check_node(inputs, service.variables)
         _check_start(inputs, service, image)
-        harmless.check_grace(inputs, service.get("stop_grace_period"))
+        harmless.check_grace_period(inputs, service.get("stop_grace_period"))
         # Confluent's image writes kafka.properties and never opens server.properties.
         unused = "/etc/kafka/server.properties" if image is Image.CONFLUENT else ""
-        logs = [normal(path) for path in _logs(service, properties)]
+        logs = [normalise_path(path) for path in _log_directories(service, properties)]
         mounting.check_targets(inputs, [mount for mount in mounts if mount.target != unused], logs, shared)
         inputs.static.append(node)
         syntax = Syntax.COMPOSE_MAPPING if service.get("environment").items is None else Syntax.COMPOSE_LIST
-        inputs._origins.append(Origin(syntax, service.layers[0].where, env.prefix(service.variables, image)))
-        versions = list(_version(image, tag, where))
+        inputs._origins.append(Origin(syntax, service.layers[0].where, env.choose_prefix(service.variables, image)))
+        versions = list(_parse_tag_version(image, tag, where))
         inputs.versions += versions
         if not versions:
             inputs._without_version.append(where)
@@ -299,9 +313,11 @@ class Project:
                 inputs.note(key.where, "this decides how many brokers run; they are assumed to be enough")
         if image in (Image.APACHE, Image.CONFLUENT) and "kafka-native" not in (service.get("image").text or ""):
             mounts = [Mount("volume", "", _CONFLUENT_LOG, where), *mounts]  # the image's own hides any mount above it
-        metadata = [normal(properties["metadata.log.dir"].text)] if "metadata.log.dir" in properties else logs[:1]
-        log_mounts = [] if node.roles == "controller" else list(mounting.holders(mounts, logs, where))
-        metadata_mounts = list(mounting.holders(mounts, metadata, where))
+        metadata = (
+            [normalise_path(properties["metadata.log.dir"].text)] if "metadata.log.dir" in properties else logs[:1]
+        )
+        log_mounts = [] if node.roles == "controller" else list(mounting.find_log_mounts(mounts, logs, where))
+        metadata_mounts = list(mounting.find_log_mounts(mounts, metadata, where))
         for setting in filter(None, (_log_setting(image, properties), properties.get("metadata.log.dir"))):
             if not is_placeholder(setting.text) and re.search(r"(?:^|,)\s*+[^/,]", setting.text):
                 inputs.unclear(setting.where or where, "this directory is relative, so its mount is not known")
@@ -316,42 +332,42 @@ class Project:
         return log_mounts + metadata_mounts
 
 
-def _listed(tree: Tree) -> Sequence[Tree]:
+def _as_list(tree: Tree) -> Sequence[Tree]:
     if tree.items is not None:
         return tree.items
     return [tree] if tree else []
 
 
-def _existing(reference: Tree) -> Path:
+def _require_file(reference: Tree) -> Path:
     if not mounting.is_file(reference.where, reference.text or ""):
-        raise UsageError("the file named here was not found", where=reference.where, instead=_RENDER)
+        raise UsageError("the file named here was not found", where=reference.where, instead=_RENDER_ADVICE)
     return Path(reference.where.file).parent / (reference.text or "")
 
 
-def _environment(environment: Tree) -> Iterator[Setting]:
+def _read_environment(environment: Tree) -> Iterator[Setting]:
     for item in environment.items or ():
         if item.text is None:
             raise UsageError("this entry is not NAME=VALUE", where=item.where, instead="Write = in a list, not :")
         name, equals, value = item.text.partition("=")
-        yield env.variable(name, value if equals else None, item.where)
+        yield env.make_variable(name, value if equals else None, item.where)
     for name, values in ({} if environment.items is not None else environment.mapping()).items():
-        yield from (env.variable(name, None if tree.is_tagged else tree.text, tree.where) for tree in values)
+        yield from (env.make_variable(name, None if tree.is_tagged else tree.text, tree.where) for tree in values)
 
 
-def _is_likely(service: _Service) -> bool:
+def _is_likely_node(service: _Service) -> bool:
     """Judge by the name, image and `environment`. Env files do not count, since applications may share a broker's."""
     names = [service.name, (service.get("image").text or "").partition(":")[0]]
     is_named = any(re.search(r"(?:kafka|broker|controller)[-_]?[0-9]*$", name.lower()) for name in names)
-    return is_named or service.image()[0] is not None or env.is_of_node(service.own)
+    return is_named or service.kafka_image()[0] is not None or env.has_node_keys(service.environment)
 
 
 def _is_node(service: _Service) -> bool:
     command = service.command()
-    is_known = service.image()[0] is not None
-    is_configured = env.is_of_node(service.variables) and _is_likely(service)
+    is_known = service.kafka_image()[0] is not None
+    is_configured = env.has_node_keys(service.variables) and _is_likely_node(service)
     if _SERVER.search(command):
         return True
-    if re.search(START, command):  # Confluent's other images have the same script
+    if re.search(START_SCRIPT, command):  # Confluent's other images have the same script
         return is_known or is_configured
     if is_configured:
         return not _CLIENT.search(command)
@@ -363,34 +379,37 @@ def _check_start(inputs: Inputs, service: _Service, image: Image | None) -> None
     command = service.command()
     entrypoint = service.get("entrypoint")
     skips_setup = image is Image.BITNAMI and entrypoint and "entrypoint.sh" not in command
-    if skips_setup or (command and not re.search(START, command)):
+    if skips_setup or (command and not re.search(START_SCRIPT, command)):
         where = (service.get("command") or entrypoint).where
         inputs.unclear(where, "this service starts Kafka by a command of its own, so its variables may not apply")
     _check_keys(inputs, service)
     for where, *_ in _unknown_commands(inputs, service, has_files=True):
-        inputs.unclear(where, _COMMAND)
+        inputs.unclear(where, _COMMAND_NOTE)
 
 
 def _check_swarm(inputs: Inputs, deploy: Tree, logs: Sequence[Mount]) -> None:
     """Swarm restarts a service in a new container, on any host that its constraints allow."""
     is_pinned = any(re.match(r"node\.(?:id|hostname) *==", rule) for rule in deploy["placement"].words())
     if not (is_pinned and all(mount.source for mount in logs)):
-        for where in deploy.others("resources replicas mode restart_policy labels"):
+        for where in deploy.unknown_keys("resources replicas mode restart_policy labels"):
             inputs.unclear(where, "Swarm may restart this node without its log, unless it has a volume and fixed host")
 
 
-def _check_keys(inputs: Inputs, service: _Service, more: str = "") -> None:
-    places = [where for layer in service.layers for where in layer.others(f"{_SERVICE_KEYS} {more}")]
-    hooks = (*service.every("post_start"), *service.every("pre_stop"))
-    for where in (*places, *(where for hook in hooks for where in hook.others("command user privileged working_dir"))):
+def _check_keys(inputs: Inputs, service: _Service, extra_keys: str = "") -> None:
+    places = [where for layer in service.layers for where in layer.unknown_keys(f"{_SERVICE_KEYS} {extra_keys}")]
+    hooks = (*service.entries("post_start"), *service.entries("pre_stop"))
+    for where in (
+        *places,
+        *(where for hook in hooks for where in hook.unknown_keys("command user privileged working_dir")),
+    ):
         inputs.unclear(where, "this key may change what the service runs or where it keeps its files")
     deploy = _Service("", [layer["deploy"] for layer in service.layers])
     for where, label in (*service.texts("labels"), *service.texts("annotations"), *deploy.texts("labels")):
-        if not applications.is_plain_label(label):
+        if not applications.is_harmless_label(label):
             inputs.unclear(where, "a scheduler may run this label as a command")
 
 
-def _has_a_log(service: _Service, mounts: Sequence[Mount], logs: Sequence[Mount]) -> bool:
+def _can_reach_log(service: _Service, mounts: Sequence[Mount], logs: Sequence[Mount]) -> bool:
     """Whether the service mounts a node's log. A mount of the whole project counts only if a command names the log."""
     hooks = [text for key in ("post_start", "pre_stop", "healthcheck") for _, text in service.texts(key)]
     text = " ".join([service.command(), *hooks]) if any(set(mount.source) - {"/"} == {"."} for mount in mounts) else ""
@@ -401,69 +420,75 @@ def _has_a_log(service: _Service, mounts: Sequence[Mount], logs: Sequence[Mount]
     return any(log.overlaps(mount) for log in logs for mount in mounts)
 
 
-def _shown(service: _Service) -> str:
+def _searchable_text(service: _Service) -> str:
     """Join all text that may mention Kafka, without the service's own addresses and the folders above the project."""
-    keys = {key for layer in service.layers for key in layer.mapping()} - {*_OWN_KEYS.split(), "environment"}
+    keys = {key for layer in service.layers for key in layer.mapping()} - {*_IDENTITY_KEYS.split(), "environment"}
     texts = [
         re.sub(r"(?<![^\s=])/[^\s:]*/", "/", text) if key in ("build", "volumes") else text
         for key in sorted(keys)
         for _, text in service.texts(key)
     ]
     variables = [f"{name}={variable.text}" for name, variable in service.variables.items()]
-    return " ".join([service.name, service.reference(), *texts, *variables])
+    return " ".join([service.name, service.image_name(), *texts, *variables])
 
 
-def _other(inputs: Inputs, service: _Service, mounts: Sequence[Mount], hosts: Collection[str], has_a_log: bool) -> None:
+def _check_app(
+    inputs: Inputs, service: _Service, mounts: Sequence[Mount], hosts: Collection[str], has_a_log: bool
+) -> None:
     """Check a service that is no node. An admin tool must be understood in full. Others may run their own code."""
-    image = service.reference()
+    image = service.image_name()
     where = service.layers[0].where
     start = service.command()
-    kind = applications.kind(image)
-    is_kafka_image = service.image()[0] is not None
-    service_text = _shown(service)
-    uses_kafka = names_kafka(service_text, hosts)
-    sets_up = uses_kafka and (names_kafka(image) or _SETS_UP.search(f"{service.name} {image}"))
-    is_tool = has_a_log or service.get("volumes_from") or (kind is Kind.UNKNOWN and sets_up)
-    extra_keys = "develop devices gpus runtime stop_signal" + (" pid" if kind is Kind.PASSIVE else "")
+    kind = applications.classify_image(image)
+    is_kafka_image = service.kafka_image()[0] is not None
+    service_text = _searchable_text(service)
+    uses_kafka = mentions_kafka(service_text, hosts)
+    sets_up = uses_kafka and (mentions_kafka(image) or _SETUP_NAME.search(f"{service.name} {image}"))
+    is_tool = has_a_log or service.get("volumes_from") or (kind is ImageKind.UNKNOWN and sets_up)
+    extra_keys = "develop devices gpus runtime stop_signal" + (" pid" if kind is ImageKind.PASSIVE else "")
     _check_keys(inputs, service, "" if is_tool else extra_keys)
     if applications.has_old_producer(image, service_text):
         inputs.unclear(where, "the producer in this old image may have acks=1 by default")
-    if env.is_of_node(service.own) and kind is Kind.UNKNOWN:
+    if env.has_node_keys(service.environment) and kind is ImageKind.UNKNOWN:
         inputs.note(where, "this service is not counted: its command starts no broker")
     else:
         env.check_application(inputs, service.variables)
     unknown = list(_unknown_commands(inputs, service, has_files=has_a_log))
     for place, command, is_probe in unknown:
-        probes_itself = is_probe and not names_kafka(command, set(hosts) - {service.name})
-        if is_tool or not (probes_itself or applications.is_plain_command(command, image, hosts, uses_kafka)):
-            inputs.unclear(place, _COMMAND)
-    if is_tool and kind is Kind.UNKNOWN and not (is_kafka_image or start):
+        probes_itself = is_probe and not mentions_kafka(command, set(hosts) - {service.name})
+        if is_tool or not (probes_itself or applications.is_harmless_command(command, image, hosts, uses_kafka)):
+            inputs.unclear(place, _COMMAND_NOTE)
+    if is_tool and kind is ImageKind.UNKNOWN and not (is_kafka_image or start):
         inputs.unclear(where, "what this service runs is not known, and may change topics or settings")
-    runs_own_code = not start or unknown or re.search(START, start)
+    runs_own_code = not start or unknown or re.search(START_SCRIPT, start)
     if is_kafka_image or not runs_own_code:
         for variable in service.variables.values():
             if not is_one_value(variable.name, variable.text):
-                inputs.unclear(variable.where or where, _SEVERAL)
+                inputs.unclear(variable.where or where, _VARIABLE_NOTE)
     # An image's own entrypoint runs before a command that is understood.
-    if not is_kafka_image and kind is not Kind.PASSIVE and (runs_own_code or not service.get("entrypoint")):
-        _check_orders(inputs, service, mounts, kind, uses_kafka)
+    if not is_kafka_image and kind is not ImageKind.PASSIVE and (runs_own_code or not service.get("entrypoint")):
+        _check_app_inputs(inputs, service, mounts, kind, uses_kafka)
 
 
-def _check_orders(inputs: Inputs, service: _Service, mounts: Sequence[Mount], kind: Kind, uses_kafka: bool) -> None:
+def _check_app_inputs(
+    inputs: Inputs, service: _Service, mounts: Sequence[Mount], kind: ImageKind, uses_kafka: bool
+) -> None:
     """Check the files, build arguments and variables that an application's code may read."""
     where = service.layers[0].where
     is_built = bool(service.get("build"))
-    places = [mount.where for mount in mounts if not applications.is_plain_mount(mount, is_built, uses_kafka)]
-    places += [line for line, text in service.texts("build") if SETTING.search(text) or "dockerfile_inline" in text]
-    if kind is Kind.UNKNOWN:
+    places = [mount.where for mount in mounts if not applications.is_harmless_mount(mount, is_built, uses_kafka)]
+    places += [
+        line for line, text in service.texts("build") if MODELLED_NAME.search(text) or "dockerfile_inline" in text
+    ]
+    if kind is ImageKind.UNKNOWN:
         # It may share a node's variables, and still have its own.
         files = {name: (setting.where or where).file for name, setting in service.variables.items()}
-        shared = {files[name] for name, setting in service.variables.items() if env.is_of_node({name: setting})}
+        shared = {files[name] for name, setting in service.variables.items() if env.has_node_keys({name: setting})}
         variables = [setting for name, setting in service.variables.items() if files[name] not in shared]
         places += [
             setting.where or where
             for setting in variables
-            if not applications.is_plain_variable(setting.name, setting.text)
+            if not applications.is_harmless_variable(setting.name, setting.text)
         ]
     for place in places:
         inputs.unclear(place, "this may give a client of Kafka its acks or the settings of its topics")
@@ -472,25 +497,29 @@ def _check_orders(inputs: Inputs, service: _Service, mounts: Sequence[Mount], ki
 def _unknown_commands(inputs: Inputs, service: _Service, has_files: bool) -> Iterator[tuple[SourceLocation, str, bool]]:
     """Yield the place and text of each command that is not understood, and whether it is the health check."""
     start = [tree for tree in (service.get("entrypoint"), service.get("command")) if tree]
-    hooks = [[tree["command"]] for key in ("post_start", "pre_stop") for tree in service.every(key)]
-    tests = [tree["test"] for tree in service.every("healthcheck") if tree["test"]]
+    hooks = [[tree["command"]] for key in ("post_start", "pre_stop") for tree in service.entries(key)]
+    tests = [tree["test"] for tree in service.entries("healthcheck") if tree["test"]]
     for tree in (*start, *(hook for (hook,) in hooks), *tests):
         if sum(map(len, tree.words())) > COMMAND_LIMIT:
             raise UsageError("a command may have at most 128 KiB", where=tree.where, instead="Move it to a script")
-    lines = [(trees[-1].where, [word for tree in trees for word in _words(tree)]) for trees in (start, *hooks) if trees]
+    lines = [
+        (trees[-1].where, [word for tree in trees for word in _split_command(tree)])
+        for trees in (start, *hooks)
+        if trees
+    ]
     for test in tests[-1:]:
         kind, *words = ["CMD-SHELL", test.text] if test.text is not None else [*test.words()] or ["NONE"]
         lines.append((test.where, ["sh", "-c", " ".join(words)] if kind == "CMD-SHELL" else words))
     for where, words in lines:
         text = " ".join(words)
-        starts = has_files and bool(re.search(START, text))
-        commands = Commands(inputs, where, has_files, starts, any(map(service.get, ("volumes", "configs"))))
+        starts = has_files and bool(re.search(START_SCRIPT, text))
+        commands = CommandReader(inputs, where, has_files, starts, any(map(service.get, ("volumes", "configs"))))
         is_idle = re.fullmatch(r"(?:/bin/)?(?:ba)?sh", text)
-        if not (is_idle or (commands.script(text) if len(words) == 1 else commands.run(words))):
+        if not (is_idle or (commands.read_script(text) if len(words) == 1 else commands.read_command(words))):
             yield where, text, bool(tests) and words is lines[-1][1]
 
 
-def _words(command: Tree) -> list[str]:
+def _split_command(command: Tree) -> list[str]:
     """Compose splits a string as a shell would, but expands nothing."""
     try:
         return [word for word in shlex.split(command.text) if word.strip()] if command.text else list(command.words())
@@ -503,9 +532,9 @@ def _log_setting(image: Image | None, properties: Values) -> Setting | None:
     return properties.get("log.dirs") or (properties.get("log.dir") if image in (Image.APACHE, None) else None)
 
 
-def _logs(service: _Service, properties: Values) -> Sequence[str]:
+def _log_directories(service: _Service, properties: Values) -> Sequence[str]:
     """Return the log directories, or all the usual directories if they are not known."""
-    image = service.image()[0]
+    image = service.kafka_image()[0]
     if setting := _log_setting(image, properties):
         return _DEFAULT_LOGS if is_placeholder(setting.text) else setting.text.split(",")
     if image is Image.APACHE:  # any variable replaces the image's own server.properties
@@ -515,7 +544,7 @@ def _logs(service: _Service, properties: Values) -> Sequence[str]:
     return [_BITNAMI_LOG] if image else _DEFAULT_LOGS
 
 
-def _version(image: Image | None, tag: str, where: SourceLocation) -> Iterator[Setting]:
+def _parse_tag_version(image: Image | None, tag: str, where: SourceLocation) -> Iterator[Setting]:
     match = re.match(r"([0-9]{1,2})\.([0-9]{1,2})(\.[0-9]{1,3})?(?![0-9])", tag)
     if match and image is not Image.CONFLUENT:
         yield Setting("version", match[0], where)

@@ -25,10 +25,10 @@ from tidegauge.checker._decide.check import decided
 from tidegauge.checker._decide.command import VERDICT_ONLY
 from tidegauge.checker._decide.groups.bounded import BoundedCheck
 from tidegauge.checker._decide.groups.rows import Row
-from tidegauge.checker._decide.methods.induction import induction
+from tidegauge.checker._decide.methods.induction import prove_by_induction
 from tidegauge.checker._decide.methods.replayer import Run
-from tidegauge.checker._decide.outcome.bounded import outcome_of
-from tidegauge.checker._operations.assess.replay import Loss, replayed, steps_of, stored_runs
+from tidegauge.checker._decide.outcome.bounded import build_bounded_outcome
+from tidegauge.checker._operations.assess.replay import Loss, collect_candidate_steps, replayed, stored_runs
 from tidegauge.checker._operations.assess.settings import LOSS, USUAL_REPLICATION
 from tidegauge.checker.options import AUTO, SEARCH, Options
 from tidegauge.checker.spec import Spec
@@ -40,11 +40,11 @@ MOST_REPLICAS: Final = 6
 FIRST_LOOK: Final = 2_000_000  # released; nothing here uses it
 
 #: These end the whole assessment. After any other limit, a smaller question may still be answered.
-_FINAL: Final = (Stopped.INTERRUPTED, Stopped.TIME_LIMIT)
-_BUDGETS: Final = ("crashes", "losses", "epochs")
+_FINAL_STOPS: Final = (Stopped.INTERRUPTED, Stopped.TIME_LIMIT)
+_FAULT_BOUNDS: Final = ("crashes", "losses", "epochs")
 #: Each entry is a feature (a switch of the model), its value that turns an operation off, and the features that matter
 #: only if the operation is on. Any other value only adds steps that need not be taken.
-_OPTIONAL: Final = (
+_OPTIONAL_OPERATIONS: Final = (
     ("shutdown", "none", ("clean_stops",)),
     ("reassignment", "none", ("removal", "reassignment_completes", "reassignment_cancels")),
     ("min_insync_change", "none", ("min_insync_fencing",)),
@@ -74,7 +74,7 @@ class Answer:
     def _loss(self) -> Loss | None:
         return self._kept or (Loss(self.trace.predicate.name, run_of(self.trace)) if self.trace else None)
 
-    def _whole_trace(self) -> Trace:
+    def _build_trace(self) -> Trace:
         """Return the counterexample with its states, replaying it if the answer has only the steps."""
         assert self._loss is not None
         return self.trace or self._loss.trace_in(self.spec.full_protocol())
@@ -94,58 +94,60 @@ class Decider:
         self._options = replace(options, max_states=options.max_states or MOST_STATES, fail_fast=True)
         self._observer = observer
         self._answers: dict[object, Answer] = {}
-        self._in_vain: set[object] = set()
+        self._failed_attempts: set[object] = set()
 
     def decide(self, spec: Spec) -> Answer:
         if spec.protocol_source not in self._answers:
-            self._answers[spec.protocol_source] = self._implied(spec) or self._worked_out(spec, self._settled)
+            self._answers[spec.protocol_source] = self._find_covering_answer(spec) or self._run_within_limits(
+                spec, self._try_all_methods
+            )
         answer = self._answers[spec.protocol_source]
         return replace(answer, spec=replace(answer.spec, name=spec.name, title=spec.title))
 
     def _knows(self, spec: Spec) -> bool:
-        return spec.protocol_source in self._answers or self._implied(spec) is not None
+        return spec.protocol_source in self._answers or self._find_covering_answer(spec) is not None
 
     def _without_search(self, spec: Spec, *, proves: bool) -> Answer | None:
         """Return the answer if it is known, or follows from a replay or, with `proves`, from the model's lemmas."""
-        if not self._knows(spec) and (spec.protocol_source, proves) not in self._in_vain:
-            answer = self._worked_out(spec, self._replayed_or_proved if proves else self._replayed)
+        if not self._knows(spec) and (spec.protocol_source, proves) not in self._failed_attempts:
+            answer = self._run_within_limits(spec, self._try_replay_or_proof if proves else self._try_replay)
             if answer.verdict is Verdict.INCONCLUSIVE:
-                self._in_vain.add((spec.protocol_source, proves))
+                self._failed_attempts.add((spec.protocol_source, proves))
             else:
                 self._answers[spec.protocol_source] = answer
         return self.decide(spec) if self._knows(spec) else None
 
-    def _implied(self, spec: Spec) -> Answer | None:
+    def _find_covering_answer(self, spec: Spec) -> Answer | None:
         """Return an earlier `holds` of a spec that has every run of this spec.
 
         This inference is trusted, and only for the shipped model: a user's rule might read a bound.
         """
         safe_answers = (answer for answer in self._answers.values() if answer.verdict is Verdict.HOLDS)
-        return next((answer for answer in safe_answers if _includes(answer.spec, spec)), None)
+        return next((answer for answer in safe_answers if _has_all_runs_of(answer.spec, spec)), None)
 
-    def _worked_out(self, spec: Spec, method: Callable[[Spec], Answer | None]) -> Answer:
-        spec = strengthened(spec)
+    def _run_within_limits(self, spec: Spec, method: Callable[[Spec], Answer | None]) -> Answer:
+        spec = add_stronger_invariants(spec)
         if spec.all_bounds()["replicas"] > MOST_REPLICAS:
             return Answer(Verdict.INCONCLUSIVE, spec, reason=f"assess handles at most {MOST_REPLICAS} replicas")
         if self.stopped is None and self._options.seconds_left == 0:
             self.stopped = Stopped.TIME_LIMIT
         try:
-            if self.stopped is None and (answer := self._recalled_or(method, spec)) is not None:
+            if self.stopped is None and (answer := self._run_cached(method, spec)) is not None:
                 return answer
         except KeyboardInterrupt as interruption:
-            if (stopped := reason_of(interruption)) not in _FINAL:
+            if (stopped := reason_of(interruption)) not in _FINAL_STOPS:
                 return Answer(Verdict.INCONCLUSIVE, spec, reason=stopped.text)
             self.stopped = stopped
         reason = self.stopped.text if self.stopped else "no proof was found, and the search reached its limit"
         return Answer(Verdict.INCONCLUSIVE, spec, reason=reason)
 
-    def _recalled_or(self, method: Callable[[Spec], Answer | None], spec: Spec) -> Answer | None:
+    def _run_cached(self, method: Callable[[Spec], Answer | None], spec: Spec) -> Answer | None:
         """Run the method unless its answer is cached. A failed replay or proof is cached as an empty tuple. A
         failed search is not cached, since a limit may have ended it.
         """
         if self._store is None:
             return method(spec)
-        key = answer_key(replace(spec, name=""), self._options, method.__name__, repr(self._runs()))
+        key = answer_key(replace(spec, name=""), self._options, method.__name__, repr(self._candidate_runs()))
         if (cache_entry := recall(key, self._store)) is not None:
             if not cache_entry:
                 return None
@@ -158,58 +160,60 @@ class Decider:
             answer = replace(answer, _kept=replace(answer._loss, document=to_document(answer.trace, answer.spec)))
         if answer:
             remember(key, (answer.verdict, answer.spec.bounds != spec.bounds, answer.method, answer._loss), self._store)
-        elif method != self._settled:
+        elif method != self._try_all_methods:
             remember(key, (), self._store)
         return answer
 
-    def _replayed(self, spec: Spec) -> Answer | None:
+    def _try_replay(self, spec: Spec) -> Answer | None:
         clock = self._options.clock(self._observer)
-        runs = self._runs()
+        runs = self._candidate_runs()
         replicas = spec.bounds.replicas
         with clock.phase("staging"):
             if self._needs_traces:  # a trace file has the content hash of every step
                 protocol = spec.full_protocol()
             else:
-                protocol = excerpt(spec.variant, spec.bounds, spec.invariants, frozenset(steps_of(runs, replicas)))
+                protocol = excerpt(
+                    spec.variant, spec.bounds, spec.invariants, frozenset(collect_candidate_steps(runs, replicas))
+                )
         with clock.phase("replaying"):
             trace = replayed(protocol.selecting(spec.invariants, spec.reachable), replicas, runs)
         answer = Answer(Verdict.VIOLATED, spec, "replay", trace) if trace else None
         return replace(answer, trace=None, _kept=answer._loss) if answer and not self._needs_traces else answer
 
-    def _replayed_or_proved(self, spec: Spec) -> Answer | None:
+    def _try_replay_or_proof(self, spec: Spec) -> Answer | None:
         """Try a replay, and then one round of induction. A second round is slow where it fails, so it is left to
         the full check.
         """
-        if (answer := self._replayed(spec)) or _is_unprovable(spec):
+        if (answer := self._try_replay(spec)) or _is_unprovable(spec):
             return answer
-        check = BoundedCheck.of(replace(spec, expect={}), self._options, self._options.clock(self._observer))
-        if limit := check.run_plan([Row("induction", partial(induction, rounds=1))]).limit:
+        check = BoundedCheck.from_spec(replace(spec, expect={}), self._options, self._options.clock(self._observer))
+        if limit := check.run_plan([Row("induction", partial(prove_by_induction, max_rounds=1))]).limit:
             raise limit
-        return None if check.unproved else Answer(outcome_of(check, AUTO).verdict, spec, PROOF)
+        return None if check.unproved_invariants else Answer(build_bounded_outcome(check, AUTO).verdict, spec, PROOF)
 
-    def _settled(self, spec: Spec) -> Answer | None:
+    def _try_all_methods(self, spec: Spec) -> Answer | None:
         """Try the cheapest method first. One record is enough for most losses, but says nothing about safety."""
-        if answer := self._replayed_or_proved(spec):
+        if answer := self._try_replay_or_proof(spec):
             return answer
         is_small = spec.bounds.replicas < USUAL_REPLICATION
-        if is_small and (answer := self._checked(spec, SEARCH)):
+        if is_small and (answer := self._run_full_check(spec, SEARCH)):
             return answer
-        answer = None if self.stopped else self._checked(spec.changed(ONE_RECORD))
+        answer = None if self.stopped else self._run_full_check(spec.changed(ONE_RECORD))
         if answer and answer.trace:
             return answer
         is_hopeless = not answer and spec.bounds.replicas > USUAL_REPLICATION
         would_repeat = is_small and _is_unprovable(spec)
-        return None if self.stopped or is_hopeless or would_repeat else self._checked(spec)
+        return None if self.stopped or is_hopeless or would_repeat else self._run_full_check(spec)
 
-    def _runs(self) -> list[Run]:
+    def _candidate_runs(self) -> list[Run]:
         searched_runs = (
             answer._loss.run for answer in self._answers.values() if answer.method == SEARCH and answer._loss
         )
         return [*stored_runs(), *sorted(searched_runs, key=len)]
 
-    def _checked(self, spec: Spec, method: str = AUTO) -> Answer | None:
+    def _run_full_check(self, spec: Spec, method: str = AUTO) -> Answer | None:
         outcome = decided(spec, replace(self._options, method=method), self._observer, VERDICT_ONLY)
-        if outcome.explored.stopped in _FINAL:
+        if outcome.explored.stopped in _FINAL_STOPS:
             self.stopped = outcome.explored.stopped
         if violation := next((invariant for invariant in outcome.invariants if invariant.trace), None):
             return Answer(Verdict.VIOLATED, spec, violation.method, violation.trace)
@@ -220,7 +224,7 @@ class Decider:
         return Answer(outcome.verdict, spec, SEARCH if searched_invariants else PROOF)
 
 
-def strengthened(spec: Spec) -> Spec:
+def add_stronger_invariants(spec: Spec) -> Spec:
     return replace(spec, invariants=_INVARIANTS) if spec.invariants == (LOSS,) else spec
 
 
@@ -229,17 +233,20 @@ def _is_unprovable(spec: Spec) -> bool:
     return spec.all_features()["positions"] == "kept" and spec.bounds.replicas > 1
 
 
-def _includes(wide: Spec, narrow: Spec) -> bool:
+def _has_all_runs_of(wide: Spec, narrow: Spec) -> bool:
     """Whether `wide` has every run of `narrow`, because crashes, elections and operations are optional."""
     wide_bounds = wide.all_bounds()
     narrow_bounds = narrow.all_bounds()
-    if wide_bounds != {**narrow_bounds, **{name: max(wide_bounds[name], narrow_bounds[name]) for name in _BUDGETS}}:
+    if wide_bounds != {
+        **narrow_bounds,
+        **{name: max(wide_bounds[name], narrow_bounds[name]) for name in _FAULT_BOUNDS},
+    }:
         return False
     wide_rules = wide.all_features()
     narrow_rules = narrow.all_features()
     irrelevant = {
         name
-        for feature, off, dependents in _OPTIONAL
+        for feature, off, dependents in _OPTIONAL_OPERATIONS
         if narrow_rules[feature] == off
         for name in (feature, *dependents)
     }

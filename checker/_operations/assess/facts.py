@@ -26,9 +26,9 @@ from tidegauge.model.text_files import read_text
 
 NODE_SETTINGS: Final = (*node_names(*TOPIC_SETTINGS), DEFAULT_REPLICATION)
 #: Modelled settings that a broker does not have.
-NOT_OF_NODES: Final = (REPLICATION, FLUSH, ELR, ACKS)
+NON_NODE_SETTINGS: Final = (REPLICATION, FLUSH, ELR, ACKS)
 TOPIC_NAME: Final = r"[A-Za-z0-9._-]{1,249}"
-_PLACES_NAMED: Final = 3
+_MAX_PLACES_SHOWN: Final = 3
 
 Values = dict[str, Setting]
 
@@ -152,7 +152,7 @@ class Inputs:
         self._unclear.add(text)
         self.note(where, text)
 
-    def _unasked(self, file: Path) -> str:
+    def _read_implicit_file(self, file: Path) -> str:
         """Return the text of a file that was not given but may apply. It is empty for a missing or unreadable file."""
         try:
             return read_text(file, limit=SIZE_LIMIT, fallback="latin-1") if isfile(file) else ""  # noqa: PTH113  # never raises
@@ -164,8 +164,8 @@ class Inputs:
         for text, places in self.remarks.items():
             if only_unclear and text not in self._unclear:
                 continue
-            suffix = f" and {len(places) - _PLACES_NAMED:,} more" if len(places) > _PLACES_NAMED else ""
-            yield f"{', '.join(map(str, list(places)[:_PLACES_NAMED]))}{suffix}: {text}."
+            suffix = f" and {len(places) - _MAX_PLACES_SHOWN:,} more" if len(places) > _MAX_PLACES_SHOWN else ""
+            yield f"{', '.join(map(str, list(places)[:_MAX_PLACES_SHOWN]))}{suffix}: {text}."
 
     def declare(
         self, name: str, factor: Setting | None, values: Values, where: SourceLocation, is_resource: bool = False

@@ -28,17 +28,17 @@ from tidegauge.checker._operations.assess.settings import (
 from tidegauge.checker._operations.configuration import MIN_ISR, UNCLEAN_ELECTION, node_names
 
 _SERVER: Final = "--bootstrap-server HOST:9092"
-_NAMED: Final = 3
+_MAX_NAMES: Final = 3
 _LOOP_WIDTH: Final = 70
 _ENTITY_WIDTH: Final = 56
-_IN_SYNTAX: Final = {
+_TEMPLATES_BY_SYNTAX: Final = {
     Syntax.PROPERTIES: ("In {}", "{name}={value}"),
     Syntax.STRIMZI: ("Under spec.kafka.config at {}", "{name}: {value}"),
     Syntax.COMPOSE_MAPPING: ("In the environment of the services at {}", '{variable}: "{value}"'),
     Syntax.COMPOSE_LIST: ("In the environment of the services at {}", "- {variable}={value}"),
     Syntax.ENV: ("In {}", "{variable}={value}"),
 }
-_PERSISTENT: Final = {
+_PERSISTENT_STORAGE_ADVICE: Final = {
     Syntax.STRIMZI: (
         "Move the partitions to a node pool with this storage, since a pool's type cannot change:",
         ("storage: {type: persistent-claim, size: SIZE}",),
@@ -79,34 +79,38 @@ def instructions(group: Group, changes: Mapping[str, str], most_topics: int | No
         yield Instruction(f"First add brokers: the files define {scope.brokers}, and this needs {factor}.", ())
     if STORAGE in changes:
         is_strimzi = not any(node.syntax in (Syntax.COMPOSE_MAPPING, Syntax.COMPOSE_LIST) for node in scope.nodes)
-        yield Instruction(*_PERSISTENT[Syntax.STRIMZI if is_strimzi else Syntax.COMPOSE_MAPPING])
+        yield Instruction(*_PERSISTENT_STORAGE_ADVICE[Syntax.STRIMZI if is_strimzi else Syntax.COMPOSE_MAPPING])
     if factor and scope.running:
-        yield from _reassignment(f"each partition of {_some(scope.running)}", scope.running[0], int(factor))
+        yield from _describe_reassignment(
+            f"each partition of {_list_briefly(scope.running)}", scope.running[0], int(factor)
+        )
     # the controller caps min ISR at the replicas of partition 0
     elif MIN_ISR in changes and scope.capped:
-        yield from _reassignment(f"partition 0 of {_some(scope.capped)}", scope.capped[0], int(changes[MIN_ISR]))
+        yield from _describe_reassignment(
+            f"partition 0 of {_list_briefly(scope.capped)}", scope.capped[0], int(changes[MIN_ISR])
+        )
     if configs and scope.running:
-        yield _altered_topics(scope.running, configs, most_topics)
+        yield _describe_topic_change(scope.running, configs, most_topics)
     if configs or factor:
-        yield from _declarations(scope, configs, factor)
+        yield from _describe_declaration_edits(scope, configs, factor)
     if scope.defaults:
-        yield from _defaults(scope, configs, factor, group.settings.elr)
-        yield from _deletions(scope, list(configs))
+        yield from _describe_default_change(scope, configs, factor, group.settings.elr)
+        yield from _describe_override_removal(scope, list(configs))
     if ELR in changes:  # last: under ELR, raising min ISR and reassigning can themselves lose records
         lines = (f"kafka-features.sh {_SERVER} upgrade \\", f"  --feature {ELR}=1")
         start = "Once those changes are complete, for" if configs or factor else "For"
         yield Instruction(f"{start} the whole cluster, with metadata version 4.0 or later:", lines)
     if ACKS in changes:
-        files = f"In {_some(scope.producers)} and every other" if scope.producers else "In every"
+        files = f"In {_list_briefly(scope.producers)} and every other" if scope.producers else "In every"
         yield Instruction(f"{files} producer's configuration:", (f"{ACKS}={changes[ACKS]}",))
 
 
-def _some(places: Iterable[object]) -> str:
+def _list_briefly(places: Iterable[object]) -> str:
     names = list(dict.fromkeys(map(str, places)))
-    return listed([*names[:_NAMED], f"{len(names) - _NAMED:,} more"] if len(names) > _NAMED else names)
+    return listed([*names[:_MAX_NAMES], f"{len(names) - _MAX_NAMES:,} more"] if len(names) > _MAX_NAMES else names)
 
 
-def _reassignment(partitions: str, topic: str, replicas: int) -> Iterator[Instruction]:
+def _describe_reassignment(partitions: str, topic: str, replicas: int) -> Iterator[Instruction]:
     entry = (
         f'  {{"topic": {json.dumps(topic)},',
         f'   "partition": 0, "replicas": {list(range(1, replicas + 1))}}}]}}',
@@ -117,7 +121,7 @@ def _reassignment(partitions: str, topic: str, replicas: int) -> Iterator[Instru
     yield Instruction("Then:", lines)
 
 
-def _alter(entity: str, configs: Mapping[str, str]) -> tuple[str, ...]:
+def _add_config_command(entity: str, configs: Mapping[str, str]) -> tuple[str, ...]:
     pairs = ",".join(f"{name}={value}" for name, value in configs.items())
     return _configs_command(entity, f"--add-config {pairs}")
 
@@ -128,22 +132,22 @@ def _configs_command(entity: str, change: str) -> tuple[str, ...]:
     return f"kafka-configs.sh {_SERVER} --alter \\", *(f"  {line} \\" for line in entity_lines), f"  {change}"
 
 
-def _altered_topics(topics: Sequence[str], configs: Mapping[str, str], most: int | None) -> Instruction:
+def _describe_topic_change(topics: Sequence[str], configs: Mapping[str, str], max_topics: int | None) -> Instruction:
     text = f"For the {count_text(len(topics), 'topics')}"
     if len(topics) == 1:
-        return Instruction("For the topic:", _alter(f"topics --entity-name {topics[0]}", configs))
-    if most is not None and len(topics) > most:
+        return Instruction("For the topic:", _add_config_command(f"topics --entity-name {topics[0]}", configs))
+    if max_topics is not None and len(topics) > max_topics:
         text += ", each in place of TOPIC (--json and --report have the whole loop):"
-        return Instruction(text, _alter("topics --entity-name TOPIC", configs))
+        return Instruction(text, _add_config_command("topics --entity-name TOPIC", configs))
     head = f"for topic in {' '.join(topics)}"
     *leading_lines, last_line = textwrap.wrap(
         head, _LOOP_WIDTH, subsequent_indent="    ", break_long_words=False, break_on_hyphens=False
     )
-    body = (f"  {line}" for line in _alter('topics --entity-name "$topic"', configs))
+    body = (f"  {line}" for line in _add_config_command('topics --entity-name "$topic"', configs))
     return Instruction(f"{text}:", (*(f"{line} \\" for line in leading_lines), f"{last_line}; do", *body, "done"))
 
 
-def _declarations(scope: Scope, configs: Mapping[str, str], factor: str | None) -> Iterator[Instruction]:
+def _describe_declaration_edits(scope: Scope, configs: Mapping[str, str], factor: str | None) -> Iterator[Instruction]:
     if scope.resources:
         lines = []
         if factor:
@@ -151,17 +155,19 @@ def _declarations(scope: Scope, configs: Mapping[str, str], factor: str | None) 
         if configs:
             lines += ["config:", *(f"  {name}: {value}" for name, value in configs.items())]
         caveat = " (changing the replicas of an existing topic needs Cruise Control)" if factor else ""
-        yield Instruction(f"Under spec of the KafkaTopic at {_some(scope.resources)}{caveat}:", tuple(lines))
+        yield Instruction(f"Under spec of the KafkaTopic at {_list_briefly(scope.resources)}{caveat}:", tuple(lines))
     if scope.commands:
         lines = []
         if factor:
             lines.append(f"--replication-factor {factor}")
         lines += [f"--config {name}={value}" for name, value in configs.items()]
-        text = f"In kafka-topics --create at {_some(scope.commands)}, which leaves an existing topic as it is:"
+        text = f"In kafka-topics --create at {_list_briefly(scope.commands)}, which leaves an existing topic as it is:"
         yield Instruction(text, tuple(lines))
 
 
-def _defaults(scope: Scope, configs: Mapping[str, str], factor: str | None, has_elr: bool) -> Iterator[Instruction]:
+def _describe_default_change(
+    scope: Scope, configs: Mapping[str, str], factor: str | None, has_elr: bool
+) -> Iterator[Instruction]:
     """Say how to change the brokers' defaults. Editing the files may not be enough: a dynamic setting overrides
     them, and with ELR Kafka makes min ISR dynamic when it first starts.
     """
@@ -170,15 +176,15 @@ def _defaults(scope: Scope, configs: Mapping[str, str], factor: str | None, has_
     is_dynamic = not is_strimzi and (scope.has_dynamic or not scope.nodes)
     static = ({DEFAULT_REPLICATION: factor} if factor else {}) | ({} if is_dynamic else node_configs)
     if static:
-        yield from _node_lines(scope.nodes, static)
+        yield from _describe_node_edits(scope.nodes, static)
     if is_dynamic and node_configs:
-        yield Instruction("As the cluster's default:", _alter("brokers --entity-default", node_configs))
+        yield Instruction("As the cluster's default:", _add_config_command("brokers --entity-default", node_configs))
     elif has_elr and MIN_ISR in node_configs and not is_strimzi:
         text = "With ELR, a cluster that has run before ignores that min ISR. There, also:"
-        yield Instruction(text, _alter("brokers --entity-default", {MIN_ISR: node_configs[MIN_ISR]}))
+        yield Instruction(text, _add_config_command("brokers --entity-default", {MIN_ISR: node_configs[MIN_ISR]}))
 
 
-def _deletions(scope: Scope, configs: Sequence[str]) -> Iterator[Instruction]:
+def _describe_override_removal(scope: Scope, configs: Sequence[str]) -> Iterator[Instruction]:
     """Say how to delete single brokers' dynamic settings, unless Strimzi keeps them up to date by itself."""
     if any(node.syntax is Syntax.STRIMZI for node in scope.nodes):
         return
@@ -190,7 +196,7 @@ def _deletions(scope: Scope, configs: Sequence[str]) -> Iterator[Instruction]:
         yield Instruction("A broker's own value overrides the default, so delete it:", tuple(lines))
 
 
-def _node_lines(nodes: Sequence[Origin], settings: Mapping[str, str]) -> Iterator[Instruction]:
+def _describe_node_edits(nodes: Sequence[Origin], settings: Mapping[str, str]) -> Iterator[Instruction]:
     places: dict[tuple[Syntax, str], list[object]] = {}
     for node in nodes:
         places.setdefault((node.syntax, node.prefix), []).append(node.where)
@@ -198,10 +204,10 @@ def _node_lines(nodes: Sequence[Origin], settings: Mapping[str, str]) -> Iterato
         places[Syntax.PROPERTIES, ""] = ["server.properties"]
     caveat = " (existing topics keep their replicas)" if DEFAULT_REPLICATION in settings else ""
     for (syntax, prefix), where in places.items():
-        text, form = _IN_SYNTAX[syntax]
+        text, form = _TEMPLATES_BY_SYNTAX[syntax]
         lines = (
             form.format(name=name, variable=prefix + name.upper().replace(".", "_"), value=value)
             for name, value in settings.items()
         )
         restart = "" if syntax is Syntax.STRIMZI else ", for every node, then restart"
-        yield Instruction(f"{text.format(_some(where))}{restart}{caveat}:", tuple(lines))
+        yield Instruction(f"{text.format(_list_briefly(where))}{restart}{caveat}:", tuple(lines))

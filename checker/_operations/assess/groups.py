@@ -40,7 +40,7 @@ from tidegauge.model.kafka.releases import Release
 _DEFAULTS: Final = {REPLICATION: "1", MIN_ISR: "1", ACKS: "all", UNCLEAN_ELECTION: "false", FLUSH: "unlimited"}
 _ALIASES: Final = {DEFAULT_REPLICATION: REPLICATION, **dict.fromkeys(node_names(FLUSH), FLUSH)}
 #: Their coordinators answer once the high watermark has passed a record, whatever producers use.
-_INTERNAL: Final = ("__consumer_offsets", "__transaction_state", "__share_group_state")
+_INTERNAL_TOPICS: Final = ("__consumer_offsets", "__transaction_state", "__share_group_state")
 #: The first metadata version with which a new cluster has ELR (EligibleLeaderReplicasVersion, 4.3.1, read).
 _ELR_SINCE: Final = (4, 1)
 _NO_CONTROLLER: Final = (
@@ -64,7 +64,7 @@ class Group:
 
 
 @dataclass(frozen=True, slots=True)
-class _Resolved:
+class _NodeValues:
     """The distinct values of a setting at all nodes or producers, and at the brokers. None is Kafka's default."""
 
     everywhere: Sequence[Setting | None]
@@ -85,7 +85,7 @@ def overrides_of(texts: Iterable[str]) -> Values:
                 f"assess does not model the setting {typed_name!r}", instead=nearest(typed_name, known_names)
             )
         setting = Setting(typed_name, value)
-        if _parsed(overrides.setdefault(name, setting)) != _parsed(setting):
+        if _parse_value(overrides.setdefault(name, setting)) != _parse_value(setting):
             raise UsageError(f"--set gives {name} two values", instead="Leave out one of them")
         if typed_name == name:  # the topic's name reaches further than the broker's
             overrides[name] = setting
@@ -104,15 +104,15 @@ def grouped(inputs: Inputs, overrides: Mapping[str, Setting], release: Release) 
     topics = sorted([*inputs.topics.items(), *inputs.declared], key=lambda pair: pair[0])
     strimzi_topics = {name for name, topic in inputs.declared if topic._is_resource}
     for name, topic in topics or [("", Topic())]:
-        topic_groups = list(resolver.groups(name, topic))
+        topic_groups = list(resolver.resolve_topic(name, topic))
         if topic.declared and name in first_mentions:
-            _require_alike(name, topic, topic_groups[0], *first_mentions[name])
+            _require_same_settings(name, topic, topic_groups[0], *first_mentions[name])
         first_mentions.setdefault(name, (topic, topic_groups))
         for topic_group in topic_groups:
             group = groups.setdefault(
-                topic_group.settings, Group(topic_group.settings, notes=set(common_notes), _scope=_scope(inputs))
+                topic_group.settings, Group(topic_group.settings, notes=set(common_notes), _scope=_new_scope(inputs))
             )
-            _place(group._scope, name, topic, is_managed=name in strimzi_topics)
+            _add_topic_to_scope(group._scope, name, topic, is_managed=name in strimzi_topics)
             group._scope.capped += topic_group._scope.capped
             if name and group.topics[-1:] != [name]:
                 group.topics.append(name)
@@ -121,13 +121,13 @@ def grouped(inputs: Inputs, overrides: Mapping[str, Setting], release: Release) 
     return sorted(groups.values(), key=lambda group: -len(group.topics))
 
 
-def _scope(inputs: Inputs) -> Scope:
+def _new_scope(inputs: Inputs) -> Scope:
     has_dynamic = bool(inputs.nodes or inputs.cluster)
     scope = Scope(inputs._origins, inputs._producer_files, has_dynamic, inputs._per_broker, inputs.brokers)
     return replace(scope, unclear=list(inputs.notes(only_unclear=True)))
 
 
-def _place(scope: Scope, name: str, topic: Topic, is_managed: bool) -> None:
+def _add_topic_to_scope(scope: Scope, name: str, topic: Topic, is_managed: bool) -> None:
     """Record where to change the topic. A topic that Strimzi manages gets no command, since Strimzi would undo it."""
     if not name:
         scope.defaults = True
@@ -144,36 +144,43 @@ class _Resolver:
         self._inputs = inputs
         self._overrides = overrides
         self._release = release
-        self._inherited = cache(partial(_inherited, inputs))
-        self._resolved = cache(partial(_resolved, inputs))
+        self._inherited_value = cache(partial(_resolve_inherited, inputs))
+        self._node_values = cache(partial(_resolve_at_nodes, inputs))
         versions = (*inputs.metadata_versions, *inputs.versions)
-        self._old = next((version for version in versions if numbers(version) < _ELR_SINCE), None)
-        self._defaults = {**_DEFAULTS, ELR: str(int(release.elr_by_default and self._old is None))}
+        self._pre_elr_version = next((version for version in versions if numbers(version) < _ELR_SINCE), None)
+        self._defaults = {**_DEFAULTS, ELR: str(int(release.elr_by_default and self._pre_elr_version is None))}
 
-    def groups(self, name: str, topic: Topic) -> Iterator[Group]:
+    def resolve_topic(self, name: str, topic: Topic) -> Iterator[Group]:
         """Yield a group for each replication factor that the topic's partitions have, or are moving to."""
         notes: set[str] = set()
-        overrides = {key: setting for key, setting in self._overrides.items() if _reaches(setting, topic, notes)}
-        overrides |= {ACKS: Setting(ACKS, "all")} if name in _INTERNAL else {}
-        settings = {key: overrides.get(key) or _of_topic(topic, key, self._resolved, notes) for key in TOPIC_SETTINGS}
-        settings |= {key: overrides.get(key) or self._inherited(key) for key in (ACKS, ELR)}
+        overrides = {
+            key: setting for key, setting in self._overrides.items() if _override_applies(setting, topic, notes)
+        }
+        overrides |= {ACKS: Setting(ACKS, "all")} if name in _INTERNAL_TOPICS else {}
+        settings = {
+            key: overrides.get(key) or _resolve_topic_setting(topic, key, self._node_values, notes)
+            for key in TOPIC_SETTINGS
+        }
+        settings |= {key: overrides.get(key) or self._inherited_value(key) for key in (ACKS, ELR)}
         factors = [overrides[REPLICATION]] if REPLICATION in overrides else list(topic.factors.values())
-        for factor in factors or (self._inherited(DEFAULT_REPLICATION),):
+        for factor in factors or (self._inherited_value(DEFAULT_REPLICATION),):
             all_settings = {REPLICATION: factor, **settings}
             values = {
-                key: _parsed(setting) if setting else self._defaults[key] for key, setting in all_settings.items()
+                key: _parse_value(setting) if setting else self._defaults[key] for key, setting in all_settings.items()
             }
             is_guessed = bool(name) and not factors and not topic.declared
-            group = Group(_durability(values, self._inputs.is_ephemeral), notes={*notes, *_notes(values, is_guessed)})
+            group = Group(
+                _build_settings(values, self._inputs.is_ephemeral), notes={*notes, *_explain_values(values, is_guessed)}
+            )
             group.assumed = {key: values[key] for key, setting in all_settings.items() if setting is None}
             group.assumed |= {REPLICATION: values[REPLICATION]} if is_guessed else {}
             if self._inputs.lacks_storage and not self._inputs.is_ephemeral:
                 group.assumed[STORAGE] = "persistent"
             self._require_possible(group.settings, factor, settings[ELR], is_running=name in self._inputs.topics)
             if settings[ELR] is None:
-                group.notes.update(self._about_elr())
+                group.notes.update(self._explain_assumed_elr())
             if REPLICATION not in overrides:
-                _apply_partitions(group, name, topic)
+                _cap_min_isr_by_partition_0(group, name, topic)
             yield group
 
     def _require_possible(
@@ -192,9 +199,9 @@ class _Resolver:
             message = f"Kafka {self._release.version} has no eligible leader replicas"
             raise UsageError(message, where=feature.where if feature else None, instead="They need 4.0 or later")
 
-    def _about_elr(self) -> Iterator[str]:
-        if self._release.elr_by_default and self._old:
-            yield f"{self._old.where}: a cluster created at {self._old.text} has no ELR until it is enabled."
+    def _explain_assumed_elr(self) -> Iterator[str]:
+        if self._release.elr_by_default and self._pre_elr_version:
+            yield f"{self._pre_elr_version.where}: a cluster created at {self._pre_elr_version.text} has no ELR until it is enabled."
         elif self._release.elr_by_default:
             yield f"An upgraded cluster may have {ELR}=0: add the output of kafka-features describe."
 
@@ -203,20 +210,22 @@ def _require_valid(inputs: Inputs) -> None:
     """Parse every value, since Kafka does not start with an invalid value even if no topic uses it."""
     for values in (*(node.values for node in inputs.static), *inputs.fragments, *inputs.producers):
         for setting in filter(_is_stated, values.values()):
-            _parsed(setting)
+            _parse_value(setting)
 
 
 def _is_stated(setting: Setting) -> bool:
     return not isinstance(setting, Unknown) and not is_placeholder(setting.text)
 
 
-def _require_alike(name: str, topic: Topic, group: Group, other: Topic, others: Sequence[Group]) -> None:
+def _require_same_settings(
+    name: str, topic: Topic, group: Group, earlier_topic: Topic, earlier_groups: Sequence[Group]
+) -> None:
     """Refuse a topic that a file declares with other settings than another file or Kafka's tools show."""
-    if all(earlier_group.settings != group.settings for earlier_group in others):
+    if all(earlier_group.settings != group.settings for earlier_group in earlier_groups):
         values = group.settings.as_kafka()
-        old_values = others[0].settings.as_kafka()
+        old_values = earlier_groups[0].settings.as_kafka()
         key = next(key for key in values | old_values if values.get(key) != old_values.get(key))
-        place = other.declared or next((factor.where for factor in other.factors.values()), None)
+        place = earlier_topic.declared or next((factor.where for factor in earlier_topic.factors.values()), None)
         raise UsageError(
             f"topic {name} has {key}={values.get(key, _DEFAULTS.get(key))} here, "
             f"but {old_values.get(key, _DEFAULTS.get(key))} {f'at {place}' if place else 'according to kafka-configs'}",
@@ -226,7 +235,7 @@ def _require_alike(name: str, topic: Topic, group: Group, other: Topic, others: 
         )
 
 
-def _apply_partitions(group: Group, name: str, topic: Topic) -> None:
+def _cap_min_isr_by_partition_0(group: Group, name: str, topic: Topic) -> None:
     """The controller caps min ISR at the replicas of partition 0, for all partitions, and keeps the ELR by that value
     (ReplicationControlManager.getTopicEffectiveMinIsr, 4.3.1, read). Leaders cap it at their own. The lower counts."""
     settings = group.settings
@@ -242,7 +251,7 @@ def _apply_partitions(group: Group, name: str, topic: Topic) -> None:
         )
 
 
-def _durability(values: Mapping[str, str], ephemeral: bool) -> Durability:
+def _build_settings(values: Mapping[str, str], ephemeral: bool) -> Durability:
     replicas = int(values[REPLICATION])
     return Durability(
         replicas,
@@ -255,7 +264,7 @@ def _durability(values: Mapping[str, str], ephemeral: bool) -> Durability:
     )
 
 
-def _notes(values: Mapping[str, str], factor_is_guessed: bool) -> Iterable[str]:
+def _explain_values(values: Mapping[str, str], factor_is_guessed: bool) -> Iterable[str]:
     if int(values[MIN_ISR]) > int(values[REPLICATION]):
         yield f"{MIN_ISR}={values[MIN_ISR]} is capped at {REPLICATION}={values[REPLICATION]}, as in Kafka."
     if values[ACKS] == "0":
@@ -264,7 +273,7 @@ def _notes(values: Mapping[str, str], factor_is_guessed: bool) -> Iterable[str]:
         yield f"Topics without kafka-topics output are taken to have the {DEFAULT_REPLICATION}."
 
 
-def _parsed(setting: Setting) -> str:
+def _parse_value(setting: Setting) -> str:
     """Return the value in a canonical spelling. Flushing after several messages guarantees no more than never."""
     name = _ALIASES.get(setting.name, setting.name)
     if name == ACKS:
@@ -274,7 +283,7 @@ def _parsed(setting: Setting) -> str:
     return _DEFAULTS[FLUSH] if name == FLUSH and setting.integer() > 1 else str(setting.integer())
 
 
-def _reaches(override: Setting, topic: Topic, notes: set[str]) -> bool:
+def _override_applies(override: Setting, topic: Topic, notes: set[str]) -> bool:
     """Whether a --set applies to the topic. A broker's default does not replace a topic's own value. If the topic's
     value may be either its own or inherited, the weaker value counts.
     """
@@ -282,49 +291,53 @@ def _reaches(override: Setting, topic: Topic, notes: set[str]) -> bool:
     topic_values = (
         topic.factors.values() if name == REPLICATION else [description.get(name) for description in topic.descriptions]
     )
-    is_same = all(_is_stated(setting) and _parsed(setting) == _parsed(override) for setting in topic_values if setting)
+    is_same = all(
+        _is_stated(setting) and _parse_value(setting) == _parse_value(override) for setting in topic_values if setting
+    )
     if topic.is_own.get(name) is False or is_same:
         return True
-    applies = override.name == name or (name == FLUSH and name not in topic.is_own and _parsed(override) != "1")
+    applies = override.name == name or (name == FLUSH and name not in topic.is_own and _parse_value(override) != "1")
     notes.add(f"--set {override.name} {'replaces' if applies else 'does not change'} the value shown for a topic.")
     return applies
 
 
-def _of_topic(topic: Topic, name: str, node_values: Callable[[str], _Resolved], notes: set[str]) -> Setting | None:
+def _resolve_topic_setting(
+    topic: Topic, name: str, node_values: Callable[[str], _NodeValues], notes: set[str]
+) -> Setting | None:
     """Return the topic's value, or None for Kafka's default.
 
     The tools show the view of one broker. An inherited value may differ at another broker, or at the controller, which
     decides on unclean elections. So those nodes must agree.
     """
-    topic_value = _stated(topic.descriptions, name)
+    topic_value = _find_stated_value(topic.descriptions, name)
     if topic.is_own.get(name):
         return topic_value
     nodes = node_values(name)
     is_election = name == UNCLEAN_ELECTION
     if topic_value is None:
         if is_election or topic.declared or not topic.factors:
-            return _agreed(nodes.everywhere)
+            return _require_agreement(nodes.everywhere)
         # kafka-topics omits only what is at Kafka's default, and no value of these settings is weaker.
-        if any(setting and _parsed(setting) != _DEFAULTS[name] for setting in nodes.everywhere):
+        if any(setting and _parse_value(setting) != _DEFAULTS[name] for setting in nodes.everywhere):
             notes.add(f"The nodes' value of {name} is not in effect: kafka-topics does not show it.")
         return None
-    if any(setting and _parsed(setting) == _parsed(topic_value) for setting in nodes.brokers):
-        _agreed(nodes.everywhere if is_election else nodes.brokers)
+    if any(setting and _parse_value(setting) == _parse_value(topic_value) for setting in nodes.brokers):
+        _require_agreement(nodes.everywhere if is_election else nodes.brokers)
     elif is_election and (name in topic.is_own or not nodes.brokers):
-        _agreed([topic_value, *(setting for setting in nodes.everywhere if setting and setting.boolean())])
+        _require_agreement([topic_value, *(setting for setting in nodes.everywhere if setting and setting.boolean())])
     return topic_value
 
 
-def _inherited(inputs: Inputs, name: str) -> Setting | None:
+def _resolve_inherited(inputs: Inputs, name: str) -> Setting | None:
     """Return the value for a topic that sets none. Every node, or every producer, must arrive at the same value."""
     if name == ELR:  # a cluster that does not list the feature has level 0, and keeps it when upgraded
-        return _stated(inputs.features, name) or (Setting(ELR, "0") if inputs.features else None)
-    return _agreed(_resolved(inputs, name).everywhere)
+        return _find_stated_value(inputs.features, name) or (Setting(ELR, "0") if inputs.features else None)
+    return _require_agreement(_resolve_at_nodes(inputs, name).everywhere)
 
 
-def _resolved(inputs: Inputs, name: str) -> _Resolved:
+def _resolve_at_nodes(inputs: Inputs, name: str) -> _NodeValues:
     cluster, fragment_values = (
-        {key: setting for key in node_names(name) if (setting := _stated(sections, key))}
+        {key: setting for key in node_names(name) if (setting := _find_stated_value(sections, key))}
         for sections in (inputs.cluster, inputs.fragments)
     )
     files = [Node(producer) for producer in inputs.producers] if name == ACKS else list(inputs.static)
@@ -332,14 +345,14 @@ def _resolved(inputs: Inputs, name: str) -> _Resolved:
         files.append(Node({}))
     everywhere: dict[str, Setting | None] = {}
     brokers: dict[str, Setting | None] = {}
-    for node, file in _paired(inputs.nodes, files):
+    for node, file in _pair_sections_with_files(inputs.nodes, files):
         setting = resolve(name, node=node.values, cluster=cluster, static=fragment_values | file.values)
         for values in (everywhere,) if file.roles == "controller" else (everywhere, brokers):
-            values.setdefault(_parsed(setting) if setting else "", setting)
-    return _Resolved(list(everywhere.values()), list(brokers.values()))
+            values.setdefault(_parse_value(setting) if setting else "", setting)
+    return _NodeValues(list(everywhere.values()), list(brokers.values()))
 
 
-def _paired(sections: Sequence[Node], files: Sequence[Node]) -> Iterable[tuple[Node, Node]]:
+def _pair_sections_with_files(sections: Sequence[Node], files: Sequence[Node]) -> Iterable[tuple[Node, Node]]:
     """Pair each node's dynamic settings with its file. Any file may stand in for a file that was not given."""
     for section in sections:
         has_own_file = any(file.id == section.id for file in files)
@@ -350,21 +363,21 @@ def _paired(sections: Sequence[Node], files: Sequence[Node]) -> Iterable[tuple[N
             yield Node({}), file
 
 
-def _stated(sections: Sequence[Values], name: str) -> Setting | None:
-    return _agreed([section[name] for section in sections if name in section])
+def _find_stated_value(sections: Sequence[Values], name: str) -> Setting | None:
+    return _require_agreement([section[name] for section in sections if name in section])
 
 
-def _agreed(candidates: Sequence[Setting | None]) -> Setting | None:
+def _require_agreement(candidates: Sequence[Setting | None]) -> Setting | None:
     """Return the value on which all candidates agree, or raise `UsageError`. None stands for Kafka's default."""
     reference = next(filter(None, candidates), None)
     if reference is None:
         return None
     name = _ALIASES.get(reference.name, reference.name)
     for candidate in candidates:
-        if (value := _parsed(candidate) if candidate else _DEFAULTS[name]) != _parsed(reference):
+        if (value := _parse_value(candidate) if candidate else _DEFAULTS[name]) != _parse_value(reference):
             other_place = f"at {candidate.where}" if candidate else "by default for another node or producer"
             raise UsageError(
-                f"{reference.name} is {_parsed(reference)} here, but {value} {other_place}",
+                f"{reference.name} is {_parse_value(reference)} here, but {value} {other_place}",
                 key=name,
                 where=reference.where,
                 instead=f"Assess the files separately, or choose with --set {name}=VALUE",

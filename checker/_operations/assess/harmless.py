@@ -11,27 +11,29 @@ import posixpath
 import re
 from typing import Final
 
-from tidegauge.checker._operations.assess.facts import NODE_SETTINGS, NOT_OF_NODES, Inputs
+from tidegauge.checker._operations.assess.facts import NODE_SETTINGS, NON_NODE_SETTINGS, Inputs
 from tidegauge.checker._operations.assess.settings import DEFAULT_REPLICATION
 from tidegauge.checker._operations.assess.yaml_tree import Tree
 from tidegauge.checker._operations.configuration import MIN_ISR, is_placeholder
-from tidegauge.checker._operations.ignored import meant
+from tidegauge.checker._operations.ignored_settings import match_setting_name
 from tidegauge.model.errors import SourceLocation
 
 #: A modelled setting in any spelling, or Confluent's replacement for the replication factor.
-SETTING: Final = re.compile(
+MODELLED_NAME: Final = re.compile(
     r"(?<![a-z])acks(?!.late)|required.?acks|replication.?factor|in.?sync.?replicas|unclean.?leader|flush.(?:interval.)?messages"
     r"|(?<!log.)min.?isr|(?:topic|sink).?replicas|placement.constraints",
     re.IGNORECASE,
 )
 #: Where Linux usually keeps files in memory.
-MEMORY: Final = re.compile(r"(?:/dev|/run|/var/run)(?:/|$)")
+IN_MEMORY_PATH: Final = re.compile(r"(?:/dev|/run|/var/run)(?:/|$)")
 #: No name shows that storage lasts, but these show that it does not.
-VOLATILE: Final = re.compile(r"(?<![a-z])(?:z?ram|mem|shm)(?:disk|fs|dir)?(?![a-z])|memory|tmpfs|ephemeral|scratch")
+VOLATILE_NAME: Final = re.compile(
+    r"(?<![a-z])(?:z?ram|mem|shm)(?:disk|fs|dir)?(?![a-z])|memory|tmpfs|ephemeral|scratch"
+)
 #: A value that a script or a properties file would take for more than one.
-SEVERAL: Final = re.compile(r"\s--?[a-z]|(?<!\\)[\n\r]|\\\\\n|\\\Z|\\n[ \w]{0,40}+[.\\][\w.\\]{0,99}+ *+[=:]")
+MULTIPLE_VALUES: Final = re.compile(r"\s--?[a-z]|(?<!\\)[\n\r]|\\\\\n|\\\Z|\\n[ \w]{0,40}+[.\\][\w.\\]{0,99}+ *+[=:]")
 #: How the settings of Apache Kafka's nodes and topics begin (3.9 to 4.3), and then those of plug-ins and the images.
-OF_KAFKA: Final = re.compile(
+KAFKA_SETTING_PREFIX: Final = re.compile(
     r"""(?x)(?:add|advertised|allow|alter|authorizer|auto|background|broker|cleanup|client|compression|config|connections?
     |control(?:le[dr])?|cordoned|create|default|delegation|delete|early|fetch|file|flush|follower|group|index|initial
     |inter|kafka|leader|listeners?|local|log|max|message|metadata|metrics?|min|node|num|offsets?|password|preallocate
@@ -42,9 +44,9 @@ OF_KAFKA: Final = re.compile(
 )
 LOG_SETTINGS: Final = ("log.dirs", "log.dir", "metadata.log.dir")
 
-_STOPS: Final = "rolling-restart assumes a controlled shutdown, which this may prevent"
-_CODE: Final = "the code of this plug-in is not read"
-_PLAIN_VARIABLE: Final = re.compile(
+_SHUTDOWN_NOTE: Final = "rolling-restart assumes a controlled shutdown, which this may prevent"
+_PLUGIN_NOTE: Final = "the code of this plug-in is not read"
+_HARMLESS_VARIABLE: Final = re.compile(
     r"TZ|LANG|LC_\w+|LOG_DIR|FIPS_MODE|ALLOW_PLAINTEXT_LISTENER|BITNAMI_DEBUG|(?i:(?:https?|no)_proxy)"
     r"|CONFLUENT_(?:METRICS|SUPPORT|LICENSE|TELEMETRY)\w*|(?:OTEL|AWS|(?:STRIMZI_)?OAUTH)_\w+|STRIMZI_USE_FINALIZERS"
     r"|\w+_(?:ID|PORT|HOST|NAME|HOSTNAME|URL|ENDPOINT|USER|USERNAME|PASSWORD|SECRET|TOKEN|KEY|DB|VERSION|TAG)"
@@ -61,12 +63,12 @@ _JVM_OPTION: Final = re.compile(
 )
 #: The images make a property of a KAFKA_ variable, or ignore it, except for these few that their scripts read.
 #: Apache's drops every KAFKA_ in a name, not only the first.
-_PROPERTY: Final = re.compile(
+_PROPERTY_VARIABLE: Final = re.compile(
     r"KAFKA_(?!HOME|MOUNTED_|CONF_|SKIP_|EXTRA_|CREATE_TOPICS|(?!KAFKA_(?:REST|METRICS)|CONFLUENT|LISTENER).*KAFKA_"
     r"|.*_COMMAND$|(?!.*(?:PASSWORDS?|USERS?|STORE|KEY|ID|ASSERTION)_FILE$).*_FILE$)[\w.-]+"
 )
 #: A setting of a topic in which a tool keeps its measurements.
-_OF_METRICS: Final = re.compile(
+_METRICS_SETTING: Final = re.compile(
     r"(?i)(?:cruise.control(?!.*self.healing)|control.center|confluent.(?:metrics|monitoring)|kminion)[._]"
 )
 #: Kafka's own topics and timers, which are not assessed.
@@ -74,7 +76,7 @@ _INTERNAL: Final = re.compile(r"(?:offsets|transaction|share|rlmm|remote|conflue
 _PLUGIN: Final = re.compile(r"[^=]*(?:class|classes|class.name|reporters)=(?:.*,)? *+(?!org.apache|kafka|io.strimzi)\w")
 #: Schema Registry's default, so stating it changes nothing (read in SchemaRegistryConfig and KafkaStore).
 _REGISTRY_DEFAULT: Final = ("SCHEMA_REGISTRY_KAFKASTORE_TOPIC_REPLICATION_FACTOR", "3")
-_OF_CONFLUENT: Final = re.compile(
+_HARMLESS_CONFLUENT_SETTING: Final = re.compile(
     r"confluent\.(?:license|support|metrics|telemetry|reporters|balancer|metadata|security|authorizer|http|schema"
     r"|cluster\.link|consumer|command|monitoring|oauth|oidc|sso)\b"
 )
@@ -83,41 +85,51 @@ _OF_CONFLUENT: Final = re.compile(
 def check_variable(inputs: Inputs, name: str, text: str, where: SourceLocation, *, are_properties: bool) -> None:
     """Check an environment variable of a node. With `are_properties`, its image writes KAFKA_ variables to a file."""
     if _JVM_VARIABLE.fullmatch(name):
-        if not are_usual_options(text):
+        if not are_safe_jvm_options(text):
             inputs.unclear(where, "these options of the JVM may load code or replace Kafka's arguments")
         elif "-javaagent" in text:
-            inputs.note(where, _CODE)
-    elif not (_PLAIN_VARIABLE.fullmatch(name) or (are_properties and _PROPERTY.fullmatch(name))):
+            inputs.note(where, _PLUGIN_NOTE)
+    elif not (_HARMLESS_VARIABLE.fullmatch(name) or (are_properties and _PROPERTY_VARIABLE.fullmatch(name))):
         inputs.unclear(where, "this variable may change how Kafka is configured or started")
-    elif SEVERAL.search(text.strip()) or (re.search("(?:ID|PORT|HOSTNAME|LOG_DIR)$", name) and text.split()[1:]):
+    elif MULTIPLE_VALUES.search(text.strip()) or (
+        re.search("(?:ID|PORT|HOSTNAME|LOG_DIR)$", name) and text.split()[1:]
+    ):
         inputs.unclear(where, "a space, line break or final backslash in this value may add or hide a setting")
 
 
-def are_usual_options(text: str) -> bool:
+def are_safe_jvm_options(text: str) -> bool:
     return all(_JVM_OPTION.fullmatch(option) for option in text.split() if option not in ("kafkaServer", "\\"))
 
 
 def check_setting(inputs: Inputs, name: str, text: str, where: SourceLocation, is_of_node: bool = True) -> None:
     """Check a setting that is not modelled. A client may have unknown settings, since its program defines them."""
-    if meant(name, (*NODE_SETTINGS, *NOT_OF_NODES)):
+    if match_setting_name(name, (*NODE_SETTINGS, *NON_NODE_SETTINGS)):
         return
-    is_known = _OF_CONFLUENT.match(name) if name.startswith("confluent.") else OF_KAFKA.match(name) or not is_of_node
+    is_known = (
+        _HARMLESS_CONFLUENT_SETTING.match(name)
+        if name.startswith("confluent.")
+        else KAFKA_SETTING_PREFIX.match(name) or not is_of_node
+    )
     if not is_known or is_placeholder(name):
         inputs.unclear(where, "this is no setting of Apache Kafka, and may change how topics are replicated")
     elif name in LOG_SETTINGS:
-        if is_placeholder(text) or VOLATILE.search(text) or any(map(MEMORY.match, map(normal, text.split(",")))):
+        if (
+            is_placeholder(text)
+            or VOLATILE_NAME.search(text)
+            or any(map(IN_MEMORY_PATH.match, map(normalise_path, text.split(","))))
+        ):
             inputs.unclear(where, "this directory may be in memory, where a stop may lose the whole log")
     elif name == "controlled.shutdown.enable" and (re.match(r"(?i) *(?:false|no|off)", text) or is_placeholder(text)):
-        inputs.unclear(where, _STOPS)
+        inputs.unclear(where, _SHUTDOWN_NOTE)
     elif _PLUGIN.match(f"{name}={text}"):
-        inputs.note(where, _CODE)
-    elif not _INTERNAL.match(name) or _OF_METRICS.match(name):
+        inputs.note(where, _PLUGIN_NOTE)
+    elif not _INTERNAL.match(name) or _METRICS_SETTING.match(name):
         check_client(inputs, name, text, where)
 
 
 def check_client(inputs: Inputs, name: str, text: str, where: SourceLocation) -> None:
     """Queue an application's setting for `compare_client` if it mentions a modelled setting."""
-    if SETTING.search(f"{name}={text}"):
+    if MODELLED_NAME.search(f"{name}={text}"):
         inputs._of_clients.append((name, text, where))
 
 
@@ -132,7 +144,7 @@ def compare_client(inputs: Inputs, name: str, text: str, where: SourceLocation) 
         harmless_values = {"all", "-1"} if name.lower().endswith("acks") else set()
     if text.strip().lower() in harmless_values:
         return
-    if _OF_METRICS.match(name) and not SETTING.search(text):
+    if _METRICS_SETTING.match(name) and not MODELLED_NAME.search(text):
         inputs.note(where, "a tool's own topics for metrics are not assessed")
     elif (name, text.strip()) == _REGISTRY_DEFAULT:
         inputs.note(where, "this is Schema Registry's default for its own topic, which is not assessed")
@@ -140,10 +152,10 @@ def compare_client(inputs: Inputs, name: str, text: str, where: SourceLocation) 
         inputs.unclear(where, "with this, an application may choose its own acks or create topics with other settings")
 
 
-def check_grace(inputs: Inputs, period: Tree) -> None:
+def check_grace_period(inputs: Inputs, period: Tree) -> None:
     """Note a grace period so short that a stopping node may be killed. Compose's default is ten seconds."""
     if match := re.fullmatch(r"(0)[a-z]*|[1-9]s?|\d{1,4}ms", period.text or ""):
-        (inputs.unclear if match[1] else inputs.note)(period.where, _STOPS)
+        (inputs.unclear if match[1] else inputs.note)(period.where, _SHUTDOWN_NOTE)
 
 
 def note_image(inputs: Inputs, image: str, where: SourceLocation) -> None:
@@ -154,5 +166,5 @@ def note_image(inputs: Inputs, image: str, where: SourceLocation) -> None:
         inputs.note(where, "this image is assumed to be the one that its maker published under this tag")
 
 
-def normal(path: str) -> str:
+def normalise_path(path: str) -> str:
     return re.sub("^/+", "/", posixpath.normpath(path.strip()))[:4096]  # no path of Linux is longer

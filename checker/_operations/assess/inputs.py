@@ -24,18 +24,24 @@ from tidegauge.checker._operations.assess.facts import (
     Topic,
     Values,
 )
-from tidegauge.checker._operations.assess.harmless import LOG_SETTINGS, OF_KAFKA, check_setting, compare_client, normal
-from tidegauge.checker._operations.assess.refusals import INSTEAD, in_zookeeper_mode, with_commands
+from tidegauge.checker._operations.assess.harmless import (
+    KAFKA_SETTING_PREFIX,
+    LOG_SETTINGS,
+    check_setting,
+    compare_client,
+    normalise_path,
+)
+from tidegauge.checker._operations.assess.refusals import ASK_CLUSTER, add_example_commands, zookeeper_mode_error
 from tidegauge.checker._operations.assess.settings import ACKS, ELR, FLUSH, NOT_MODELLED, REPLICATION, TOPIC_SETTINGS
 from tidegauge.checker._operations.configuration import (
     SIZE_LIMIT,
     Setting,
-    as_kafka_reads,
-    entries_of,
+    decode_like_kafka,
+    parse_entries,
     parse_properties,
 )
 from tidegauge.checker._operations.formats import ENV, JSON, UNKNOWN, YAML, Format, other_format
-from tidegauge.checker._operations.ignored import ignored_lines
+from tidegauge.checker._operations.ignored_settings import ignored_lines
 from tidegauge.model.errors import SourceLocation, UsageError
 from tidegauge.model.text_files import decode_text, read_bytes
 
@@ -43,15 +49,15 @@ __all__ = ["OUTPUT_LIMIT", "Inputs", "Node", "Topic", "Values", "read_inputs"]
 
 OUTPUT_LIMIT: Final = 256 * 2**20
 
-_ELSEWHERE: Final = (REPLICATION, FLUSH, ELR)  # no properties file of Kafka's has these
+_NON_FILE_KEYS: Final = (REPLICATION, FLUSH, ELR)  # no properties file of Kafka's has these
 _ROLES = "process.roles"
 _ZOOKEEPER = "zookeeper.connect"
 _SHUTDOWN = "controlled.shutdown.enable"
-_OF_NODES: Final = (_ROLES, _ZOOKEEPER, "node.id", "broker.id", "log.dirs", "log.dir", "listeners")
-_OF_CLIENTS: Final = ("bootstrap.servers", "key.serializer", "value.serializer", "client.id", "linger.ms")
+_NODE_KEYS: Final = (_ROLES, _ZOOKEEPER, "node.id", "broker.id", "log.dirs", "log.dir", "listeners")
+_CLIENT_KEYS: Final = ("bootstrap.servers", "key.serializer", "value.serializer", "client.id", "linger.ms")
 #: What Connect, Streams, Spring and librdkafka call acks. Each has its own precedence.
 _OTHER_ACKS: Final = ("producer.acks", "producer.override.acks", "spring.kafka.producer.acks", "request.required.acks")
-_OF_EITHER: Final = ("security.protocol", "sasl.mechanism", "sasl.jaas.config", "compression.type")
+_COMMON_KEYS: Final = ("security.protocol", "sasl.mechanism", "sasl.jaas.config", "compression.type")
 
 _IDS: Final = r"([0-9][0-9,]*)"
 _TOPIC: Final = re.compile(
@@ -66,7 +72,9 @@ _SECTION: Final = re.compile(
 )
 _ENTRY: Final = re.compile(r"([\w.$-]+)=(.*?) sensitive=(?:true|false)(.*)")
 _FEATURE: Final = re.compile(r"Feature: (\S+)\s.*FinalizedVersionLevel: (\S+).*")
-_IS_OUTPUT: Final = re.compile(r"(?m)^[ \t]*(?:Topic:|Feature: |(?:Dynamic|All|Default) configs for )| sensitive=[tf]")
+_TOOL_OUTPUT: Final = re.compile(
+    r"(?m)^[ \t]*(?:Topic:|Feature: |(?:Dynamic|All|Default) configs for )| sensitive=[tf]"
+)
 
 
 def read_inputs(files: Sequence[Path]) -> Inputs:
@@ -79,21 +87,21 @@ def read_inputs(files: Sequence[Path]) -> Inputs:
         content = read_bytes(file, limit=OUTPUT_LIMIT)
         text = decode_text(content, str(file), fallback="latin-1")
         # Other formats may quote the tools, or have a key `Topic`.
-        is_output = _IS_OUTPUT.match(next(_lines(text, ""), ("",))[0])
+        is_output = _TOOL_OUTPUT.match(next(_relevant_lines(text, ""), ("",))[0])
         file_format = None if is_output else other_format(text[:SIZE_LIMIT], str(file))
-        if (file_format is None or file_format.name == UNKNOWN) and _IS_OUTPUT.search(text):
-            _read_output(inputs, text, str(file))
+        if (file_format is None or file_format.name == UNKNOWN) and _TOOL_OUTPUT.search(text):
+            _read_tool_output(inputs, text, str(file))
         elif file_format is None:
             _read_properties(inputs, content, str(file))
         elif file_format.name == ENV:
             env_files[file] = text
         else:
-            resources += _read_tree(inputs, project, text, file_format)
+            resources += _read_yaml(inputs, project, text, file_format)
     for file, text in env_files.items():
         if file.resolve() not in project.env_files:
             variables.read_env_file(inputs, text, str(file))
     strimzi.read_resources(inputs, resources)
-    inputs.brokers = 0 if inputs.nodes else inputs.brokers + project.brokers(len(inputs.static))
+    inputs.brokers = 0 if inputs.nodes else inputs.brokers + project.count_brokers(len(inputs.static))
     for client_setting in inputs._of_clients:
         compare_client(inputs, *client_setting)
     for node in inputs.nodes:
@@ -101,23 +109,27 @@ def read_inputs(files: Sequence[Path]) -> Inputs:
     return inputs
 
 
-def _read_tree(inputs: Inputs, project: compose.Project, text: str, other: Format) -> list[yaml_tree.Tree]:
+def _read_yaml(inputs: Inputs, project: compose.Project, text: str, file_format: Format) -> list[yaml_tree.Tree]:
     """Read a Compose file at once, but return Strimzi's resources for later, since they refer to other files."""
-    is_generic = other.name in (YAML, JSON)
+    is_generic = file_format.name in (YAML, JSON)
     try:
-        documents = yaml_tree.documents(text, other.where.file) if other.is_tree else []
+        documents = yaml_tree.parse_documents(text, file_format.where.file) if file_format.is_tree else []
     except UsageError as error:
-        raise with_commands(error if is_generic else other.refusal("assess", INSTEAD)) from None
+        raise add_example_commands(error if is_generic else file_format.refusal("assess", ASK_CLUSTER)) from None
     if any(map(strimzi.is_kubernetes, documents)):
-        merged_documents = yaml_tree.documents(text, other.where.file, as_kubectl=True) if "<<" in text else documents
-        return strimzi.resources(inputs, merged_documents)
+        merged_documents = (
+            yaml_tree.parse_documents(text, file_format.where.file, as_kubectl=True) if "<<" in text else documents
+        )
+        return strimzi.collect_resources(inputs, merged_documents)
     if documents and all(map(compose.is_compose, documents)) and (is_generic or compose.has_images(documents[0])):
         for document in documents:
             project.read(document)
         return []
-    message = f"this is {other.name}, but neither Strimzi's resources nor a Compose file"
-    raise with_commands(
-        UsageError(message, where=other.where, instead=INSTEAD) if is_generic else other.refusal("assess", INSTEAD)
+    message = f"this is {file_format.name}, but neither Strimzi's resources nor a Compose file"
+    raise add_example_commands(
+        UsageError(message, where=file_format.where, instead=ASK_CLUSTER)
+        if is_generic
+        else file_format.refusal("assess", ASK_CLUSTER)
     )
 
 
@@ -125,30 +137,41 @@ def _read_properties(inputs: Inputs, content: bytes, file: str) -> None:
     if len(content) > SIZE_LIMIT:
         raise UsageError("a properties file may have at most 1 MiB", where=SourceLocation(file, 1))
     relevant_keys = (*NODE_SETTINGS, ACKS, _ROLES, _ZOOKEEPER)
-    text = as_kafka_reads(content, file, relevant_keys)
+    text = decode_like_kafka(content, file, relevant_keys)
     ineffective_lines = list(ignored_lines(text, file, relevant_keys))
     for where, cause in ineffective_lines:
         inputs.note(where, cause)
-    known_keys = {*NODE_SETTINGS, ACKS, *_OTHER_ACKS, *_ELSEWHERE, *_OF_NODES, *_OF_CLIENTS, *_OF_EITHER, *NOT_MODELLED}
+    known_keys = {
+        *NODE_SETTINGS,
+        ACKS,
+        *_OTHER_ACKS,
+        *_NON_FILE_KEYS,
+        *_NODE_KEYS,
+        *_CLIENT_KEYS,
+        *_COMMON_KEYS,
+        *NOT_MODELLED,
+    }
     settings = parse_properties(text, file, known_keys)
     if not settings:
         where, why = ineffective_lines[0] if ineffective_lines else (SourceLocation(file, 1), "")
         message = "this file has no Kafka setting that assess knows"
-        raise with_commands(UsageError(message, where=where, why=why, instead=INSTEAD))
+        raise add_example_commands(UsageError(message, where=where, why=why, instead=ASK_CLUSTER))
     _require_kraft(settings)
-    is_node = any(name in settings for name in _OF_NODES)
+    is_node = any(name in settings for name in _NODE_KEYS)
     has_defaults = is_node or any(name in settings for name in NODE_SETTINGS)
-    for entry in entries_of(text, file):
+    for entry in parse_entries(text, file):
         if entry.key == "export":  # a shell's line has no effect
             continue
         where = SourceLocation(file, entry.line)
         check_setting(inputs, entry.key, entry.value, where, has_defaults)
-        if entry.key in LOG_SETTINGS and any(re.match(r"/tmp(?:/|$)", normal(path)) for path in entry.value.split(",")):
+        if entry.key in LOG_SETTINGS and any(
+            re.match(r"/tmp(?:/|$)", normalise_path(path)) for path in entry.value.split(",")
+        ):
             inputs.unclear(where, "many hosts keep /tmp in memory or empty it, which loses the whole log")
     if acks_alias := next((settings[name] for name in _OTHER_ACKS if name in settings), None):
         instead = f"Leave out this file and pass --set {ACKS}=VALUE"
         raise UsageError(f"assess reads {ACKS}, but not {acks_alias.name}", where=acks_alias.where, instead=instead)
-    is_client = not is_node and any(name in settings for name in _OF_CLIENTS)
+    is_client = not is_node and any(name in settings for name in _CLIENT_KEYS)
     misplaced_keys: tuple[str, ...] = ()
     owner = "broker or producer"
     if is_node:
@@ -157,11 +180,11 @@ def _read_properties(inputs: Inputs, content: bytes, file: str) -> None:
     elif is_client:
         misplaced_keys = NODE_SETTINGS
         owner = "a producer's"
-    for name in (*_ELSEWHERE, *misplaced_keys):
+    for name in (*_NON_FILE_KEYS, *misplaced_keys):
         if name in settings:
             instead = f"Remove it; if the value is in effect by other means, pass --set {name}=VALUE"
             raise UsageError(f"{name} has no effect in {owner} properties", where=settings[name].where, instead=instead)
-    if re.fullmatch(r"\W*(?!all)(?i:all)\W*", _text(settings, ACKS)):
+    if re.fullmatch(r"\W*(?!all)(?i:all)\W*", _get_text(settings, ACKS)):
         raise UsageError(
             "Kafka's producer rejects this acks", where=settings[ACKS].where, instead="Write all in lower case"
         )
@@ -173,22 +196,24 @@ def _read_properties(inputs: Inputs, content: bytes, file: str) -> None:
         inputs._producer_files.append(file)
     if is_node:
         inputs.static.append(
-            Node(values, _text(settings, "node.id") or _text(settings, "broker.id"), _text(settings, _ROLES))
+            Node(
+                values, _get_text(settings, "node.id") or _get_text(settings, "broker.id"), _get_text(settings, _ROLES)
+            )
         )
     else:
         (inputs.producers if is_client else inputs.fragments).append(values)
 
 
 def _require_kraft(node: Values) -> None:
-    if _text(node, _ZOOKEEPER) and not _text(node, _ROLES):
-        raise in_zookeeper_mode(node[_ZOOKEEPER].where)
+    if _get_text(node, _ZOOKEEPER) and not _get_text(node, _ROLES):
+        raise zookeeper_mode_error(node[_ZOOKEEPER].where)
 
 
-def _text(values: Values, name: str) -> str:
+def _get_text(values: Values, name: str) -> str:
     return values[name].text.strip() if name in values else ""
 
 
-def _read_output(inputs: Inputs, text: str, file: str) -> None:
+def _read_tool_output(inputs: Inputs, text: str, file: str) -> None:
     """Parse the tools' output line by line. An entry of kafka-configs belongs to the last section heading above it."""
     section: Values | None = None
     topic = None
@@ -196,18 +221,18 @@ def _read_output(inputs: Inputs, text: str, file: str) -> None:
     is_dynamic = False
     partition_counts: dict[str, tuple[int, SourceLocation]] = {}
     listed_partitions: defaultdict[str, set[str]] = defaultdict(set)
-    for line, where in _lines(text, file):
+    for line, where in _relevant_lines(text, file):
         if line.startswith(("Topic:", "Feature:")) and line.count("Topic:") + line.count("Feature:") > 1:
             raise UsageError("several lines are joined here", where=where, instead="Keep the tool's line breaks")
         if match := _PARTITION.fullmatch(line):
-            _partition(inputs, match, where)
+            _read_partition_line(inputs, match, where)
             listed_partitions[match[1]].add(match[2])
         elif match := _TOPIC.fullmatch(line):
-            _topic(inputs, match, where)
+            _read_topic_line(inputs, match, where)
             section = None
             partition_counts[match[1]] = (int(match[2]), where)
         elif match := _SECTION.fullmatch(line):
-            section = _section(inputs, match[1] or match[3], match[2], where)
+            section = _open_section(inputs, match[1] or match[3], match[2], where)
             topic = inputs.topics[match[2]] if match[1] == "topic" else None
             is_dynamic = line.startswith("Dynamic")
             broker = match[2] if match[1] in ("broker", "brokers") else ""
@@ -216,7 +241,7 @@ def _read_output(inputs: Inputs, text: str, file: str) -> None:
         elif section is not None and (match := _ENTRY.fullmatch(line)):
             if topic or broker or section is next(reversed(inputs.cluster), None):  # not a group's or a logger's
                 is_default = not is_dynamic and not re.search("(?:DYNAMIC|STATIC)_", match[3])
-                _keep(inputs, section, Setting(match[1], match[2], where), is_default)
+                _record_setting(inputs, section, Setting(match[1], match[2], where), is_default)
             if topic and match[1] in section:
                 topic.is_own[match[1]] = is_dynamic or "DYNAMIC_TOPIC_CONFIG:" in match[3]
             if broker and match[1] in section and (is_dynamic or f"DYNAMIC_BROKER_CONFIG:{match[1]}=" in match[3]):
@@ -230,24 +255,24 @@ def _read_output(inputs: Inputs, text: str, file: str) -> None:
             remark(where, "some partitions of this topic are not listed, and may have fewer replicas")
 
 
-def _lines(text: str, file: str) -> Iterator[tuple[str, SourceLocation]]:
+def _relevant_lines(text: str, file: str) -> Iterator[tuple[str, SourceLocation]]:
     """Yield the lines, without blank lines, comments, and what kafka-configs prints about users and quotas."""
     for number, line in enumerate(map(str.strip, text.split("\n")), start=1):
         if line and not line.startswith(("#", "Quota configs for ", "SCRAM credential configs for ")):
             yield line, SourceLocation(file, number)
 
 
-def _topic(inputs: Inputs, match: re.Match[str], where: SourceLocation) -> None:
+def _read_topic_line(inputs: Inputs, match: re.Match[str], where: SourceLocation) -> None:
     topic = inputs.topics.setdefault(match[1], Topic())
     factor = Setting(REPLICATION, match[3], where)
     topic.factors.setdefault(factor.integer(), factor)
     topic.descriptions.append({})
     for pair in match[4].partition("MarkedForDeletion:")[0].split(","):
         name, _, value = pair.partition("=")
-        _keep(inputs, topic.descriptions[-1], Setting(name.strip(), value, where))
+        _record_setting(inputs, topic.descriptions[-1], Setting(name.strip(), value, where))
 
 
-def _partition(inputs: Inputs, match: re.Match[str], where: SourceLocation) -> None:
+def _read_partition_line(inputs: Inputs, match: re.Match[str], where: SourceLocation) -> None:
     """Record the replication factor before and after any reassignment. The topic's line covers only partition 0."""
     if match[1] not in inputs.topics:
         instead = "Run kafka-topics --describe without a filter such as --under-replicated-partitions"
@@ -271,7 +296,7 @@ def _partition(inputs: Inputs, match: re.Match[str], where: SourceLocation) -> N
         topic.other_factors |= {old_factor, new_factor}
 
 
-def _section(inputs: Inputs, kind: str, name: str, where: SourceLocation) -> Values:
+def _open_section(inputs: Inputs, kind: str, name: str, where: SourceLocation) -> Values:
     values: Values = {}
     if kind == "topic":
         if not re.fullmatch(TOPIC_NAME, name or ""):
@@ -284,12 +309,14 @@ def _section(inputs: Inputs, kind: str, name: str, where: SourceLocation) -> Val
     return values
 
 
-def _keep(inputs: Inputs, values: Values, setting: Setting, is_default: bool = False) -> None:
+def _record_setting(inputs: Inputs, values: Values, setting: Setting, is_default: bool = False) -> None:
     if setting.text == "null":
         return
     # With --all, Confluent Server lists hundreds of its own defaults.
     is_confluent = ".placement." in setting.name or (setting.name.startswith("confluent.") and not is_default)
-    needs_check = setting.name in (*LOG_SETTINGS, _SHUTDOWN) or is_confluent or not OF_KAFKA.match(setting.name)
+    needs_check = (
+        setting.name in (*LOG_SETTINGS, _SHUTDOWN) or is_confluent or not KAFKA_SETTING_PREFIX.match(setting.name)
+    )
     if setting.text and setting.where and needs_check:
         check_setting(inputs, setting.name, setting.text, setting.where)
     if setting.name in NOT_MODELLED:

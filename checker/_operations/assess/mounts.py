@@ -13,18 +13,18 @@ from pathlib import Path, PurePosixPath
 from typing import Final
 
 from tidegauge.checker._operations.assess.facts import Inputs
-from tidegauge.checker._operations.assess.harmless import MEMORY, VOLATILE, normal
+from tidegauge.checker._operations.assess.harmless import IN_MEMORY_PATH, VOLATILE_NAME, normalise_path
 from tidegauge.checker._operations.assess.yaml_tree import Tree
 from tidegauge.checker._operations.configuration import is_placeholder
 from tidegauge.model.errors import SourceLocation
 
 #: The images have their programs and configuration here, and nowhere else.
-_OF_IMAGES: Final = re.compile(
+_IMAGE_PATH: Final = re.compile(
     r"/(?:s?bin|lib\w*|usr|etc|proc|opt/(?:kafka|bitnami|java)|mnt/shared|bitnami/kafka/config|[^/]*entrypoint[^/]*)"
     r"(?:/.*)?|/|/opt|/mnt"
 )
 #: What may be mounted even there.
-_INERT: Final = re.compile(
+_HARMLESS_TARGET: Final = re.compile(
     r".*/(?:secrets|certs|ssl|jaas|logs|data|[\w-]*(?:jmx|exporter)[\w-]*)(?:/.*)?|/etc/(?:localtime|timezone|hosts)"
     r"|.*(?:\.(?:jks|p12|pem|crt|key|keytab|ya?ml)|(?:jaas|krb5?)\.conf)"
     r"|.*/[\w.-]*(?:log4j2?|client|admin|consumer)\.properties|/etc/(?:kafka|confluent)/(?!docker)[\w-]+(?:/.*)?"
@@ -53,7 +53,7 @@ class Mount:
         return bool(self.source and other.source) and self.kind == other.kind and inner_path.startswith(outer_path)
 
 
-def mount(key: str, entry: Tree, volumes: Tree) -> Mount:
+def parse_mount(key: str, entry: Tree, volumes: Tree) -> Mount:
     """Parse an entry under `key`, which is a service's volumes, tmpfs, configs or secrets."""
     if entry.pairs is not None:
         kind, source, target = (entry[field_name].text or "" for field_name in ("type", "source", "target"))
@@ -72,27 +72,27 @@ def mount(key: str, entry: Tree, volumes: Tree) -> Mount:
     external = volumes[source]["external"]
     name = (external if external.pairs else volumes[source])["name"].text or (source if external.text == "true" else "")
     if kind == "volume":
-        kind, source = _named(source, volumes[source])
+        kind, source = _resolve_named_volume(source, volumes[source])
     if kind == "bind":  # many hosts keep /tmp in memory, or empty it when they start
-        source = normal(re.sub(r"^\$\{?(?:PWD|HOME)\b\}?", ".", source))
-        is_unknown = MEMORY.match(source) or re.match(r"(?:/|/private/|(?:\.\./)+)tmp\b|.*\$", source)
+        source = normalise_path(re.sub(r"^\$\{?(?:PWD|HOME)\b\}?", ".", source))
+        is_unknown = IN_MEMORY_PATH.match(source) or re.match(r"(?:/|/private/|(?:\.\./)+)tmp\b|.*\$", source)
         if re.match(r"(?:/|(?:\.\./)+)dev/shm\b", source):
             kind = "tmpfs"
         elif is_unknown:
             kind = ""
     is_new = kind == "volume" and (not name or name.endswith(f"_{source}"))
     kind = kind if kind in ("volume", "bind", "tmpfs") else ""
-    return Mount(kind, source, normal(target), entry.where, is_new, name)
+    return Mount(kind, source, normalise_path(target), entry.where, is_new, name)
 
 
-def _named(name: str, volume: Tree) -> tuple[str, str]:
+def _resolve_named_volume(name: str, volume: Tree) -> tuple[str, str]:
     """Return the real kind and source of a volume, whose driver options may make it a tmpfs or a bind mount."""
     options = volume["driver_opts"]
     if options["type"].text in ("tmpfs", "ramfs"):
         return "tmpfs", name
-    if volume["driver"].text not in (None, "local") or any(volume.others("name labels driver driver_opts")):
+    if volume["driver"].text not in (None, "local") or any(volume.unknown_keys("name labels driver driver_opts")):
         return "", name
-    if options["o"].text == "bind" and not any(options.others("type o device")):
+    if options["o"].text == "bind" and not any(options.unknown_keys("type o device")):
         return "bind", options["device"].text or "$X"
     return "" if options.pairs else "volume", name
 
@@ -103,7 +103,9 @@ def check_targets(inputs: Inputs, mounts: Sequence[Mount], logs: Sequence[str], 
     """
     for mount in mounts:
         is_private = mount.is_new and mount.source not in shared
-        is_harmless = not _OF_IMAGES.fullmatch(mount.target) or _INERT.fullmatch(mount.target) or mount.target in logs
+        is_harmless = (
+            not _IMAGE_PATH.fullmatch(mount.target) or _HARMLESS_TARGET.fullmatch(mount.target) or mount.target in logs
+        )
         if mount.target in ("/bitnami", "/bitnami/kafka"):  # the usual place for the log, but also of config/
             config_path = PurePosixPath("/bitnami/kafka/config/server.properties").relative_to(mount.target)
             is_harmless = mount.source not in shared and not is_file(mount.where, f"{mount.source}/{config_path}")
@@ -122,7 +124,7 @@ def is_file(where: SourceLocation, name: str) -> bool:
         return False
 
 
-def holders(mounts: Sequence[Mount], logs: Sequence[str], where: SourceLocation) -> Iterator[Mount]:
+def find_log_mounts(mounts: Sequence[Mount], logs: Sequence[str], where: SourceLocation) -> Iterator[Mount]:
     """Yield the innermost mount above each log directory, and any within it. Of two on one target, the later counts."""
     container = Mount("volume", "", "/", where), Mount("tmpfs", "", "/dev", where)
     by_target = {PurePosixPath(mount.target): mount for mount in (*container, *mounts)}
@@ -142,7 +144,7 @@ def read_storage(inputs: Inputs, logs: Sequence[Mount], metadata: Sequence[Mount
             inputs.note(where, "no volume is known to hold the log; removing the container loses it")
     for mount in (*logs, *metadata):
         host_path = mount.source if mount.kind == "bind" and mount.source.startswith(("/", "..")) else ""
-        if not mount.kind or (mount.kind == "tmpfs" and mount not in logs) or VOLATILE.search(host_path):
+        if not mount.kind or (mount.kind == "tmpfs" and mount not in logs) or VOLATILE_NAME.search(host_path):
             inputs.unclear(mount.where, "a log or the cluster's metadata is on storage that may not outlast a restart")
         elif host_path:
             inputs.note(mount.where, "this directory of the host is assumed to keep its data")

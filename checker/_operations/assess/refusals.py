@@ -7,9 +7,9 @@ from typing import Final
 
 from tidegauge.model.errors import SourceLocation, UsageError
 
-INSTEAD: Final = "Ask the cluster instead, or state the settings"
+ASK_CLUSTER: Final = "Ask the cluster instead, or state the settings"
 
-_STATED: Final = """\
+_SET_FLAGS_EXAMPLE: Final = """\
   tidegauge assess --kafka VERSION --set replication.factor=N \\
     --set min.insync.replicas=N --set acks=ACKS"""
 _COMMANDS: Final = f"""\
@@ -19,22 +19,22 @@ For any running cluster:
     --entity-type brokers > brokers.txt
   tidegauge assess --kafka VERSION topics.txt brokers.txt --set acks=ACKS
 Without one:
-{_STATED}"""
+{_SET_FLAGS_EXAMPLE}"""
 
 
-def with_commands(error: UsageError) -> UsageError:
+def add_example_commands(error: UsageError) -> UsageError:
     """Attach the commands as a note, which the command line prints unwrapped, and return the error."""
     error.add_note(_COMMANDS)
     return error
 
 
-def not_understood(unclear_notes: Sequence[str]) -> UsageError:
+def unclear_input_error(unclear_notes: Sequence[str]) -> UsageError:
     message = "--require passes only if all that could change a modelled setting is understood"
-    return with_commands(UsageError(message, why=" ".join(unclear_notes), instead=INSTEAD))
+    return add_example_commands(UsageError(message, why=" ".join(unclear_notes), instead=ASK_CLUSTER))
 
 
-def in_zookeeper_mode(where: SourceLocation | None) -> UsageError:
+def zookeeper_mode_error(where: SourceLocation | None) -> UsageError:
     message = "this broker runs in ZooKeeper mode, and assess models KRaft"
     error = UsageError(message, where=where, instead="The specs in brokers/ model ZooKeeper mode")
-    error.add_note(f"For the same settings after a migration to KRaft:\n{_STATED}")
+    error.add_note(f"For the same settings after a migration to KRaft:\n{_SET_FLAGS_EXAMPLE}")
     return error

@@ -16,13 +16,13 @@ from typing import Any, Final
 
 from tidegauge.checker._base.limits import want_time
 from tidegauge.checker._core.trace import Trace, compact
-from tidegauge.checker._decide.methods.replayer import Replayer, Run, recast, without_needless_steps
+from tidegauge.checker._decide.methods.replayer import Replayer, Run, adapt_to_replicas, drop_needless_steps
 from tidegauge.checker._operations.assess.settings import LOSS
 from tidegauge.checker.spec.shipped import counterexamples_folder
 from tidegauge.model.language.protocol import Protocol
 
 #: A run is tried only if the protocol has the action of every step that starts with this mark.
-_NEEDED: Final = "!"
+_REQUIRED_MARK: Final = "!"
 
 
 @dataclass(frozen=True, slots=True)
@@ -48,28 +48,30 @@ def stored_runs() -> tuple[Run, ...]:
     return tuple(dict.fromkeys(filter(None, runs)))
 
 
-def steps_of(runs: Iterable[Run], replicas: int) -> set[str]:
+def collect_candidate_steps(runs: Iterable[Run], replicas: int) -> set[str]:
     """Return every step that `replayed` may try."""
-    return {text for run in runs for adapted_run in _recast(run, replicas) for text in adapted_run}
+    return {text for run in runs for adapted_run in _adapt_to_replicas(run, replicas) for text in adapted_run}
 
 
 def replayed(protocol: Protocol, replicas: int, runs: Iterable[Run]) -> Trace | None:
     """Return a counterexample of the first invariant that is false at the end of a run, without needless steps."""
     replayer = Replayer(protocol)
-    actions = {_NEEDED + step.action for step in protocol.steps}
-    usable_runs = [run for run in runs if all(text.partition("(")[0] in actions for text in run if text[0] == _NEEDED)]
+    actions = {_REQUIRED_MARK + step.action for step in protocol.steps}
+    usable_runs = [
+        run for run in runs if all(text.partition("(")[0] in actions for text in run if text[0] == _REQUIRED_MARK)
+    ]
     for invariant in protocol.invariants:
         run_ends = (
-            [*replayer.follow(adapted_run, skips=True)][-1]
+            [*replayer.follow_run(adapted_run, skip_disabled=True)][-1]
             for run in usable_runs
-            for adapted_run in _recast(run, replicas)
+            for adapted_run in _adapt_to_replicas(run, replicas)
         )
-        for trace in replayer.met(run_ends, [invariant]):
-            return without_needless_steps(trace)
+        for trace in replayer.traces_to_goals(run_ends, [invariant]):
+            return drop_needless_steps(trace)
     return None
 
 
-def _recast(run: Run, replicas: int) -> Iterator[Run]:
+def _adapt_to_replicas(run: Run, replicas: int) -> Iterator[Run]:
     # raises once the time limit has passed
     want_time()
-    return recast(tuple(text.lstrip(_NEEDED) for text in run), replicas)
+    return adapt_to_replicas(tuple(text.lstrip(_REQUIRED_MARK) for text in run), replicas)

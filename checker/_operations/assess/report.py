@@ -20,11 +20,18 @@ from tidegauge.checker._commands.export.template import filled
 from tidegauge.checker._commands.report.check import STYLE_OF
 from tidegauge.checker._core.trace.trace_file import StoredTrace, file_name
 from tidegauge.checker._kafka.unmodelled import evidence_text, unmodelled_document
-from tidegauge.checker._operations.assess.assessment import Assessment, Cell, GroupResult, warnings_of
+from tidegauge.checker._operations.assess.assessment import Assessment, Cell, GroupResult, collect_fix_warnings
 from tidegauge.checker._operations.assess.bugs import TRIGGERS, bugs_of, not_assessed
 from tidegauge.checker._operations.assess.decide import Answer
 from tidegauge.checker._operations.assess.fixes import costs, instructions
-from tidegauge.checker._operations.assess.report_plan import HEADING, hanging, in_groups, plan, plan_lines, step_text
+from tidegauge.checker._operations.assess.report_plan import (
+    HEADING,
+    build_advice_plan,
+    format_group_suffix,
+    plan_lines,
+    step_text,
+    wrap_hanging,
+)
 from tidegauge.checker._operations.assess.report_summary import ASSUMPTIONS, bug_texts, verdict_texts
 from tidegauge.checker._operations.assess.report_table import (
     RULES,
@@ -46,16 +53,21 @@ TOPICS_NAMED: Final = 3
 #: The files of counterexamples, by spec and invariant.
 Stored = Mapping[str, Mapping[str, Path]]
 
-_BOUNDS: Final = (
+_BOUNDS_LEGEND: Final = (
     f"{RECORDS} records, {EPOCHS} leader epochs; any broker may be fenced at any time. No verdict covers a "
     "combination of scenarios."
 )
-_RELEASED: Final = "the release with its modelled bugs; - is not checked"
-_FIXED: Final = "what the settings allow, with those bugs switched off; no release is like that"
-_NO_LOSS: Final = 'in the model, within the bounds, with no delayed fetch and nothing under "Not assessed"'
-_LEGEND: Final = ((RULES[0], _RELEASED), (RULES[1], _FIXED), (WORDS[Verdict.HOLDS], _NO_LOSS), ("bounds", _BOUNDS))
+_RELEASED_LEGEND: Final = "the release with its modelled bugs; - is not checked"
+_FIXED_LEGEND: Final = "what the settings allow, with those bugs switched off; no release is like that"
+_NO_LOSS_LEGEND: Final = 'in the model, within the bounds, with no delayed fetch and nothing under "Not assessed"'
+_LEGEND: Final = (
+    (RULES[0], _RELEASED_LEGEND),
+    (RULES[1], _FIXED_LEGEND),
+    (WORDS[Verdict.HOLDS], _NO_LOSS_LEGEND),
+    ("bounds", _BOUNDS_LEGEND),
+)
 _TOPICS_IN_COMMANDS: Final = 20
-_GATE: Final = {Verdict.HOLDS: "passed", Verdict.VIOLATED: "FAILED", Verdict.INCONCLUSIVE: "inconclusive"}
+_REQUIRE_WORDS: Final = {Verdict.HOLDS: "passed", Verdict.VIOLATED: "FAILED", Verdict.INCONCLUSIVE: "inconclusive"}
 
 
 def assess_report(found: Assessment, stored: Stored, width: int, *, _verbose: bool = True) -> Iterator[Line]:
@@ -65,37 +77,37 @@ def assess_report(found: Assessment, stored: Stored, width: int, *, _verbose: bo
         yield from (*notes, BLANK)
     yield from plan_lines(found, width, is_whole=_verbose)
     yield BLANK
-    yield from (_details if _verbose else _summary)(found, stored, width)
-    for text, verdict in _conclusions(found):
+    yield from (_detail_lines if _verbose else _summary_lines)(found, stored, width)
+    for text, verdict in _list_conclusions(found):
         yield from wrapped(text, width, STYLE_OF[verdict])
 
 
-def _summary(assessment: Assessment, stored: Stored, width: int) -> Iterator[Line]:
+def _summary_lines(assessment: Assessment, trace_files: Stored, width: int) -> Iterator[Line]:
     for result in worst_first(assessment):
-        yield from wrapped(_heading(result), width, Style.HEADING)
-        yield from hanging("- ", ", ".join(_given(result)), width)
+        yield from wrapped(_group_heading(result), width, Style.HEADING)
+        yield from wrap_hanging("- ", ", ".join(_list_stated_settings(result)), width)
         for text, style in verdict_texts(result):
-            yield from hanging("- ", text, width, style)
+            yield from wrap_hanging("- ", text, width, style)
     yield from wrapped(f"Known bugs of Kafka {assessment.release.checked}", width, Style.HEADING)
     for text in bug_texts(assessment):
-        yield from hanging("- ", text, width)
+        yield from wrap_hanging("- ", text, width)
     yield from wrapped(ASSUMPTIONS, width)
-    losses = _lost(assessment, stored)
-    folder_hint = f" Counterexamples are in {_folder(losses)}." if losses else ""
+    losses = _list_stored_losses(assessment, trace_files)
+    folder_hint = f" Counterexamples are in {_outermost_folder(losses)}." if losses else ""
     yield from wrapped(f"--verbose adds commands and evidence.{folder_hint}", width, Style.FAINT)
 
 
-def _lost(assessment: Assessment, stored: Stored) -> list[tuple[Cell, Path]]:
+def _list_stored_losses(assessment: Assessment, trace_files: Stored) -> list[tuple[Cell, Path]]:
     cells = (cell for result in worst_first(assessment) for cell in (*result._released, *result.all_cells))
-    return [(cell, path) for cell in cells if (path := _path(cell.answer, stored))]
+    return [(cell, path) for cell in cells if (path := _find_trace_file(cell.answer, trace_files))]
 
 
-def _folder(losses: list[tuple[Cell, Path]]) -> Path:
+def _outermost_folder(losses: list[tuple[Cell, Path]]) -> Path:
     return min((path.parent for _, path in losses), key=lambda folder: len(folder.parts))
 
 
-def _details(assessment: Assessment, stored: Stored, width: int) -> Iterator[Line]:
-    yield from wrapped(_title(assessment), width, Style.HEADING)
+def _detail_lines(assessment: Assessment, trace_files: Stored, width: int) -> Iterator[Line]:
+    yield from wrapped(_report_title(assessment), width, Style.HEADING)
     yield from table_lines(assessment, width)
     yield BLANK
     for label, text in _LEGEND:
@@ -103,9 +115,9 @@ def _details(assessment: Assessment, stored: Stored, width: int) -> Iterator[Lin
     for result in worst_first(assessment):
         yield BLANK
         yield from _group_lines(assessment, result, width)
-    if losses := _lost(assessment, stored):
+    if losses := _list_stored_losses(assessment, trace_files):
         yield BLANK
-        yield line(f"Counterexamples are in {_folder(losses)}. To print the first:", Style.HEADING)
+        yield line(f"Counterexamples are in {_outermost_folder(losses)}. To print the first:", Style.HEADING)
         yield line(f"  {explaining(losses[0][0].answer.spec, losses[0][1])}")
     yield BLANK
     yield line(f"Modelled bugs of Kafka {assessment.release.checked}", Style.HEADING)
@@ -113,20 +125,20 @@ def _details(assessment: Assessment, stored: Stored, width: int) -> Iterator[Lin
         yield from wrapped(text, width, margin="  ")
     yield BLANK
     yield from wrapped(_unmodelled_heading(assessment), width, Style.HEADING)
-    for name, loss, evidence in _unmodelled(assessment):
+    for name, loss, evidence in _list_unmodelled_bugs(assessment):
         yield from wrapped(f"{name}: {loss.failures}", width, margin="  ")
         yield from wrapped(f"evidence: {evidence}", width, Style.FAINT, "    ")
     yield line("  --report and --json describe each.", Style.FAINT)
 
 
-def _title(assessment: Assessment) -> str:
+def _report_title(assessment: Assessment) -> str:
     return f"Loss of acknowledged data in the model of Kafka {assessment.release.version}, worst group first"
 
 
 def _group_lines(assessment: Assessment, result: GroupResult, width: int) -> Iterator[Line]:
     """Results that have the same advice are listed together."""
-    yield from wrapped(_heading(result), width, Style.HEADING)
-    for label, text in _facts(assessment, result):
+    yield from wrapped(_group_heading(result), width, Style.HEADING)
+    for label, text in _list_group_facts(assessment, result):
         yield from labelled(label, text, width)
     for section in sections(assessment.release, result):
         yield from wrapped(section.heading, width, Style.HEADING, "  ")
@@ -147,13 +159,13 @@ def _unmodelled_heading(assessment: Assessment) -> str:
     return f"Not assessed: other ways in which Kafka {assessment.release.version} may lose acknowledged data"
 
 
-def _unmodelled(assessment: Assessment) -> Iterator[tuple[str, KnownBug, str]]:
+def _list_unmodelled_bugs(assessment: Assessment) -> Iterator[tuple[str, KnownBug, str]]:
     """Yield each bug with its label and evidence. Bugs that need ELR are always listed, since a fix may enable ELR."""
     for bug in not_assessed(assessment.release):
         yield bug.name + (" (with ELR)" if bug.needs_elr else ""), bug, evidence_text(bug, assessment.release)
 
 
-def _heading(result: GroupResult) -> str:
+def _group_heading(result: GroupResult) -> str:
     topics = result.group.topics
     names = topics[:TOPICS_NAMED]
     if len(topics) > TOPICS_NAMED:
@@ -167,30 +179,30 @@ def _heading(result: GroupResult) -> str:
 def _input_notes(assessment: Assessment) -> Iterator[str]:
     groups_by_note: dict[str, list[int]] = {}
     for result in assessment.groups:
-        for note in result.group.notes - warnings_of(result, assessment.release):
+        for note in result.group.notes - collect_fix_warnings(result, assessment.release):
             groups_by_note.setdefault(note, []).append(result.number)
     for note in sorted(groups_by_note):
-        yield f"Note{in_groups(groups_by_note[note], assessment)}: {note}"
-    if assumed := _assumed(assessment):
+        yield f"Note{format_group_suffix(groups_by_note[note], assessment)}: {note}"
+    if assumed := _list_assumed_settings(assessment):
         yield f"Assumed, since no input states it: {', '.join(assumed)}."
     if assessment.not_modelled:
         yield f"Not modelled: {', '.join(assessment.not_modelled)}."
 
 
-def _assumed(assessment: Assessment) -> list[str]:
+def _list_assumed_settings(assessment: Assessment) -> list[str]:
     return sorted({pair for result in assessment.groups for pair in pairs(result.group.assumed)})
 
 
-def _given(result: GroupResult) -> list[str]:
+def _list_stated_settings(result: GroupResult) -> list[str]:
     settings = result.group.settings.as_kafka()
     return pairs({name: value for name, value in settings.items() if name not in result.group.assumed})
 
 
-def _facts(assessment: Assessment, result: GroupResult) -> list[tuple[str, str]]:
+def _list_group_facts(assessment: Assessment, result: GroupResult) -> list[tuple[str, str]]:
     facts = {
-        "settings": ", ".join(_given(result)),
+        "settings": ", ".join(_list_stated_settings(result)),
         "assumed": ", ".join(pairs(result.group.assumed)),
-        "note": " ".join(sorted(warnings_of(result, assessment.release))),
+        "note": " ".join(sorted(collect_fix_warnings(result, assessment.release))),
     }
     return [(label, text) for label, text in facts.items() if text]
 
@@ -200,14 +212,14 @@ def _bug_texts(assessment: Assessment) -> Iterator[str]:
         yield f"{bug.name}{' (with ELR)' if bug.needs_elr else ''}: {bug.summary}."
 
 
-def _conclusions(assessment: Assessment) -> Iterator[tuple[str, Verdict]]:
+def _list_conclusions(assessment: Assessment) -> Iterator[tuple[str, Verdict]]:
     """Yield the closing sentences, each with the verdict that chooses its colour."""
     if assessment.stopped:
         yield f"The assessment is incomplete: {assessment.stopped.text}.", Verdict.INCONCLUSIVE
     scope = "as released; what is not assessed aside" if assessment._as_released else "settings only; known bugs aside"
     for name in assessment.required:
         verdict = assessment.verdict(name)
-        yield f"--require {name}: {_GATE[verdict]} ({scope}).", verdict
+        yield f"--require {name}: {_REQUIRE_WORDS[verdict]} ({scope}).", verdict
     passed_scenarios = [name for name in assessment.required if assessment.verdict(name) is Verdict.HOLDS]
     unsafe_as_released = {
         cell.scenario.name for result in assessment.groups for cell in result._released if cell.answer._loss
@@ -215,12 +227,12 @@ def _conclusions(assessment: Assessment) -> Iterator[tuple[str, Verdict]]:
     if names := [name for name in passed_scenarios if name in unsafe_as_released]:
         text = f"As released, Kafka {assessment.release.version} CAN LOSE DATA in {listed(names)}."
         yield f"{text} With --as-released, that fails.", Verdict.VIOLATED
-    if passed_scenarios and (assumed := _assumed(assessment)):
+    if passed_scenarios and (assumed := _list_assumed_settings(assessment)):
         yield f"Passing assumes what no input states: {', '.join(assumed)}.", Verdict.INCONCLUSIVE
 
 
-def _path(answer: Answer, stored: Stored) -> Path | None:
-    return stored.get(answer.spec.name, {}).get(answer._loss.invariant) if answer._loss else None
+def _find_trace_file(answer: Answer, trace_files: Stored) -> Path | None:
+    return trace_files.get(answer.spec.name, {}).get(answer._loss.invariant) if answer._loss else None
 
 
 # HTML
@@ -233,8 +245,8 @@ def assess_pages(found: Assessment) -> dict[str, str]:
             "number": result.number,
             "label": label_of(result),
             "summary": dict(zip(RULES, zip(*verdicts(result), strict=True), strict=True)),
-            "heading": _heading(result),
-            "facts": _facts(found, result),
+            "heading": _group_heading(result),
+            "facts": _list_group_facts(found, result),
             "topics": result.group.topics if len(result.group.topics) > TOPICS_NAMED else (),
             "sections": [
                 (section.heading, [_page_row(result, row) for row in section.rows], section.notes)
@@ -243,27 +255,27 @@ def assess_pages(found: Assessment) -> dict[str, str]:
         }
         for result in worst_first(found)
     ]
-    notes = [text for text, _ in _conclusions(found)]
+    notes = [text for text, _ in _list_conclusions(found)]
     index = filled(
         "_operations/assess/report.html",
         sign=SIGN,
-        title=_title(found),
+        title=_report_title(found),
         columns=scenario_names(found),
         words=WORDS,
         facts=_LEGEND,
         inputs=list(_input_notes(found)),
         plan_heading=HEADING,
-        plan=list(map(step_text, plan(found))),
+        plan=list(map(step_text, build_advice_plan(found))),
         groups=groups,
         bugs=list(_bug_texts(found)),
         notes=notes,
         release=found.release.checked,
         unmodelled_heading=_unmodelled_heading(found),
-        unmodelled=list(_unmodelled(found)),
+        unmodelled=list(_list_unmodelled_bugs(found)),
     )
     answers = [cell.answer for result in found.groups for cell in result.all_cells]
     pages = {
-        _page_name(answer): page(StoredTrace(answer._whole_trace(), answer.spec, ""), "index.html")
+        _page_name(answer): page(StoredTrace(answer._build_trace(), answer.spec, ""), "index.html")
         for answer in answers
         if answer._loss
     }
@@ -303,17 +315,19 @@ def assess_document(found: Assessment, stored: Stored) -> dict[str, Any]:
         "required_as_released": found._as_released,
         "not_modelled": list(found.not_modelled),
         "unmodelled_losses": unmodelled_document(found.release, not_assessed(found.release)),
-        "plan": [{"kind": step.kind, "text": step.text, "against": list(step.against)} for step in plan(found)],
-        "groups": [_group(found.release, result, stored) for result in found.groups],
+        "plan": [
+            {"kind": step.kind, "text": step.text, "against": list(step.against)} for step in build_advice_plan(found)
+        ],
+        "groups": [_group_document(found.release, result, stored) for result in found.groups],
     }
 
 
-def _group(release: Release, result: GroupResult, stored: Stored) -> dict[str, Any]:
+def _group_document(release: Release, result: GroupResult, trace_files: Stored) -> dict[str, Any]:
     def evidence(cell: Cell) -> dict[str, Any]:
-        return {**_answer(cell.answer, stored), "assumes": assumptions(release, cell)}
+        return {**_answer_document(cell.answer, trace_files), "assumes": assumptions(release, cell)}
 
     def scenarios(cells: tuple[Cell, ...]) -> dict[str, Any]:
-        return {cell.scenario.name: {**evidence(cell), "fix": _fix(release, result, cell)} for cell in cells}
+        return {cell.scenario.name: {**evidence(cell), "fix": _fix_document(release, result, cell)} for cell in cells}
 
     released = {cell.scenario: {**evidence(cell), "by_elections": cell._by_elections} for cell in result._released}
     return {
@@ -336,8 +350,8 @@ def _group(release: Release, result: GroupResult, stored: Stored) -> dict[str, A
     }
 
 
-def _answer(answer: Answer, stored: Stored) -> dict[str, Any]:
-    path = _path(answer, stored)
+def _answer_document(answer: Answer, trace_files: Stored) -> dict[str, Any]:
+    path = _find_trace_file(answer, trace_files)
     return {
         "verdict": answer.verdict.value,
         "method": answer.method or None,
@@ -350,10 +364,12 @@ def _answer(answer: Answer, stored: Stored) -> dict[str, Any]:
     }
 
 
-def _fix(release: Release, result: GroupResult, cell: Cell) -> dict[str, Any] | None:
+def _fix_document(release: Release, result: GroupResult, cell: Cell) -> dict[str, Any] | None:
     if (fix := cell.fix) is None:
         return None
-    evidence = {**_answer(fix.answer, {}), "assumes": assumptions(release, cell, fix.answer)} if fix.answer else None
+    evidence = (
+        {**_answer_document(fix.answer, {}), "assumes": assumptions(release, cell, fix.answer)} if fix.answer else None
+    )
     return {
         "changes": dict(fix.changes),
         "conclusive": fix.is_conclusive,

@@ -24,7 +24,7 @@ MOST_LINES: Final = 10
 _WIDTH: Final = 80
 
 
-class Step(NamedTuple):
+class PlanStep(NamedTuple):
     """One piece of advice. `against` names the scenarios that a change makes safe, or the bug of a precaution."""
 
     kind: Literal["change", "avoid", "keep", "watch"]
@@ -32,27 +32,27 @@ class Step(NamedTuple):
     against: tuple[str, ...] = ()
 
 
-def plan(assessment: Assessment) -> list[Step]:
+def build_advice_plan(assessment: Assessment) -> list[PlanStep]:
     """Rank the advice by the number of failures that a loss takes, where an operation at a bad moment counts as one
     failure. Among equals, changes of settings come first.
     """
-    ranked_steps = sorted((*_changes(assessment), *_precautions(assessment)), key=lambda pair: pair[0])
+    ranked_steps = sorted((*_rank_changes(assessment), *_rank_precautions(assessment)), key=lambda pair: pair[0])
     follower, watermark, truncation = LOG_SIGNS
     watch = (
         f'Watch the logs for "{truncation}" below the "{watermark}" in that partition\'s last "{follower}" line. '
         "Their absence proves nothing."
     )
-    return [*(step for _, step in ranked_steps), *_kept(assessment), Step("watch", watch)]
+    return [*(step for _, step in ranked_steps), *_advise_what_to_keep(assessment), PlanStep("watch", watch)]
 
 
-def in_groups(numbers: Iterable[int], assessment: Assessment) -> str:
+def format_group_suffix(numbers: Iterable[int], assessment: Assessment) -> str:
     """Return a phrase such as " in groups 1 and 3", or an empty string if these are all the groups."""
     labels = [str(number) for number in sorted(set(numbers))]
     noun = "groups" if len(labels) > 1 else "group"
     return f" in {noun} {listed(labels)}" if len(labels) < len(assessment.groups) else ""
 
 
-def _changes(assessment: Assessment) -> Iterator[tuple[int, Step]]:
+def _rank_changes(assessment: Assessment) -> Iterator[tuple[int, PlanStep]]:
     """Yield the changes with their ranks. Groups share a step if the change, its cost and its scenarios are equal."""
     groups: dict[tuple[int, str, str, tuple[str, ...]], list[int]] = {}
     for result in assessment.groups:
@@ -68,54 +68,55 @@ def _changes(assessment: Assessment) -> Iterator[tuple[int, Step]]:
             names = tuple(cell.scenario.name for cell in cells)
             groups.setdefault((rank, action, cost, names), []).append(result.number)
     acks_0_groups = [result.number for result in assessment.groups if result.group.settings.acks == "0"]
-    if acks_0_groups and ACKS not in _changed(assessment):  # the model may show no loss, and so no fix
+    if acks_0_groups and ACKS not in _settings_to_change(assessment):  # the model may show no loss, and so no fix
         yield (
             0,
-            Step(
-                "change", f"Set {ACKS}=all{in_groups(acks_0_groups, assessment)}. With {ACKS}=0 no write is confirmed."
+            PlanStep(
+                "change",
+                f"Set {ACKS}=all{format_group_suffix(acks_0_groups, assessment)}. With {ACKS}=0 no write is confirmed.",
             ),
         )
     for (rank, action, cost, names), numbers in groups.items():
         against = listed(names if len(names) < 3 else [names[0], f"{len(names) - 1} more scenarios"])
-        text = f"{action}{in_groups(numbers, assessment)}, against {against}.{cost and f' Cost: {cost}.'}"
-        yield rank, Step("change", text, names)
+        text = f"{action}{format_group_suffix(numbers, assessment)}, against {against}.{cost and f' Cost: {cost}.'}"
+        yield rank, PlanStep("change", text, names)
 
 
-def _changed(assessment: Assessment) -> set[str]:
+def _settings_to_change(assessment: Assessment) -> set[str]:
     return {name for result in assessment.groups for cell in result.cells if cell.fix for name in cell.fix.changes}
 
 
-def _precautions(assessment: Assessment) -> Iterator[tuple[int, Step]]:
+def _rank_precautions(assessment: Assessment) -> Iterator[tuple[int, PlanStep]]:
     """Yield the precautions with their ranks, including those that the advised changes would make necessary."""
-    has_elr = any(result.group.settings.elr for result in assessment.groups) or ELR in _changed(assessment)
+    has_elr = any(result.group.settings.elr for result in assessment.groups) or ELR in _settings_to_change(assessment)
     for bug in assessment.release.bugs:
         if bug.mitigation and (has_elr or not bug.needs_elr):
-            yield 1 + bug._faults, Step("avoid", f"{bug.mitigation[0].upper()}{bug.mitigation[1:]}.", (bug.name,))
+            yield 1 + bug._faults, PlanStep("avoid", f"{bug.mitigation[0].upper()}{bug.mitigation[1:]}.", (bug.name,))
 
 
-def _at_least(values: set[int]) -> str:
+def _format_minimum(values: set[int]) -> str:
     return f"{min(values)}+" if len(values) > 1 else str(min(values))
 
 
-def _kept(assessment: Assessment) -> Iterator[Step]:
+def _advise_what_to_keep(assessment: Assessment) -> Iterator[PlanStep]:
     """Yield a step with the settings that protect every group, and are not to be changed."""
     all_settings = [result.group.settings for result in assessment.groups]
-    changed_names = _changed(assessment)
+    changed_names = _settings_to_change(assessment)
     replicas = {settings.replicas for settings in all_settings}
     min_isr = {settings.min_isr for settings in all_settings}
     protections = {
         f"{ACKS}=all": all(settings.acks == "all" for settings in all_settings),
-        f"{_at_least(replicas)} replicas": 1 not in replicas and REPLICATION not in changed_names,
-        f"min ISR {_at_least(min_isr)}": 1 not in min_isr and MIN_ISR not in changed_names,
+        f"{_format_minimum(replicas)} replicas": 1 not in replicas and REPLICATION not in changed_names,
+        f"min ISR {_format_minimum(min_isr)}": 1 not in min_isr and MIN_ISR not in changed_names,
         f"{FLUSH}=1": all(settings.flushes for settings in all_settings),
         "ELR on": all(settings.elr for settings in all_settings),
         "unclean elections off": not any(settings.unclean for settings in all_settings),
     }
     if names := [name for name, is_in_place in protections.items() if is_in_place]:
-        yield Step("keep", f"Keep {listed(names)}.")
+        yield PlanStep("keep", f"Keep {listed(names)}.")
 
 
-def shortened(steps: Sequence[Step]) -> list[Step]:
+def shorten_plan(steps: Sequence[PlanStep]) -> list[PlanStep]:
     """Return the steps that fit, in order: the first changes, and the first precautions in the remaining lines."""
     shown_steps = {steps[0], *(advice for advice in steps if advice.kind in ("keep", "watch"))}
     for kind in ("change", "avoid"):
@@ -127,20 +128,20 @@ def shortened(steps: Sequence[Step]) -> list[Step]:
 
 
 def plan_lines(assessment: Assessment, width: int, is_whole: bool) -> Iterator[Line]:
-    steps = plan(assessment)
-    shown_steps = steps if is_whole else shortened(steps)
+    steps = build_advice_plan(assessment)
+    shown_steps = steps if is_whole else shorten_plan(steps)
     suffix = f" ({len(steps) - len(shown_steps)} more with --verbose)" if shown_steps != steps else ""
     yield from wrapped(HEADING + suffix, width, Style.HEADING)
     for number, step in enumerate(shown_steps, 1):
         head = f"{number}. ".rjust(len(f"{len(shown_steps)}. "))
-        yield from hanging(head, step_text(step) if is_whole else step.text, width)
+        yield from wrap_hanging(head, step_text(step) if is_whole else step.text, width)
 
 
-def hanging(head: str, text: str, width: int, style: Style = Style.PLAIN) -> Iterator[Line]:
+def wrap_hanging(head: str, text: str, width: int, style: Style = Style.PLAIN) -> Iterator[Line]:
     for number, wrapped_line in enumerate(wrap(text, width - len(head))):
         yield line(wrapped_line, style, " " * len(head) if number else head)
 
 
-def step_text(step: Step) -> str:
+def step_text(step: PlanStep) -> str:
     """Return the step's text, and add the name of the bug to a precaution."""
     return f"{step.text[:-1]} ({step.against[0]})." if step.kind == "avoid" else step.text

@@ -45,7 +45,7 @@ def worst_first(found: Assessment) -> list[GroupResult]:
     """
 
     def badness(result: GroupResult) -> list[int]:
-        required = [cell for cell in found._counted(result) if cell.scenario.name in found.required]
+        required = [cell for cell in found._deciding_cells(result) if cell.scenario.name in found.required]
         return [
             -sum(cell.answer.verdict is verdict for cell in cells)
             for cells in (required, result.cells, result._released)
@@ -69,15 +69,17 @@ def table_lines(found: Assessment, width: int) -> Iterator[Line]:
     groups_per_block = max(1, free_width // (_PAIR_WIDTH + len(_GAP)))
     for start in range(0, len(results), groups_per_block):
         yield BLANK
-        yield from _band(names, results[start : start + groups_per_block], free_width - len(_GAP))
+        yield from _block_lines(names, results[start : start + groups_per_block], free_width - len(_GAP))
 
 
-def _band(names: Sequence[str], results: Sequence[GroupResult], free_width: int) -> Iterator[Line]:
+def _block_lines(names: Sequence[str], results: Sequence[GroupResult], free_width: int) -> Iterator[Line]:
     """Yield one block. Topic names are cut to fit, and the last name may use the rest of the line."""
     row_headings = [faint(heading.ljust(max(map(len, ("scenario", *names))))) for heading in ("group", "scenario")]
     *leading_results, last_result = results
-    labels = [_label(result, _PAIR_WIDTH).ljust(_PAIR_WIDTH) for result in leading_results]
-    labels.append(_label(last_result, max(_PAIR_WIDTH, free_width - len(leading_results) * (_PAIR_WIDTH + len(_GAP)))))
+    labels = [_fit_label(result, _PAIR_WIDTH).ljust(_PAIR_WIDTH) for result in leading_results]
+    labels.append(
+        _fit_label(last_result, max(_PAIR_WIDTH, free_width - len(leading_results) * (_PAIR_WIDTH + len(_GAP))))
+    )
     yield from grid([[row_headings[0], *map(plain, labels)]], margin="")
     rows = [[row_headings[1], *map(faint, RULES * len(results))]]
     for name, *pairs in zip(names, *map(verdicts, results), strict=True):
@@ -88,7 +90,7 @@ def _band(names: Sequence[str], results: Sequence[GroupResult], free_width: int)
     yield from grid(rows, margin="")
 
 
-def _label(result: GroupResult, width: int) -> str:
+def _fit_label(result: GroupResult, width: int) -> str:
     number = f"{result.number} "
     name, suffix = label_of(result)
     return number + cut(name, max(width - len(number + suffix), 1)) + suffix

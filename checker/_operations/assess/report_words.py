@@ -12,15 +12,15 @@ from typing import Any, Final, NamedTuple
 
 from tidegauge.checker._base.text import listed, steps_text
 from tidegauge.checker._base.verdict import Verdict
-from tidegauge.checker._operations.assess.assessment import BugResult, Cell, Finding, Fix, GroupResult
-from tidegauge.checker._operations.assess.bugs import TRIGGERS, assumed_fixes, not_assessed
+from tidegauge.checker._operations.assess.assessment import BugResult, Cell, Fix, GroupResult, InterimResult
+from tidegauge.checker._operations.assess.bugs import TRIGGERS, list_assumed_fixes, not_assessed
 from tidegauge.checker._operations.assess.decide import Answer
 from tidegauge.checker._operations.assess.fixes import costs
 from tidegauge.checker._operations.assess.settings import ELR
 from tidegauge.model.kafka._bugs import DISABLED_ELR, DROPPED_DIRECTORY
 from tidegauge.model.kafka.releases import Release
 
-_WITHOUT_ELR: Final = (
+_DISABLE_ELR_ADVICE: Final = (
     f"a setting protects against each bug above that needs ELR: {ELR}=0, but then one failed disk can lose data; "
     f"{DISABLED_ELR.mitigation}"
 )
@@ -56,7 +56,7 @@ def verdict_text(answer: Answer) -> str:
     return f"no loss ({answer.method}) in the model" if answer.verdict is Verdict.HOLDS else "inconclusive"
 
 
-def finding_text(found: Finding) -> str:
+def finding_text(found: InterimResult) -> str:
     """Return the progress line for one result, which is shown while the other results are still open."""
     cell = found.cell
     if found.as_released:
@@ -80,14 +80,14 @@ def assumptions(release: Release, cell: Cell, answer: Answer | None = None) -> d
     features = answer.spec.all_features()
     has_elr = features["restart"] != "leaves-isr"
     return {
-        "scenario": cell.scenario.title + _extent(cell.scenario.name, answer),
-        "fixed": assumed_fixes(features, release, has_elr, cell.scenario.name),
+        "scenario": cell.scenario.title + _bounds_suffix(cell.scenario.name, answer),
+        "fixed": list_assumed_fixes(features, release, has_elr, cell.scenario.name),
         "delayed_fetches": features["fetch_requests"] != "arrive",
         "not_assessed": [bug.name for bug in not_assessed(release) if has_elr or not bug.needs_elr],
     }
 
 
-def _extent(scenario: str, answer: Answer) -> str:
+def _bounds_suffix(scenario: str, answer: Answer) -> str:
     bounds = answer.spec.bounds
     suffixes = {
         "reassignment": f" (among {bounds.replicas} brokers)",
@@ -96,9 +96,9 @@ def _extent(scenario: str, answer: Answer) -> str:
     return suffixes.get(scenario, "")
 
 
-def extended(text: str, cell: Cell) -> str:
+def add_scenario_bounds(text: str, cell: Cell) -> str:
     """Append the scenario's brokers or highest min ISR, since a loss may be due to those and not to the operation."""
-    return text + _extent(cell.scenario.name, cell.answer)
+    return text + _bounds_suffix(cell.scenario.name, cell.answer)
 
 
 def sections(release: Release, result: GroupResult) -> list[Section]:
@@ -122,7 +122,7 @@ def _safe_rows(cells: tuple[Cell, ...], prefix: str = "", advice: str = "") -> I
         if cell.answer.verdict is Verdict.HOLDS:
             cells_by_method.setdefault(cell.answer.method, []).append(cell)
     for safe_cells in cells_by_method.values():
-        names = (extended(cell.scenario.name, cell) for cell in safe_cells)
+        names = (add_scenario_bounds(cell.scenario.name, cell) for cell in safe_cells)
         yield Row(prefix + ", ".join(names), safe_cells[0], advice)
 
 
@@ -132,7 +132,7 @@ def _released_rows(result: GroupResult) -> Iterator[Row]:
         yield Row("every scenario, by elections alone", election_loss)
         return
     unsafe_cells = (cell for cell in cells if cell.answer.verdict is not Verdict.HOLDS)
-    yield from (Row(extended(cell.scenario.title, cell), cell, cell.answer.reason) for cell in unsafe_cells)
+    yield from (Row(add_scenario_bounds(cell.scenario.title, cell), cell, cell.answer.reason) for cell in unsafe_cells)
     yield from _safe_rows(cells, advice='assumes that nothing under "Not assessed" happens')
 
 
@@ -141,7 +141,7 @@ def _bug_rows(result: GroupResult) -> Iterator[Row]:
         yield from _safe_rows(bug_result.cells, f"{bug_result.bug.name}, in ", "the present settings protect there")
         for cell in (cell for cell in bug_result.cells if cell.answer.verdict is not Verdict.HOLDS):
             yield Row(
-                extended(f"{bug_result.bug.name}, in {cell.scenario.name}", cell),
+                add_scenario_bounds(f"{bug_result.bug.name}, in {cell.scenario.name}", cell),
                 cell,
                 _protection_text(bug_result, cell),
             )
@@ -149,7 +149,7 @@ def _bug_rows(result: GroupResult) -> Iterator[Row]:
 
 def _protection_text(result: BugResult, cell: Cell) -> str:
     if result.bug.needs_elr:
-        return "; ".join(filter(None, (cell.answer.reason, _WITHOUT_ELR)))
+        return "; ".join(filter(None, (cell.answer.reason, _DISABLE_ELR_ADVICE)))
     if cell.fix and cell.fix.answer:
         return _fix_text(cell.fix, "a setting protects against each bug above in its scenario")
     if cell.fix:
@@ -175,14 +175,14 @@ def _fixed_rows(release: Release, result: GroupResult) -> Iterator[Row]:
         advice = _fix_text(cell.fix) if cell.fix else cell.answer.reason
         if cell.scenario.name == DROPPED_DIRECTORY.name and cell.answer._loss:
             advice = "; ".join(filter(None, (advice, _replacement_text(result))))
-        rows_by_advice.setdefault(advice, []).append(Row(extended(cell.scenario.title, cell), cell, advice))
+        rows_by_advice.setdefault(advice, []).append(Row(add_scenario_bounds(cell.scenario.title, cell), cell, advice))
     yield from (row for rows in rows_by_advice.values() for row in rows)
-    fixed_bugs = ", ".join(_switched_off(release, result.cells))
+    fixed_bugs = ", ".join(_list_bugs_assumed_fixed(release, result.cells))
     advice = f'assumes fixes that no release has ({fixed_bugs}), and that nothing under "Not assessed" happens'
     yield from _safe_rows(result.cells, advice=advice)
 
 
-def _switched_off(release: Release, cells: Iterable[Cell]) -> list[str]:
+def _list_bugs_assumed_fixed(release: Release, cells: Iterable[Cell]) -> list[str]:
     all_assumptions = filter(None, (assumptions(release, cell) for cell in cells))
     return list(dict.fromkeys(name for cell_assumptions in all_assumptions for name in cell_assumptions["fixed"]))
 

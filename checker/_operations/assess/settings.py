@@ -94,8 +94,8 @@ class Scenario:
 _STOP = "stop"
 _REASSIGN = "reassign"
 _CHANGE_MIN_ISR = "change min ISR"
-_REPLACE = "replaced"
-_DROP = "dropped"
+_REPLACE_DISK = "replaced"
+_DROP_DISK = "dropped"
 
 SCENARIOS: Final = {
     scenario.name: scenario
@@ -104,8 +104,8 @@ SCENARIOS: Final = {
         Scenario("process-crash", "two process crashes", 2, 0),
         Scenario("power-loss", "one power loss", 1, 1),
         Scenario("power-loss-and-stop", "a power loss and another stop", 2, 1),
-        Scenario("replaced-disk", "one replaced disk", 1, 1, wipes_disk=True, _operations=(_REPLACE,)),
-        Scenario("dropped-directory", "one failed disk, dropped from log.dirs", 1, 1, True, _operations=(_DROP,)),
+        Scenario("replaced-disk", "one replaced disk", 1, 1, wipes_disk=True, _operations=(_REPLACE_DISK,)),
+        Scenario("dropped-directory", "one failed disk, dropped from log.dirs", 1, 1, True, _operations=(_DROP_DISK,)),
         Scenario("rolling-restart", "clean stops, one by one or all together", 0, 0, _operations=(_STOP,)),
         Scenario("reassignment", "reassignments, completed or cancelled", 0, 0, _operations=(_REASSIGN,)),
         Scenario("min-isr-change", f"changes of {MIN_ISR}", 0, 0, _operations=(_CHANGE_MIN_ISR,)),
@@ -118,7 +118,7 @@ def spec_for(release: Release, settings: Durability, scenario: Scenario, bug: Kn
     if bug is None:
         return scenario_spec(release, settings, scenario, {}, "modelled bugs fixed")
     trigger = TRIGGERS.get(bug)
-    features = {**trigger.features, **trigger.route} if trigger else bug.features
+    features = {**trigger.features, **trigger.isolating_features} if trigger else bug.features
     more_epochs = trigger.more_epochs if trigger else 0
     return scenario_spec(release, settings, scenario, features, f"with the {bug.name} bug", more_epochs)
 
@@ -134,12 +134,16 @@ def scenario_spec(
     release: Release,
     settings: Durability,
     scenario: Scenario,
-    bugs: Mapping[str, str],
+    bug_features: Mapping[str, str],
     label: str,
     more_epochs: int = 0,
 ) -> Spec:
-    bounds = _bounds(settings, scenario)
-    overrides = {**_operations(release, settings, scenario), **bugs, UNCLEAN_ELECTION: str(settings.unclean)}
+    bounds = _choose_bounds(settings, scenario)
+    overrides = {
+        **_operation_features(release, settings, scenario),
+        **bug_features,
+        UNCLEAN_ELECTION: str(settings.unclean),
+    }
     if settings.acks != "all" and bounds.replicas > 1:  # a single replica is the whole ISR
         overrides[ACKS] = "1"
     if settings.flushes and scenario.losses and not (scenario.wipes_disk or settings.ephemeral):
@@ -154,7 +158,7 @@ def scenario_spec(
     return Spec(scenario.name, source, title=f"Kafka {release.version}, {label}: {scenario.title}", invariants=(LOSS,))
 
 
-def _bounds(settings: Durability, scenario: Scenario) -> Bounds:
+def _choose_bounds(settings: Durability, scenario: Scenario) -> Bounds:
     """A small partition gets a further broker to move to, and a min ISR of 1 a higher value to change to."""
     replicas = settings.replicas
     min_isr = settings.min_isr
@@ -169,15 +173,15 @@ def _bounds(settings: Durability, scenario: Scenario) -> Bounds:
     return Bounds(replicas, RECORDS, RECORDS, EPOCHS, crashes, min_isr, losses)
 
 
-def _operations(release: Release, settings: Durability, scenario: Scenario) -> dict[str, str]:
+def _operation_features(release: Release, settings: Durability, scenario: Scenario) -> dict[str, str]:
     notices_clean_stops = {"restart": "as-stopped"} if settings.elr else {}
     completes = "added-in-sync" if REPLACED_REPLICA in release.bugs else "all-in-sync"
     features = {
         _STOP: {"shutdown": "controlled", "clean_stops": "any", **notices_clean_stops},
         _REASSIGN: {"reassignment": "fenced", "reassignment_cancels": "any-time", "reassignment_completes": completes},
         _CHANGE_MIN_ISR: {"min_insync_change": "any"},
-        _REPLACE: {"failed_directory": "replaced"},
-        _DROP: {"failed_directory": "dropped", **notices_clean_stops},
+        _REPLACE_DISK: {"failed_directory": "replaced"},
+        _DROP_DISK: {"failed_directory": "dropped", **notices_clean_stops},
     }
     return {name: rule for operation in scenario._operations for name, rule in features[operation].items()}
 
@@ -188,8 +192,11 @@ def combined_scenario(settings: Durability, scenario: Scenario, scenarios: Itera
     """
 
     def can_combine(other: Scenario) -> bool:
-        bounds = _bounds(settings, other)
-        if (bounds.replicas, bounds.min_insync) != (settings.replicas, settings.min_isr) or _DROP in other._operations:
+        bounds = _choose_bounds(settings, other)
+        if (bounds.replicas, bounds.min_insync) != (
+            settings.replicas,
+            settings.min_isr,
+        ) or _DROP_DISK in other._operations:
             return False
         if settings.elr and _CHANGE_MIN_ISR in other._operations:
             return False  # it clears the last known leader, on which the proof of `Durability` in reassignments rests

@@ -20,7 +20,7 @@ from typing import Final
 from tidegauge.checker._operations.assess import strimzi_harmless, yaml_tree
 from tidegauge.checker._operations.assess.facts import (
     NODE_SETTINGS,
-    NOT_OF_NODES,
+    NON_NODE_SETTINGS,
     TOPIC_NAME,
     Inputs,
     Node,
@@ -28,12 +28,12 @@ from tidegauge.checker._operations.assess.facts import (
     Syntax,
     Values,
 )
-from tidegauge.checker._operations.assess.harmless import VOLATILE, check_setting
-from tidegauge.checker._operations.assess.refusals import INSTEAD, in_zookeeper_mode, with_commands
+from tidegauge.checker._operations.assess.harmless import VOLATILE_NAME, check_setting
+from tidegauge.checker._operations.assess.refusals import ASK_CLUSTER, add_example_commands, zookeeper_mode_error
 from tidegauge.checker._operations.assess.settings import NOT_MODELLED, REPLICATION, TOPIC_SETTINGS
 from tidegauge.checker._operations.assess.yaml_tree import Tree
 from tidegauge.checker._operations.configuration import Setting, is_placeholder
-from tidegauge.checker._operations.ignored import meant
+from tidegauge.checker._operations.ignored_settings import match_setting_name
 from tidegauge.model.errors import SourceLocation, UsageError
 
 _KINDS: Final = ("Kafka", "KafkaNodePool", "KafkaTopic")
@@ -47,20 +47,20 @@ _OTHER_KINDS: Final = {
 }
 _KUSTOMIZATIONS: Final = ("kustomization.yaml", "kustomization.yml", "Kustomization")
 _FOLDERS_ABOVE: Final = 3
-_MODELLED: Final = (*NODE_SETTINGS, *NOT_OF_NODES)
+_MODELLED_SETTINGS: Final = (*NODE_SETTINGS, *NON_NODE_SETTINGS)
 #: kubectl reads YAML 1.1.
 _BOOLEANS: Final = {**dict.fromkeys(("y", "yes", "on"), "true"), **dict.fromkeys(("n", "no", "off"), "false")}
 #: What Strimzi sets for these fields of `spec.kafka`.
-_IMPLIED: Final = {"rack": "broker.rack", "tieredStorage": "remote.log.storage.system.enable"}
+_IMPLIED_SETTINGS: Final = {"rack": "broker.rack", "tieredStorage": "remote.log.storage.system.enable"}
 
 
 def is_kubernetes(document: Tree) -> bool:
     return any({"kind", "apiVersion"} <= set(resource.pairs or ()) for resource in document.items or [document])
 
 
-def resources(inputs: Inputs, documents: Sequence[Tree]) -> list[Tree]:
+def collect_resources(inputs: Inputs, documents: Sequence[Tree]) -> list[Tree]:
     """Return one file's resources, and check the kustomizations beside or above that list it. Raises `UsageError`."""
-    file_resources = [resource for document in documents for resource in _flattened(document)]
+    file_resources = [resource for document in documents for resource in _flatten_resources(document)]
     for resource in file_resources:
         kind = resource["kind"].text
         is_strimzi = (resource["apiVersion"].text or "").startswith("kafka.strimzi.io/")
@@ -70,8 +70,8 @@ def resources(inputs: Inputs, documents: Sequence[Tree]) -> list[Tree]:
             )
         if kind in (*_KINDS, "Topic", "KafkaCluster") and not is_strimzi:
             message = f"this {kind} resource is not Strimzi's, and assess does not read it"
-            raise with_commands(UsageError(message, where=resource["apiVersion"].where, instead=INSTEAD))
-        if is_strimzi and kind not in _KINDS and meant(kind, _KINDS):
+            raise add_example_commands(UsageError(message, where=resource["apiVersion"].where, instead=ASK_CLUSTER))
+        if is_strimzi and kind not in _KINDS and match_setting_name(kind, _KINDS):
             instead = f"Check its spelling: assess reads {', '.join(_KINDS)}"
             raise UsageError(
                 "this kind of Strimzi resource is not known", where=resource["kind"].where, instead=instead
@@ -80,14 +80,14 @@ def resources(inputs: Inputs, documents: Sequence[Tree]) -> list[Tree]:
     included_paths = {file}  # and the folder of each kustomization that includes it
     for levels_up, name in product(range(_FOLDERS_ABOVE + 1), _KUSTOMIZATIONS):
         kustomization = Path(normpath(file.parent / ("../" * levels_up) / name))
-        text = inputs._unasked(kustomization)
+        text = inputs._read_implicit_file(kustomization)
         entries = {relpath(path, kustomization.parent) for path in included_paths} - {"."}
         if not any(entry in text for entry in entries):
             continue
         try:
-            for tree in yaml_tree.documents(text, str(kustomization)):
+            for tree in yaml_tree.parse_documents(text, str(kustomization)):
                 if not entries.isdisjoint(map(normpath, tree.words())):
-                    strimzi_harmless.check_other(inputs, tree)
+                    strimzi_harmless.check_other_kind(inputs, tree)
                     included_paths.add(kustomization.parent)
         except UsageError as error:
             inputs.unclear(
@@ -96,7 +96,7 @@ def resources(inputs: Inputs, documents: Sequence[Tree]) -> list[Tree]:
     return file_resources or list(documents)
 
 
-def _flattened(document: Tree) -> Iterator[Tree]:
+def _flatten_resources(document: Tree) -> Iterator[Tree]:
     """kubectl's lists and OpenShift's templates hold other resources."""
     if document.items is not None:
         children = document.items
@@ -106,7 +106,7 @@ def _flattened(document: Tree) -> Iterator[Tree]:
         yield document
         return
     for child in children:
-        yield from _flattened(child)
+        yield from _flatten_resources(child)
 
 
 def read_resources(inputs: Inputs, all_resources: Sequence[Tree]) -> None:
@@ -117,19 +117,19 @@ def read_resources(inputs: Inputs, all_resources: Sequence[Tree]) -> None:
     if all_resources and not (kafkas or pools or topics):
         name = _OTHER_KINDS.get(all_resources[0]["kind"].text or "", "a Kubernetes manifest")
         message = f"this is {name}; assess reads only Strimzi's {', '.join(_KINDS)}"
-        raise with_commands(UsageError(message, where=all_resources[0].where, instead=INSTEAD))
+        raise add_example_commands(UsageError(message, where=all_resources[0].where, instead=ASK_CLUSTER))
     for resource in (*pools, *topics):
-        if kafkas and not any(_belongs(resource, kafka) for kafka in kafkas):
+        if kafkas and not any(_belongs_to_cluster(resource, kafka) for kafka in kafkas):
             message = f"this {resource['kind'].text} is labelled for a cluster other than the one at {kafkas[0].where}"
             raise UsageError(
-                message, where=_cluster(resource).where, instead="Assess each cluster with its own resources"
+                message, where=_cluster_label(resource).where, instead="Assess each cluster with its own resources"
             )
     for kafka in kafkas:
-        _kafka(inputs, kafka, [resource for resource in pools if _belongs(resource, kafka)])
+        _read_kafka(inputs, kafka, [resource for resource in pools if _belongs_to_cluster(resource, kafka)])
     for pool in filter(_has_nodes, pools):
-        _storage(inputs, pool["spec"]["storage"], _has_brokers(pool))
+        _read_storage(inputs, pool["spec"]["storage"], _has_brokers(pool))
     for topic in topics:
-        _topic(inputs, topic)
+        _read_topic(inputs, topic)
     if topics and any(map(_creates_topics, kafkas)):
         # the empty name stands for topics with the defaults
         inputs.declare("", None, {}, kafkas[0].where)
@@ -140,57 +140,57 @@ def read_resources(inputs: Inputs, all_resources: Sequence[Tree]) -> None:
         inputs.declare("", None, {}, kafkas[0].where)
     for resource in all_resources:
         if resource["kind"].text in _KINDS:
-            strimzi_harmless.check(inputs, resource, kafkas, pools)
+            strimzi_harmless.check_resource(inputs, resource, kafkas, pools)
         else:
-            strimzi_harmless.check_other(inputs, resource)
+            strimzi_harmless.check_other_kind(inputs, resource)
     inputs.lacks_storage |= bool(topics) and not (kafkas or pools)
 
 
 def _creates_topics(kafka: Tree) -> bool:
     """Whether a producer gets a topic with the defaults by naming it."""
     name = "auto.create.topics.enable"
-    return _setting(name, kafka["spec"]["kafka"]["config"][name]).text.lower() != "false"
+    return _make_setting(name, kafka["spec"]["kafka"]["config"][name]).text.lower() != "false"
 
 
 def _has_operator(topic: Tree, kafka: Tree) -> bool:
     return bool(topic["status"].pairs or kafka["spec"]["entityOperator"]["topicOperator"])
 
 
-def _cluster(resource: Tree) -> Tree:
+def _cluster_label(resource: Tree) -> Tree:
     return resource["metadata"]["labels"]["strimzi.io/cluster"]
 
 
-def _belongs(resource: Tree, kafka: Tree) -> bool:
+def _belongs_to_cluster(resource: Tree, kafka: Tree) -> bool:
     """Namespaces are not compared: the Topic Operator may watch another one."""
-    names = (_cluster(resource).text, kafka["metadata"]["name"].text)
+    names = (_cluster_label(resource).text, kafka["metadata"]["name"].text)
     return names[0] == names[1] or any(not name or is_placeholder(name) for name in names)
 
 
-def _kafka(inputs: Inputs, resource: Tree, pools: Sequence[Tree]) -> None:
+def _read_kafka(inputs: Inputs, resource: Tree, pools: Sequence[Tree]) -> None:
     spec = resource["spec"]["kafka"]
     status = resource["status"]
     if resource["spec"]["zookeeper"] and resource["metadata"]["annotations"]["strimzi.io/kraft"].text != "enabled":
-        raise in_zookeeper_mode(resource["spec"]["zookeeper"].where)
+        raise zookeeper_mode_error(resource["spec"]["zookeeper"].where)
     if not spec:
         raise UsageError("this Kafka resource has no spec.kafka", where=resource.where, instead="Give all of it")
     _require_in_config(resource["spec"], spec)
-    inputs.static.append(Node(_config(inputs, spec["config"], NODE_SETTINGS)))
+    inputs.static.append(Node(_read_config(inputs, spec["config"], NODE_SETTINGS)))
     inputs._origins.append(Origin(Syntax.STRIMZI, resource.where))
-    inputs.not_modelled.update(name for key, name in _IMPLIED.items() if spec[key])
-    inputs.versions += _versions(spec["version"], status["kafkaVersion"])
+    inputs.not_modelled.update(name for key, name in _IMPLIED_SETTINGS.items() if spec[key])
+    inputs.versions += _parse_versions(spec["version"], status["kafkaVersion"])
     if image := re.fullmatch(strimzi_harmless.IMAGE, spec["image"].text or ""):
         inputs.versions.append(Setting("version", image[1], spec["image"].where))
-    inputs.metadata_versions += _versions(spec["metadataVersion"], status["kafkaMetadataVersion"])
-    if spec["metadataVersion"] and not any(_versions(spec["metadataVersion"])):
+    inputs.metadata_versions += _parse_versions(spec["metadataVersion"], status["kafkaMetadataVersion"])
+    if spec["metadataVersion"] and not any(_parse_versions(spec["metadataVersion"])):
         inputs.unclear(spec["metadataVersion"].where, "this metadata version, which decides on ELR, is not known")
     counts = [pool["spec"]["replicas"].text or "" for pool in pools if _has_brokers(pool) and _has_nodes(pool)]
     if not counts:
-        _storage(inputs, spec["storage"], has_brokers=True)
+        _read_storage(inputs, spec["storage"], has_brokers=True)
     elif all(re.fullmatch(r"[0-9]{1,9}", count) for count in counts):
         inputs.brokers += sum(map(int, counts))
 
 
-def _versions(*trees: Tree) -> Iterator[Setting]:
+def _parse_versions(*trees: Tree) -> Iterator[Setting]:
     for tree in trees:
         if match := re.fullmatch(r"([0-9]{1,3}\.[0-9]{1,3}(?:\.[0-9]{1,3})?)(?:-IV[0-9]+)?", tree.text or ""):
             yield Setting("version", match[1], tree.where)
@@ -210,7 +210,7 @@ def _has_brokers(pool: Tree) -> bool:
     return {*pool["spec"]["roles"].words(), *pool["status"]["roles"].words()} != {"controller"}
 
 
-def _storage(inputs: Inputs, storage: Tree, has_brokers: bool) -> None:
+def _read_storage(inputs: Inputs, storage: Tree, has_brokers: bool) -> None:
     """Any partition may be on any volume of any broker, so one ephemeral volume counts for all."""
     if not storage:
         inputs.lacks_storage |= has_brokers
@@ -221,7 +221,7 @@ def _storage(inputs: Inputs, storage: Tree, has_brokers: bool) -> None:
     for name in filter(
         None, (volume[key] for volume in volumes for key in ("class", "selector", "volumeAttributesClass"))
     ):
-        remark = inputs.unclear if re.search(f"{VOLATILE.pattern}|tmp", " ".join(name.words())) else inputs.note
+        remark = inputs.unclear if re.search(f"{VOLATILE_NAME.pattern}|tmp", " ".join(name.words())) else inputs.note
         remark(name.where, "this storage class is assumed to keep its data when a pod or its node restarts")
     for kind in (volume["type"] for volume in volumes):
         if kind.text not in ("ephemeral", "persistent-claim"):
@@ -234,7 +234,7 @@ def _storage(inputs: Inputs, storage: Tree, has_brokers: bool) -> None:
             inputs.unclear(kind.where, "controllers on ephemeral storage can lose the metadata, which is not modelled")
 
 
-def _topic(inputs: Inputs, resource: Tree) -> None:
+def _read_topic(inputs: Inputs, resource: Tree) -> None:
     spec = resource["spec"]
     name = spec["topicName"] or resource["metadata"]["name"]
     if not name or not (re.fullmatch(TOPIC_NAME, name.text or "") or is_placeholder(name.text or "")):
@@ -244,33 +244,35 @@ def _topic(inputs: Inputs, resource: Tree) -> None:
         if spec[key]:
             instead = "Write replicas for the replication factor, and config for the settings"
             raise UsageError(f"a KafkaTopic has no field {key}", where=spec[key].where, instead=instead)
-    factor = _setting(REPLICATION, spec["replicas"]) if spec["replicas"] else None
+    factor = _make_setting(REPLICATION, spec["replicas"]) if spec["replicas"] else None
     label = f"(at {name.where})" if is_placeholder(name.text or "") else name.text or ""
-    inputs.declare(label, factor, _config(inputs, spec["config"], TOPIC_SETTINGS), resource.where, is_resource=True)
+    inputs.declare(
+        label, factor, _read_config(inputs, spec["config"], TOPIC_SETTINGS), resource.where, is_resource=True
+    )
 
 
 def _require_in_config(*parents: Tree) -> None:
     for parent in parents:
-        for key in (key for key in _MODELLED if parent[key]):
+        for key in (key for key in _MODELLED_SETTINGS if parent[key]):
             message = f"{key} is outside config, where Strimzi does not take it"
             instead = "Indent it under config"
             raise UsageError(message, where=parent[key].where, instead=instead)
 
 
-def _config(inputs: Inputs, config: Tree, known: Collection[str]) -> Values:
+def _read_config(inputs: Inputs, config: Tree, valid_names: Collection[str]) -> Values:
     """Return the modelled settings. A broker ignores a misspelt name, but Kafka rejects a topic that has such a
     name.
     """
     values: Values = {}
     for key in config.mapping():
-        if key in known:
-            values |= {key: _setting(key, config[key])} if config[key] else {}
+        if key in valid_names:
+            values |= {key: _make_setting(key, config[key])} if config[key] else {}
         elif key in NOT_MODELLED:
             inputs.not_modelled.add(key)
-        elif name := meant(key, _MODELLED):
+        elif name := match_setting_name(key, _MODELLED_SETTINGS):
             message = f"this spelling of {name}" if key != name else f"{name} here"
-            if known is TOPIC_SETTINGS:
-                instead = f"A topic has spec.replicas, and in config {', '.join(known)}"
+            if valid_names is TOPIC_SETTINGS:
+                instead = f"A topic has spec.replicas, and in config {', '.join(valid_names)}"
                 raise UsageError(f"Kafka rejects {message}", where=config[key].where, instead=instead)
             inputs.note(config[key].where, f"Kafka ignores {message}")
         else:
@@ -278,6 +280,6 @@ def _config(inputs: Inputs, config: Tree, known: Collection[str]) -> Values:
     return values
 
 
-def _setting(name: str, tree: Tree) -> Setting:
+def _make_setting(name: str, tree: Tree) -> Setting:
     text = tree.text or ""
     return Setting(name, _BOOLEANS.get(text.lower(), text) if tree.is_plain else text, tree.where)

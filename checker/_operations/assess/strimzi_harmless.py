@@ -15,7 +15,13 @@ from typing import Final
 
 from tidegauge.checker._operations.assess import harmless
 from tidegauge.checker._operations.assess.facts import Inputs
-from tidegauge.checker._operations.assess.harmless import SETTING, check_client, check_variable, normal, note_image
+from tidegauge.checker._operations.assess.harmless import (
+    MODELLED_NAME,
+    check_client,
+    check_variable,
+    normalise_path,
+    note_image,
+)
 from tidegauge.checker._operations.assess.settings import DEFAULT_REPLICATION
 from tidegauge.checker._operations.assess.yaml_tree import Tree
 from tidegauge.checker._operations.configuration import MIN_ISR
@@ -26,7 +32,7 @@ _STORAGE: Final = "id type size sizeLimit class volumeAttributesClass selector d
 _PROCESS: Final = "resources jvmOptions logging startupProbe livenessProbe readinessProbe"
 _CONTAINER: Final = "env securityContext volumeMounts"
 #: The allowed fields under each key, at any depth. The fields of `spec` are listed under the resource's kind.
-_FIELDS: Final = {
+_ALLOWED_FIELDS: Final = {
     "metadata": """name namespace labels annotations generation uid resourceVersion creationTimestamp finalizers
         managedFields ownerReferences selfLink""",
     "Kafka": "kafka entityOperator clusterCa clientsCa cruiseControl kafkaExporter maintenanceTimeWindows zookeeper",
@@ -67,22 +73,27 @@ _ANNOTATION: Final = re.compile(
     r"|[^=]*/(?:resource-policy|prune|compare-options)=.*"
 )
 #: After these Strimzi still applies all of the spec that is read.
-_WARNINGS: Final = (
+_HARMLESS_WARNINGS: Final = (
     *("KafkaKRaftControllerNodeCount", "KafkaInterBrokerProtocolVersionInKRaft", "KafkaLogMessageFormatVersionInKRaft"),
     *("DeprecatedFields", "DeprecatedObjects", "QuotasPluginConflict", "PvcResizingWarning"),
 )
-_IF_UNSET: Final = {"KafkaDefaultReplicationFactor": DEFAULT_REPLICATION, "KafkaMinInsyncReplicas": MIN_ISR}
+_WARNINGS_HARMLESS_IF_UNSET: Final = {
+    "KafkaDefaultReplicationFactor": DEFAULT_REPLICATION,
+    "KafkaMinInsyncReplicas": MIN_ISR,
+}
 _INERT_KINDS: Final = re.compile(
     r"Kafka(?:User|Rebalance|Access)|Namespace|(?:External|Sealed)Secret|Service(?:Account)?|Ingress|\w*Route"
     r"|(?:Cluster)?(?:Role(?:Binding)?|Issuer)|Certificate|NetworkPolicy|(?:Pod|Service)Monitor|PrometheusRule"
     r"|PodDisruptionBudget|CustomResourceDefinition"
 )
 #: The API groups in which those kinds are harmless. Knative's Service, for example, runs a program.
-_GROUPS: Final = r"v1|.*\b(?:k8s|strimzi|openshift|istio|coreos|bitnami|cert-manager|secrets|traefik|policy)\b.*"
-_BROKEN: Final = re.compile(r"(?![\w.]*jaas\.config=).*[\n\r]")
+_INERT_API_GROUPS: Final = (
+    r"v1|.*\b(?:k8s|strimzi|openshift|istio|coreos|bitnami|cert-manager|secrets|traefik|policy)\b.*"
+)
+_MULTILINE_VALUE: Final = re.compile(r"(?![\w.]*jaas\.config=).*[\n\r]")
 _PAIR: Final = re.compile(r"""(?<![\w.-])([\w.-]++)["']?[ \t]*+[=:][ \t]*+["']?([\w$-]++)""")
 #: By container, what only tunes an operator or concerns users (TopicOperatorConfig and UserOperatorConfig, read).
-_TUNING: Final = re.compile(
+_TUNING_VARIABLE: Final = re.compile(
     r"(?:topic|user)OperatorContainer STRIMZI_(?:FULL_RECONCILIATION_INTERVAL_MS|ENABLE_ADDITIONAL_METRICS)"
     r"|topicOperatorContainer STRIMZI_(?:MAX_(?:QUEUE_SIZE|BATCH_SIZE|BATCH_LINGER_MS)|SKIP_CLUSTER_CONFIG_REVIEW)"
     r"|userOperatorContainer STRIMZI_(?:\w+_(?:SIZE|MS|LENGTH|PREFIX|PATTERN)|(?:CA|ACLS|MAINTENANCE)_\w+|LABELS)"
@@ -90,7 +101,7 @@ _TUNING: Final = re.compile(
 _CLIENT_KINDS: Final = ("KafkaBridge", "KafkaConnect", "KafkaConnector")
 
 
-def check(inputs: Inputs, resource: Tree, kafkas: Sequence[Tree], pools: Sequence[Tree]) -> None:
+def check_resource(inputs: Inputs, resource: Tree, kafkas: Sequence[Tree], pools: Sequence[Tree]) -> None:
     """Check a Kafka, a KafkaNodePool or a KafkaTopic."""
     kind = resource["kind"].text or ""
     metadata = resource["metadata"]
@@ -98,7 +109,7 @@ def check(inputs: Inputs, resource: Tree, kafkas: Sequence[Tree], pools: Sequenc
     _check_fields(inputs, resource, "apiVersion kind metadata spec status", kind)
     template = (resource["spec"]["kafka"] if kind == "Kafka" else resource["spec"])["template"]
     pods = [owner_template["pod"] for owner_template in (template, resource["spec"]["entityOperator"]["template"])]
-    harmless.check_grace(inputs, template["pod"]["terminationGracePeriodSeconds"])
+    harmless.check_grace_period(inputs, template["pod"]["terminationGracePeriodSeconds"])
     for owner in (resource, *pods, template["podSet"], template["persistentVolumeClaim"]):
         annotations = owner["metadata"]["annotations"]
         for name, where in (annotations.places or {}).items():
@@ -107,7 +118,7 @@ def check(inputs: Inputs, resource: Tree, kafkas: Sequence[Tree], pools: Sequenc
                     inputs.note(where, "Strimzi will remove brokers that still hold replicas, which is in no scenario")
             elif not _ANNOTATION.fullmatch(f"{name}={annotations[name].text}"):
                 inputs.unclear(where, "this annotation may keep the spec from being applied, or put storage at risk")
-    for sign in _not_in_effect(resource):
+    for sign in _find_unapplied_signs(resource):
         inputs.unclear(sign.where, "the operator has not reported that all of this spec is in effect")
     _check_values(inputs, resource["spec"])
     if kind == "Kafka":
@@ -123,7 +134,7 @@ def _check_values(inputs: Inputs, spec: Tree) -> None:
     for key, (part, *_) in (*spec.mapping().items(), *spec["kafka"].mapping().items()):
         if key in ("kafka", "config"):
             continue
-        for name, leaf in _leaves(part, key):
+        for name, leaf in _walk_scalars(part, key):
             text = (leaf.text or "").strip()
             if name in ("image", "brokerRackInitImage"):
                 note_image(inputs, text, leaf.where)
@@ -131,61 +142,69 @@ def _check_values(inputs: Inputs, spec: Tree) -> None:
                     inputs.unclear(leaf.where, "this image is not Strimzi's, and may configure Kafka otherwise")
             elif key == "cruiseControl":
                 check_client(inputs, f"cruise.control.{name}", text, leaf.where)
-            elif SETTING.search(pair := f"{name}={text}") or (key != "template" and _BROKEN.match(pair)):
+            elif MODELLED_NAME.search(pair := f"{name}={text}") or (key != "template" and _MULTILINE_VALUE.match(pair)):
                 inputs.unclear(leaf.where, "this names a modelled setting outside config, or has a line break")
             elif name in ("className", "authorizerClass"):
                 inputs.note(leaf.where, "the code of this plug-in is not read")
 
 
-def check_other(inputs: Inputs, resource: Tree) -> None:
+def check_other_kind(inputs: Inputs, resource: Tree) -> None:
     """Check any other resource. A Kustomize file may only list resources. MirrorMaker is not treated as a client,
     since it copies another cluster's settings.
     """
     kind = resource["kind"].text or ""
     if kind in _CLIENT_KINDS and "Mirror" not in (resource["spec"]["class"].text or ""):
-        for name, value in _leaves(resource["spec"]):
+        for name, value in _walk_scalars(resource["spec"]):
             check_client(inputs, name, value.text or "", value.where)
     elif kind in ("ConfigMap", "Secret"):  # a client's variables or files
-        for key, value in (leaf for part in ("data", "stringData", "binaryData") for leaf in _leaves(resource[part])):
+        for key, value in (
+            leaf for part in ("data", "stringData", "binaryData") for leaf in _walk_scalars(resource[part])
+        ):
             letters = re.sub(r"[^A-Za-z0-9+/]", "", value.text or "")  # it may be base64
             decoded = base64.b64decode(f"{letters}{'A' * (-len(letters) % 4)}").decode("latin-1")
             for name, text in _PAIR.findall(f"{key}={value.text}\n{value.text}\n{decoded}"):
-                if SETTING.search(name):
+                if MODELLED_NAME.search(name):
                     check_client(inputs, name, text, value.where)
     elif kind in ("Kustomization", ""):
-        remark = inputs.unclear if any(resource.others("apiVersion kind metadata resources namespace")) else inputs.note
+        remark = (
+            inputs.unclear
+            if any(resource.unknown_keys("apiVersion kind metadata resources namespace"))
+            else inputs.note
+        )
         remark(resource.where, "if this or an overlay changes the resources, pass the output of kustomize build")
         return
-    elif not (_INERT_KINDS.fullmatch(kind) and re.fullmatch(_GROUPS, resource["apiVersion"].text or "")):
+    elif not (_INERT_KINDS.fullmatch(kind) and re.fullmatch(_INERT_API_GROUPS, resource["apiVersion"].text or "")):
         inputs.unclear(resource.where, "this kind of resource is not read, and may change topics, settings or storage")
         return
     inputs.note(resource.where, "this kind of resource is not read")
 
 
-def _leaves(tree: Tree, name: str = "") -> Iterator[tuple[str, Tree]]:
+def _walk_scalars(tree: Tree, name: str = "") -> Iterator[tuple[str, Tree]]:
     if tree.text is not None:
         yield name, tree
     for key, values in (tree.pairs or {name: tree.items or []}).items():
-        yield from (leaf for child in values for leaf in _leaves(child, key))
+        yield from (leaf for child in values for leaf in _walk_scalars(child, key))
 
 
-def _check_fields(inputs: Inputs, tree: Tree, known: str, kind: str, parent: str = "") -> None:
-    for where in tree.others(known):
+def _check_fields(inputs: Inputs, tree: Tree, allowed_fields: str, kind: str, parent: str = "") -> None:
+    for where in tree.unknown_keys(allowed_fields):
         inputs.unclear(where, "this field may change the settings, or shows that they are not in effect")
-    nested_keys = {*_FIELDS, "spec", "env", "volumeMounts", "javaSystemProperties", "-XX"}
+    nested_keys = {*_ALLOWED_FIELDS, "spec", "env", "volumeMounts", "javaSystemProperties", "-XX"}
     # A pod, recognised by `tolerations`, has `volumes` of another shape than those of storage.
     for key in (
-        key for key in known.split() if key in nested_keys and (key != "volumes" or "tolerations" not in known)
+        key
+        for key in allowed_fields.split()
+        if key in nested_keys and (key != "volumes" or "tolerations" not in allowed_fields)
     ):
         for child in filter(None, [tree[key]] if tree[key].items is None else tree[key].sequence()):
-            if (fields := _FIELDS.get(kind if key == "spec" else key)) and child.pairs:
+            if (fields := _ALLOWED_FIELDS.get(kind if key == "spec" else key)) and child.pairs:
                 _check_fields(inputs, child, fields, kind, key)
             elif key == "env" and (child["name"].text or "").startswith("STRIMZI_CRUISE_CONTROL_"):
                 inputs.unclear(child.where, "this variable may keep a new replication factor from being applied")
-            elif key == "env" and not _TUNING.fullmatch(f"{parent} {child['name'].text}"):
+            elif key == "env" and not _TUNING_VARIABLE.fullmatch(f"{parent} {child['name'].text}"):
                 text = "$X" if child["valueFrom"] else child["value"].text or ""
                 check_variable(inputs, child["name"].text or "", text, child.where, are_properties=False)
-            elif key == "volumeMounts" and not normal(child["mountPath"].text or "").startswith("/mnt"):
+            elif key == "volumeMounts" and not normalise_path(child["mountPath"].text or "").startswith("/mnt"):
                 inputs.unclear(child.where, "this mount may replace the log or the configuration")
             elif key in ("javaSystemProperties", "-XX"):
                 flags = [f"-XX:{name}={child[name].text}" for name in child.mapping()]
@@ -193,7 +212,7 @@ def _check_fields(inputs: Inputs, tree: Tree, known: str, kind: str, parent: str
                 check_variable(inputs, "KAFKA_OPTS", text, child.where, are_properties=False)
 
 
-def _not_in_effect(resource: Tree) -> Iterator[Tree]:
+def _find_unapplied_signs(resource: Tree) -> Iterator[Tree]:
     """Yield the fields which show that the operator has not applied the spec.
 
     A manifest has no status, but a resource from the API server needs a current status.
@@ -203,7 +222,10 @@ def _not_in_effect(resource: Tree) -> Iterator[Tree]:
     status = resource["status"]
     config = resource["spec"]["kafka"]["config"]
     is_ready = kind == "KafkaNodePool"  # Strimzi never marks a pool as ready
-    harmless_reasons = [*_WARNINGS, *(reason for reason, name in _IF_UNSET.items() if not config[name])]
+    harmless_reasons = [
+        *_HARMLESS_WARNINGS,
+        *(reason for reason, name in _WARNINGS_HARMLESS_IF_UNSET.items() if not config[name]),
+    ]
     if status["kafkaMetadataVersion"]:
         harmless_reasons.append("KafkaMetadataVersion")
     for condition in status["conditions"].sequence():

@@ -15,7 +15,7 @@ from typing import Final
 
 from tidegauge.checker._operations.assess.facts import (
     NODE_SETTINGS,
-    NOT_OF_NODES,
+    NON_NODE_SETTINGS,
     Inputs,
     Node,
     Origin,
@@ -24,21 +24,29 @@ from tidegauge.checker._operations.assess.facts import (
     Values,
 )
 from tidegauge.checker._operations.assess.harmless import check_client, check_setting, check_variable
-from tidegauge.checker._operations.assess.refusals import INSTEAD, in_zookeeper_mode, with_commands
+from tidegauge.checker._operations.assess.refusals import ASK_CLUSTER, add_example_commands, zookeeper_mode_error
 from tidegauge.checker._operations.assess.settings import ACKS, DEFAULT_REPLICATION, NOT_MODELLED
 from tidegauge.checker._operations.configuration import SIZE_LIMIT, Setting, is_placeholder
-from tidegauge.checker._operations.ignored import meant
+from tidegauge.checker._operations.ignored_settings import match_setting_name
 from tidegauge.model.errors import SourceLocation, UsageError
 
 ROLES: Final = "process.roles"
 VOTERS: Final = "controller.quorum.voters"
 _ZOOKEEPER: Final = "zookeeper.connect"
-_SIGNS: Final = (ROLES, VOTERS, "node.id", "broker.id", "listeners", "advertised.listeners", "advertised.host.name")
-_MODELLED: Final = (*NODE_SETTINGS, *NOT_OF_NODES)
+_NODE_ONLY_KEYS: Final = (
+    ROLES,
+    VOTERS,
+    "node.id",
+    "broker.id",
+    "listeners",
+    "advertised.listeners",
+    "advertised.host.name",
+)
+_MODELLED_SETTINGS: Final = (*NODE_SETTINGS, *NON_NODE_SETTINGS)
 _BITNAMI_PREFIX: Final = "KAFKA_CFG_"
 #: The settings that Bitnami's image also takes without `CFG_`.
 _BITNAMI_ALIASES: Final = (
-    *(*_SIGNS[:-1], _ZOOKEEPER, DEFAULT_REPLICATION, "log.dirs", "log.flush.interval.messages"),
+    *(*_NODE_ONLY_KEYS[:-1], _ZOOKEEPER, DEFAULT_REPLICATION, "log.dirs", "log.flush.interval.messages"),
     *("log.flush.interval.ms", "log.retention.bytes", "log.retention.hours", "offsets.topic.replication.factor"),
     *("transaction.state.log.min.isr", "transaction.state.log.replication.factor"),
 )
@@ -59,17 +67,17 @@ class Image(enum.Enum):
     BITNAMI = "Bitnami"
 
 
-def variable(name: str, text: str | None, where: SourceLocation) -> Setting:
+def make_variable(name: str, text: str | None, where: SourceLocation) -> Setting:
     """Return the variable. Without a value it becomes a placeholder, since the starting shell supplies the value."""
     return Setting(name, "${}" if text is None else text, where)
 
 
-def by_name(variables: Iterable[Setting]) -> Values:
+def index_by_name(variables: Iterable[Setting]) -> Values:
     """Raises `UsageError` if a modelled setting has two values."""
     index: Values = {}
     for env_var in variables:
-        if env_var.name in index and meant(_property(env_var.name), _MODELLED):
-            _require_equal(index[env_var.name], env_var, _property(env_var.name))
+        if env_var.name in index and match_setting_name(_property_name(env_var.name), _MODELLED_SETTINGS):
+            _require_equal(index[env_var.name], env_var, _property_name(env_var.name))
         index[env_var.name] = env_var
     return index
 
@@ -90,48 +98,48 @@ def parse_env(text: str, file: str, is_raw: bool = False) -> Values:
         if match["bare"] is not None:
             value = match["bare"].partition(" #")[0].strip(" \t")
         if match["name"]:
-            variables.append(variable(match["name"], match[0].partition("=")[2] if is_raw else value, where))
+            variables.append(make_variable(match["name"], match[0].partition("=")[2] if is_raw else value, where))
         position = match.end()
         line += match[0].count("\n")
-    return by_name(variables)
+    return index_by_name(variables)
 
 
-def is_of_node(variables: Mapping[str, Setting]) -> bool:
-    return any(_property(name) in _SIGNS for name in variables)
+def has_node_keys(variables: Mapping[str, Setting]) -> bool:
+    return any(_property_name(name) in _NODE_ONLY_KEYS for name in variables)
 
 
 def read_env_file(inputs: Inputs, text: str, file: str) -> None:
     """Read an env file that no Compose file refers to, so that its image is not known."""
     variables = parse_env(text, file)
-    if not is_of_node(variables) and not any(_property(name) in NODE_SETTINGS for name in variables):
+    if not has_node_keys(variables) and not any(_property_name(name) in NODE_SETTINGS for name in variables):
         message = "this is an env file without the KAFKA_ variables of a broker"
-        raise with_commands(UsageError(message, where=SourceLocation(file, 1), instead=INSTEAD))
-    node = node_of(inputs, properties(inputs, variables, None))
-    inputs._origins.append(Origin(Syntax.ENV, SourceLocation(file, 0), prefix(variables, None)))
-    if is_of_node(variables):
+        raise add_example_commands(UsageError(message, where=SourceLocation(file, 1), instead=ASK_CLUSTER))
+    node = build_node(inputs, to_properties(inputs, variables, None))
+    inputs._origins.append(Origin(Syntax.ENV, SourceLocation(file, 0), choose_prefix(variables, None)))
+    if has_node_keys(variables):
         check_node(inputs, variables)
         inputs.static.append(node)
         return
     for env_var in variables.values():  # an application may create topics from these
-        if (name := meant(_property(env_var.name), NOT_OF_NODES)) and name != ACKS:
+        if (name := match_setting_name(_property_name(env_var.name), NON_NODE_SETTINGS)) and name != ACKS:
             message = f"a broker ignores {name}, and nothing shows that this env file is a broker's"
-            raise with_commands(UsageError(message, where=env_var.where, instead=INSTEAD))
+            raise add_example_commands(UsageError(message, where=env_var.where, instead=ASK_CLUSTER))
     inputs.fragments.append(node.values)
     check_application(
-        inputs, {name: env_var for name, env_var in variables.items() if _property(name) not in NODE_SETTINGS}
+        inputs, {name: env_var for name, env_var in variables.items() if _property_name(name) not in NODE_SETTINGS}
     )
 
 
-def prefix(names: Iterable[str], image: Image | None) -> str:
+def choose_prefix(names: Iterable[str], image: Image | None) -> str:
     """Return the prefix of the variables that the image reads. For an unknown image, infer it from the names."""
     has_cfg = any(name.startswith(_BITNAMI_PREFIX) for name in names)
     return _BITNAMI_PREFIX if image is Image.BITNAMI or (image is None and has_cfg) else "KAFKA_"
 
 
-def properties(inputs: Inputs, variables: Mapping[str, Setting], image: Image | None) -> Values:
+def to_properties(inputs: Inputs, variables: Mapping[str, Setting], image: Image | None) -> Values:
     """Return what the image writes into server.properties, and note the modelled settings that it drops."""
-    key_by_variable = {name: key for name in variables if (key := _property(name))}
-    is_bitnami = prefix(key_by_variable, image) == _BITNAMI_PREFIX
+    key_by_variable = {name: key for name in variables if (key := _property_name(name))}
+    is_bitnami = choose_prefix(key_by_variable, image) == _BITNAMI_PREFIX
     settings: Values = {}
     for name, key in key_by_variable.items():
         setting = replace(variables[name], name=key)
@@ -142,27 +150,27 @@ def properties(inputs: Inputs, variables: Mapping[str, Setting], image: Image | 
                 reason = f"whether {key} is set depends on the image: KAFKA_ and KAFKA_CFG_ variables are mixed"
                 settings.setdefault(key, Unknown(key, "", where, reason=reason))
             elif key in NODE_SETTINGS and image:
-                correct_name = prefix(key_by_variable, image) + key.upper().replace(".", "_")
+                correct_name = choose_prefix(key_by_variable, image) + key.upper().replace(".", "_")
                 inputs.note(where, f"{image.value}'s image ignores this variable; it takes {correct_name}")
         else:
             if key in NODE_SETTINGS and key in settings and not isinstance(settings[key], Unknown):
                 _require_equal(settings[key], setting, key)
             settings[key] = setting
-            if key not in NODE_SETTINGS and (real_name := meant(key, _MODELLED)):
+            if key not in NODE_SETTINGS and (real_name := match_setting_name(key, _MODELLED_SETTINGS)):
                 inputs.note(
                     where,
                     f"a broker ignores {real_name if real_name == key else f'this spelling of {real_name}'}",
                 )
     if image is None:
-        _require_one_reading(variables, key_by_variable)
+        _require_prefixes_agree(variables, key_by_variable)
     return settings
 
 
-def node_of(inputs: Inputs, settings: Values) -> Node:
+def build_node(inputs: Inputs, settings: Values) -> Node:
     """Raises `UsageError` for a broker in ZooKeeper mode."""
     texts = {name: setting.text.strip() for name, setting in settings.items()}
     if texts.get(_ZOOKEEPER) and not texts.get(ROLES):
-        raise in_zookeeper_mode(settings[_ZOOKEEPER].where)
+        raise zookeeper_mode_error(settings[_ZOOKEEPER].where)
     inputs.not_modelled.update(name for name in settings if name in NOT_MODELLED)
     literal_texts = {name: text for name, text in texts.items() if not is_placeholder(text)}
     values = {name: settings[name] for name in NODE_SETTINGS if name in settings}
@@ -174,7 +182,7 @@ def node_of(inputs: Inputs, settings: Values) -> Node:
 def check_node(inputs: Inputs, variables: Mapping[str, Setting]) -> None:
     for name, env_var in variables.items():
         check_variable(inputs, name, env_var.text, env_var.where or SourceLocation("", 0), are_properties=True)
-        if key := _property(name):
+        if key := _property_name(name):
             check_setting(inputs, key, env_var.text, env_var.where or SourceLocation("", 0))
 
 
@@ -189,7 +197,7 @@ def check_application(inputs: Inputs, variables: Mapping[str, Setting]) -> None:
             check_client(inputs, name, env_var.text, env_var.where or SourceLocation("", 0))
 
 
-def _property(name: str) -> str:
+def _property_name(name: str) -> str:
     """Return the property for a KAFKA_ variable, or else an empty string. No name of interest has the `__` or `___`
     that stand for `_` and `-`.
     """
@@ -197,7 +205,7 @@ def _property(name: str) -> str:
     return match[1].lower().replace("_", ".") if match else ""
 
 
-def _require_one_reading(variables: Mapping[str, Setting], key_by_variable: Mapping[str, str]) -> None:
+def _require_prefixes_agree(variables: Mapping[str, Setting], key_by_variable: Mapping[str, str]) -> None:
     first_values: Values = {}
     for name, key in key_by_variable.items():
         if key in NODE_SETTINGS:

@@ -20,10 +20,10 @@ def stated_version(inputs: Inputs) -> str:
         raise UsageError("no file gives Kafka's version", instead=instead)
     lowest_version = min(inputs.versions, key=numbers)
     for version in inputs.versions:
-        if _minor(version) != _minor(lowest_version):
+        if _major_and_minor(version) != _major_and_minor(lowest_version):
             message = f"Kafka's version is {lowest_version.text} here, but {version.text} at {version.where}"
             raise UsageError(message, where=lowest_version.where, instead=instead)
-    if _minor(lowest_version) not in RELEASES:
+    if _major_and_minor(lowest_version) not in RELEASES:
         message = f"this is Kafka {lowest_version.text}, whose rules assess does not have"
         raise UsageError(
             message, where=lowest_version.where, instead=f"{instead} to assess these settings on that release"
@@ -37,9 +37,9 @@ def stated_version(inputs: Inputs) -> str:
 def note_other_versions(inputs: Inputs, release: Release) -> None:
     """Note each file that states another release. That is no error, since --kafka overrides the files."""
     for version in inputs.versions:
-        if version.where and _minor(version) != release.version:
+        if version.where and _major_and_minor(version) != release.version:
             inputs.note(version.where, f"this is Kafka {version.text}, but {release.version} is assessed")
 
 
-def _minor(version: Setting) -> str:
+def _major_and_minor(version: Setting) -> str:
     return ".".join(version.text.split(".")[:2])

@@ -64,9 +64,9 @@ class Tree:
         self._require(self.items is not None, "a list")
         return [] if self.items is None else self.items
 
-    def others(self, known: str) -> Iterator[SourceLocation]:
+    def unknown_keys(self, known_keys: str) -> Iterator[SourceLocation]:
         """Yield the place of each key that is not a word of `known_keys`, nor an `x-` extension that tools ignore."""
-        unknown = {key for key in self.mapping() if not re.match("x-(?!develop|podman)", key)} - set(known.split())
+        unknown = {key for key in self.mapping() if not re.match("x-(?!develop|podman)", key)} - set(known_keys.split())
         return (where for key, where in (self.places or {}).items() if key in unknown)
 
     def words(self) -> Iterator[str]:
@@ -82,7 +82,7 @@ class Tree:
             raise UsageError(f"{expected} is expected here", where=self.where, instead=instead)
 
 
-def documents(text: str, file: str, *, as_kubectl: bool = False) -> list[Tree]:
+def parse_documents(text: str, file: str, *, as_kubectl: bool = False) -> list[Tree]:
     """Return the documents that are not empty. `as_kubectl` selects kubectl's merge rule. Raises `UsageError`."""
     if len(text) > SIZE_LIMIT:
         raise UsageError("a YAML or JSON file may have at most 16 MiB", where=SourceLocation(file, 0))
@@ -96,11 +96,11 @@ def documents(text: str, file: str, *, as_kubectl: bool = False) -> list[Tree]:
             builder.add(event)
     except yaml.YAMLError as error:
         marks = [mark for name in ("problem_mark", "context_mark") if (mark := getattr(error, name, None))]
-        raise _malformed(text, file, [mark.line for mark in marks] or [0]) from None
-    return [document for document in builder.open[0][0].sequence() if document]
+        raise _syntax_error(text, file, [mark.line for mark in marks] or [0]) from None
+    return [document for document in builder.stack[0][0].sequence() if document]
 
 
-def _malformed(text: str, file: str, indexes: list[int]) -> UsageError:
+def _syntax_error(text: str, file: str, indexes: list[int]) -> UsageError:
     lines = text.split("\n")
     for index in indexes:
         if re.search(r"\{\{|\{%|<%|[$%]\{", "".join(lines[index : index + 1])):
@@ -115,7 +115,7 @@ class _Builder:
     """
 
     def __init__(self, file: str, as_kubectl: bool) -> None:
-        self.open: list[tuple[Tree, str | None]] = [(Tree(SourceLocation(file, 1), items=[]), None)]
+        self.stack: list[tuple[Tree, str | None]] = [(Tree(SourceLocation(file, 1), items=[]), None)]
         self._file = file
         self._as_kubectl = as_kubectl
         self._anchors: dict[str, tuple[Tree, int]] = {}
@@ -134,25 +134,25 @@ class _Builder:
             self._attach(Tree(where, text, is_plain=is_plain, is_tagged=is_tagged), event.anchor, 0)
         elif isinstance(event, yaml.CollectionStartEvent):
             self._count += 1
-            self.open.append((Tree(where, items=[], is_tagged=is_tagged), event.anchor))
+            self.stack.append((Tree(where, items=[], is_tagged=is_tagged), event.anchor))
             self._depths.append(0)
         elif isinstance(event, yaml.CollectionEndEvent):
-            tree, anchor = self.open.pop()
+            tree, anchor = self.stack.pop()
             is_mapping = isinstance(event, yaml.MappingEndEvent)
-            self._attach(_paired(tree, self._as_kubectl) if is_mapping else tree, anchor, self._depths.pop() + 1)
+            self._attach(_build_mapping(tree, self._as_kubectl) if is_mapping else tree, anchor, self._depths.pop() + 1)
         elif isinstance(event, yaml.AliasEvent):
             if event.anchor not in self._anchors:
                 raise UsageError("this alias has no finished anchor before it", where=where)
             tree, depth = self._anchors[event.anchor]
             self._count += tree.size
             self._attach(tree, None, depth)
-        if len(self.open) - 1 + self._depths[-1] > DEPTH_LIMIT:
+        if len(self.stack) - 1 + self._depths[-1] > DEPTH_LIMIT:
             raise UsageError(f"the nesting is deeper than the limit of {DEPTH_LIMIT}", where=where)
         if self._count > VALUE_LIMIT:
             raise UsageError(f"the file has more than {VALUE_LIMIT:,} values, with aliases expanded", where=where)
 
     def _attach(self, tree: Tree, anchor: str | None, depth: int) -> None:
-        parent = self.open[-1][0]
+        parent = self.stack[-1][0]
         parent.sequence().append(tree)
         parent.size += tree.size
         self._depths[-1] = max(self._depths[-1], depth)
@@ -160,7 +160,7 @@ class _Builder:
             self._anchors[anchor] = tree, depth
 
 
-def _paired(tree: Tree, as_kubectl: bool) -> Tree:
+def _build_mapping(tree: Tree, as_kubectl: bool) -> Tree:
     """Pair up the keys and values, and apply the merge key `<<`.
 
     In a list of merged mappings, the earlier mapping wins. For Compose a mapping's own keys win over merged keys, but

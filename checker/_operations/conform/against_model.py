@@ -17,8 +17,8 @@ from tidegauge.checker._base.observer import SILENT, Observer
 from tidegauge.checker._kafka.spec.source import KafkaSource
 from tidegauge.checker._operations.conform.comparison import NOBODY, Ask
 from tidegauge.checker._operations.conform.follow import Broken, Follower, Stuck
-from tidegauge.checker._operations.conform.mapping import extra_epochs, observations, outside
-from tidegauge.checker._operations.conform.run_files import GROUP_OF, KINDS, Event, Replay, Step, replay_of
+from tidegauge.checker._operations.conform.mapping import extra_epochs, list_unmodelled_events, observations
+from tidegauge.checker._operations.conform.run_files import GROUP_OF, KINDS, Event, Replay, Step, parse_replay
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec.protocol_source import sized_for_proofs
 from tidegauge.model.errors import UsageError
@@ -38,8 +38,8 @@ _STATES_FOR_AN_ATTEMPT: Final = 2_000
 STATES_FOR_A_WALK: Final = 30_000
 STATES_FOR_A_RUN: Final = 300_000
 #: Shrinking takes far longer than a walk, and several walks of a kind may not end in the same run.
-_SHRUNK_OF_A_KIND: Final = 2
-_BATCH: Final = 20
+_MAX_SHRINKS_PER_KIND: Final = 2
+_WALKS_PER_BATCH: Final = 20
 
 Reason = Literal["bounds", "search-limit", "left-out", "exception"]
 
@@ -121,15 +121,15 @@ class Model:
             what = f"walks run with KRaft, eligible leader replicas and acks=all, and {self.name} does not"
             raise UsageError(what, instead="Use a spec such as releases/kafka-4.3")
         self._source = source
-        self.outside = outside(spec.all_features())
+        self.outside = list_unmodelled_events(spec.all_features())
         self.bounds: Bounds | None = None
         self._follower: Follower | None = None
 
     def compare(self, run: Replay, most_states: int | None = None, largest: int = SIZES[-1]) -> Outcome:
         """Compare the run until an event is outside the spec's features, or exceeds `largest` records or epochs."""
-        replicas = self._replicas([run])
-        length, size, reason = self._end(run, replicas, largest)
-        follower = self._sized(replicas, size)
+        replicas = self._count_needed_replicas([run])
+        length, size, reason = self._measure_comparable_prefix(run, replicas, largest)
+        follower = self._ensure_follower(replicas, size)
         delays_responses = "delayed-fetch-response" not in self.outside
         kafka_states = observations(replace(run, steps=run.steps[:length]), replicas, delays_responses=delays_responses)
         stuck = follower.follow(kafka_states, most_states or STATES_FOR_A_RUN)
@@ -142,17 +142,17 @@ class Model:
 
     def prepare(self, runs: Sequence[Replay], largest: int) -> None:
         """Stage (compile) the model once for all these runs, instead of again for each larger run."""
-        replicas = self._replicas(runs)
-        self._sized(replicas, max(self._end(run, replicas, largest)[1] for run in runs))
+        replicas = self._count_needed_replicas(runs)
+        self._ensure_follower(replicas, max(self._measure_comparable_prefix(run, replicas, largest)[1] for run in runs))
 
-    def _replicas(self, runs: Sequence[Replay]) -> int:
+    def _count_needed_replicas(self, runs: Sequence[Replay]) -> int:
         """Return 4 once any run has needed the extra broker of a reassignment, and otherwise 3."""
         if self.bounds and self.bounds.replicas == 4:
             return 4
         steps = (step for run in runs for step in run.steps)
         return 4 if "reassign" not in self.outside and any(map(_is_reassigned, steps)) else 3
 
-    def _end(self, run: Replay, replicas: int, largest: int) -> tuple[int, int, Reason | None]:
+    def _measure_comparable_prefix(self, run: Replay, replicas: int, largest: int) -> tuple[int, int, Reason | None]:
         """How many events can be compared, the most records or leader epochs in these, and why the rest cannot."""
         records = 0
         size = 0
@@ -171,7 +171,7 @@ class Model:
             return len(run.steps) - 1, size, "exception"
         return len(run.steps), size, None
 
-    def _sized(self, replicas: int, needed_size: int) -> Follower:
+    def _ensure_follower(self, replicas: int, needed_size: int) -> Follower:
         """Larger bounds change no verdict, so the largest protocol so far serves all smaller runs."""
         old_bounds = self.bounds
         if (
@@ -188,11 +188,11 @@ class Model:
             }
             # A setting that can change starts at its highest value, and the model's first step lowers it.
             bounds = Bounds(replicas, min_insync=2 if "set-min-isr" in self.outside else 3, **used_bounds)
-            self._follower = Follower(self._staged(bounds))
+            self._follower = Follower(self._stage_actions(bounds))
             self.bounds = bounds
         return self._follower
 
-    def _staged(self, bounds: Bounds) -> Protocol:
+    def _stage_actions(self, bounds: Bounds) -> Protocol:
         """Leave out the properties, which can take longer to stage than the actions. Custom code may need them
         staged.
         """
@@ -266,9 +266,9 @@ def outcomes(ask: Ask, comparison: Comparison, walks: int) -> Iterator[Outcome]:
     """Yield the outcomes of the next walks, up to `walks` in all, without recording them in `comparison`."""
     request = {"do": "record-walk", "seed": comparison.seed, "left_out": comparison.left_out}
     request |= {"careful": True} if comparison.is_careful else {}
-    for first_walk in range(comparison.walks, walks, _BATCH):
-        numbers = range(first_walk, min(walks, first_walk + _BATCH))
-        runs = list(map(replay_of, ask([{**request, "number": number} for number in numbers])))
+    for first_walk in range(comparison.walks, walks, _WALKS_PER_BATCH):
+        numbers = range(first_walk, min(walks, first_walk + _WALKS_PER_BATCH))
+        runs = list(map(parse_replay, ask([{**request, "number": number} for number in numbers])))
         comparison.model.prepare(runs, _SIZE_FOR_WALKS)
         for run in runs:
             yield comparison.model.compare(run, STATES_FOR_A_WALK, _SIZE_FOR_WALKS)
@@ -280,23 +280,23 @@ def compare_walks(ask: Ask, comparison: Comparison, walks: int, observer: Observ
     try:
         observer.phase("walking")
         for outcome in outcomes(ask, comparison, walks):
-            shortest = _up_to_gap(outcome) if outcome.gap else None
-            if outcome.stuck and shrinks_by_kind[outcome.kind] < _SHRUNK_OF_A_KIND:
+            shortest = _truncate_at_gap(outcome) if outcome.gap else None
+            if outcome.stuck and shrinks_by_kind[outcome.kind] < _MAX_SHRINKS_PER_KIND:
                 shrinks_by_kind[outcome.kind] += 1
                 shortest = shrink(ask, comparison, outcome)
-            _count(comparison, outcome, shortest)
+            _record_outcome(comparison, outcome, shortest)
             observer.done(comparison.walks, walks, "walks")
     except KeyboardInterrupt:
         comparison.is_interrupted = True
 
 
-def _up_to_gap(outcome: Outcome) -> Outcome:
+def _truncate_at_gap(outcome: Outcome) -> Outcome:
     assert outcome.stuck is not None
     steps = outcome.run.steps[: outcome.stuck.observation.length]
     return replace(outcome, run=replace(outcome.run, steps=steps, violation=None))
 
 
-def _count(comparison: Comparison, outcome: Outcome, shortest: Outcome | None) -> None:
+def _record_outcome(comparison: Comparison, outcome: Outcome, shortest: Outcome | None) -> None:
     """A gap in a shrunk run is reported even if the search could not decide the walk that it came from."""
     comparison.walks += 1
     if shortest and shortest.stuck:
@@ -339,7 +339,7 @@ def shrink(ask: Ask, comparison: Comparison, outcome: Outcome) -> Outcome:
             [{"do": "record", "left_out": comparison.left_out, "events": list(map(asdict, fewer_events))}]
         )
         if len(response["steps"]) < len(events()):
-            trial_outcome = comparison.model.compare(replay_of(response), _STATES_FOR_AN_ATTEMPT)
+            trial_outcome = comparison.model.compare(parse_replay(response), _STATES_FOR_AN_ATTEMPT)
             if trial_outcome.kind == kind:
                 best = trial_outcome
                 best_with_gap = trial_outcome if trial_outcome.gap else best_with_gap
@@ -352,10 +352,10 @@ def shrink(ask: Ask, comparison: Comparison, outcome: Outcome) -> Outcome:
         for span in (64, 32, 16, 8, 4, 2, 1):
             for start in reversed(range(0, len(events()) - span, span if span > 2 else 1)):
                 attempt(events()[:start] + events()[start + span :])
-    shortest = comparison.model.compare(_up_to_gap(best).run)
+    shortest = comparison.model.compare(_truncate_at_gap(best).run)
     if best_with_gap.gap and not (shortest.gap and shortest.kind == kind):
-        return _up_to_gap(best_with_gap)
-    return _up_to_gap(shortest) if shortest.stuck else shortest
+        return _truncate_at_gap(best_with_gap)
+    return _truncate_at_gap(shortest) if shortest.stuck else shortest
 
 
 def left_out_cases(ask: Ask, model: Model, outcome: Outcome) -> list[str]:
@@ -366,10 +366,10 @@ def left_out_cases(ask: Ask, model: Model, outcome: Outcome) -> list[str]:
     """
     if outcome.stuck is None:
         return []
-    steps = _up_to_gap(outcome).run.steps
+    steps = _truncate_at_gap(outcome).run.steps
     cases = [name for name in model.outside if name not in KINDS]
     request = {"do": "record", "events": [asdict(step.event) for step in steps]}
-    runs_avoiding_case = map(replay_of, ask([{**request, "left_out": [case]} for case in cases]))
+    runs_avoiding_case = map(parse_replay, ask([{**request, "left_out": [case]} for case in cases]))
     states = [step.state for step in steps]
     return [
         case

@@ -50,7 +50,7 @@ class Replication:
         self.bounds = bounds
         self._protocol = kafka(NAMED_VARIANTS[VARIANT], bounds)
         self._likeness = Likeness(self._protocol, bounds)
-        self._known: dict[State, list[tuple[Step, State]]] = {}
+        self._successor_cache: dict[State, list[tuple[Step, State]]] = {}
 
     def compare(self, ask: Ask, observer: Observer = SILENT, enough: int = ENOUGH) -> Comparison:
         """Explore every state and move of Kafka's brokers, but not past a difference. Stops at `enough` differences."""
@@ -65,38 +65,40 @@ class Replication:
         start_time = time.monotonic()
         while len(mismatches) < enough and (node := graph.next_untried()):
             observer.progress(_progress(graph, node, time.monotonic() - start_time))
-            self._lead_to(node, graph, ask)
+            self._restart_and_go_to(node, graph, ask)
             mismatches += self._walk(node, graph, ask)
-        return self._comparison(starts, graph, mismatches)
+        return self._build_comparison(starts, graph, mismatches)
 
     def _walk(self, node: Node, graph: Walked, ask: Ask) -> Iterator[Parting]:
         """Continue from that node while an untried move is nearby and Kafka matches the model."""
         while (route := graph.way_onwards(node)) is not None:
-            node = self._go(node, route, ask)
+            node = self._repeat_moves(node, route, ask)
             name, move = graph.untried[node].popitem()
-            answer = _answer(node, move, ask)
-            path = self._explained(node, move, answer)
+            answer = _apply_to_kafka(node, move, ask)
+            path = self._find_matching_path(node, move, answer)
             if path is None:
                 yield node, name, answer
                 return
-            end = Node(path[-1], _text(answer))
+            end = Node(path[-1], _encode_json(answer))
             if end not in graph.edges:
                 graph.add(end, self._moves(end))
             graph.connect(node, Edge(name, move.command, path, end))
             node = end
 
-    def _lead_to(self, node: Node, graph: Walked, ask: Ask) -> None:
+    def _restart_and_go_to(self, node: Node, graph: Walked, ask: Ask) -> None:
         """Bring new Kafka brokers to that node."""
         route = graph.way_to(node)
         start_node = route[0][0] if route else node
-        ask(self._beginning(start_node.state))
-        self._go(start_node, [edge for _, edge in route], ask)
+        ask(self._build_start_commands(start_node.state))
+        self._repeat_moves(start_node, [edge for _, edge in route], ask)
 
-    def _go(self, node: Node, route: list[Edge], ask: Ask) -> Node:
+    def _repeat_moves(self, node: Node, route: list[Edge], ask: Ask) -> Node:
         """Repeat moves. Kafka's brokers must reach the same states as before."""
         commands = [edge.command for edge in route if edge.command is not None]
         end = route[-1].end if route else node
-        assert not commands or _text(ask(commands)[-1]) == end.brokers, "Kafka's brokers behaved differently on replay"
+        assert not commands or _encode_json(ask(commands)[-1]) == end.brokers, (
+            "Kafka's brokers behaved differently on replay"
+        )
         return end
 
     def replay(self, difference: Difference, ask: Ask) -> list[Difference]:
@@ -105,47 +107,47 @@ class Replication:
         node = self._start(start_number, ask)
         route = list[tuple[Node, Edge]]()
         if not self._likeness.is_like(node.state, node.real):
-            return [self._difference(start_number, route, (node, START, node.real))]
+            return [self._build_difference(start_number, route, (node, START, node.real))]
         for name in (*(question["move"] for question, _ in difference.before), difference.question["move"]):
             move = self._moves(node).get(name)
             if move is None:  # Kafka took another path that the model allows
                 return []
-            answer = _answer(node, move, ask)
-            path = self._explained(node, move, answer)
+            answer = _apply_to_kafka(node, move, ask)
+            path = self._find_matching_path(node, move, answer)
             if path is None:
-                return [self._difference(start_number, route, (node, name, answer))]
-            edge = Edge(name, move.command, path, Node(path[-1], _text(answer)))
+                return [self._build_difference(start_number, route, (node, name, answer))]
+            edge = Edge(name, move.command, path, Node(path[-1], _encode_json(answer)))
             route.append((node, edge))
             node = edge.end
         return []
 
     # One move
 
-    def _beginning(self, state: State) -> list[Question]:
+    def _build_start_commands(self, state: State) -> list[Question]:
         leader = self._likeness.value(state, "quorum", "leader")
         return start(self.bounds.replicas, self.bounds.min_insync, leader)
 
     def _start(self, number: int, ask: Ask) -> Node:
         state = self._protocol.initial[number]
-        return Node(state, _text(ask(self._beginning(state))[-1]))
+        return Node(state, _encode_json(ask(self._build_start_commands(state))[-1]))
 
     def _moves(self, node: Node) -> dict[str, Move]:
         return moves(self._likeness, node.state, node.real, self._steps(node.state))
 
     def _steps(self, state: State) -> list[tuple[Step, State]]:
         """The model's enabled steps."""
-        if state not in self._known:
-            self._known[state] = list(successors(self._protocol, state))
-        return self._known[state]
+        if state not in self._successor_cache:
+            self._successor_cache[state] = list(successors(self._protocol, state))
+        return self._successor_cache[state]
 
-    def _explained(self, node: Node, move: Move, answer: Any) -> Path | None:
+    def _find_matching_path(self, node: Node, move: Move, answer: Any) -> Path | None:
         """The states through which the model matches the move; nothing if it cannot."""
         if "error" in answer:
             return None
-        paths = self._paths(_outcomes(node, move))
+        paths = self._expand_hidden_steps(_list_model_outcomes(node, move))
         return next((path for path in paths if self._likeness.is_like(path[-1], answer)), None)
 
-    def _paths(self, outcomes: Iterable[State]) -> Iterator[Path]:
+    def _expand_hidden_steps(self, outcomes: Iterable[State]) -> Iterator[Path]:
         """These states and their successors by hidden steps, nearest first."""
         seen = dict.fromkeys(outcomes)
         waiting: deque[Path] = deque((state,) for state in seen)
@@ -159,11 +161,13 @@ class Replication:
 
     # Results
 
-    def _comparison(self, starts: list[Node], graph: Walked, mismatches: list[Parting]) -> Comparison:
+    def _build_comparison(self, starts: list[Node], graph: Walked, mismatches: list[Parting]) -> Comparison:
         differences = []
         for mismatch in mismatches:
             route = graph.way_to(mismatch[0])
-            differences.append(self._difference(starts.index(route[0][0] if route else mismatch[0]), route, mismatch))
+            differences.append(
+                self._build_difference(starts.index(route[0][0] if route else mismatch[0]), route, mismatch)
+            )
         return Comparison(
             "brokers",
             bounds_text(self.bounds),
@@ -171,15 +175,15 @@ class Replication:
             "states",
             len(mismatches) + graph.moves,
             tuple(sorted(differences, key=lambda difference: len(difference.before))),
-            () if mismatches else self._beyond({node.state for node in graph.edges}),
+            () if mismatches else self._count_model_only_states({node.state for node in graph.edges}),
         )
 
-    def _difference(self, number: int, route: list[tuple[Node, Edge]], mismatch: Parting) -> Difference:
+    def _build_difference(self, number: int, route: list[tuple[Node, Edge]], mismatch: Parting) -> Difference:
         """The moves from that initial state, and both sides' results of the last one. The model's closest result comes
         first; each lists the parts in which it differs from Kafka's."""
         node, name, answer = mismatch
-        move = self._moves(node).get(name, Move(self._beginning(node.state)[-1], (node.state,)))
-        model_states = [path[-1] for path in self._paths(_outcomes(node, move))]
+        move = self._moves(node).get(name, Move(self._build_start_commands(node.state)[-1], (node.state,)))
+        model_states = [path[-1] for path in self._expand_hidden_steps(_list_model_outcomes(node, move))]
         differing_fields = list[list[str]]()
         if "error" not in answer:
             model_states.sort(key=lambda state: sum(map(len, self._likeness.differing(state, answer))))
@@ -195,14 +199,14 @@ class Replication:
         }
         before = (
             (
-                {"move": edge.name, "command": edge.command, "told": self._sentences(start.state, edge.path)},
+                {"move": edge.name, "command": edge.command, "told": self._describe_path(start.state, edge.path)},
                 edge.end.real,
             )
             for start, edge in route
         )
         return Difference(question, answer, tuple(map(self._likeness.brokers, model_states)), tuple(before))
 
-    def _sentences(self, state: State, path: Path) -> list[str]:
+    def _describe_path(self, state: State, path: Path) -> list[str]:
         """A sentence for each step of the model."""
         sentences = []
         for before, after in pairwise((state, *path)):
@@ -211,7 +215,7 @@ class Replication:
                 sentences.append(sentence(self._protocol, step, before, after))
         return sentences
 
-    def _beyond(self, reached: Set[State]) -> tuple[tuple[str, int], ...]:
+    def _count_model_only_states(self, reached: Set[State]) -> tuple[tuple[str, int], ...]:
         """The model's states that Kafka never reached, counted by the first hidden step enabled in each."""
         visited_states = dict.fromkeys(self._protocol.initial)
         waiting = deque(visited_states)
@@ -242,12 +246,12 @@ def bounds_text(bounds: Bounds) -> str:
     )
 
 
-def _answer(node: Node, move: Move, ask: Ask) -> Any:
+def _apply_to_kafka(node: Node, move: Move, ask: Ask) -> Any:
     """Kafka's brokers after the move; they do not notice what the controller does."""
     return node.real if move.command is None else ask([move.command])[0]
 
 
-def _outcomes(node: Node, move: Move) -> list[State]:
+def _list_model_outcomes(node: Node, move: Move) -> list[State]:
     """The model's possible results of the move. Kafka's broker may do nothing in two cases where the model's acts: it
     or its leader has learned that the partition has no leader; or it follows and still has to forget an epoch."""
     may_stand_still = False
@@ -263,5 +267,5 @@ def _outcomes(node: Node, move: Move) -> list[State]:
     return [*move.outcomes]
 
 
-def _text(value: Any) -> str:
+def _encode_json(value: Any) -> str:
     return json.dumps(value)

@@ -28,7 +28,7 @@ from tidegauge.checker._operations.conform import (
 )
 from tidegauge.checker._operations.conform.crashes import report as report_crashes
 from tidegauge.checker._operations.conform.crashes.search import enumerate_crashes, storage
-from tidegauge.checker._operations.conform.difference_file import difference_document, stored_differences
+from tidegauge.checker._operations.conform.difference_file import difference_document, parse_differences
 from tidegauge.checker._operations.conform.fixes.cli import command as fixes_command
 from tidegauge.checker._operations.conform.jars import DEFAULT
 from tidegauge.checker._operations.conform.report import conform_document, conform_lines, exit_code, replay_lines
@@ -39,14 +39,16 @@ from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec.shipped import shipped_specs
 from tidegauge.model.errors import ExitCode, UsageError
 
-_PATCH = click.option(
+_CLASSES_OPTION = click.option(
     "--classes",
     "patch",
     type=PATH,
     metavar="DIR",
     help="A directory of compiled classes that override Kafka's, to test a patch.",
 )
-_AGAINST = click.option("--against", metavar="SPEC", help="Check that this spec's model can follow Kafka's events.")
+_AGAINST_OPTION = click.option(
+    "--against", metavar="SPEC", help="Check that this spec's model can follow Kafka's events."
+)
 
 
 @click.group(invoke_without_command=True)
@@ -61,7 +63,7 @@ _AGAINST = click.option("--against", metavar="SPEC", help="Check that this spec'
     metavar="N",
     help="Leader epochs in the broker comparison; 3 takes minutes.",
 )
-@_PATCH
+@_CLASSES_OPTION
 @output_options
 @click.pass_context
 def command(
@@ -118,7 +120,7 @@ def _refuse_options(context: click.Context) -> None:
 @click.option(
     "--depth", type=click.IntRange(1, 7), default=5, show_default=True, metavar="N", help="Operations in a sequence."
 )
-@_PATCH
+@_CLASSES_OPTION
 @document_options
 def _crashes_command(version: str, depth: int, patch: Path | None, json_file: str | None, quiet: bool) -> ExitCode:
     """Run every short sequence of operations on Kafka's log, and load all that a process crash or a power loss can
@@ -154,13 +156,13 @@ def _crashes_command(version: str, depth: int, patch: Path | None, json_file: st
     metavar="KINDS",
     help=f"all, basic, or kinds to add to the basic events, separated by commas: {', '.join(fuzzing.GROUPS)}.",
 )
-@_AGAINST
+@_AGAINST_OPTION
 @click.option(
     "--careful",
     is_flag=True,
     help="With --against: skip events that break careful operation, and end with a recovery and a new write.",
 )
-@_PATCH
+@_CLASSES_OPTION
 @output_options
 def _fuzz_command(
     version: str,
@@ -240,8 +242,8 @@ def _fuzz_against(
 @command.command("replay")
 @click.argument("file", type=PATH)
 @click.option("--kafka", "version", metavar="VERSION", help="Use this release instead of the one recorded in FILE.")
-@_AGAINST
-@_PATCH
+@_AGAINST_OPTION
+@_CLASSES_OPTION
 def replay(file: Path, version: str | None, against: str | None, patch: Path | None) -> ExitCode:
     """Repeat the differences, or the run of `conform fuzz`, saved in FILE.
 
@@ -251,25 +253,29 @@ def replay(file: Path, version: str | None, against: str | None, patch: Path | N
     document = read_document(file, difference_file.SCHEMA, "record of differences", run_files.SCHEMA)
     if document["schema"] == run_files.SCHEMA:
         stored_version, events = run_files.stored_run(document, file)
-        return _replay_run(version or stored_version, events, _model_for(file, document.get("against"), against), patch)
+        return _replay_run(
+            version or stored_version, events, _load_model_for_replay(file, document.get("against"), against), patch
+        )
     if against is not None:
         raise UsageError(f"{file} is not a run of conform fuzz", instead="Leave out --against")
-    stored_version, differences = stored_differences(document, file)
+    stored_version, differences = parse_differences(document, file)
     remaining_differences = ask_again(version or stored_version, differences, patch)
     console = Console()
     console.show(replay_lines(version or stored_version, len(differences), remaining_differences, console.width))
     return ExitCode.FAILED if remaining_differences else ExitCode.PASSED
 
 
-def _model_for(file: Path, stored: object, given: str | None) -> against_model.Model | None:
+def _load_model_for_replay(file: Path, stored_spec: object, requested_spec: str | None) -> against_model.Model | None:
     """A spec may run code, so a stored file chooses only among the shipped ones."""
-    if given is not None:
-        return against_model.Model(load_spec(given))
-    if stored is None:
+    if requested_spec is not None:
+        return against_model.Model(load_spec(requested_spec))
+    if stored_spec is None:
         return None
-    if not isinstance(stored, str) or stored not in shipped_specs():
-        raise UsageError(f"{file} is a gap of {stored!r}, which is not a shipped spec", instead="Add --against SPEC")
-    return against_model.Model(load_spec(shipped_specs()[stored]))
+    if not isinstance(stored_spec, str) or stored_spec not in shipped_specs():
+        raise UsageError(
+            f"{file} is a gap of {stored_spec!r}, which is not a shipped spec", instead="Add --against SPEC"
+        )
+    return against_model.Model(load_spec(shipped_specs()[stored_spec]))
 
 
 def _replay_run(

@@ -34,19 +34,19 @@ def moves(likeness: Likeness, state: State, real: Brokers, steps: Sequence[tuple
     outcomes: dict[str, list[State]] = {}
     moves_by_name: dict[str, Move] = {}
     for step, after in steps:
-        if name := _of_broker(step):
+        if name := _name_command_for_step(step):
             outcomes.setdefault(name, []).append(after)
         elif step.action not in HIDDEN:
             moves_by_name[step_text(likeness.protocol, step)] = Move(None, (after,))
     fenced = likeness.members(state, "quorum", "fenced")
-    for name, command in _commands(likeness, state, real, outcomes):
+    for name, command in _list_commands(likeness, state, real, outcomes):
         # An AlterPartition response ("answer") corresponds to the same step as replaying the record.
         model_states = outcomes.get(name.replace("answer", "replay"), [state])
         moves_by_name[name] = Move({**command, "fenced": fenced}, tuple(model_states))
     return moves_by_name
 
 
-def _of_broker(step: Step) -> str:
+def _name_command_for_step(step: Step) -> str:
     """The name of the command for a step of the model; none for the controller's steps and hidden ones."""
     broker = NAMES[step.arguments[0]]
     match step.action:
@@ -64,24 +64,24 @@ def _of_broker(step: Step) -> str:
             return f"fetch {broker}" if action.startswith("fetch_") else ""
 
 
-def _commands(
+def _list_commands(
     likeness: Likeness, state: State, real: Brokers, outcomes: Collection[str]
 ) -> Iterator[tuple[str, dict[str, Any]]]:
     for broker in range(likeness.bounds.replicas):
         name = NAMES[broker]
         leader = likeness.value(state, "replicas", name, "leader")
         if leader == broker:
-            yield from _as_leader(likeness, state, broker, outcomes)
+            yield from _list_leader_commands(likeness, state, broker, outcomes)
         elif leader != NOBODY:
             yield f"fetch {name}", {"do": "fetch", "broker": broker, "answered": True}
             yield f"fetch {name} in vain", {"do": "fetch", "broker": broker, "answered": False}
         for epoch in range(real[broker]["leader_epoch"] + 1, likeness.value(state, "next_epoch")):
             elected = likeness.value(state, "requests", str(epoch), "leader")
             isr = likeness.members(state, "requests", str(epoch), "isr")
-            yield f"replay {name} {epoch}", _replay(broker, elected, epoch, isr)
+            yield f"replay {name} {epoch}", _build_replay_command(broker, elected, epoch, isr)
 
 
-def _as_leader(
+def _list_leader_commands(
     likeness: Likeness, state: State, leader: int, outcomes: Collection[str]
 ) -> Iterator[tuple[str, dict[str, Any]]]:
     name = NAMES[leader]
@@ -93,12 +93,12 @@ def _as_leader(
     if f"replay {name}" in outcomes:
         epoch = likeness.value(state, "quorum", "leader_epoch")
         isr = likeness.members(state, "quorum", "isr")
-        yield f"replay {name}", _replay(leader, leader, epoch, isr)
+        yield f"replay {name}", _build_replay_command(leader, leader, epoch, isr)
         if isr == likeness.members(state, "replicas", name, "proposal", "isr"):
             yield f"answer {name}", {"do": "answer", "broker": leader}
 
 
-def _replay(broker: int, leader: int, epoch: int, isr: list[int]) -> dict[str, Any]:
+def _build_replay_command(broker: int, leader: int, epoch: int, isr: list[int]) -> dict[str, Any]:
     return {"do": "replay", "broker": broker, "leader": leader, "epoch": epoch, "isr": isr}
 
 
@@ -107,5 +107,6 @@ def start(replicas: int, min_insync: int, leader: int) -> list[Question]:
     reset = {"do": "start", "replicas": replicas, "min_insync": min_insync}
     brokers = list(range(replicas))
     return [
-        {**command, "fenced": ()} for command in (reset, *(_replay(broker, leader, 0, brokers) for broker in brokers))
+        {**command, "fenced": ()}
+        for command in (reset, *(_build_replay_command(broker, leader, 0, brokers) for broker in brokers))
     ]

@@ -21,16 +21,16 @@ def difference_document(version: str, differences: Sequence[Difference]) -> dict
 
 def load_differences(path: Path) -> tuple[str, tuple[Difference, ...]]:
     """The version, and the differences. Raises `TraceError` for a file that has none."""
-    return stored_differences(read_document(path, SCHEMA, "record of differences"), path)
+    return parse_differences(read_document(path, SCHEMA, "record of differences"), path)
 
 
-def stored_differences(document: Mapping[str, Any], path: Path) -> tuple[str, tuple[Difference, ...]]:
+def parse_differences(document: Mapping[str, Any], path: Path) -> tuple[str, tuple[Difference, ...]]:
     try:
-        return str(document["kafka"]), tuple(map(_difference, document["differences"]))
+        return str(document["kafka"]), tuple(map(_parse_difference, document["differences"]))
     except (KeyError, TypeError, ValueError) as error:
         raise TraceError(f"{path} is damaged: {type(error).__name__} {error}") from error
 
 
-def _difference(stored: Mapping[str, Any]) -> Difference:
-    earlier_steps = tuple((question, answer) for question, answer in stored["before"])
-    return Difference(dict(stored["question"]), stored["kafka"], tuple(stored["model"]), earlier_steps)
+def _parse_difference(entry: Mapping[str, Any]) -> Difference:
+    earlier_steps = tuple((question, answer) for question, answer in entry["before"])
+    return Difference(dict(entry["question"]), entry["kafka"], tuple(entry["model"]), earlier_steps)

@@ -56,7 +56,7 @@ class Partition:
 Event: TypeAlias = "tuple[str, tuple[int, ...]]"
 
 #: Where each partition came from: the one before, what happened to it, and Kafka's answer; nothing for a new one.
-_CameBy: TypeAlias = "dict[Partition, tuple[Partition, Event, Any] | None]"
+_Predecessors: TypeAlias = "dict[Partition, tuple[Partition, Event, Any] | None]"
 
 
 def compare(ask: Ask) -> Comparison:
@@ -132,7 +132,7 @@ class Elections:
 
     def explore(self, ask: Ask) -> Explored:
         """Explore breadth-first from new partitions, but not past a difference."""
-        predecessors: _CameBy = dict.fromkeys(new_partitions())
+        predecessors: _Predecessors = dict.fromkeys(new_partitions())
         level = list(predecessors)
         changes = 0
         differences: list[Difference] = []
@@ -143,9 +143,9 @@ class Elections:
             level = []
             for (partition, event), answer in zip(cases, answers, strict=True):
                 if new_differences := self.differing(partition, event, answer):
-                    before = tuple(self._way_to(partition, predecessors))
+                    before = tuple(self._trace_back(partition, predecessors))
                     differences += (replace(difference, before=before) for difference in new_differences)
-                elif (after := _after(partition, event, answer)) not in predecessors:
+                elif (after := _build_next_partition(partition, event, answer)) not in predecessors:
                     predecessors[after] = partition, event, answer
                     level.append(after)
         return Explored(len(predecessors), changes, tuple(differences))
@@ -157,7 +157,7 @@ class Elections:
             return []
         return [Difference(self.question(partition, event), answer, tuple(allowed))]
 
-    def _way_to(self, partition: Partition, predecessors: _CameBy) -> list[tuple[Question, Any]]:
+    def _trace_back(self, partition: Partition, predecessors: _Predecessors) -> list[tuple[Question, Any]]:
         path = []
         while predecessor := predecessors[partition]:
             partition, event, answer = predecessor
@@ -183,7 +183,7 @@ def _has_a_choice(event: Event) -> bool:
     return kind == "elect-by-hand" or (kind == "fence" and len(brokers) > 1)
 
 
-def _after(partition: Partition, event: Event, answer: Any) -> Partition:
+def _build_next_partition(partition: Partition, event: Event, answer: Any) -> Partition:
     """Kafka's resulting partition, and the fenced brokers, which only the full controller reports."""
     kind, brokers = event
     fenced = set(partition.fenced)
@@ -209,29 +209,31 @@ class _Model:
 
     def answers(self, partition: Partition, event: Event, with_fenced: bool = False) -> list[Any]:
         kind, brokers = event
-        state = self._state(partition, event)
+        state = self._build_state(partition, event)
         if kind == "fence":  # the controller fences one after the other
-            orders = [self._in_turn(state, ACTIONS[kind], order) for order in permutations(brokers)]
+            orders = [self._apply_in_order(state, ACTIONS[kind], order) for order in permutations(brokers)]
             after = [reached for order in orders for reached in order]
         else:
             actors = {"alter": (partition.leader,), "prefer": REPLICAS[:1], "elect-by-hand": REPLICAS}.get(
                 kind, brokers
             )
-            after = [reached for actor in actors for reached in self._steps_from(state, ACTIONS.get(kind, ()), actor)]
-        answers = [self._answer(reached, with_fenced) for reached in after or [state]]
+            after = [
+                reached for actor in actors for reached in self._list_successors(state, ACTIONS.get(kind, ()), actor)
+            ]
+        answers = [self._read_partition(reached, with_fenced) for reached in after or [state]]
         return [answer for number, answer in enumerate(answers) if answer not in answers[:number]]
 
-    def _in_turn(self, state: State, actions: Sequence[str], brokers: Sequence[int]) -> list[State]:
+    def _apply_in_order(self, state: State, actions: Sequence[str], brokers: Sequence[int]) -> list[State]:
         reached = [state]
         for broker in brokers:
-            reached = [after for before in reached for after in self._steps_from(before, actions, broker)]
+            reached = [after for before in reached for after in self._list_successors(before, actions, broker)]
         return reached
 
-    def _steps_from(self, state: State, actions: Sequence[str], broker: int) -> list[State]:
+    def _list_successors(self, state: State, actions: Sequence[str], broker: int) -> list[State]:
         steps = [step for action in actions for step in self._steps.get((action, broker), ())]
         return [apply(self._protocol, step, state) for step in steps if enabled(step, state)]
 
-    def _state(self, partition: Partition, event: Event) -> State:
+    def _build_state(self, partition: Partition, event: Event) -> State:
         """Brokers are up unless they register, and the leader has asked for the ISR that the event says."""
         kind, brokers = event
         state = list(self._protocol.initial[0])
@@ -255,7 +257,7 @@ class _Model:
                 state[self._cells[path]] = int(value)
         return tuple(state)
 
-    def _answer(self, state: State, with_fenced: bool) -> dict[str, Any]:
+    def _read_partition(self, state: State, with_fenced: bool) -> dict[str, Any]:
         def value(*path: str) -> int:
             """Variables that a rule does not need are not there."""
             return state[self._cells[path]] if path in self._cells else NOBODY

@@ -44,7 +44,7 @@ class EpochCaches:
     def __init__(self, epochs: int = 5, log_size: int = 6) -> None:
         self._epochs = range(epochs)
         self._offsets = range(log_size + 1)
-        self._protocol = _protocol(epochs, log_size)
+        self._protocol = _build_protocol(epochs, log_size)
         self._steps: Final = {step.action: step for step in self._protocol.steps}
 
     def compare(self, ask: Ask) -> Comparison:
@@ -92,7 +92,7 @@ class EpochCaches:
         return [[epoch, after[epoch]] for epoch in self._epochs if after[epoch] >= 0]
 
 
-def _protocol(epochs: int, log_size: int) -> Protocol:
+def _build_protocol(epochs: int, log_size: int) -> Protocol:
     offset = Range(0, log_size)
     any_epoch = Range(-1, epochs)
     return protocol(

@@ -34,7 +34,7 @@ from tidegauge.model.language.protocol import Protocol, Step
 _State: TypeAlias = int
 
 #: How many of the states that a search finds for an observation are carried on to the next.
-_KEPT: Final = 6
+_MAX_CARRIED_STATES: Final = 6
 _MOST_CACHED: Final = 20_000
 
 
@@ -95,9 +95,9 @@ class _Actions:
         for step in protocol.steps:
             self.steps.setdefault(step.action, []).append(step)
         max_steps = max(map(len, self.steps.values()))
-        self._after = ctypes.create_string_buffer(self._size * max_steps)
+        self._successor_buffer = ctypes.create_string_buffer(self._size * max_steps)
         self._numbers = (ctypes.c_uint16 * max_steps)()
-        self._bytes = memoryview(self._after)
+        self._bytes = memoryview(self._successor_buffer)
         self._compiled: dict[str, tuple[Any, NativeProtocol]] = {}
 
     def enabled(self, action: str, state: _State) -> list[int]:
@@ -106,7 +106,7 @@ class _Actions:
             part = replace(self._protocol, steps=tuple(self.steps[action]))
             native = compile_native(part, self._packing, None, user_cache())
             self._compiled[action] = EXPAND(native.expand), native
-        count = self._compiled[action][0](state.to_bytes(self._size, "little"), self._after, self._numbers)
+        count = self._compiled[action][0](state.to_bytes(self._size, "little"), self._successor_buffer, self._numbers)
         if count < 0:  # the evaluator raises the model's error
             words = [
                 state >> word_index * WORD_BITS & (1 << WORD_BITS) - 1 for word_index in range(self._packing.words)
@@ -137,58 +137,62 @@ class Follower:
                 cell.domain.sort == INT,
             )
         paths = list(self._cells)
-        self._initial = [self._packed(dict(zip(paths, state, strict=True)))[1] for state in protocol.initial]
+        self._initial = [self._pack_values(dict(zip(paths, state, strict=True)))[1] for state in protocol.initial]
         for path, value in CONSTANTS.items():
             self._cells.setdefault(path, (0, 0, value, False))
-        self._cached: dict[tuple[Event, ...] | None, dict[_State, list[_State]]] = defaultdict(dict)
-        self._likely: dict[tuple[Event, ...], dict[str, frozenset[int]]] = {}
-        self._left = math.inf
+        self._successor_cache: dict[tuple[Event, ...] | None, dict[_State, list[_State]]] = defaultdict(dict)
+        self._likely_step_cache: dict[tuple[Event, ...], dict[str, frozenset[int]]] = {}
+        self._remaining_budget = math.inf
 
     def follow(self, observations: Iterable[Observation], most_states: int) -> Stuck | Broken | None:
         """None if it follows to the end. Each search that goes back to earlier events visits at most `most_states`."""
         first, *others = observations
-        self._cached.clear()
-        mask, value = self._packed(first.compared)
+        self._successor_cache.clear()
+        mask, value = self._pack_values(first.compared)
         start = min(self._initial, key=lambda state: ((state ^ value) & mask).bit_count())
         targets: list[_Target] = []
         start_states = [[start]]  # before each target
-        for target in self._targets(start, (first, *others)):
+        for target in self._build_targets(start, (first, *others)):
             targets.append(target)
-            if not (matches := self._guess(start_states[-1], target)):
+            if not (matches := self._try_likely_steps(start_states[-1], target)):
                 try:
-                    self._left = most_states
-                    reached = self._search(targets, start_states)
+                    self._remaining_budget = most_states
+                    reached = self._search_from_earlier(targets, start_states)
                 except _LimitError:
-                    return Stuck(target.observation, self._nearest(start_states[-1], target), is_proved=False)
+                    return Stuck(
+                        target.observation, self._find_nearest_state(start_states[-1], target), is_proved=False
+                    )
                 # The last ones have taken most steps, such as a fetch whose offset will count later.
                 if not (matches := target.matching(reached)[::-1]):
-                    return Stuck(target.observation, self._nearest(reached, target), is_proved=True)
-                matches = sorted(matches, key=self._broken)[:_KEPT]
+                    return Stuck(target.observation, self._find_nearest_state(reached, target), is_proved=True)
+                matches = sorted(matches, key=self._read_broken_clause)[:_MAX_CARRIED_STATES]
             for move in target.observation.last_moves:
-                matches = [next(iter(target.matching([self._moved(state, move, target)])), state) for state in matches]
-            start_states.append([state for state in matches if not self._broken(state)])
+                matches = [
+                    next(iter(target.matching([self._apply_move(state, move, target)])), state) for state in matches
+                ]
+            start_states.append([state for state in matches if not self._read_broken_clause(state)])
             if not start_states[-1]:
-                return Broken(target.observation, list(CLAUSES)[self._broken(matches[0]) - 1])
+                return Broken(target.observation, list(CLAUSES)[self._read_broken_clause(matches[0]) - 1])
         return None
 
-    def _broken(self, state: _State) -> int:
+    def _read_broken_clause(self, state: _State) -> int:
         """Return the number of the clause of the spec's assumption that the state records as broken, or 0."""
         shift, mask, *_ = self._cells.get(("broken",), (0, 0))
         return (state & mask) >> shift
 
-    def _guess(self, states: Sequence[_State], target: _Target) -> list[_State]:
+    def _try_likely_steps(self, states: Sequence[_State], target: _Target) -> list[_State]:
         """Each state after the observation's moves, and the fewest likely steps that then match the target."""
         matches = []
         for start in states:
             state = start
             for move in target.observation.moves:
-                state = self._moved(state, move, target)
+                state = self._apply_move(state, move, target)
             if state & target.mask == target.value:
                 matches.append(state)
                 continue
-            self._left = math.inf
+            self._remaining_budget = math.inf
             for origin in dict.fromkeys((state, start)):
-                reached = self._reach([origin], target, is_free=False)
+                reached = self._explore_towards([origin], target, is_free=False)
                 if (
                     match := next((candidate for candidate in reached if target.matching([candidate])), None)
                 ) is not None:
@@ -196,7 +200,7 @@ class Follower:
                     break
         return matches
 
-    def _moved(self, state: _State, move: Move, target: _Target) -> _State:
+    def _apply_move(self, state: _State, move: Move, target: _Target) -> _State:
         for step in move:
             number = self.protocol.step_numbers.get(step)
             if number is not None and number in (enabled := self._actions.enabled(step[0], state)):
@@ -205,7 +209,7 @@ class Follower:
                     return after
         return state
 
-    def _search(self, targets: Sequence[_Target], kept: Sequence[list[_State]]) -> list[_State]:
+    def _search_from_earlier(self, targets: Sequence[_Target], start_states: Sequence[list[_State]]) -> list[_State]:
         """Search again from ever earlier events, dropping no state, and return the states reached for the last target.
 
         A needed step may have been possible only earlier. Searching the likely actions is cheaper, so it goes further
@@ -215,15 +219,15 @@ class Follower:
         while True:
             for is_free in (False, True):
                 first_index = max(0, len(targets) - (lookback if is_free else 9 * lookback))
-                matches = reached = kept[first_index]
+                matches = reached = start_states[first_index]
                 for target in targets[first_index:]:
-                    reached = list(self._reach(matches, target, is_free=is_free))
+                    reached = list(self._explore_towards(matches, target, is_free=is_free))
                     matches = target.matching(reached)
                 if matches or (is_free and not first_index):
                     return reached
             lookback *= 3
 
-    def _reach(self, states: Sequence[_State], target: _Target, *, is_free: bool) -> Iterator[_State]:
+    def _explore_towards(self, states: Sequence[_State], target: _Target, *, is_free: bool) -> Iterator[_State]:
         """All states on the way to the target, nearest first: by its likely steps, or by any if the search is free."""
         reached = list(states)
         seen = set(states)
@@ -234,13 +238,13 @@ class Follower:
                     seen.add(after)
                     reached.append(after)
                     yield after
-            self._left -= 1
-            if self._left < 0:
+            self._remaining_budget -= 1
+            if self._remaining_budget < 0:
                 raise _LimitError
 
     def _successors(self, state: _State, events: tuple[Event, ...] | None) -> list[_State]:
         """Return the successors by the likely steps for `events`, or by all steps if `events` is None."""
-        cached = self._cached[events]
+        cached = self._successor_cache[events]
         if (cached_successors := cached.get(state)) is not None:
             return cached_successors
         if len(cached) >= _MOST_CACHED:
@@ -257,7 +261,7 @@ class Follower:
 
     def _likely_steps(self, events: tuple[Event, ...]) -> dict[str, frozenset[int]]:
         """The steps of the table's actions. Those of a fetch concern only its follower."""
-        if events not in self._likely:
+        if events not in self._likely_step_cache:
             broker = BROKERS[events[0].broker]
 
             def is_likely(step: Step) -> bool:
@@ -265,37 +269,37 @@ class Follower:
 
             steps = self._actions.steps
             names = " ".join(ACTIONS.get(event.event, "") for event in events).split()
-            self._likely[events] = {
+            self._likely_step_cache[events] = {
                 name: frozenset(step.number for step in steps[name] if is_likely(step))
                 for name in names
                 if name in steps
             }
-        return self._likely[events]
+        return self._likely_step_cache[events]
 
-    def _targets(self, start: _State, observations: Sequence[Observation]) -> Iterator[_Target]:
+    def _build_targets(self, start: _State, observations: Sequence[Observation]) -> Iterator[_Target]:
         """Only the parts that have changed are packed again."""
         initial_parts = observations[0].parts
-        before: Sequence[Values] = [self._values(start, part) for part in initial_parts]
-        packed = list(map(self._packed, before))
-        mask, value = _joined(packed)
+        before: Sequence[Values] = [self._unpack_values(start, part) for part in initial_parts]
+        packed = list(map(self._pack_values, before))
+        mask, value = _merge_packed(packed)
         for observation in observations:
             changing = 0
             moving = []
             pairs = () if observation.parts is before else enumerate(observation.parts)
             changes = [index for index, part in pairs if part is not before[index] and part != before[index]]
             for index in changes:
-                packed[index] = self._packed(observation.parts[index])
+                packed[index] = self._pack_values(observation.parts[index])
                 for path, _ in observation.parts[index].items() - before[index].items():
                     if cell := self._cells.get(path):
                         changing |= cell[1]
                         if path in before[index]:
                             moving.append((cell[1], packed[index][1] & cell[1], cell[3]))
             if changes:
-                mask, value = _joined(packed)
+                mask, value = _merge_packed(packed)
             yield _Target(observation, mask, value, mask & ~changing, moving)
             before = observation.parts
 
-    def _nearest(self, states: list[_State], target: _Target) -> Values:
+    def _find_nearest_state(self, states: list[_State], target: _Target) -> Values:
         """The state that differs in the fewest cells. One of the event's likely steps may change a value that it should
         not, since that often explains more than its absence."""
         masks = [self._cells[path][1] for path in target.observation.compared if path in self._cells]
@@ -303,13 +307,15 @@ class Follower:
         def distance(state: _State) -> int:
             return sum(bool((state ^ target.value) & mask) for mask in masks)
 
-        self._left = math.inf
-        states = list(self._reach(states, target, is_free=False))
-        closest = sorted({state & target.mask: state for state in states}.values(), key=distance)[:_KEPT]
+        self._remaining_budget = math.inf
+        states = list(self._explore_towards(states, target, is_free=False))
+        closest = sorted({state & target.mask: state for state in states}.values(), key=distance)[:_MAX_CARRIED_STATES]
         beyond = [after for state in closest for after in self._successors(state, target.observation.events)]
-        return self._values(min([*closest, *self._reach(beyond, target, is_free=False)], key=distance), self._cells)
+        return self._unpack_values(
+            min([*closest, *self._explore_towards(beyond, target, is_free=False)], key=distance), self._cells
+        )
 
-    def _packed(self, values: Values) -> tuple[int, int]:
+    def _pack_values(self, values: Values) -> tuple[int, int]:
         """The mask of the cells, and their values. One outside its cell's range sets bits that no state has."""
         masks = packed = 0
         for path, value in values.items():
@@ -319,12 +325,12 @@ class Follower:
                 packed |= 1 << self._bits if code & ~cell[1] else code
         return masks, packed
 
-    def _values(self, state: _State, paths: Iterable[tuple[str, ...]]) -> Values:
+    def _unpack_values(self, state: _State, paths: Iterable[tuple[str, ...]]) -> Values:
         cells = ((path, self._cells[path]) for path in paths if path in self._cells)
         return {path: low + ((state & mask) >> shift) for path, (shift, mask, low, _) in cells}
 
 
-def _joined(packed: Iterable[tuple[int, int]]) -> tuple[int, int]:
+def _merge_packed(packed: Iterable[tuple[int, int]]) -> tuple[int, int]:
     masks = values = 0
     for mask, value in packed:
         masks |= mask

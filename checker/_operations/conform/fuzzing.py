@@ -100,7 +100,7 @@ def cluster(version: str, patch: Path | None = None, walks: int = 0) -> Iterator
         yield ask
 
 
-def standing(cause: str, version: str) -> tuple[Literal["known-bug", "trade-off", "new"], str]:
+def classify_cause(cause: str, version: str) -> tuple[Literal["known-bug", "trade-off", "new"], str]:
     """Whether the cause is known for that release, and its summary if so."""
     if cause in TRADE_OFFS:
         return "trade-off", TRADE_OFFS[cause]
@@ -115,7 +115,7 @@ def fuzz(ask: Ask, search: Search, walks: int, observer: Observer = SILENT) -> N
         ask([{"do": "start", "seed": search.seed, "groups": search.groups}])
         while search.walks < walks:
             for walk in ask([{"do": "walk"}] * min(_BATCH, walks - search.walks)):
-                _record(ask, search, walk)
+                _record_walk(ask, search, walk)
                 unexplained_counts = (
                     finding.walks for finding in search.findings.values() if finding.violation.cause == UNKNOWN
                 )
@@ -127,7 +127,7 @@ def fuzz(ask: Ask, search: Search, walks: int, observer: Observer = SILENT) -> N
         search.stopped = "interrupted"
 
 
-def _record(ask: Ask, search: Search, walk: Mapping[str, Any]) -> None:
+def _record_walk(ask: Ask, search: Search, walk: Mapping[str, Any]) -> None:
     if walk["violation"]:
         _note_violation(ask, search, walk)
     else:
@@ -144,7 +144,7 @@ def _note_violation(ask: Ask, search: Search, walk: Mapping[str, Any]) -> None:
     if cause in search.findings:
         search.findings[cause].walks += 1
         return
-    run = _shrunk(ask, walk["events"])
+    run = _shrink_run(ask, walk["events"])
     if run.violation is None or run.violation.cause != cause:
         raise RuntimeError(f"walk {search.walks} of seed {search.seed} does not repeat")
     faults = frozenset(step.event.event for step in run.steps if step.event.event in OPTIONAL_KINDS)
@@ -157,6 +157,6 @@ def _note_violation(ask: Ask, search: Search, walk: Mapping[str, Any]) -> None:
     search.findings[key] = Finding(name, run.violation, run, search.walks, search.events + walk["length"])
 
 
-def _shrunk(ask: Ask, events: Sequence[Mapping[str, Any]]) -> Replay:
+def _shrink_run(ask: Ask, events: Sequence[Mapping[str, Any]]) -> Replay:
     (shortest,) = ask([{"do": "shrink", "events": events}])
     return replay(ask, [Event(**event) for event in shortest["events"]])

@@ -97,8 +97,8 @@ def running_program(
         name = next(Path(folder).rglob(f"{source.stem}.class")).relative_to(folder).with_suffix("")
         options = (*(_FOR_A_LONG_RUN if is_long else _FOR_A_SHORT_RUN), *_OPTIONS)
         command = [java, *options, *_LOGGING, "-cp", f"{folder}{os.pathsep}{class_path}", ".".join(name.parts)]
-        with (Path(folder) / "errors").open("w+") as errors, _process(command, workspace, errors) as process:
-            yield lambda questions: _answers(process, questions, errors)
+        with (Path(folder) / "errors").open("w+") as errors, _start_jvm(command, workspace, errors) as process:
+            yield lambda questions: _exchange_batch(process, questions, errors)
 
 
 def _folder_in_memory() -> str | None:
@@ -107,7 +107,7 @@ def _folder_in_memory() -> str | None:
 
 
 @contextlib.contextmanager
-def _process(command: Sequence[str], workspace: Workspace, errors: IO[str]) -> Iterator[subprocess.Popen[str]]:
+def _start_jvm(command: Sequence[str], workspace: Workspace, errors: IO[str]) -> Iterator[subprocess.Popen[str]]:
     pipe = subprocess.PIPE
     with subprocess.Popen(
         command,
@@ -128,7 +128,7 @@ def _process(command: Sequence[str], workspace: Workspace, errors: IO[str]) -> I
                 process.stdin.close()
 
 
-def _answers(process: subprocess.Popen[str], questions: Sequence[Question], errors: IO[str]) -> list[Any]:
+def _exchange_batch(process: subprocess.Popen[str], questions: Sequence[Question], errors: IO[str]) -> list[Any]:
     """The program reads the whole line before it answers, so neither side ever waits for the other to read."""
     assert process.stdin is not None
     assert process.stdout is not None

@@ -23,7 +23,7 @@ Broker: TypeAlias = "dict[str, Any]"
 Brokers: TypeAlias = "list[Broker]"
 
 #: What a broker keeps when the leader changes.
-_LOG: Final = ("log", "epoch_cache", "high_watermark")
+_LOG_FIELDS: Final = ("log", "epoch_cache", "high_watermark")
 
 
 class Likeness:
@@ -47,9 +47,9 @@ class Likeness:
 
     def brokers(self, state: State) -> Brokers:
         """The replicas in the form of Kafka's brokers."""
-        return [self._broker(state, broker) for broker in range(self.bounds.replicas)]
+        return [self._read_broker(state, broker) for broker in range(self.bounds.replicas)]
 
-    def _broker(self, state: State, broker: int) -> Broker:
+    def _read_broker(self, state: State, broker: int) -> Broker:
         def value(*path: str) -> int:
             return state[self._cells["replicas", NAMES[broker], *path]]
 
@@ -80,11 +80,12 @@ class Likeness:
         return [
             [name for name in model if model[name] != kafka.get(name)]
             for model, kafka in (
-                self._comparable(state, broker, model, real[broker]) for broker, model in enumerate(self.brokers(state))
+                self._drop_tolerated(state, broker, model, real[broker])
+                for broker, model in enumerate(self.brokers(state))
             )
         ]
 
-    def _comparable(self, state: State, number: int, model: Broker, real: Broker) -> tuple[Broker, Broker]:
+    def _drop_tolerated(self, state: State, number: int, model: Broker, real: Broker) -> tuple[Broker, Broker]:
         """Both sides without the accepted differences."""
         if real["leader"] != number:
             nonempty_epochs = [entry for entry in real["epoch_cache"] if entry[1] < len(real["log"])]
@@ -93,14 +94,14 @@ class Likeness:
             forgotten_followers = [other for other, offset in model["positions"].items() if offset == NOBODY]
             cleared_positions = {other: NOBODY for other in forgotten_followers if int(other) not in model["isr"]}
             real = real | {"positions": real["positions"] | cleared_positions}
-            if not model["proposal"] and not self._is_heard(state, number):
+            if not model["proposal"] and not self._would_controller_accept(state, number):
                 real = real | {"proposal": []}
         if real["leader"] == NOBODY:
             nonempty_epochs = [entry for entry in model["epoch_cache"] if entry[1] < len(model["log"])]
-            model = {name: model[name] for name in _LOG} | {"epoch_cache": nonempty_epochs}
+            model = {name: model[name] for name in _LOG_FIELDS} | {"epoch_cache": nonempty_epochs}
         return model, real
 
-    def _is_heard(self, state: State, leader: int) -> bool:
+    def _would_controller_accept(self, state: State, leader: int) -> bool:
         """The controller would apply a request of this leader."""
         quorum = (self.value(state, "quorum", "leader"), self.value(state, "quorum", "leader_epoch"))
         replica_path = ("replicas", NAMES[leader])

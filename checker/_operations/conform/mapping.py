@@ -28,7 +28,7 @@ CONSTANTS: Final[Values] = {
 }
 
 #: What a spec needs for each optional kind of event, and for each case that Recorder.java can avoid.
-_NEEDS: Final[dict[str, Callable[[Mapping[str, str]], bool]]] = {
+_IS_MODELLED: Final[dict[str, Callable[[Mapping[str, str]], bool]]] = {
     "delayed-fetch-request": lambda has: has["fetch_requests"] == "may-be-late",
     "delayed-fetch-response": lambda has: has["fetch_answers"] == "may-be-late",
     "multi-record-response": lambda has: has["fetch_answers"] != "may-be-late" or has["response_records"] != "one",
@@ -56,9 +56,9 @@ _NEEDS: Final[dict[str, Callable[[Mapping[str, str]], bool]]] = {
 }
 
 
-def outside(features: Mapping[str, str]) -> tuple[str, ...]:
+def list_unmodelled_events(features: Mapping[str, str]) -> tuple[str, ...]:
     """The kinds of event and the cases that a spec with these features does not claim to have."""
-    return tuple(name for name, is_modelled in _NEEDS.items() if not is_modelled(features))
+    return tuple(name for name, is_modelled in _IS_MODELLED.items() if not is_modelled(features))
 
 
 @dataclass(slots=True)
@@ -119,32 +119,32 @@ class _Reader:
 
     def __init__(self, replicas: int) -> None:
         self.names = BROKERS[:replicas]
-        self.extra = extra_epochs(replicas)
+        self.epoch_offset = extra_epochs(replicas)
         self.offsets: dict[int, int] = {}
-        self.last: Mapping[str, Any] = {"controller": None, "brokers": [{}] * replicas, "acknowledged": None}
+        self.previous_state: Mapping[str, Any] = {"controller": None, "brokers": [{}] * replicas, "acknowledged": None}
         #: The controller; each broker's log, status and pending expansion; the acknowledgements.
         self.parts: list[Values] = [{}] * (3 * replicas + 2)
         self.has_new_expansion = False
 
     def read(self, state: Mapping[str, Any], event: Event) -> list[Values]:
-        if state is self.last and not self.has_new_expansion:
+        if state is self.previous_state and not self.has_new_expansion:
             return self.parts
         parts = list(self.parts)
-        previous_state = self.last
+        previous_state = self.previous_state
         controller = state["controller"]
         has_controller_changed = controller is not previous_state["controller"]
         must_reread_all = has_controller_changed or self.has_new_expansion
         self.has_new_expansion = False
         if has_controller_changed:
-            parts[0] = self._controller(controller)
+            parts[0] = self._read_controller(controller)
         for number, old_broker, broker in zip(
             range(len(self.names)), previous_state["brokers"], state["brokers"], strict=False
         ):
             if must_reread_all or broker is not old_broker:
                 if not old_broker or _LOG_OF(broker) != _LOG_OF(old_broker):
-                    parts[3 * number + 1] = self._log(number, broker)
-                parts[3 * number + 2] = self._status(number, broker, controller)
-                parts[3 * number + 3] = self._expansion(number, state, event)
+                    parts[3 * number + 1] = self._read_log(number, broker)
+                parts[3 * number + 2] = self._read_status(number, broker, controller)
+                parts[3 * number + 3] = self._read_isr_expansion(number, state, event)
         if state["acknowledged"] != previous_state["acknowledged"]:
             # A record that the model acknowledges may have timed out in Kafka, so only this direction is compared.
             fallback_offset = len(self.offsets)
@@ -153,13 +153,13 @@ class _Reader:
                 for record in state["acknowledged"]
             }
         self.parts = parts
-        self.last = state
+        self.previous_state = state
         return parts
 
-    def _controller(self, controller: Mapping[str, Any]) -> Values:
+    def _read_controller(self, controller: Mapping[str, Any]) -> Values:
         values: Values = {
             ("quorum", "leader"): controller["leader"],
-            ("quorum", "leader_epoch"): controller["leader_epoch"] + self.extra,
+            ("quorum", "leader_epoch"): controller["leader_epoch"] + self.epoch_offset,
             ("quorum", "last_leader"): next(iter(controller["last_known_elr"]), NOBODY),
             ("quorum", "min_insync"): min_isr(controller),
             ("quorum", "elr_off"): not controller.get("has_elr", True),
@@ -170,7 +170,7 @@ class _Reader:
             values["quorum", "removed", name] = number not in controller["replicas"]
         return values
 
-    def _log(self, number: int, broker: Mapping[str, Any]) -> Values:
+    def _read_log(self, number: int, broker: Mapping[str, Any]) -> Values:
         """Nobody reads the log of a broker that is down, so it may lose its tail at any time until it starts."""
         if not _is_running(broker):
             return {}
@@ -182,10 +182,10 @@ class _Reader:
         for offset, (record, epoch) in enumerate(broker["log"], start=broker["log_start"]):
             self.offsets.setdefault(record, offset)
             values["replicas", name, "log", str(offset), "id"] = record
-            values["replicas", name, "log", str(offset), "epoch"] = epoch + self.extra
+            values["replicas", name, "log", str(offset), "epoch"] = epoch + self.epoch_offset
         return values
 
-    def _status(self, number: int, broker: Mapping[str, Any], controller: Mapping[str, Any]) -> Values:
+    def _read_status(self, number: int, broker: Mapping[str, Any], controller: Mapping[str, Any]) -> Values:
         name = self.names[number]
         values: Values = {("replicas", name, "up"): _is_running(broker)}
         if broker["status"] == "up":  # the model also fences a broker as it stops
@@ -194,17 +194,17 @@ class _Reader:
         if _is_running(broker) and (replica := broker["replica"]):
             values["replicas", name, "high_watermark"] = replica["high_watermark"]
             if replica["leader"] != NOBODY:  # the model's brokers do not hear of an epoch without a leader
-                values["replicas", name, "leader_epoch"] = replica["leader_epoch"] + self.extra
+                values["replicas", name, "leader_epoch"] = replica["leader_epoch"] + self.epoch_offset
         return values
 
-    def _expansion(self, number: int, state: Mapping[str, Any], event: Event) -> Values:
+    def _read_isr_expansion(self, number: int, state: Mapping[str, Any], event: Event) -> Values:
         """A model may omit requests that cannot succeed. So it must have an expansion only from the fetch that makes
         a valid one, and must have none while the current leader has none."""
         replica = state["brokers"][number]["replica"] or {}
         controller = state["controller"]
         if "isr" not in replica or replica["partition_epoch"] != controller["partition_epoch"]:
             return {}
-        old_replica = self.last["brokers"][number].get("replica") or {}
+        old_replica = self.previous_state["brokers"][number].get("replica") or {}
         proposal = replica["proposal"] or ()
         values: Values = {}
         for other, name in enumerate(self.names):

@@ -88,7 +88,7 @@ def min_isr(controller: _Json) -> int:
     return int(controller.get("brokers_min_isr", controller["min_isr"]))
 
 
-def _leading(broker: _Json) -> _Json:
+def _get_leader_view(broker: _Json) -> _Json:
     """Return the broker's view of the partition if the broker leads, and otherwise an empty mapping."""
     replica: _Json = broker["replica"] or {}
     return replica if "isr" in replica else {}
@@ -123,11 +123,13 @@ class Moves:
         step = self.steps[number - 1]
         old = self.states[number - 1]
         new = self.states[number]
-        yield from self._of_event(step, number, old["brokers"][step.event.broker], new["brokers"][step.event.broker])
+        yield from self._guess_for_event(
+            step, number, old["brokers"][step.event.broker], new["brokers"][step.event.broker]
+        )
         if new is old:
             return
         if old["controller"] is not new["controller"]:
-            yield from self._of_controller(step, old["controller"], new["controller"])
+            yield from self._guess_for_controller(step, old["controller"], new["controller"])
         for broker_id, (old_broker, new_broker) in enumerate(zip(old["brokers"], new["brokers"], strict=True)):
             if (
                 old_broker is not new_broker
@@ -136,9 +138,9 @@ class Moves:
             ):
                 if new_broker["failed_directory"]:
                     continue
-                yield from self._of_role(broker_id, old_broker["replica"] or {}, new_broker["replica"] or {})
-                if leader := _leading(new_broker):
-                    yield from self._of_leader(step, broker_id, old_broker["replica"] or {}, leader)
+                yield from self._guess_for_role(broker_id, old_broker["replica"] or {}, new_broker["replica"] or {})
+                if leader := _get_leader_view(new_broker):
+                    yield from self._guess_for_leader(step, broker_id, old_broker["replica"] or {}, leader)
 
     def after(self, number: int) -> list[Move]:
         """The moves that change nothing that is compared, once the model agrees with Kafka."""
@@ -150,7 +152,7 @@ class Moves:
             changes.append(_move("change_partition_otherwise"))
         return [*changes, *self.delays.get(number, ())]
 
-    def _of_event(self, step: Step, number: int, old_broker: _Json, now: _Json) -> Iterator[Move]:
+    def _guess_for_event(self, step: Step, number: int, old_broker: _Json, new_broker: _Json) -> Iterator[Move]:
         broker_id = step.event.broker
         kind = step.event.event
         retry = _move("retry_alter_partition", broker_id)
@@ -158,10 +160,10 @@ class Moves:
             case "fetch-request" | "fetch-wakeup" | "late-fetch" if number in self.arrivals:
                 yield self.arrivals[number]
             case "fetch-request" | "fetch-wakeup" if step.error == "NONE":
-                yield from self._of_fetch(kind, number, broker_id, old_broker["replica"])
+                yield from self._guess_for_fetch(kind, number, broker_id, old_broker["replica"])
             case "fetch-response" if step.error == "NONE":
                 link = (broker_id, old_broker["replica"]["leader"])
-                count = log_end(now) - log_end(old_broker)
+                count = log_end(new_broker) - log_end(old_broker)
                 yield from [_move("receive_one_of_several fetch_record_if_matching", *link)] * (count - 1)
                 if count > 0:
                     yield _move("receive_record fetch_record_if_matching", *link)
@@ -178,7 +180,7 @@ class Moves:
             case "stop" | "crash" | "power-loss" | "fail-directory":
                 self.is_clean[broker_id] = kind == "stop"
                 yield from (retry, retry)  # the first may only undo a refusal
-                yield self._going_down(kind, number, broker_id)
+                yield self._guess_for_outage(kind, number, broker_id)
             case "restart":
                 if old_broker["failed_directory"] and step.event.value and self.is_clean.get(broker_id):
                     yield _move("drop_directory", broker_id)
@@ -186,9 +188,11 @@ class Moves:
                 if broker_id not in step.state["controller"]["replicas"]:
                     yield _move("delete_log", broker_id)
             case _ if kind in _SETTINGS:
-                yield from self._of_setting(kind, self.states[number - 1]["controller"], step.state["controller"])
+                yield from self._guess_for_setting(
+                    kind, self.states[number - 1]["controller"], step.state["controller"]
+                )
 
-    def _of_setting(self, kind: str, old: _Json, new: _Json) -> Iterator[Move]:
+    def _guess_for_setting(self, kind: str, old: _Json, new: _Json) -> Iterator[Move]:
         """Min ISR changes while ELR is off, if the event does both. Setting a topic's value again writes no record."""
         if kind in ("start-without-elr", "disable-elr"):
             yield _move("switch_elr")
@@ -197,25 +201,29 @@ class Moves:
         if kind == "enable-elr":
             yield _move("switch_elr")
 
-    def _going_down(self, kind: str, number: int, own: int) -> Move:
+    def _guess_for_outage(self, kind: str, number: int, broker_id: int) -> Move:
         """A broker that has crashed may lose power later, so the model's loses at once what Kafka's will."""
         if kind in ("stop", "fail-directory"):
-            return _move("stop stop_unannounced" if kind == "stop" else "fail_directory", own)
-        later_states = (state["brokers"][own] for state in self.states[number:])
+            return _move("stop stop_unannounced" if kind == "stop" else "fail_directory", broker_id)
+        later_states = (state["brokers"][broker_id] for state in self.states[number:])
         first_end, *later_ends = map(log_end, takewhile(lambda broker: broker["status"] == "down", later_states))
-        loss = _move("lose_power", own, min([first_end, *later_ends]))
-        return loss if kind == "power-loss" or min([first_end, *later_ends]) < first_end else _move("crash", own) + loss
+        loss = _move("lose_power", broker_id, min([first_end, *later_ends]))
+        return (
+            loss
+            if kind == "power-loss" or min([first_end, *later_ends]) < first_end
+            else _move("crash", broker_id) + loss
+        )
 
-    def _of_fetch(self, kind: str, number: int, own: int, replica: _Json) -> Iterator[Move]:
+    def _guess_for_fetch(self, kind: str, number: int, follower: int, replica: _Json) -> Iterator[Move]:
         """A response is sent only if it will arrive, because the follower waits for it."""
-        link = (own, replica["leader"])
-        if _leading(self.states[number]["brokers"][link[1]]).get("leader_epoch") != replica["leader_epoch"]:
+        link = (follower, replica["leader"])
+        if _get_leader_view(self.states[number]["brokers"][link[1]]).get("leader_epoch") != replica["leader_epoch"]:
             return
         for index in range(number, len(self.steps)):
             event = self.steps[index].event
-            if event.broker == own and event.event in _ENDS_A_FETCH:
+            if event.broker == follower and event.event in _ENDS_A_FETCH:
                 if event.event == "fetch-response":
-                    later_replica = self.states[index]["brokers"][own]["replica"] or {}
+                    later_replica = self.states[index]["brokers"][follower]["replica"] or {}
                     is_same_epoch = later_replica.get("leader_epoch") == replica["leader_epoch"]
                     yield _move(f"send_diverging_fetch {'send_fetch' if is_same_epoch else ''} fetch_unanswered", *link)
                     return
@@ -223,7 +231,7 @@ class Moves:
         if kind == "fetch-request":
             yield _move("fetch_unanswered", *link)
 
-    def _of_controller(self, step: Step, old: _Json, new: _Json) -> Iterator[Move]:
+    def _guess_for_controller(self, step: Step, old: _Json, new: _Json) -> Iterator[Move]:
         epoch = new["leader_epoch"]
         broker_id = step.event.broker
         if epoch == old["leader_epoch"] and new["partition_epoch"] != old["partition_epoch"]:
@@ -239,36 +247,48 @@ class Moves:
         elif broker_id in old["fenced"] and broker_id not in new["fenced"]:
             yield _move("unfence_and_elect unfence unfence_offline", broker_id)
 
-    def _of_role(self, own: int, old_view: _Json, now: _Json) -> Iterator[Move]:
-        if not now:
-            epoch = next((removal for removal in self.removals[own] if removal > old_view["leader_epoch"]), NOBODY)
-            yield _move("delete_log_late", own, epoch + self.offset) + _move("delete_log", own)
-        elif now["leader_epoch"] != old_view.get("leader_epoch"):
-            epoch = now["leader_epoch"] + self.offset
-            yield _move("become_leader", own, epoch) if "isr" in now else _move("follow", own, now["leader"], epoch)
+    def _guess_for_role(self, broker_id: int, old_view: _Json, new_view: _Json) -> Iterator[Move]:
+        if not new_view:
+            epoch = next(
+                (removal for removal in self.removals[broker_id] if removal > old_view["leader_epoch"]), NOBODY
+            )
+            yield _move("delete_log_late", broker_id, epoch + self.offset) + _move("delete_log", broker_id)
+        elif new_view["leader_epoch"] != old_view.get("leader_epoch"):
+            epoch = new_view["leader_epoch"] + self.offset
+            yield (
+                _move("become_leader", broker_id, epoch)
+                if "isr" in new_view
+                else _move("follow", broker_id, new_view["leader"], epoch)
+            )
 
-    def _of_leader(self, step: Step, own: int, old_view: _Json, now: _Json) -> Iterator[Move]:
-        records = self.unread[now["leader_epoch"]]
+    def _guess_for_leader(self, step: Step, leader: int, old_view: _Json, new_view: _Json) -> Iterator[Move]:
+        records = self.unread[new_view["leader_epoch"]]
         is_response = step.event.event == "alter-response"
-        while records and records[0][0] <= now["partition_epoch"]:
+        while records and records[0][0] <= new_view["partition_epoch"]:
             del records[0]
-            yield _move(f"{'leader_learns_isr' if is_response else ''} leader_replays_partition", own)
-        if old_view.get("proposal") and not now["proposal"] and old_view["partition_epoch"] == now["partition_epoch"]:
+            yield _move(f"{'leader_learns_isr' if is_response else ''} leader_replays_partition", leader)
+        if (
+            old_view.get("proposal")
+            and not new_view["proposal"]
+            and old_view["partition_epoch"] == new_view["partition_epoch"]
+        ):
             if is_response:
-                gives_up = _move("leader_gives_up_request", own)
-                yield gives_up if records else gives_up + _move("leader_replays_partition", own)
+                gives_up = _move("leader_gives_up_request", leader)
+                yield gives_up if records else gives_up + _move("leader_replays_partition", leader)
             else:
-                yield from (_move("retry_alter_partition", own), _move("leader_replays_known_change", own))
-        is_current = now["partition_epoch"] == step.state["controller"]["partition_epoch"]
-        if is_current and now["proposal"] and not old_view.get("proposal"):
-            changed = set(now["proposal"]) ^ set(now["isr"])
+                yield from (_move("retry_alter_partition", leader), _move("leader_replays_known_change", leader))
+        is_current = new_view["partition_epoch"] == step.state["controller"]["partition_epoch"]
+        if is_current and new_view["proposal"] and not old_view.get("proposal"):
+            changed = set(new_view["proposal"]) ^ set(new_view["isr"])
             if len(changed) > 1:
-                request = _move("propose_shrink_of_several", own, sum(1 << follower for follower in changed))
+                request = _move("propose_shrink_of_several", leader, sum(1 << follower for follower in changed))
             else:
-                request = _move("propose_shrink" if changed < set(now["isr"]) else "propose_expansion", own, *changed)
-            yield from (request + _move("leader_reads_min_insync", own), request)
-        commits = now["high_watermark"] - old_view.get("high_watermark", now["high_watermark"])
-        yield from [_move("advance_high_watermark", own)] * commits
+                request = _move(
+                    "propose_shrink" if changed < set(new_view["isr"]) else "propose_expansion", leader, *changed
+                )
+            yield from (request + _move("leader_reads_min_insync", leader), request)
+        commits = new_view["high_watermark"] - old_view.get("high_watermark", new_view["high_watermark"])
+        yield from [_move("advance_high_watermark", leader)] * commits
 
     def _plan_late_fetches(self) -> None:
         """Send each delayed fetch as late as possible, in the first of the model's message slots that is free by
@@ -296,13 +316,17 @@ class Moves:
             before = self.states[number - 1]["brokers"]
             follower_view = before[follower]["replica"] or {}
             for leader, (old, new) in enumerate(zip(before, step.state["brokers"], strict=True)):
-                if old is new or old == new or not (leader_view := _leading(new)):
+                if old is new or old == new or not (leader_view := _get_leader_view(new)):
                     continue
                 if kind == "late-fetch" or follower_view.get("leader_epoch") != leader_view["leader_epoch"]:
                     position = (leader_view["leader_epoch"], leader_view["follower_offsets"][follower])
-                    times = (index for index in reversed(range(number)) if self._fetch_of(follower, index) == position)
+                    times = (
+                        index
+                        for index in reversed(range(number))
+                        if self._get_fetch_position(follower, index) == position
+                    )
                     yield next(times, 0), number, follower, leader
 
-    def _fetch_of(self, follower: int, number: int) -> tuple[int, int] | None:
+    def _get_fetch_position(self, follower: int, number: int) -> tuple[int, int] | None:
         broker = self.states[number]["brokers"][follower]
         return (broker["replica"]["leader_epoch"], log_end(broker)) if broker["replica"] else None

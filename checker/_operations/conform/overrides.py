@@ -18,25 +18,25 @@ PACKAGES: Final = ("kafka/", "org/apache/kafka/")
 REBUILD: Final = "Give --kafka the version that they were compiled for, or compile them again"
 
 
-def class_path_entry(given: Path, version: str) -> Path:
+def class_path_entry(user_path: Path, version: str) -> Path:
     """Return the path for Java's class path.
 
     Raise `UsageError` for classes of another release, and for classes that Java would silently ignore.
     """
-    patch = given / "classes" if (given / "classes" / MANIFEST).is_file() else given
+    patch = user_path / "classes" if (user_path / "classes" / MANIFEST).is_file() else user_path
     if not _has_kafka_classes(patch):
         instead = "Give --classes the compiler's output directory, which contains kafka/ or org/apache/kafka/"
-        raise UsageError(f"{given} has no compiled classes of Kafka", instead=instead)
+        raise UsageError(f"{user_path} has no compiled classes of Kafka", instead=instead)
     entry = patch.resolve()
     if os.pathsep in str(entry):
         raise UsageError(
             f"Java cannot load classes from {entry}", instead=f"Move them to a path without {os.pathsep!r}"
         )
-    fixes_in(patch, version)
+    read_fix_names(patch, version)
     return entry
 
 
-def fixes_in(folder: Path, version: str) -> Sequence[str]:
+def read_fix_names(folder: Path, version: str) -> Sequence[str]:
     """Return the fixes in the folder's manifest, if it has one. Raise `UsageError` if it is for another release."""
     manifest = folder / MANIFEST
     if not manifest.exists():

@@ -60,8 +60,8 @@ def conform_lines(
     for comparison in comparisons:
         states = count_text(comparison.states, comparison.states_name)
         extent = f"{states}, {count_text(comparison.questions, 'comparisons')} ({comparison.bounds})"
-        yield from labelled(comparison.name, f"{extent}: {_counted(comparison)}", width)
-        yield from labelled("", _beyond_text(comparison), width)
+        yield from labelled(comparison.name, f"{extent}: {_format_difference_count(comparison)}", width)
+        yield from labelled("", _describe_model_only_states(comparison), width)
     yield from labelled("time", seconds_text(seconds), width)
     for comparison in comparisons:
         yield from difference_lines(version, comparison.differences, width)
@@ -69,11 +69,11 @@ def conform_lines(
         yield from (BLANK, line(f"Saved in {stored}"))
 
 
-def _counted(comparison: Comparison) -> str:
+def _format_difference_count(comparison: Comparison) -> str:
     return count_text(len(comparison.differences), "differences") if comparison.differences else "no difference"
 
 
-def _beyond_text(comparison: Comparison) -> str:
+def _describe_model_only_states(comparison: Comparison) -> str:
     """What the model allows and Kafka never does."""
     if not comparison.beyond:
         return ""
@@ -102,17 +102,17 @@ def difference_lines(version: str, differences: Sequence[Difference], width: int
         if "bounds" in difference.question:
             yield from brokers_lines(version, difference, width)
             continue
-        for text in _story(difference):
+        for text in _narrate_steps(difference):
             yield from wrapped(text, width, margin="  ")
-        yield from labelled(f"Kafka {version}", _answer(difference.kafka), width, Style.BAD)
-        allowed = "; or ".join(map(_answer, difference.model)) or "cannot happen"
+        yield from labelled(f"Kafka {version}", _describe_answer(difference.kafka), width, Style.BAD)
+        allowed = "; or ".join(map(_describe_answer, difference.model)) or "cannot happen"
         yield from labelled("the model", allowed, width, Style.GOOD)
 
 
-def _story(difference: Difference) -> Iterator[str]:
+def _narrate_steps(difference: Difference) -> Iterator[str]:
     question = difference.question
     if "cache" in question:
-        yield f"The epoch cache is {_answer(question['cache'])}. {_CACHE_EVENTS[question['ask']].format(**question)}"
+        yield f"The epoch cache is {_describe_answer(question['cache'])}. {_CACHE_EVENTS[question['ask']].format(**question)}"
         return
     if "reset" in question:
         yield f"{_CONSUMER} {_CONSUMER_EVENTS[question['event']]}".format(**question)
@@ -120,11 +120,11 @@ def _story(difference: Difference) -> Iterator[str]:
     first_question = difference.before[0][0] if difference.before else question
     yield (
         f"Election rule: {question['rule']}; min.insync.replicas={question['min_insync']}. Initially "
-        f"{_answer(first_question)}; fenced: {_named(first_question['fenced']) or 'none'}."
+        f"{_describe_answer(first_question)}; fenced: {_list_broker_names(first_question['fenced']) or 'none'}."
     )
     for number, (event, answer) in enumerate(difference.before, start=1):
-        yield f"{number}. {_event(event)}: {_answer(answer)}."
-    yield f"{len(difference.before) + 1}. {_event(question)}:"
+        yield f"{number}. {_describe_event(event)}: {_describe_answer(answer)}."
+    yield f"{len(difference.before) + 1}. {_describe_event(question)}:"
 
 
 _CACHE_EVENTS: Final = {
@@ -156,12 +156,14 @@ _EVENTS: Final = {
 }
 
 
-def _event(question: Question) -> str:
+def _describe_event(question: Question) -> str:
     brokers = question["brokers"]
-    return _EVENTS[question["event"]].format(brokers=_named(brokers), isr=f"{{{_set(brokers)}}}")
+    return _EVENTS[question["event"]].format(
+        brokers=_list_broker_names(brokers), isr=f"{{{_join_with_commas(brokers)}}}"
+    )
 
 
-def _answer(answer: Any) -> str:
+def _describe_answer(answer: Any) -> str:
     """A partition, a cache, an epoch and its end; or what Kafka has thrown."""
     if isinstance(answer, bool):
         return "yes" if answer else "no"
@@ -174,18 +176,18 @@ def _answer(answer: Any) -> str:
         return ("{phase} at offset {offset}, epoch {epoch}" if "offset" in answer else "{phase}").format(**answer)
     leader = "no leader" if answer["leader"] == NOBODY else f"{NAMES[answer['leader']]} leads"
     epoch = " a new epoch" if answer.get("new_epoch") and answer["leader"] != NOBODY else ""
-    eligible = f", ELR {{{_set(answer['elr'])}}}" if answer["elr"] else ""
+    eligible = f", ELR {{{_join_with_commas(answer['elr'])}}}" if answer["elr"] else ""
     last_leader = f", last known leader {NAMES[answer['last_leader']]}" if answer["last_leader"] != NOBODY else ""
-    return f"{leader}{epoch}, ISR {{{_set(answer['isr'])}}}{eligible}{last_leader}"
+    return f"{leader}{epoch}, ISR {{{_join_with_commas(answer['isr'])}}}{eligible}{last_leader}"
 
 
 def _is_cache(answer: Sequence[Any]) -> bool:
     return all(isinstance(entry, Sequence) for entry in answer)
 
 
-def _set(brokers: Iterable[int]) -> str:
+def _join_with_commas(brokers: Iterable[int]) -> str:
     return ", ".join(NAMES[broker] for broker in brokers)
 
 
-def _named(brokers: Iterable[int]) -> str:
+def _list_broker_names(brokers: Iterable[int]) -> str:
     return listed([NAMES[broker] for broker in brokers])

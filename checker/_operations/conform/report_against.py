@@ -51,7 +51,7 @@ def exit_code(comparison: Comparison) -> ExitCode:
     return ExitCode.FAILED if comparison.gaps or is_harmed else ExitCode.INCONCLUSIVE
 
 
-def comparison_document(comparison: Comparison, stored: Mapping[str, Path]) -> dict[str, Any]:
+def comparison_document(comparison: Comparison, saved_paths: Mapping[str, Path]) -> dict[str, Any]:
     """Return JSON as in `docs/result.schema.json`. `saved_paths` has the file for each kind of gap."""
     counts = ("walks", "followed", "violations", "events", "acknowledged", "elections")
     runs = [
@@ -59,8 +59,8 @@ def comparison_document(comparison: Comparison, stored: Mapping[str, Path]) -> d
             "kind": kind,
             "walks": gap.walks,
             "length": len(gap.shortest.run.steps),
-            "differences": list(_differences(gap.shortest)),
-            "stored": stored[kind].as_posix() if kind in stored else None,
+            "differences": list(_describe_differences(gap.shortest)),
+            "stored": saved_paths[kind].as_posix() if kind in saved_paths else None,
         }
         for kind, gap in comparison.shortest_runs()
     ]
@@ -83,7 +83,9 @@ def comparison_document(comparison: Comparison, stored: Mapping[str, Path]) -> d
     }
 
 
-def comparison_lines(comparison: Comparison, stored: Mapping[str, Path], seconds: float, width: int) -> Iterator[Line]:
+def comparison_lines(
+    comparison: Comparison, saved_paths: Mapping[str, Path], seconds: float, width: int
+) -> Iterator[Line]:
     """How much was followed, then the shortest run for each kind of gap."""
     share = f"{comparison.followed:,} of {count_text(comparison.walks, 'walks')}"
     followed = f"{comparison.model.name} followed {share} of Kafka {comparison.version}"
@@ -94,7 +96,7 @@ def comparison_lines(comparison: Comparison, stored: Mapping[str, Path], seconds
     counts = _counts_text(comparison.events, comparison.acknowledged, comparison.elections)
     yield from labelled("followed", f"{counts}; seed {comparison.seed}", width)
     if comparison.model.has_assumption:
-        yield from labelled("assumption", _broken_text(comparison), width)
+        yield from labelled("assumption", _describe_broken_clauses(comparison), width)
     if comparison.is_careful:
         at_risk = f"{count_text(comparison.at_risk, 'walks')} acknowledged a record, lost power and changed leader"
         yield from labelled("at risk", at_risk, width)
@@ -121,13 +123,13 @@ def comparison_lines(comparison: Comparison, stored: Mapping[str, Path], seconds
         name, style = (kind, Style.BAD) if gap.shortest.gap else (f"{kind} (undecided)", Style.WARNING)
         yield from wrapped(f"{name}: {frequency}, shrunk to {shrunk_length}", width, style)
         yield from _gap_lines(gap.shortest, width)
-        if kind in stored:
-            yield line(str(stored[kind]), margin="  ")
-    if stored:
+        if kind in saved_paths:
+            yield line(str(saved_paths[kind]), margin="  ")
+    if saved_paths:
         yield from (BLANK, line("To run one again: tidegauge conform replay FILE"))
 
 
-def _broken_text(comparison: Comparison) -> str:
+def _describe_broken_clauses(comparison: Comparison) -> str:
     clauses = ", ".join(f"{clause} {count:,}" for clause, count in sorted(comparison.broken.items()))
     ended = f"{comparison.broken.total():,} of the followed walks ended at an event that breaks it"
     return f"{ended}: {clauses}" if clauses else "no followed walk breaks it"
@@ -174,11 +176,11 @@ def _gap_lines(outcome: Outcome, width: int) -> Iterator[Line]:
         yield from wrapped(
             f"No steps were found for {event_name}. The nearest state:", width, Style.WARNING, margin="  "
         )
-    for difference in _differences(outcome):
+    for difference in _describe_differences(outcome):
         yield from wrapped("{variable}: {model}, but {kafka} in Kafka".format(**difference), width, margin=" " * 8)
 
 
-def _differences(outcome: Outcome) -> Iterator[dict[str, str]]:
+def _describe_differences(outcome: Outcome) -> Iterator[dict[str, str]]:
     assert outcome.stuck is not None
     kafka = outcome.stuck.observation.compared
     model = outcome.stuck.nearest

@@ -20,14 +20,14 @@ def brokers_lines(version: str, difference: Difference, width: int) -> Iterator[
         for sentence in question["told"] or _command_sentences(question["command"]):
             number += 1
             yield from wrapped(f"{number}. {sentence}", width, margin="  ")
-    yield from wrapped(f"{number + 1}. {_sentence(difference.question['command'])}:", width, margin="  ")
+    yield from wrapped(f"{number + 1}. {_describe_command(difference.question['command'])}:", width, margin="  ")
     if "error" in difference.kafka:
         yield from labelled(f"Kafka {version}", f"throws {difference.kafka['error']}", width, Style.BAD)
         return
-    yield from _lanes(version, difference)
+    yield from _build_table(version, difference)
 
 
-def _lanes(version: str, difference: Difference) -> Iterator[Line]:
+def _build_table(version: str, difference: Difference) -> Iterator[Line]:
     """What changed on either side; a sign marks where they differ."""
     heads = ("", "", "before", "the model", f"Kafka {version}")
     rows: list[list[Piece]] = [[faint(head) for head in heads]]
@@ -47,44 +47,44 @@ def _lanes(version: str, difference: Difference) -> Iterator[Line]:
 # Brokers in words
 
 
-def _log(broker: Mapping[str, Any]) -> str:
+def _format_log(broker: Mapping[str, Any]) -> str:
     return " ".join(f"m{record}(e{epoch})" for record, epoch in broker["log"]) or "empty"
 
 
-def _epochs(broker: Mapping[str, Any]) -> str:
+def _format_epoch_cache(broker: Mapping[str, Any]) -> str:
     return ", ".join(f"e{epoch} from {start}" for epoch, start in broker["epoch_cache"]) or "empty"
 
 
-def _role(broker: Mapping[str, Any]) -> str:
+def _format_role(broker: Mapping[str, Any]) -> str:
     if broker["leader"] == NOBODY:
         return f"no leader in e{broker['leader_epoch']}"
     verb = "leads" if "isr" in broker else f"follows {NAMES[broker['leader']]} in"
     return f"{verb} e{broker['leader_epoch']}"
 
 
-def _asked(broker: Mapping[str, Any]) -> str:
-    return _set(broker["proposal"]) if broker.get("proposal") else "–"
+def _format_proposal(broker: Mapping[str, Any]) -> str:
+    return _format_set(broker["proposal"]) if broker.get("proposal") else "–"
 
 
-def _positions(broker: Mapping[str, Any]) -> str:
+def _format_follower_offsets(broker: Mapping[str, Any]) -> str:
     offsets = {NAMES[int(other)]: offset for other, offset in broker.get("positions", {}).items() if offset != NOBODY}
     return ", ".join(f"{name} from {offset}" for name, offset in offsets.items()) or "–"
 
 
-def _set(brokers: Iterable[int]) -> str:
+def _format_set(brokers: Iterable[int]) -> str:
     return f"{{{', '.join(NAMES[broker] for broker in brokers)}}}"
 
 
 #: By printed field of a broker: the parts of its description, and the function that formats them.
 _FIELDS: Final[dict[str, tuple[tuple[str, ...], Callable[[Mapping[str, Any]], str]]]] = {
-    "log": (("log",), _log),
-    "epoch cache": (("epoch_cache",), _epochs),
+    "log": (("log",), _format_log),
+    "epoch cache": (("epoch_cache",), _format_epoch_cache),
     "high watermark": (("high_watermark",), lambda broker: str(broker["high_watermark"])),
-    "role": (("leader", "leader_epoch"), _role),
+    "role": (("leader", "leader_epoch"), _format_role),
     "epoch start offset": (("epoch_start",), lambda broker: str(broker.get("epoch_start", "–"))),
-    "its ISR": (("isr",), lambda broker: _set(broker["isr"]) if "isr" in broker else "–"),
-    "proposed ISR": (("proposal",), _asked),
-    "follower offsets": (("positions",), _positions),
+    "its ISR": (("isr",), lambda broker: _format_set(broker["isr"]) if "isr" in broker else "–"),
+    "proposed ISR": (("proposal",), _format_proposal),
+    "follower offsets": (("positions",), _format_follower_offsets),
 }
 
 
@@ -95,10 +95,10 @@ def _command_sentences(command: Question | None) -> list[str]:
     """Sentences for a command that has no step in the model."""
     if not command:
         return []
-    return [f"{_sentence(command)}, which changes nothing."]
+    return [f"{_describe_command(command)}, which changes nothing."]
 
 
-def _sentence(command: Question) -> str:
+def _describe_command(command: Question) -> str:
     name = NAMES[command["broker"]]
     match command["do"]:
         case "write":
@@ -111,5 +111,5 @@ def _sentence(command: Question) -> str:
             return f"{name} receives the AlterPartition response"
         case _:
             leader = "no replica" if command["leader"] == NOBODY else NAMES[command["leader"]]
-            isr = f" with ISR {_set(command['isr'])}" if leader == name else ""
+            isr = f" with ISR {_format_set(command['isr'])}" if leader == name else ""
             return f"{name} learns that {'it' if leader == name else leader} leads epoch {command['epoch']}{isr}"

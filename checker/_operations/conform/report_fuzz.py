@@ -13,7 +13,7 @@ from typing import Any, Final
 
 from tidegauge.checker._base.text import BLANK, Line, Style, count_text, labelled, line, seconds_text, wrapped
 from tidegauge.checker._operations.conform.comparison import NOBODY
-from tidegauge.checker._operations.conform.fuzzing import MOST_UNKNOWN, Finding, Search, standing
+from tidegauge.checker._operations.conform.fuzzing import MOST_UNKNOWN, Finding, Search, classify_cause
 from tidegauge.checker._operations.conform.run_files import BROKERS, Replay, Step, Violation
 from tidegauge.model.errors import ExitCode
 
@@ -72,7 +72,7 @@ def exit_code(search: Search) -> ExitCode:
     return ExitCode.FAILED if search.findings else ExitCode.INCONCLUSIVE
 
 
-def fuzz_document(search: Search, stored: Mapping[str, Path]) -> dict[str, Any]:
+def fuzz_document(search: Search, saved_paths: Mapping[str, Path]) -> dict[str, Any]:
     """Return JSON as in `docs/result.schema.json`. `saved_paths` has the file for each finding's name."""
     return {
         "schema": SCHEMA,
@@ -90,25 +90,25 @@ def fuzz_document(search: Search, stored: Mapping[str, Path]) -> dict[str, Any]:
         "findings": [
             {
                 "cause": finding.violation.cause,
-                "standing": standing(finding.violation.cause, search.version)[0],
+                "standing": classify_cause(finding.violation.cause, search.version)[0],
                 "invariant": finding.violation.invariant,
                 "walks": finding.walks,
                 "first_walk": finding.walk,
                 "events_to_first": finding.events,
                 "length": len(finding.run.steps),
-                "stored": stored[finding.name].as_posix() if finding.name in stored else None,
+                "stored": saved_paths[finding.name].as_posix() if finding.name in saved_paths else None,
             }
-            for finding in _ordered(search)
+            for finding in _sort_new_first(search)
         ],
     }
 
 
-def fuzz_lines(search: Search, stored: Mapping[str, Path], seconds: float, width: int) -> Iterator[Line]:
+def fuzz_lines(search: Search, saved_paths: Mapping[str, Path], seconds: float, width: int) -> Iterator[Line]:
     """How much was tried, then each cause. Only new ones are shown step by step."""
-    findings = _ordered(search)
+    findings = _sort_new_first(search)
     walks = count_text(search.walks, "walks")
     if findings:
-        new_count = sum(standing(finding.violation.cause, search.version)[0] == "new" for finding in findings)
+        new_count = sum(classify_cause(finding.violation.cause, search.version)[0] == "new" for finding in findings)
         failed = f"{sum(finding.walks for finding in findings):,} of {walks}"
         causes = f"{count_text(len(findings), 'causes')}, {new_count or 'none'} new"
         yield from wrapped(f"Kafka {search.version}: violations in {failed} ({causes}).", width, Style.BAD)
@@ -128,20 +128,21 @@ def fuzz_lines(search: Search, stored: Mapping[str, Path], seconds: float, width
     yield from labelled("time", seconds_text(seconds), width)
     for finding in findings:
         yield BLANK
-        yield from _finding_lines(finding, search.version, stored.get(finding.name), width)
-    if stored:
+        yield from _finding_lines(finding, search.version, saved_paths.get(finding.name), width)
+    if saved_paths:
         yield from (BLANK, line("To run one again: tidegauge conform replay FILE"))
 
 
-def _ordered(search: Search) -> list[Finding]:
+def _sort_new_first(search: Search) -> list[Finding]:
     order = list(_STANDINGS)
     return sorted(
-        search.findings.values(), key=lambda finding: order.index(standing(finding.violation.cause, search.version)[0])
+        search.findings.values(),
+        key=lambda finding: order.index(classify_cause(finding.violation.cause, search.version)[0]),
     )
 
 
 def _finding_lines(finding: Finding, version: str, path: Path | None, width: int) -> Iterator[Line]:
-    kind, summary = standing(finding.violation.cause, version)
+    kind, summary = classify_cause(finding.violation.cause, version)
     yield from wrapped(f"{finding.name} ({_STANDINGS[kind]}): {finding.violation.invariant}", width, Style.BAD)
     if summary:
         yield from wrapped(f"{summary}.", width, margin="  ")
@@ -156,7 +157,7 @@ def _finding_lines(finding: Finding, version: str, path: Path | None, width: int
 def run_lines(version: str, run: Replay, width: int, classes: Path | None = None) -> Iterator[Line]:
     """Report the replay of a stored run."""
     if run.violation:
-        kind, summary = standing(run.violation.cause, version)
+        kind, summary = classify_cause(run.violation.cause, version)
         after = count_text(len(run.steps), "events")
         yield from wrapped(f"Kafka {version} violates {run.violation.invariant} after {after}.", width, Style.BAD)
         cause = f"{run.violation.cause} ({_STANDINGS[kind]})"
@@ -176,8 +177,8 @@ def steps_lines(run: Replay, width: int) -> Iterator[Line]:
     before = run.initial
     for number, step in enumerate(run.steps, start=1):
         yield from wrapped(f"{number:2}. {_event_text(step, before)}.", width, margin="  ")
-        old_facts = _facts(before)
-        for party, facts in _facts(step.state).items():
+        old_facts = _list_facts(before)
+        for party, facts in _list_facts(step.state).items():
             if changed := [fact for fact in facts if fact not in old_facts[party]]:
                 yield from wrapped(f"{party}: {', '.join(changed)}", width, margin=" " * 8)
         before = step.state
@@ -190,7 +191,9 @@ def _event_text(step: Step, before: Mapping[str, Any]) -> str:
     # A reassignment puts the event's broker first, and `value` picks which other broker is left out.
     others = [broker for broker in range(len(BROKERS)) if broker != event.broker]
     target = [event.broker, *(broker for index, broker in enumerate(others) if index != event.value)]
-    text = _EVENTS[event.event].format(broker=BROKERS[event.broker], target=f"[{_names(target)}]", size=event.value + 1)
+    text = _EVENTS[event.event].format(
+        broker=BROKERS[event.broker], target=f"[{_join_names(target)}]", size=event.value + 1
+    )
     if event.event == "restart" and before["brokers"][event.broker]["failed_directory"]:
         text += " without its failed directory" if event.value else " with a new disk"
     elif event.event == "start-without-elr" and event.value:
@@ -200,14 +203,14 @@ def _event_text(step: Step, before: Mapping[str, Any]) -> str:
     return text if step.error == "NONE" else f"{text}: {step.error}"
 
 
-def _facts(state: Mapping[str, Any]) -> dict[str, list[str]]:
+def _list_facts(state: Mapping[str, Any]) -> dict[str, list[str]]:
     """What is true of each party, in phrases that are shown when they become true."""
     controller = state["controller"]
     leader = "no leader" if controller["leader"] == NOBODY else f"leader {BROKERS[controller['leader']]}"
     controller_facts = [
         f"{leader} in epoch {controller['leader_epoch']}",
-        f"replicas [{_names(controller['replicas'])}]",
-        *(f"{name} {{{_names(controller[name.lower()])}}}" for name in ("ISR", "ELR", "fenced")),
+        f"replicas [{_join_names(controller['replicas'])}]",
+        *(f"{name} {{{_join_names(controller[name.lower()])}}}" for name in ("ISR", "ELR", "fenced")),
         f"min ISR {controller['min_isr']}",
     ]
     return {
@@ -226,8 +229,10 @@ def _broker_facts(broker: Mapping[str, Any]) -> Iterator[str]:
         return
     if "isr" in replica:
         yield f"leads epoch {replica['leader_epoch']}"
-        proposal = f" and proposal {{{_names(replica['proposal'])}}}" if replica["proposal"] else " and no proposal"
-        yield f"ISR {{{_names(replica['isr'])}}}{proposal}"
+        proposal = (
+            f" and proposal {{{_join_names(replica['proposal'])}}}" if replica["proposal"] else " and no proposal"
+        )
+        yield f"ISR {{{_join_names(replica['isr'])}}}{proposal}"
         yield from (
             f"{BROKERS[follower]} at {end}" for follower, end in enumerate(replica["follower_offsets"]) if end >= 0
         )
@@ -247,5 +252,5 @@ def _violation_text(violation: Violation) -> str:
     return f"{' and '.join(names)} hold different records at offset {violation.offset}, below both high watermarks."
 
 
-def _names(brokers: Iterable[int]) -> str:
+def _join_names(brokers: Iterable[int]) -> str:
     return ", ".join(BROKERS[broker] for broker in brokers)

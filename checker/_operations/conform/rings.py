@@ -59,37 +59,37 @@ def ask_again(version: str, differences: Sequence[Difference], patch: Path | Non
     """Repeat the stored differences, starting each Java program once, and return the differences that remain."""
     jars = kafka_jars(version)
     remaining_differences = list[Difference]()
-    for program in dict.fromkeys(map(_program, differences)):
-        replay_differences = _brokers_again if program == PROGRAM else _questions_again
+    for program in dict.fromkeys(map(_get_program_name, differences)):
+        replay_differences = _replay_on_brokers if program == PROGRAM else _replay_questions
         with running(program, jars, patch) as ask:
             remaining_differences += replay_differences(
-                [difference for difference in differences if _program(difference) == program], ask
+                [difference for difference in differences if _get_program_name(difference) == program], ask
             )
     return tuple(remaining_differences)
 
 
-def _program(difference: Difference) -> str:
+def _get_program_name(difference: Difference) -> str:
     """The Java program that a question is for; the default one has the epoch caches."""
     return str(difference.question.get("program", elections.Elections.program))
 
 
-def _brokers_again(differences: Sequence[Difference], ask: Ask) -> Iterator[Difference]:
+def _replay_on_brokers(differences: Sequence[Difference], ask: Ask) -> Iterator[Difference]:
     replication = Replication(Bounds(**differences[0].question["bounds"]))
     for difference in differences:
         yield from replication.replay(difference, ask)
 
 
-def _questions_again(differences: Sequence[Difference], ask: Ask) -> Iterator[Difference]:
+def _replay_questions(differences: Sequence[Difference], ask: Ask) -> Iterator[Difference]:
     for difference, answer in zip(differences, ask([difference.question for difference in differences]), strict=True):
         question = difference.question
-        if _program(difference) == tiers.PROGRAM:
+        if _get_program_name(difference) == tiers.PROGRAM:
             yield from differing(question, answer, [tiers.answer(question)])
-        elif _program(difference) == validation.PROGRAM:
+        elif _get_program_name(difference) == validation.PROGRAM:
             yield from differing(question, answer, [validation.answer(question)])
         elif "cache" in question:
             yield from differing(question, answer, [EpochCaches().answer(question)])
         else:
-            is_for_controller = _program(difference) == controllers.Controller.program
+            is_for_controller = _get_program_name(difference) == controllers.Controller.program
             explorer_class = controllers.Controller if is_for_controller else elections.Elections
             yield from explorer_class(question["rule"], question["min_insync"]).differing(
                 *elections.case_of(question), answer

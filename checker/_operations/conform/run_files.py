@@ -91,10 +91,10 @@ class Replay:
 def replay(ask: Ask, events: Sequence[Event]) -> Replay:
     """Take the events on a new cluster."""
     (response,) = ask([{"do": "replay", "events": [asdict(event) for event in events]}])
-    return replay_of(response)
+    return parse_replay(response)
 
 
-def replay_of(response: Mapping[str, Any]) -> Replay:
+def parse_replay(response: Mapping[str, Any]) -> Replay:
     """Rebuild full states from a response. Recorder.java reports only what has changed, and no skipped events."""
     steps = []
     state = response["initial"]
@@ -126,13 +126,13 @@ def stored_run(document: Mapping[str, Any], path: Path) -> tuple[str, tuple[Even
         raise TraceError("the run names no release", where=where, instead='Add "kafka": "4.3.1"')
     if not isinstance(events, list) or not 0 < len(events) <= MOST_EVENTS:
         raise TraceError(f'"events" must be a list of 1 to {MOST_EVENTS:,} events', where=where)
-    return version, tuple(_event(entry, number, where) for number, entry in enumerate(events, start=1))
+    return version, tuple(_parse_event(entry, number, where) for number, entry in enumerate(events, start=1))
 
 
-def _event(stored: Any, number: int, where: SourceLocation) -> Event:
-    if not isinstance(stored, dict) or stored.get("event") not in KINDS:
+def _parse_event(entry: Any, number: int, where: SourceLocation) -> Event:
+    if not isinstance(entry, dict) or entry.get("event") not in KINDS:
         raise TraceError(f"event {number} is of no known kind", where=where, instead=f"Kinds: {', '.join(KINDS)}")
     for key, limit in (("broker", len(BROKERS)), ("value", 2**31)):
-        if type(stored.get(key)) is not int or not 0 <= stored[key] < limit:
+        if type(entry.get(key)) is not int or not 0 <= entry[key] < limit:
             raise TraceError(f'event {number} needs a "{key}" from 0 to {limit - 1}', where=where)
-    return Event(stored["event"], stored["broker"], stored["value"])
+    return Event(entry["event"], entry["broker"], entry["value"])

@@ -64,7 +64,7 @@ def differences(questions: Sequence[Question], ask: Ask) -> Iterator[Difference]
 
 def answer(question: Question) -> Any:
     """The model's answer, in the form of Kafka's."""
-    model = _protocol()
+    model = _build_protocol()
     maps = [dict(question.get(key, ())) for key in ("cache", "segment")]
     # A state lists the protocol's variables in order, with -1 for an absent epoch.
     before = (
@@ -82,7 +82,7 @@ def answer(question: Question) -> Any:
 
 
 @cache
-def _protocol() -> Protocol:
+def _build_protocol() -> Protocol:
     offset = Range(0, LOG_SIZE)
     epochs = Map(Range(0, EPOCHS - 1), Option(offset))
     return protocol(

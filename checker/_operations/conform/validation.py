@@ -77,7 +77,7 @@ def questions() -> Iterator[Question]:
 
 def answer(question: Question) -> dict[str, Any]:
     """The model's phase and position after the event."""
-    model = _protocol(question["reset"])
+    model = _build_protocol(question["reset"])
     step = next(step for step in model.steps if step.action == question["event"])
     # A state lists the protocol's variables in order. The two zeros are the initial phase and error.
     after = snapshot(model, apply(model, step, (*(question.get(name, -1) for name in _FIELDS), 0, 0)))
@@ -88,7 +88,7 @@ def answer(question: Question) -> dict[str, Any]:
 
 
 @cache
-def _protocol(policy: str) -> Protocol:
+def _build_protocol(policy: str) -> Protocol:
     epoch = Option(Range(0, EPOCHS - 1))
     offset = Range(-1, LOG_SIZE)
     return protocol(

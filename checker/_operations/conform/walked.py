@@ -52,8 +52,8 @@ class Walked:
         self.edges: dict[Node, list[Edge]] = {}
         self.untried: dict[Node, dict[str, Move]] = {}
         self.moves = 0
-        self._came_by: dict[Node, tuple[Node, Edge] | None] = dict.fromkeys(starts)
-        self._distance = dict.fromkeys(self._came_by, 0)
+        self._predecessors: dict[Node, tuple[Node, Edge] | None] = dict.fromkeys(starts)
+        self._distance = dict.fromkeys(self._predecessors, 0)
         self._waiting: deque[Node] = deque()
 
     def add(self, node: Node, moves: dict[str, Move]) -> None:
@@ -69,7 +69,7 @@ class Walked:
         distance = self._distance[node] + 1
         if distance < self._distance.get(edge.end, distance + 1):
             self._distance[edge.end] = distance
-            self._came_by[edge.end] = (node, edge)
+            self._predecessors[edge.end] = (node, edge)
 
     def next_untried(self) -> Node | None:
         """The first node found that has an untried move."""
@@ -88,7 +88,7 @@ class Walked:
 
     def way_to(self, node: Node) -> list[tuple[Node, Edge]]:
         """The moves of a short path from a start, each with its source node."""
-        return _way_to(node, self._came_by)
+        return _trace_back(node, self._predecessors)
 
     def way_onwards(self, start: Node) -> list[Edge] | None:
         """A path from there to a nearby node with an untried move, if there is one."""
@@ -97,7 +97,7 @@ class Walked:
         while waiting and len(predecessors) < NEAR_BY:
             node = waiting.popleft()
             if self.untried[node]:
-                return [edge for _, edge in _way_to(node, predecessors)]
+                return [edge for _, edge in _trace_back(node, predecessors)]
             for edge in self.edges[node]:
                 if edge.end not in predecessors:
                     predecessors[edge.end] = node, edge
@@ -105,7 +105,7 @@ class Walked:
         return None
 
 
-def _way_to(node: Node, predecessors: Mapping[Node, tuple[Node, Edge] | None]) -> list[tuple[Node, Edge]]:
+def _trace_back(node: Node, predecessors: Mapping[Node, tuple[Node, Edge] | None]) -> list[tuple[Node, Edge]]:
     path = []
     while predecessor := predecessors[node]:
         path.append(predecessor)

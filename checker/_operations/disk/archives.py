@@ -23,11 +23,11 @@ DEFAULT_LIMIT: Final = 16 * 2**30
 MAX_MEMBERS: Final = 2_000_000
 _MAX_DEPTH: Final = 32
 _CHUNK: Final = 2**20
-_UNUSED: Final = (".index", ".timeindex", ".txnindex", ".snapshot", ".deleted")
+_SKIPPED_SUFFIXES: Final = (".index", ".timeindex", ".txnindex", ".snapshot", ".deleted")
 _CODECS: Final[Mapping[bytes, Callable[..., Any]]] = {b"\x1f\x8b": gzip.open, b"BZh": bz2.open, b"\xfd7zXZ": lzma.open}
 
 
-class _Input:
+class _GuardedReader:
     """Works around two faults of tarfile: it reads an extended header of any size into memory, and it takes a
     damaged header for the end of the archive.
     """
@@ -53,7 +53,7 @@ def unpack(archive: Path, folder: Path, limit: int = DEFAULT_LIMIT) -> None:
             magic = file.read(8)
         opener = next((codec for start, codec in _CODECS.items() if magic.startswith(start)), open)
         with opener(archive, "rb") as file:
-            source = _Input(file)
+            source = _GuardedReader(file)
             with tarfile.TarFile(fileobj=cast(IO[bytes], source)) as tar:
                 _extract(tar, archive, folder, limit)
             if not source.at_end_marker:
@@ -73,7 +73,7 @@ def _extract(tar: tarfile.TarFile, archive: Path, folder: Path, limit: int) -> N
     for count, member in enumerate(iter(tar.next, None), start=1):
         cast(Any, tar).members.clear()  # tarfile would keep every header
         name = PurePosixPath(member.name)
-        is_used = member.isreg() and not member.name.endswith(_UNUSED)
+        is_used = member.isreg() and not member.name.endswith(_SKIPPED_SUFFIXES)
         bytes_written += member.size if is_used else 0
         if max(bytes_written, tar.offset) > limit or count > MAX_MEMBERS or len(name.parts) > _MAX_DEPTH:
             raise DirectoryError(

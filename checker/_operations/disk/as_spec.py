@@ -39,7 +39,7 @@ REACHABLE: Final = ("LeaderAtWork",)
 #: How many more leader epochs may follow once every broker has been fenced, and how many more records.
 EPOCHS = 2
 RECORDS = 1
-_REPORT: Final = "The model has no such state; run without --spec"
+_NO_SPEC_ADVICE: Final = "The model has no such state; run without --spec"
 
 
 def disk_spec(diagnosis: Diagnosis) -> str:
@@ -47,37 +47,37 @@ def disk_spec(diagnosis: Diagnosis) -> str:
     partition = diagnosis.partition
     rules = diagnosis.rules
     if partition is None:
-        raise _too_little(diagnosis, "it could not be analysed", "Run without --spec to see why")
+        raise _refusal(diagnosis, "it could not be analysed", "Run without --spec to see why")
     if rules is None:
-        raise _too_little(diagnosis, "its metadata is missing", "Add the controllers' directories")
+        raise _refusal(diagnosis, "its metadata is missing", "Add the controllers' directories")
     registration = diagnosis.history[-1].registration
     if not {*registration.isr, *registration.elr, *registration.last_known, registration.leader} <= {
         *registration.replicas,
         NO_LEADER,
     }:
-        raise _too_little(diagnosis, "its metadata is inconsistent", "Add the controllers' directories")
+        raise _refusal(diagnosis, "its metadata is inconsistent", "Add the controllers' directories")
     if missing_brokers := tuple(broker for broker in registration.replicas if broker not in partition.replicas):
-        raise _too_little(
+        raise _refusal(
             diagnosis,
             f"no directory of {brokers_text(missing_brokers)} has it",
             "Add the directories of all its brokers",
         )
     if max(partition.ranks.epochs, default=0) > registration.leader_epoch:
-        raise _too_little(diagnosis, "a log is ahead of the metadata", "Add the controllers' directories")
+        raise _refusal(diagnosis, "a log is ahead of the metadata", "Add the controllers' directories")
     if any(not span.holders for span in diagnosis.spans) or all(
         replica.is_absent for replica in partition.replicas.values()
     ):
-        raise _too_little(diagnosis, "its records are already lost", _REPORT)
+        raise _refusal(diagnosis, "its records are already lost", _NO_SPEC_ADVICE)
     if diagnosis.offline or any(judgement.kind in (HOLE, CORRUPT) for judgement in diagnosis.judgements):
-        raise _too_little(diagnosis, "a log has a hole, is corrupt or is offline", _REPORT)
+        raise _refusal(diagnosis, "a log has a hole, is corrupt or is offline", _NO_SPEC_ADVICE)
     if any(judgement.kind is LEFTOVER_ELR and judgement.brokers for judgement in diagnosis.judgements):
-        raise _too_little(diagnosis, "it still has an ELR, although ELR is off", _REPORT)
+        raise _refusal(diagnosis, "it still has an ELR, although ELR is off", _NO_SPEC_ADVICE)
     assigned_partition = replace(
         partition, replicas={broker: partition.replicas[broker] for broker in registration.replicas}
     )
-    initial = _initial(diagnosis, assigned_partition, registration, rules)
-    name, variant = _variant(rules)
-    source = KafkaSource(name, variant, _bounds(initial, rules), initial=initial)
+    initial = _build_initial_state(diagnosis, assigned_partition, registration, rules)
+    name, variant = _choose_variant(rules)
+    source = KafkaSource(name, variant, _choose_bounds(initial, rules), initial=initial)
     names = listed(
         [f"{individual_name(number)} is broker {broker}" for number, broker in enumerate(registration.replicas)]
     )
@@ -86,18 +86,18 @@ def disk_spec(diagnosis: Diagnosis) -> str:
     return spec_text(spec, f"{diagnosis.name} as it was found: {names}{assumed and f'; assuming {assumed}'}", {})
 
 
-def _too_little(diagnosis: Diagnosis, why: str, instead: str) -> UsageError:
-    return UsageError(f"{diagnosis.name} cannot be made a spec: {why}", instead=instead)
+def _refusal(diagnosis: Diagnosis, reason: str, instead: str) -> UsageError:
+    return UsageError(f"{diagnosis.name} cannot be made a spec: {reason}", instead=instead)
 
 
-def _variant(rules: Rules) -> tuple[str, Variant]:
+def _choose_variant(rules: Rules) -> tuple[str, Variant]:
     """Return the name and the rules of the Kafka model under the topic's settings."""
     base = restart_variant(rules.elr)
     features, _ = split_settings({UNCLEAN_ELECTION: str(rules.unclean)}, {}, base)
     return merged_name(CURRENT.variant_name(rules.elr)), base.changed(features)
 
 
-def _bounds(initial: Initial, rules: Rules) -> Bounds:
+def _choose_bounds(initial: Initial, rules: Rules) -> Bounds:
     fencing_epochs = 0 if initial.leader is None else len(initial.replicas) - len(initial.fenced)
     return Bounds(
         replicas=len(initial.replicas),
@@ -111,56 +111,60 @@ def _bounds(initial: Initial, rules: Rules) -> Bounds:
 # The state
 
 
-def _initial(diagnosis: Diagnosis, partition: Partition, now: Registration, rules: Rules) -> Initial:
-    offsets = _offsets(diagnosis, partition)
+def _build_initial_state(
+    diagnosis: Diagnosis, partition: Partition, registration: Registration, rules: Rules
+) -> Initial:
+    offsets = _choose_record_boundaries(diagnosis, partition)
     logs = {broker: partition.blocks(broker, Ranks(offsets, ())) for broker in partition.replicas}
-    caches = {broker: _rounded(loaded_epochs(replica), offsets) for broker, replica in partition.replicas.items()}
+    caches = {
+        broker: _round_epoch_starts(loaded_epochs(replica), offsets) for broker, replica in partition.replicas.items()
+    }
     cached_epochs = {epoch for cache in caches.values() for epoch, _ in cache}
     logged_epochs = {block.epoch for log in logs.values() for block in log}
-    ranks = Ranks(offsets, tuple(sorted({now.leader_epoch, *cached_epochs, *logged_epochs})))
-    contents = sorted({_content(block) for log in logs.values() for block in log})
+    ranks = Ranks(offsets, tuple(sorted({registration.leader_epoch, *cached_epochs, *logged_epochs})))
+    contents = sorted({_record_key(block) for log in logs.values() for block in log})
 
     def build_replica(broker: int) -> InitialReplica:
         return InitialReplica(
-            log=tuple((contents.index(_content(block)), ranks.epoch(block.epoch)) for block in logs[broker]),
+            log=tuple((contents.index(_record_key(block)), ranks.epoch(block.epoch)) for block in logs[broker]),
             high_watermark=ranks.offset(max(partition.replicas[broker].vouched, offsets[0])),
             epoch_cache=tuple((ranks.epoch(epoch), ranks.offset(start)) for epoch, start in caches[broker]),
             clean=rules.elr and diagnosis.clean[broker],
         )
 
     return replace(
-        _registered(diagnosis.unfenced, now, rules),
-        replicas=tuple(map(build_replica, now.replicas)),
-        leader_epoch=ranks.epoch(now.leader_epoch),
-        committed=tuple(contents.index(content) for content in _committed(diagnosis, logs)),
+        _build_controller_state(diagnosis.unfenced, registration, rules),
+        replicas=tuple(map(build_replica, registration.replicas)),
+        leader_epoch=ranks.epoch(registration.leader_epoch),
+        committed=tuple(contents.index(content) for content in _list_committed_records(diagnosis, logs)),
     )
 
 
-def _registered(unfenced: Sequence[int], now: Registration, rules: Rules) -> Initial:
+def _build_controller_state(unfenced: Sequence[int], registration: Registration, rules: Rules) -> Initial:
     """Return the controller's part of the state, except for the leader epoch."""
-    has_leader = now.leader != NO_LEADER
-    last_leaders = now.last_known if rules.elr and not has_leader and len(now.last_known) == 1 else ()
-    positions = {broker: number for number, broker in enumerate(now.replicas)}
+    has_leader = registration.leader != NO_LEADER
+    last_leaders = registration.last_known if rules.elr and not has_leader and len(registration.last_known) == 1 else ()
+    positions = {broker: number for number, broker in enumerate(registration.replicas)}
     return Initial(
         replicas=(),
-        leader=positions[now.leader] if has_leader else None,
-        isr=tuple(sorted(positions[broker] for broker in now.isr)),
-        eligible=tuple(sorted(positions[broker] for broker in now.elr)) if rules.elr else (),
+        leader=positions[registration.leader] if has_leader else None,
+        isr=tuple(sorted(positions[broker] for broker in registration.isr)),
+        eligible=tuple(sorted(positions[broker] for broker in registration.elr)) if rules.elr else (),
         last_leader=positions[last_leaders[0]] if last_leaders else None,
         fenced=tuple(number for broker, number in positions.items() if broker not in unfenced),
     )
 
 
-def _content(block: Block) -> tuple[int, int]:
+def _record_key(block: Block) -> tuple[int, int]:
     """Identify a block's records by their first offset and the lowest broker that has the same records."""
     return block.start, block.source
 
 
-def _committed(diagnosis: Diagnosis, logs: Mapping[int, Sequence[Block]]) -> list[tuple[int, int]]:
+def _list_committed_records(diagnosis: Diagnosis, logs: Mapping[int, Sequence[Block]]) -> list[tuple[int, int]]:
     """List the committed records. Diverged logs can each have their own at the same offset."""
     return sorted(
         {
-            _content(block)
+            _record_key(block)
             for span in diagnosis.spans
             if span.is_committed
             for broker in span.holders
@@ -173,7 +177,7 @@ def _committed(diagnosis: Diagnosis, logs: Mapping[int, Sequence[Block]]) -> lis
 # Reducing the logs to few records
 
 
-def _offsets(diagnosis: Diagnosis, partition: Partition) -> tuple[int, ...]:
+def _choose_record_boundaries(diagnosis: Diagnosis, partition: Partition) -> tuple[int, ...]:
     """Return the offsets at which the model's records begin and end, starting at the highest log start offset.
     Where all logs are equal, only a high watermark makes a boundary.
     """
@@ -181,10 +185,10 @@ def _offsets(diagnosis: Diagnosis, partition: Partition) -> tuple[int, ...]:
     common_start = max(replica.start for replica in replicas)
     longest_end = max(replica.log.end for replica in replicas)
     if min(replica.log.end for replica in replicas) < common_start:
-        raise _too_little(diagnosis, "a log ends before another begins", _REPORT)
+        raise _refusal(diagnosis, "a log ends before another begins", _NO_SPEC_ADVICE)
     if any(span.is_committed and span.start < common_start for span in diagnosis.spans):
-        raise _too_little(diagnosis, "its logs diverge below a log start offset", _REPORT)
-    shared_end = _same_until(partition, common_start)
+        raise _refusal(diagnosis, "its logs diverge below a log start offset", _NO_SPEC_ADVICE)
+    shared_end = _find_shared_end(partition, common_start)
     watermarks = {replica.vouched for replica in replicas}
     candidates = {*partition.ranks.offsets, diagnosis.committed}
     return (
@@ -197,19 +201,19 @@ def _offsets(diagnosis: Diagnosis, partition: Partition) -> tuple[int, ...]:
     )
 
 
-def _same_until(partition: Partition, common_start: int) -> int:
+def _find_shared_end(partition: Partition, common_start: int) -> int:
     """Return the offset up to which all replicas have the same records and the same epoch entries."""
     brokers = partition.replicas
     shared_end = min(partition.same_until(broker, peer) for broker in brokers for peer in brokers)
     epoch_lists = [epochs for replica in brokers.values() for epochs in (replica.epochs, loaded_epochs(replica))]
     starts = (common_start, *(offset for offset in partition.ranks.offsets if offset > common_start))
     distinct_prefixes = {
-        _rounded([entry for entry in epochs if entry[1] < shared_end], starts) for epochs in epoch_lists
+        _round_epoch_starts([entry for entry in epochs if entry[1] < shared_end], starts) for epochs in epoch_lists
     }
     return shared_end if len(distinct_prefixes) == 1 else common_start
 
 
-def _rounded(epochs: Sequence[tuple[int, int]], offsets: Sequence[int]) -> Epochs:
+def _round_epoch_starts(epochs: Sequence[tuple[int, int]], offsets: Sequence[int]) -> Epochs:
     """Move each epoch's start down to a boundary in `offsets`. Of several epochs at one boundary, the last counts."""
     in_force = {offsets[max(bisect_right(offsets, start) - 1, 0)]: epoch for epoch, start in epochs}
     return tuple((epoch, start) for start, epoch in in_force.items())

@@ -18,16 +18,16 @@ from typing import Final, NamedTuple
 from tidegauge.checker._operations.disk.encoding import Decoder, Malformed
 
 HEADER: Final = struct.Struct(">qiibIhiqqqhii")
-_PREFIX: Final = 12  # the offset and the length, which the length does not count
-_CHECKED: Final = 21  # the checksum covers what comes after it
+_PREFIX_SIZE: Final = 12  # the offset and the length, which the length does not count
+_CRC_START: Final = 21  # the checksum covers what comes after it
 _WINDOW: Final = 2**16
-_LARGE: Final = 2**12  # behind a batch of that size, reading only the next header is cheaper
+_LARGE_BATCH: Final = 2**12  # behind a batch of that size, reading only the next header is cheaper
 _MAGIC: Final = 2
 _MAGIC_AT: Final = 16
-_SMALLEST: Final = HEADER.size - _PREFIX
-_CODEC = 0x07
-_CONTROL = 0x20
-_DELETE_HORIZON = 0x40
+_MIN_LENGTH: Final = HEADER.size - _PREFIX_SIZE
+_CODEC_MASK = 0x07
+_CONTROL_FLAG = 0x20
+_DELETE_HORIZON_FLAG = 0x40
 
 #: A function that returns the CRC32C of some bytes, continuing from the CRC of the bytes before them.
 Checksum = Callable[[bytes, int], int]
@@ -62,16 +62,16 @@ class Batch(NamedTuple):
     @property
     def size(self) -> int:
         """Bytes on disk."""
-        return _PREFIX + self.length
+        return _PREFIX_SIZE + self.length
 
     @property
     def is_control(self) -> bool:
-        return bool(self.attributes & _CONTROL)
+        return bool(self.attributes & _CONTROL_FLAG)
 
     @property
     def is_original(self) -> bool:
         """Whether compaction has left it as the leader wrote it."""
-        return self.record_count == self.last_offset_delta + 1 and not self.attributes & _DELETE_HORIZON
+        return self.record_count == self.last_offset_delta + 1 and not self.attributes & _DELETE_HORIZON_FLAG
 
 
 class Ending(enum.Enum):
@@ -111,21 +111,21 @@ def batches(file: Path, tails: list[Tail] | None = None, checksum: Checksum | No
                 batch = tuple.__new__(Batch, HEADER.unpack_from(window, position - window_start))
             except struct.error:
                 batch = None
-            ending = _ending(batch, size - position) or (
-                checksum and batch and _refuted(checksum, descriptor, batch, position)
+            ending = _check_header(batch, size - position) or (
+                checksum and batch and _verify_checksum(checksum, descriptor, batch, position)
             )
             if batch is None or ending:
                 if tails is not None:
                     tails.append(Tail(file, position, size - position, ending or Ending.CUT_OFF))
                 return
             yield batch
-            position += _PREFIX + batch.length
-            read_size = _WINDOW if batch.length < _LARGE else HEADER.size
+            position += _PREFIX_SIZE + batch.length
+            read_size = _WINDOW if batch.length < _LARGE_BATCH else HEADER.size
     finally:
         os.close(descriptor)
 
 
-def batches_behind(tail: Tail, offset: int) -> Iterator[Batch]:
+def scan_past_damage(tail: Tail, offset: int) -> Iterator[Batch]:
     """Yield the batches from `offset` on that follow the damage, found by their magic byte. Raises `OSError`."""
     window_start = tail.position + 1
     end = tail.position + tail.size
@@ -140,32 +140,36 @@ def batches_behind(tail: Tail, offset: int) -> Iterator[Batch]:
                 cursor = magic - _MAGIC_AT
                 batch = Batch._make(HEADER.unpack_from(window, cursor))
                 is_near = 0 <= batch.base_offset - offset < 2**31  # as in any one segment
-                is_valid = is_near and batch.is_original and not _ending(batch, end - window_start - cursor)
+                is_valid = is_near and batch.is_original and not _check_header(batch, end - window_start - cursor)
                 if is_valid:
                     yield batch
                 cursor += batch.size if is_valid else 1
             window_start += max(cursor, last_header_start + 1)
 
 
-def _ending(batch: Batch | None, left: int) -> Ending | None:
+def _check_header(batch: Batch | None, bytes_left: int) -> Ending | None:
     """Return why the header starts no complete batch, or None if it does. `bytes_left` counts from its start."""
     if batch is None:
         return Ending.CUT_OFF
-    if batch.magic == _MAGIC and _SMALLEST <= batch.length <= left - _PREFIX and batch.last_offset_delta >= 0:
+    if (
+        batch.magic == _MAGIC
+        and _MIN_LENGTH <= batch.length <= bytes_left - _PREFIX_SIZE
+        and batch.last_offset_delta >= 0
+    ):
         return None
     if not any(batch):
         return Ending.ZEROS
     if 0 <= batch.magic < _MAGIC and batch.length > 0:
         return Ending.OLD_FORMAT
-    is_cut = batch.magic == _MAGIC and batch.length > left - _PREFIX
+    is_cut = batch.magic == _MAGIC and batch.length > bytes_left - _PREFIX_SIZE
     return Ending.CUT_OFF if is_cut else Ending.NONSENSE
 
 
-def _refuted(checksum: Checksum, descriptor: int, batch: Batch, at: int) -> Ending | None:
+def _verify_checksum(checksum: Checksum, descriptor: int, batch: Batch, batch_start: int) -> Ending | None:
     """Return the fault that the checksum shows, if any. The batch is read in pieces, since it may be large."""
     crc = 0
-    position = at + _CHECKED
-    end = at + batch.size
+    position = batch_start + _CRC_START
+    end = batch_start + batch.size
     while position < end:
         piece = os.pread(descriptor, min(2**20, end - position), position)
         if not piece:
@@ -200,7 +204,7 @@ def with_records(file: Path, tails: list[Tail] | None = None) -> Iterator[tuple[
 
 def records(batch: Batch, data: bytes) -> Iterator[Record]:
     """Decode the records of an uncompressed batch. Raises `Malformed`."""
-    if batch.attributes & _CODEC:
+    if batch.attributes & _CODEC_MASK:
         raise Malformed("a batch is compressed that never is")
     decoder = Decoder(data)
     for _ in range(batch.record_count):
@@ -209,14 +213,16 @@ def records(batch: Batch, data: bytes) -> Iterator[Record]:
         decoder.number("b")  # attributes, unused
         timestamp = batch.base_timestamp + decoder.varint()
         offset = batch.base_offset + decoder.varint()
-        key = _bytes(decoder)
-        value = _bytes(decoder)
-        headers = tuple((_bytes(decoder) or b"", _bytes(decoder)) for _ in range(decoder.varint()))
+        key = _read_nullable_bytes(decoder)
+        value = _read_nullable_bytes(decoder)
+        headers = tuple(
+            (_read_nullable_bytes(decoder) or b"", _read_nullable_bytes(decoder)) for _ in range(decoder.varint())
+        )
         if decoder.position != end:
             raise Malformed(f"the record at offset {offset} has not the length that it says")
         yield Record(offset, timestamp, key, value, headers)
 
 
-def _bytes(decoder: Decoder) -> bytes | None:
+def _read_nullable_bytes(decoder: Decoder) -> bytes | None:
     length = decoder.varint()
     return None if length < 0 else decoder.take(length)

@@ -85,7 +85,7 @@ def command(
         warn(f"{acknowledged} lists no acknowledged records.")
     with live_progress(quiet) as progress:
         findings = diagnose(directories, question, progress)
-    findings = replace(findings, options=_options(question, configs, rule, acknowledged))
+    findings = replace(findings, options=_list_rerun_options(question, configs, rule, acknowledged))
     if if_leads is not None:
         # raises unless that broker has a replica
         want_replica(findings, if_leads)
@@ -104,7 +104,7 @@ def command(
     return findings.exit_code
 
 
-def _options(
+def _list_rerun_options(
     question: Question, configs: tuple[Path, ...], rule: str, acknowledged: Path | None
 ) -> tuple[tuple[str, str], ...]:
     """List the options that affect the verdict, so that the report can print a command to run `disk` again."""

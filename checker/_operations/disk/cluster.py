@@ -133,13 +133,13 @@ def replayed(entries: Iterable[Entry]) -> Cluster:
     """Apply the records to an empty cluster and return it. Errors from reading `entries` are passed on."""
     cluster = Cluster()
     for entry in entries:
-        _apply(cluster, entry, entry.record.fields)
+        _apply_record(cluster, entry, entry.record.fields)
         if entry.record.kind is not Kind.NO_OP:
             cluster.last_change = entry.offset
     return cluster
 
 
-def _apply(cluster: Cluster, entry: Entry, fields: Mapping[str, Any]) -> None:
+def _apply_record(cluster: Cluster, entry: Entry, fields: Mapping[str, Any]) -> None:
     match entry.record.kind:
         case Kind.TOPIC:
             cluster.topics[fields["name"]] = fields["topic_id"]
@@ -150,10 +150,10 @@ def _apply(cluster: Cluster, entry: Entry, fields: Mapping[str, Any]) -> None:
                 cluster.configs.pop((_TOPIC, name), None)
                 cluster.once_compacted.discard(name)
         case Kind.PARTITION:
-            _register(cluster, entry, _registration(fields))
+            _append_change(cluster, entry, _parse_registration(fields))
         case Kind.PARTITION_CHANGE:
             if changes := cluster.history.get((fields["topic_id"], fields["partition_id"])):
-                _register(cluster, entry, merged(changes[-1].registration, fields))
+                _append_change(cluster, entry, merged(changes[-1].registration, fields))
         case Kind.CONFIG:
             _configure(cluster.configs.setdefault((fields["resource_type"], fields["resource_name"]), {}), fields)
             is_policy = (fields["resource_type"], fields["name"]) == (_TOPIC, CLEANUP_POLICY)
@@ -167,12 +167,12 @@ def _apply(cluster: Cluster, entry: Entry, fields: Mapping[str, Any]) -> None:
             _apply_to_broker(cluster, entry, fields)
 
 
-def _register(cluster: Cluster, entry: Entry, registration: Registration) -> None:
+def _append_change(cluster: Cluster, entry: Entry, registration: Registration) -> None:
     key = entry.record.fields["topic_id"], entry.record.fields["partition_id"]
     cluster.history.setdefault(key, []).append(Change(entry.offset, entry.timestamp, registration))
 
 
-def _registration(fields: Mapping[str, Any]) -> Registration:
+def _parse_registration(fields: Mapping[str, Any]) -> Registration:
     return Registration(
         replicas=fields["replicas"] or (),
         isr=fields["isr"] or (),
@@ -188,7 +188,7 @@ def _registration(fields: Mapping[str, Any]) -> Registration:
     )
 
 
-_CHANGED: Final = {
+_ATTRIBUTE_BY_FIELD: Final = {
     "isr": "isr",
     "directories": "directories",
     "replicas": "replicas",
@@ -201,7 +201,9 @@ _CHANGED: Final = {
 
 def merged(old: Registration, fields: Mapping[str, Any]) -> Registration:
     """Apply a PartitionChange record. A record that names a leader begins an epoch, even if the leader stays."""
-    new_values = {attribute: fields[name] for name, attribute in _CHANGED.items() if fields.get(name) is not None}
+    new_values = {
+        attribute: fields[name] for name, attribute in _ATTRIBUTE_BY_FIELD.items() if fields.get(name) is not None
+    }
     leader = fields.get("leader", LEADER_UNCHANGED)
     recovery = fields.get("leader_recovery_state", -1)
     names_leader = leader != LEADER_UNCHANGED

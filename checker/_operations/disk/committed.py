@@ -37,10 +37,10 @@ def spans_of(partition: Partition, committed_end: int) -> tuple[Span, ...]:
         edges |= {replica.log.start, replica.log.end, replica.high_watermark or 0}
         edges.update(*replica.log.holes, (start for _, start in replica.epoch_cache))
     ranges = pairwise(sorted(edge for edge in edges if edge >= first_offset))
-    return tuple(span for start, end in ranges for span in _versions(partition, start, end, committed_end, starts))
+    return tuple(span for start, end in ranges for span in _list_versions(partition, start, end, committed_end, starts))
 
 
-def _versions(
+def _list_versions(
     partition: Partition, start: int, end: int, committed_end: int, starts: Mapping[int, int]
 ) -> Iterator[Span]:
     """Yield a span for each version of one range. A version is represented by the set of brokers that have it."""
@@ -49,11 +49,11 @@ def _versions(
     if len(holders) == len(starts) and not partition.partings:
         yield Span(start, end, frozenset(holders), end <= committed_end)
         return
-    versions = {frozenset(peer for peer in holders if _agree(partition, broker, peer, end)) for broker in holders}
+    versions = {frozenset(peer for peer in holders if _agree_until(partition, broker, peer, end)) for broker in holders}
     # Each high watermark above the range shows that some version was committed, though not always which.
     committers = [replica for replica in replicas.values() if (replica.high_watermark or 0) >= end]
     candidate_sets = [
-        {version for version in versions if _may_mean(partition, replica, version, start, end)}
+        {version for version in versions if _may_have_committed(partition, replica, version, start, end)}
         for replica in committers
     ]
     if max(replica.high_watermark or 0 for replica in partition.replicas.values()) < end <= committed_end:
@@ -73,12 +73,12 @@ def _versions(
         yield Span(start, end, frozenset(), is_committed=True)
 
 
-def _agree(partition: Partition, broker: int, other: int, end: int) -> bool:
-    divergence = partition.parting(broker, other)
+def _agree_until(partition: Partition, broker: int, peer: int, end: int) -> bool:
+    divergence = partition.parting(broker, peer)
     return divergence is None or divergence.offset >= end
 
 
-def _may_mean(partition: Partition, replica: Replica, version: frozenset[int], start: int, end: int) -> bool:
+def _may_have_committed(partition: Partition, replica: Replica, version: frozenset[int], start: int, end: int) -> bool:
     """Whether the replica's high watermark may refer to this version. The epoch cache is synced before records are
     appended, so it still identifies records that the replica has lost.
     """
@@ -86,7 +86,7 @@ def _may_mean(partition: Partition, replica: Replica, version: frozenset[int], s
         return replica.broker in version
     holder = partition.replicas[min(version)]
     same_epoch = epoch_at(replica.epoch_cache, start) in (-1, epoch_at(holder.epochs, start))
-    return same_epoch and _agree(partition, replica.broker, holder.broker, end)
+    return same_epoch and _agree_until(partition, replica.broker, holder.broker, end)
 
 
 def ranges_of(spans: Iterable[Span | tuple[int, int]]) -> Ranges:
@@ -162,7 +162,7 @@ def backup_brokers(partition: Partition, spans: Sequence[Span]) -> tuple[int, ..
         # Another replica has deleted these offsets, but perhaps not these records.
         log_start = partition.replicas[broker].start
         end = min(start, logs[broker].end)
-        agreeing_replicas = (partition.replicas[peer] for peer in backups if _agree(partition, broker, peer, end))
+        agreeing_replicas = (partition.replicas[peer] for peer in backups if _agree_until(partition, broker, peer, end))
         if log_start < end and not any(replica.holds(log_start, end) for replica in agreeing_replicas):
             backups.add(broker)
     return tuple(sorted(backups))

@@ -69,19 +69,23 @@ def start_orders(
 def named_starts(replicas: tuple[int, ...], found: Situation, rules: Rules) -> tuple[Start, ...]:
     """Compute `start_orders` for the situation `found`, and turn its positions into the broker ids in `replicas`."""
     elected: dict[frozenset[int], dict[int, tuple[Elected, ...]]] = {}
-    for (running, last_started), outcomes in _first_leaders(found, rules).items():
+    for (running, last_started), outcomes in _explore_start_orders(found, rules).items():
         leaders = {Elected(replicas[quorum.leader], how) for quorum, how in outcomes if how}
         sorted_leaders = tuple(sorted(leaders, key=lambda election: (election.leader, election.how.value)))
         elected.setdefault(frozenset(replicas[position] for position in running), {})[replicas[last_started]] = (
             sorted_leaders
         )
     return tuple(
-        _shortest(start for brokers in sorted(elected, key=_size) for start in _starts(brokers, elected[brokers]))
+        _keep_minimal(
+            start
+            for brokers in sorted(elected, key=_smallest_first)
+            for start in _merge_orders(brokers, elected[brokers])
+        )
     )
 
 
 @cache
-def _first_leaders(stopped_state: Situation, rules: Rules) -> dict[tuple[frozenset[int], int], set[Outcome]]:
+def _explore_start_orders(stopped_state: Situation, rules: Rules) -> dict[tuple[frozenset[int], int], set[Outcome]]:
     """Start replicas breadth first until a leader is certain or all are running. Return the outcomes by the set of
     started replicas and the replica that started last.
     """
@@ -101,11 +105,11 @@ def _first_leaders(stopped_state: Situation, rules: Rules) -> dict[tuple[frozens
     return final_outcomes
 
 
-def _size(brokers: frozenset[int]) -> tuple[int, list[int]]:
+def _smallest_first(brokers: frozenset[int]) -> tuple[int, list[int]]:
     return len(brokers), sorted(brokers)
 
 
-def _starts(brokers: frozenset[int], by_last: Mapping[int, tuple[Elected, ...]]) -> Iterator[Start]:
+def _merge_orders(brokers: frozenset[int], by_last: Mapping[int, tuple[Elected, ...]]) -> Iterator[Start]:
     """Yield one `Start` if the order does not matter, or else a `Start` for each broker that may come last."""
     sorted_brokers = tuple(sorted(brokers))
     if by_last.keys() == brokers and len(set(by_last.values())) == 1:
@@ -114,7 +118,7 @@ def _starts(brokers: frozenset[int], by_last: Mapping[int, tuple[Elected, ...]])
         yield from (Start(sorted_brokers, last_broker, by_last[last_broker]) for last_broker in sorted(by_last))
 
 
-def _shortest(starts: Iterable[Start]) -> Iterator[Start]:
+def _keep_minimal(starts: Iterable[Start]) -> Iterator[Start]:
     """Drop each start that uses more brokers than another start with the same outcome."""
     minimal_starts: list[Start] = []
     for start in starts:

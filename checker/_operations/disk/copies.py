@@ -17,7 +17,14 @@ from tidegauge.checker._operations.disk.partitions import Partition
 from tidegauge.checker._operations.disk.replicas import Replica
 
 #: Faults that a copy would spread. `LASTING` is damage that replication does not repair.
-_UNFIT: Final = (*kinds.LASTING, kinds.CUT_LOG, kinds.CACHE, kinds.AHEAD, kinds.UNREADABLE, kinds.POSSIBLE_HOLE)
+_UNFIT_SOURCE_FAULTS: Final = (
+    *kinds.LASTING,
+    kinds.CUT_LOG,
+    kinds.CACHE,
+    kinds.AHEAD,
+    kinds.UNREADABLE,
+    kinds.POSSIBLE_HOLE,
+)
 
 
 class Stake(NamedTuple):
@@ -67,7 +74,9 @@ def copies_for(found: Diagnosis) -> list[Copy]:
         return []
     replicas = partition.replicas
     stakes = stakes_of(found, partition)
-    sound_brokers = [broker for broker in replicas.keys() - brokers_with(found, *_UNFIT) if replicas[broker].log.epochs]
+    sound_brokers = [
+        broker for broker in replicas.keys() - brokers_with(found, *_UNFIT_SOURCE_FAULTS) if replicas[broker].log.epochs
+    ]
     if not sound_brokers or len(replicas) < len(found.history[-1].registration.replicas):
         return []
     source = min(sound_brokers, key=lambda broker: (stakes[broker], broker))
@@ -76,13 +85,13 @@ def copies_for(found: Diagnosis) -> list[Copy]:
     electable = [election.leader for election in found.leaders(starts)] if is_predicted else replicas
     targets = {broker for broker in electable if stakes[broker] > stakes[source]} | brokers_with(found, *kinds.LASTING)
     return [
-        copy_of(found.name, replicas[source], replicas[target])
+        describe_copy(found.name, replicas[source], replicas[target])
         for target in sorted(targets)
         if _can_replace(found, partition, source, target)
     ]
 
 
-def copy_of(name: str, source: Replica, target: Replica) -> Copy:
+def describe_copy(name: str, source: Replica, target: Replica) -> Copy:
     tail = source.log.tail
     torn_segment = (tail.file.name, tail.position) if tail else None
     return Copy(name, source.broker, source.folder, target.broker, target.folder, target.is_absent, torn_segment)

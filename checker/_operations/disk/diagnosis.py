@@ -21,7 +21,7 @@ from tidegauge.checker._operations.disk.examine import Examiner
 from tidegauge.checker._operations.disk.findings import Diagnosis, Findings, Plan, Question
 from tidegauge.checker._operations.disk.inventory import Inventory
 from tidegauge.checker._operations.disk.judgements import Judgement, Weight, inconclusive
-from tidegauge.checker._operations.disk.plan import plan_for, repair_for
+from tidegauge.checker._operations.disk.plan import plan_for, plan_repair
 from tidegauge.model.errors import TidegaugeError, UsageError, nearest
 
 
@@ -46,13 +46,13 @@ def diagnose(paths: Sequence[Path], question: Question, observer: Observer = SIL
         except TidegaugeError as error:
             error.what = relocated(error.what, archives)
             raise
-        findings = cast(Findings, relocated(_findings(inventory, question, observer), archives))
+        findings = cast(Findings, relocated(_examine_cluster(inventory, question, observer), archives))
         return replace(findings, given=tuple(dict.fromkeys(paths)), archives=tuple(map(Path, archives.values())))
 
 
-def _findings(inventory: Inventory, question: Question, observer: Observer) -> Findings:
+def _examine_cluster(inventory: Inventory, question: Question, observer: Observer) -> Findings:
     all_names = inventory.names()
-    names = _selected(all_names, question.topic)
+    names = _select_partitions(all_names, question.topic)
     observer.phase("reading logs")
     examiner = Examiner(inventory, question)
     partitions = []
@@ -63,7 +63,7 @@ def _findings(inventory: Inventory, question: Question, observer: Observer) -> F
         partitions.append(diagnosis if is_needed else Diagnosis(name, ()))
         observer.done(count, len(names), "partitions")
     observer.phase("planning the restart")
-    cluster_judgements = (*inventory.judgements(), *_unanswered(inventory, question, all_names))
+    cluster_judgements = (*inventory.judgements(), *_report_skipped_checks(inventory, question, all_names))
     cluster = inventory.cluster
     brokers = [node for node in inventory.brokers if node in cluster.brokers]
 
@@ -80,14 +80,14 @@ def _findings(inventory: Inventory, question: Question, observer: Observer) -> F
 
     plan = add_node_facts(plan_for(partitions, brokers))
     # a second plan, if copying folders saves more
-    repair = repair_for(partitions, brokers, plan)
+    repair = plan_repair(partitions, brokers, plan)
     left_out = len(all_names) - len(names)
     return Findings(
         inventory.directories, cluster_judgements, tuple(partitions), plan, left_out, repair and add_node_facts(repair)
     )
 
 
-def _unanswered(inventory: Inventory, question: Question, names: Collection[str]) -> Iterator[Judgement]:
+def _report_skipped_checks(inventory: Inventory, question: Question, names: Collection[str]) -> Iterator[Judgement]:
     if not inventory.holding:
         yield inconclusive("The given directories contain no partition; add the log.dirs of every broker")
     if question.wants_checksum and question.checksum is None:
@@ -97,7 +97,7 @@ def _unanswered(inventory: Inventory, question: Question, names: Collection[str]
             yield inconclusive(f"The acknowledged offsets of {name!r} were not checked: there is no such partition")
 
 
-def _selected(names: Collection[str], topic: str | None) -> list[str]:
+def _select_partitions(names: Collection[str], topic: str | None) -> list[str]:
     """Return the partitions that --topic selects, in order. A topic's name wins over a partition's."""
     parsed_names = {name: parsed(name) or (name, 0) for name in names}
     selected_names = [name for name, (topic_name, _) in parsed_names.items() if topic in (None, topic_name)]

@@ -30,7 +30,7 @@ RECOVERY_POINTS: Final = "recovery-point-offset-checkpoint"
 LOG_STARTS: Final = "log-start-offset-checkpoint"
 CLEANER_OFFSETS: Final = "cleaner-offset-checkpoint"
 #: The folder in which the repair commands of the report prepare the copy of a partition.
-STAGING: Final = "unfinished-copy"
+UNFINISHED_COPY: Final = "unfinished-copy"
 _MAX_DEPTH: Final = 8
 _IDENTITY: Final = "meta.properties"
 _CLEAN_STOP: Final = ".kafka_cleanshutdown"
@@ -105,21 +105,21 @@ def all_directories(paths: Iterable[Path]) -> Iterator[Path]:
     """Yield each log directory at or below the paths once. A path without any is yielded too, to be refused later."""
     by_real_path: dict[str, Path] = {}
     for path in paths:
-        for directory in list(_below(path, _MAX_DEPTH, set())) or [path]:
+        for directory in list(_find_log_directories(path, _MAX_DEPTH, set())) or [path]:
             by_real_path.setdefault(os.path.realpath(directory), directory)
     return iter(by_real_path.values())
 
 
-def _below(path: Path, depth: int, seen: set[str]) -> Iterator[Path]:
-    if os.path.realpath(path) in seen:
+def _find_log_directories(path: Path, depth: int, visited_paths: set[str]) -> Iterator[Path]:
+    if os.path.realpath(path) in visited_paths:
         return
-    seen.add(os.path.realpath(path))
+    visited_paths.add(os.path.realpath(path))
     try:
         if (path / _IDENTITY).exists() or (path / HIGH_WATERMARKS).exists():
             yield path
         elif depth:
             for name in _folder_names(path):
-                yield from _below(path / name, depth - 1, seen)
+                yield from _find_log_directories(path / name, depth - 1, visited_paths)
     except OSError:
         if path.name != "lost+found":
             yield path
@@ -139,7 +139,7 @@ def open_directory(path: Path) -> LogDirectory:
         folders = _folder_names(path)
     except (OSError, Malformed) as error:
         raise DirectoryError(
-            f"{path} is not a readable log directory: {_IDENTITY}: {_why(error)}",
+            f"{path} is not a readable log directory: {_IDENTITY}: {_describe_error(error)}",
             instead="Pass the directories in log.dirs, a folder above them, or a tar archive",
         ) from error
     files = SmallFiles(path)
@@ -187,9 +187,9 @@ class SmallFiles:
         except FileNotFoundError:
             return otherwise
         except (OSError, Malformed) as error:
-            self.unreadable.append(Unreadable(self._folder / name, _why(error)))
+            self.unreadable.append(Unreadable(self._folder / name, _describe_error(error)))
             return otherwise
 
 
-def _why(error: OSError | Malformed) -> str:
+def _describe_error(error: OSError | Malformed) -> str:
     return (error.strerror or str(error)) if isinstance(error, OSError) else str(error)

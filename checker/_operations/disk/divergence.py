@@ -30,7 +30,7 @@ def parting(one: Log, other: Log, cleanup: Cleanup = DELETE_ONLY) -> Parting | N
     if one.digest is not None and one.digest == other.digest:
         return None
     first_difference: Parting | None = None
-    for batch, other_batch in _side_by_side(log_batches(one), log_batches(other)):
+    for batch, other_batch in _pair_overlapping_batches(log_batches(one), log_batches(other)):
         if batch == other_batch or (
             batch.epoch == other_batch.epoch and _may_be_rewritten(batch, other_batch, cleanup)
         ):
@@ -44,9 +44,11 @@ def parting(one: Log, other: Log, cleanup: Cleanup = DELETE_ONLY) -> Parting | N
     return first_difference
 
 
-def _may_be_rewritten(a: Batch, b: Batch, cleanup: Cleanup) -> bool:
+def _may_be_rewritten(batch: Batch, other_batch: Batch, cleanup: Cleanup) -> bool:
     """Whether compaction can explain why two batches of one epoch differ."""
-    return a.base_offset < cleanup.cleaned or (cleanup.compacted and not (a.is_original and b.is_original))
+    return batch.base_offset < cleanup.cleaned or (
+        cleanup.compacted and not (batch.is_original and other_batch.is_original)
+    )
 
 
 def divergence(one: Replica, other: Replica, cleanup: Cleanup) -> Parting | None:
@@ -75,9 +77,11 @@ def divergence(one: Replica, other: Replica, cleanup: Cleanup) -> Parting | None
     return batch_difference
 
 
-def _side_by_side(batches: Iterator[Batch], other: Iterator[Batch]) -> Iterator[tuple[Batch, Batch]]:
+def _pair_overlapping_batches(
+    batches: Iterator[Batch], other_batches: Iterator[Batch]
+) -> Iterator[tuple[Batch, Batch]]:
     batch = next(batches, None)
-    other_batch = next(other, None)
+    other_batch = next(other_batches, None)
     while batch is not None and other_batch is not None:
         if batch.end_offset > other_batch.base_offset and other_batch.end_offset > batch.base_offset:
             yield batch, other_batch
@@ -86,4 +90,4 @@ def _side_by_side(batches: Iterator[Batch], other: Iterator[Batch]) -> Iterator[
         if end <= other_end:
             batch = next(batches, None)
         if other_end <= end:
-            other_batch = next(other, None)
+            other_batch = next(other_batches, None)

@@ -81,7 +81,9 @@ def all_fenced(found: Situation, rules: Rules) -> frozenset[Outcome]:
     quorums = {found.quorum}
     for _ in found.quorum.unfenced:
         quorums = {
-            _after(found, rules, quorum, "fence", replica).quorum for quorum in quorums for replica in quorum.unfenced
+            _apply_event(found, rules, quorum, "fence", replica).quorum
+            for quorum in quorums
+            for replica in quorum.unfenced
         }
     return frozenset(map(Outcome, quorums))
 
@@ -90,7 +92,8 @@ def started(found: Situation, rules: Rules, outcomes: frozenset[Outcome], replic
     """Return the states after a broker has registered and been unfenced. A leader, once elected, stays."""
     for event in ("register",) if replica in found.offline else ("register", "unfence"):
         outcomes = frozenset(
-            outcome if outcome.how else _after(found, rules, outcome.quorum, event, replica) for outcome in outcomes
+            outcome if outcome.how else _apply_event(found, rules, outcome.quorum, event, replica)
+            for outcome in outcomes
         )
     return outcomes
 
@@ -100,11 +103,13 @@ def elected_uncleanly(found: Situation, rules: Rules, outcome: Outcome) -> Outco
     quorum = outcome.quorum
     if quorum.leader != NO_LEADER or not quorum.unfenced:
         return outcome
-    return Outcome(_take(_model_for(found, rules), quorum, "elect_by_hand", min(quorum.unfenced), False), How.UNCLEAN)
+    return Outcome(
+        _take_step(_model_for(found, rules), quorum, "elect_by_hand", min(quorum.unfenced), False), How.UNCLEAN
+    )
 
 
-def _after(situation: Situation, rules: Rules, old_quorum: Quorum, event: str, replica: int) -> Outcome:
-    quorum = _take(
+def _apply_event(situation: Situation, rules: Rules, old_quorum: Quorum, event: str, replica: int) -> Outcome:
+    quorum = _take_step(
         _model_for(situation, rules), old_quorum, event, replica, event == "register" and bool(situation.clean[replica])
     )
     if old_quorum.elr and not rules.elr:
@@ -139,7 +144,7 @@ class _Model:
         self._names = [individual_name(replica) for replica in range(replicas)]
         self._paths = [tuple(cell.path.names) for cell in self.protocol.cells]
 
-    def state(self, quorum: Quorum, down: int | None, clean: bool) -> tuple[int, ...]:
+    def encode_state(self, quorum: Quorum, down: int | None, clean: bool) -> tuple[int, ...]:
         values = dict(zip(self._paths, self.protocol.initial[0], strict=True))
         values["quorum", "leader"] = quorum.leader
         values["quorum", "last_leader"] = quorum.last_leader
@@ -151,7 +156,7 @@ class _Model:
             values["replicas", name, "clean"] = clean and replica == down
         return tuple(int(values[path]) for path in self._paths)
 
-    def quorum(self, state: tuple[int, ...]) -> Quorum:
+    def decode_quorum(self, state: tuple[int, ...]) -> Quorum:
         values = dict(zip(self._paths, state, strict=True))
 
         def replicas_with(field: str, value: int) -> frozenset[int]:
@@ -169,12 +174,12 @@ class _Model:
         )
 
 
-_model = cache(_Model)
+_cached_model = cache(_Model)
 
 
 def _model_for(situation: Situation, rules: Rules) -> _Model:
     replicas = len(situation.clean)
-    return _model(replicas, rules.elr, min(rules.min_isr, replicas) if rules.elr else 1)
+    return _cached_model(replicas, rules.elr, min(rules.min_isr, replicas) if rules.elr else 1)
 
 
 class NoSuchState(Exception):
@@ -182,11 +187,11 @@ class NoSuchState(Exception):
 
 
 @cache
-def _take(model: _Model, quorum: Quorum, event: str, replica: int, clean: bool) -> Quorum:
+def _take_step(model: _Model, quorum: Quorum, event: str, replica: int, clean: bool) -> Quorum:
     """The model splits an event into several actions, such as `fence` and `fence_leader`, of which one is enabled."""
-    state = model.state(quorum, replica if event == "register" else None, clean)
+    state = model.encode_state(quorum, replica if event == "register" else None, clean)
     steps = (step for step in model.protocol.steps if step.action.startswith(event) and step.arguments[0] == replica)
-    successors = {model.quorum(apply(model.protocol, step, state)) for step in steps if enabled(step, state)}
+    successors = {model.decode_quorum(apply(model.protocol, step, state)) for step in steps if enabled(step, state)}
     if len(successors) != 1:
         raise NoSuchState(event, replica, quorum)
     return successors.pop()

@@ -47,7 +47,7 @@ class Decoder:
     def int32s(self) -> tuple[int, ...] | None:
         """Read a compact array of 32-bit integers, which may be null."""
         length = self.uvarint() - 1
-        return None if length < 0 else _int32s(self.take(4 * length))
+        return None if length < 0 else _unpack_int32s(self.take(4 * length))
 
     def uvarint(self) -> int:
         """Read an unsigned number in groups of 7 bits, the lowest group first."""
@@ -70,7 +70,7 @@ class Decoder:
 
     def uuid(self) -> str:
         """Read a UUID, and return it as Kafka prints it: in URL-safe base64, without padding."""
-        return _uuid(self.take(16))
+        return _format_uuid(self.take(16))
 
     def string(self) -> str | None:
         """Read a compact string, which may be null."""
@@ -101,10 +101,10 @@ def _big_endian(code: str) -> struct.Struct:
 
 
 @lru_cache(maxsize=4096)
-def _int32s(data: bytes) -> tuple[int, ...]:
+def _unpack_int32s(data: bytes) -> tuple[int, ...]:
     return struct.unpack(f">{len(data) // 4}i", data)
 
 
 @lru_cache(maxsize=4096)
-def _uuid(data: bytes) -> str:
+def _format_uuid(data: bytes) -> str:
     return base64.urlsafe_b64encode(data).decode().rstrip("=")

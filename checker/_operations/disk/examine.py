@@ -16,15 +16,15 @@ from itertools import pairwise
 
 from tidegauge.checker._operations.disk import committed
 from tidegauge.checker._operations.disk import judgements as kinds
-from tidegauge.checker._operations.disk.batches import Ending, Tail, batches_behind
+from tidegauge.checker._operations.disk.batches import Ending, Tail, scan_past_damage
 from tidegauge.checker._operations.disk.cluster import BrokerChange, Change, Registration
 from tidegauge.checker._operations.disk.controller import named_starts, situation
-from tidegauge.checker._operations.disk.copies import copy_of
+from tidegauge.checker._operations.disk.copies import describe_copy
 from tidegauge.checker._operations.disk.directories import parsed
 from tidegauge.checker._operations.disk.divergence import parting
 from tidegauge.checker._operations.disk.elections import MAX_REPLICAS, NoSuchState, Rules
 from tidegauge.checker._operations.disk.findings import Diagnosis, Leading, Question
-from tidegauge.checker._operations.disk.future_logs import spans_with
+from tidegauge.checker._operations.disk.future_logs import spans_with_deleted_logs
 from tidegauge.checker._operations.disk.inventory import Inventory, Located
 from tidegauge.checker._operations.disk.judge import committed_end, judged
 from tidegauge.checker._operations.disk.judgements import Judgement, Weight, brokers_text, inconclusive
@@ -52,42 +52,46 @@ class Examiner:
         history = self._cluster.changes(topic, number)
         try:
             settings = self._topic_settings(topic)
-            located, cleanup = self._read(name, history[-1].registration if history else None, settings)
-            diagnosis = self._judged(name, history, located, cleanup)
+            located, cleanup = self._read_replicas(name, history[-1].registration if history else None, settings)
+            diagnosis = self._diagnose_replicas(name, history, located, cleanup)
             if not (diagnosis.partition and any(move.lost for move in located._moves)):
                 return diagnosis
             # An unfinished move would lose records, so also diagnose the partition as if the moves were finished.
-            copies = tuple(copy_of(name, move.current, move.future) for move in located._moves if move.is_to_finish)
+            copies = tuple(
+                describe_copy(name, move.current, move.future) for move in located._moves if move.should_finish
+            )
             moves = {move.future.broker: move.finished for move in located._moves}
             replicas = [
                 moves[replica.broker].future if replica.broker in moves else replica for replica in located.replicas
             ]
             after_moves = replace(located, replicas=replicas, _moves=list(moves.values()))
-            return replace(diagnosis, _finished=(copies, self._judged(name, history, after_moves, cleanup)))
+            return replace(diagnosis, _finished=(copies, self._diagnose_replicas(name, history, after_moves, cleanup)))
         except OSError as error:
-            return self._undecided(name, history, f"{error.filename} cannot be read: {error.strerror}")
+            return self._give_up(name, history, f"{error.filename} cannot be read: {error.strerror}")
         except UsageError as error:
-            return self._undecided(name, history, f"In the metadata log, {error.what}")
+            return self._give_up(name, history, f"In the metadata log, {error.what}")
 
-    def _judged(self, name: str, history: tuple[Change, ...], located: Located, cleanup: Cleanup) -> Diagnosis:
+    def _diagnose_replicas(
+        self, name: str, history: tuple[Change, ...], located: Located, cleanup: Cleanup
+    ) -> Diagnosis:
         """Judge the logs and elections, and choose folders to back up unless all is harmless. Raises `OSError`."""
         topic, number = parsed(name) or (name, 0)
         registration = history[-1].registration if history else None
         settings = self._topic_settings(topic)
         partition = compared(topic, number, located.replicas, cleanup)
         replaced_logs = [move.current for move in located._moves]
-        strays = tuple(_only_in_strays(located, cleanup)) if registration else ()
-        behind_damage = tuple(_only_behind_damage(partition, replaced_logs))
-        if reason := _incomparable(located.replicas):
-            return self._undecided(name, history, reason)
-        notes = (*_past_elections(history), *_remote(located, settings))
-        judgements = (*_placement(located, registration), *strays, *behind_damage, *notes)
+        strays = tuple(_find_records_only_in_strays(located, cleanup)) if registration else ()
+        behind_damage = tuple(_find_records_behind_damage(partition, replaced_logs))
+        if reason := _explain_if_incomparable(located.replicas):
+            return self._give_up(name, history, reason)
+        notes = (*_judge_past_elections(history), *_judge_remote_storage(located, settings))
+        judgements = (*_judge_placement(located, registration), *strays, *behind_damage, *notes)
         diagnosis = Diagnosis(name, judgements, history=history, offline=tuple(located.offline))
         if not located.replicas:
             return replace(diagnosis, backups=tuple(located.spare))
-        diagnosis = self._with_logs(diagnosis, partition, registration, replaced_logs)
+        diagnosis = self._add_log_findings(diagnosis, partition, registration, replaced_logs)
         if registration:
-            diagnosis = self._with_elections(diagnosis, registration, settings.rules)
+            diagnosis = self._add_elections(diagnosis, registration, settings.rules)
         if diagnosis.weight is Weight.REMARK:
             return diagnosis
         folders = (partition.replicas[broker].folder for broker in committed.backup_brokers(partition, diagnosis.spans))
@@ -101,8 +105,10 @@ class Examiner:
             self._settings[topic] = topic_settings(self._cluster, topic, question.configs, question.min_insync)
         return self._settings[topic]
 
-    def _read(self, name: str, now: Registration | None, settings: TopicSettings) -> tuple[Located, Cleanup]:
-        if now is None:  # inconclusive in any case, so gaps are not counted as losses
+    def _read_replicas(
+        self, name: str, registration: Registration | None, settings: TopicSettings
+    ) -> tuple[Located, Cleanup]:
+        if registration is None:  # inconclusive in any case, so gaps are not counted as losses
             cleanup = Cleanup(compacted=True, tiered=True)
         else:
             cleaned_offset = self._inventory.cleaned(name)
@@ -110,22 +116,28 @@ class Examiner:
             cleanup = Cleanup(
                 compacted or (settings.was_compacted and not cleaned_offset), settings.tiered, cleaned_offset
             )
-        return self._inventory.locate(name, now, self._question.checksum, cleanup), cleanup
+        return self._inventory.locate(name, registration, self._question.checksum, cleanup), cleanup
 
-    def _undecided(self, name: str, history: tuple[Change, ...], why: str) -> Diagnosis:
+    def _give_up(self, name: str, history: tuple[Change, ...], reason: str) -> Diagnosis:
         """Return an inconclusive diagnosis that advises backing up every folder of the partition."""
         folders = tuple(directory.partitions[name] for directory in self._inventory.holding.get(name, ()))
         return Diagnosis(
-            name, (inconclusive(why),), history=history, backups=(*folders, *self._inventory.renamed(name))
+            name, (inconclusive(reason),), history=history, backups=(*folders, *self._inventory.renamed(name))
         )
 
-    def _with_logs(
-        self, diagnosis: Diagnosis, partition: Partition, now: Registration | None, replaced_logs: Sequence[Replica]
+    def _add_log_findings(
+        self,
+        diagnosis: Diagnosis,
+        partition: Partition,
+        registration: Registration | None,
+        replaced_logs: Sequence[Replica],
     ) -> Diagnosis:
         acknowledged = self._question.acknowledged.get(diagnosis.name, ())
         end = max([committed_end(partition, acknowledged), *(replica.high_watermark or 0 for replica in replaced_logs)])
         spans = (
-            tuple(spans_with(partition, replaced_logs, end)) if replaced_logs else committed.spans_of(partition, end)
+            tuple(spans_with_deleted_logs(partition, replaced_logs, end))
+            if replaced_logs
+            else committed.spans_of(partition, end)
         )
         acknowledged = [
             offset for offset in acknowledged if not any(replica.holds(offset, offset + 1) for replica in replaced_logs)
@@ -147,34 +159,43 @@ class Examiner:
 
         return replace(
             diagnosis,
-            judgements=(*judged(partition, now, acknowledged, spans), *diagnosis.judgements),
+            judgements=(*judged(partition, registration, acknowledged, spans), *diagnosis.judgements),
             partition=partition,
             spans=spans,
             leading=tuple(map(predict_election, partition.replicas)),
         )
 
-    def _with_elections(self, diagnosis: Diagnosis, now: Registration, possible: Sequence[Rules]) -> Diagnosis:
+    def _add_elections(
+        self, diagnosis: Diagnosis, registration: Registration, possible_rules: Sequence[Rules]
+    ) -> Diagnosis:
         """Predict the elections under each set of rules that the unknown settings allow, the likeliest first."""
         cluster = self._cluster
-        brokers = frozenset(now.replicas)
-        if len(now.replicas) > MAX_REPLICAS:
+        brokers = frozenset(registration.replicas)
+        if len(registration.replicas) > MAX_REPLICAS:
             kind = kinds.NOT_JUDGED if _leader_matters(diagnosis) else kinds.REMARK
             text = f"Elections are not predicted for more than {MAX_REPLICAS} replicas"
-            return _adding(diagnosis, Judgement(kind, (), detail=text))
+            return _add_judgements(diagnosis, Judgement(kind, (), detail=text))
         unfenced = tuple(
-            broker for broker in now.replicas if broker in cluster.brokers and not cluster.brokers[broker].is_fenced
+            broker
+            for broker in registration.replicas
+            if broker in cluster.brokers and not cluster.brokers[broker].is_fenced
         )
         clean = {election.leader: self._inventory.brokers[election.leader].is_clean for election in diagnosis.leading}
         clean |= dict.fromkeys(diagnosis.offline, False)
         # A member of a leftover ELR can be back before the session of the last in-sync replica has expired.
-        early_starters = now.elr if len(now.isr) == 1 and now.leader in unfenced and not possible[0].elr else ()
-        stopped_state = situation(now, (*unfenced, *early_starters), clean, diagnosis.offline)
+        early_starters = (
+            registration.elr
+            if len(registration.isr) == 1 and registration.leader in unfenced and not possible_rules[0].elr
+            else ()
+        )
+        stopped_state = situation(registration, (*unfenced, *early_starters), clean, diagnosis.offline)
         try:
             (rules, starts), *alternatives = (
-                (candidate, named_starts(now.replicas, stopped_state, candidate)) for candidate in possible
+                (candidate, named_starts(registration.replicas, stopped_state, candidate))
+                for candidate in possible_rules
             )
         except NoSuchState:
-            return _adding(
+            return _add_judgements(
                 diagnosis, inconclusive("Its leader, ISR and ELR are inconsistent, so elections cannot be predicted")
             )
         if brokers not in self._broker_history:
@@ -190,17 +211,21 @@ class Examiner:
             clean=clean,
             alternatives=tuple(alternatives),
         )
-        return _adding(diagnosis, *self._election_unknowns(diagnosis, now))
+        return _add_judgements(diagnosis, *self._find_election_doubts(diagnosis, registration))
 
-    def _election_unknowns(self, diagnosis: Diagnosis, now: Registration) -> Iterator[Judgement]:
-        if leftover := _leftover_elr(diagnosis, now):
+    def _find_election_doubts(self, diagnosis: Diagnosis, registration: Registration) -> Iterator[Judgement]:
+        if leftover := _judge_leftover_elr(diagnosis, registration):
             yield leftover
-        elif len(diagnosis.leading) == len(now.replicas) and not diagnosis.leaders(diagnosis.starts):
+        elif len(diagnosis.leading) == len(registration.replicas) and not diagnosis.leaders(diagnosis.starts):
             yield inconclusive("No replica can be elected without an unclean election")
         confirmed_assignments = [
             change.registration.replicas for change in diagnosis.history if change.offset < self._cluster.confirmed
         ]
-        if diagnosis.committed and not self._inventory.problems and confirmed_assignments[-1:] != [now.replicas]:
+        if (
+            diagnosis.committed
+            and not self._inventory.problems
+            and confirmed_assignments[-1:] != [registration.replicas]
+        ):
             yield inconclusive(
                 "No majority of the controllers confirms its assignment, so brokers may drop it as a stray"
             )
@@ -220,21 +245,21 @@ class Examiner:
                     yield Judgement(kinds.UNCONFIRMED, (election.leader,), offsets=offsets)
 
 
-def _leftover_elr(diagnosis: Diagnosis, now: Registration) -> Judgement | None:
+def _judge_leftover_elr(diagnosis: Diagnosis, registration: Registration) -> Judgement | None:
     """Warn if turning ELR off affects the election. With several in-sync replicas, fencing the first clears the ELR."""
     if diagnosis.rules is None or diagnosis.rules.elr:
         return None
-    members = tuple(sorted(now.elr)) if len(now.isr) <= 1 else ()
+    members = tuple(sorted(registration.elr)) if len(registration.isr) <= 1 else ()
     is_behind = any(
         election.loses or election.unconfirmed for election in diagnosis.leading if election.leader in members
     )
-    if members and (not now.isr or is_behind):
+    if members and (not registration.isr or is_behind):
         text = f"ELR is off, but {brokers_text(members)} can still be elected from it, even after an unclean shutdown"
-        if now.isr:
-            text += f". Start no broker until broker {now.isr[0]} is fenced"
+        if registration.isr:
+            text += f". Start no broker until broker {registration.isr[0]} is fenced"
         else:
             text += ". If another broker starts first, only an unclean election gives a leader"
-    elif not now.isr:
+    elif not registration.isr:
         text = "ELR is off and the ISR is empty, so only an unclean election gives a leader"
     else:
         return None
@@ -245,11 +270,11 @@ def _leader_matters(diagnosis: Diagnosis) -> bool:
     return any(election.loses or election.unconfirmed for election in diagnosis.leading)
 
 
-def _adding(diagnosis: Diagnosis, *judgements: Judgement) -> Diagnosis:
+def _add_judgements(diagnosis: Diagnosis, *judgements: Judgement) -> Diagnosis:
     return replace(diagnosis, judgements=(*diagnosis.judgements, *judgements)) if judgements else diagnosis
 
 
-def _incomparable(replicas: Sequence[Replica]) -> str:
+def _explain_if_incomparable(replicas: Sequence[Replica]) -> str:
     if len({replica.broker for replica in replicas}) != len(replicas):
         return "It is in two directories of one broker"
     if len({replica.topic_id for replica in replicas if replica.topic_id}) > 1:
@@ -259,9 +284,9 @@ def _incomparable(replicas: Sequence[Replica]) -> str:
     return "It has batches in a format from before Kafka 0.11, without epochs" if is_old else ""
 
 
-def _placement(located: Located, now: Registration | None) -> Iterator[Judgement]:
+def _judge_placement(located: Located, registration: Registration | None) -> Iterator[Judgement]:
     yield from located.judgements
-    if now is None:
+    if registration is None:
         if located.replicas:
             yield inconclusive(
                 "It is not in the given metadata; if the controllers do not know it, Kafka drops it as a stray"
@@ -273,19 +298,19 @@ def _placement(located: Located, now: Registration | None) -> Iterator[Judgement
         yield inconclusive(
             f"Its log directory on broker {broker} is offline; that replica is assumed not to be elected"
         )
-    if now.is_reassigned:
+    if registration.is_reassigned:
         yield inconclusive("It is being reassigned, and the end of the reassignment is not predicted")
     absent = {replica.broker for replica in located.replicas if replica.is_absent}
     outdated = absent | {replica.broker for replica in located.replicas if replica.is_stale}
-    if absent == set(now.replicas):
-        yield Judgement(kinds.NO_FOLDER, now.replicas)
-    elif outdated and outdated >= {*now.isr, *now.elr, *now.last_known}:
+    if absent == set(registration.replicas):
+        yield Judgement(kinds.NO_FOLDER, registration.replicas)
+    elif outdated and outdated >= {*registration.isr, *registration.elr, *registration.last_known}:
         yield inconclusive(
             "Every in-sync replica is empty or an old copy, so more may have been committed than is known"
         )
 
 
-def _only_in_strays(located: Located, cleanup: Cleanup) -> Iterator[Judgement]:
+def _find_records_only_in_strays(located: Located, cleanup: Cleanup) -> Iterator[Judgement]:
     """A reassignment can remove the only replica that has a record. Raises `OSError`."""
     if not located.replicas:
         return
@@ -298,22 +323,24 @@ def _only_in_strays(located: Located, cleanup: Cleanup) -> Iterator[Judgement]:
         if covered_end < log.end:
             yield Judgement(kinds.ONLY_IN_STRAY, (), (folder,), (covered_end, log.end))
         for tail in log.corrupt:
-            yield from _only_behind(tail, max(replica.intended_start for replica in located.replicas), located.replicas)
+            yield from _find_records_only_in_tail(
+                tail, max(replica.intended_start for replica in located.replicas), located.replicas
+            )
 
 
-def _only_behind_damage(partition: Partition, replaced_logs: Sequence[Replica]) -> Iterator[Judgement]:
+def _find_records_behind_damage(partition: Partition, replaced_logs: Sequence[Replica]) -> Iterator[Judgement]:
     """A power cut can lose a page and keep later ones, which Kafka cannot reach. Raises `OSError`."""
     replicas = partition.replicas.values()
     starts = partition.starts
     for replica in (*replicas, *replaced_logs):
         for tail in filter(None, (*replica.log.corrupt, replica.log.tail)):
-            yield from _only_behind(tail, starts[replica.broker], replicas)
+            yield from _find_records_only_in_tail(tail, starts[replica.broker], replicas)
 
 
-def _only_behind(tail: Tail, start: int, replicas: Collection[Replica]) -> Iterator[Judgement]:
+def _find_records_only_in_tail(tail: Tail, start: int, replicas: Collection[Replica]) -> Iterator[Judgement]:
     unique_ranges = (
         (batch.base_offset, batch.end_offset)
-        for batch in batches_behind(tail, max(int(tail.file.name[:20]), start))
+        for batch in scan_past_damage(tail, max(int(tail.file.name[:20]), start))
         if not any(
             replica.holds(batch.base_offset, batch.end_offset)
             and epoch_at(replica.epochs, batch.base_offset) == batch.epoch
@@ -324,7 +351,7 @@ def _only_behind(tail: Tail, start: int, replicas: Collection[Replica]) -> Itera
         yield Judgement(kinds.BEHIND_DAMAGE, (), (tail.file,), offsets)
 
 
-def _remote(located: Located, settings: TopicSettings) -> Iterator[Judgement]:
+def _judge_remote_storage(located: Located, settings: TopicSettings) -> Iterator[Judgement]:
     if not settings.tiered or not any(replica.start > replica.intended_start for replica in located.replicas):
         return
     if settings.uploads_disabled and len({replica.start for replica in located.replicas}) > 1:
@@ -346,7 +373,7 @@ def _unclean_elections(history: Sequence[Change]) -> Iterator[tuple[Registration
             yield old_registration, change
 
 
-def _past_elections(history: Sequence[Change]) -> Iterator[Judgement]:
+def _judge_past_elections(history: Sequence[Change]) -> Iterator[Judgement]:
     for old_registration, change in _unclean_elections(history):
         registration = change.registration
         if registration.leader in old_registration.last_known:

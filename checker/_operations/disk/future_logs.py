@@ -27,7 +27,7 @@ class Move(NamedTuple):
     current: Replica
     future: Replica
     lost: Ranges
-    is_to_finish: bool = False
+    should_finish: bool = False
 
     @property
     def judgement(self) -> Judgement:
@@ -43,12 +43,12 @@ class Move(NamedTuple):
     def finished(self) -> Move:
         """The move after the advised copy, in which the old future log is the log that is given up."""
         copied = replace(self.current, directory=self.future.directory)
-        return Move(self.future, copied, ()) if self.is_to_finish else self
+        return Move(self.future, copied, ()) if self.should_finish else self
 
 
-def move_of(current: Replica, future: Replica, cleanup: Cleanup) -> Move:
+def compare_move(current: Replica, future: Replica, cleanup: Cleanup) -> Move:
     """Compare the two logs. The current log's high watermark also covers the records they share. Raises `OSError`."""
-    old_log = _apart(current)
+    old_log = _with_unused_broker_id(current)
     log_pair = compared("", 0, [old_log, future], cleanup)
     spans = spans_of(log_pair, max(current.high_watermark or 0, future.high_watermark or 0))
     lost_ranges = ranges_of(span for span in spans if span.holders == {old_log.broker})
@@ -61,15 +61,15 @@ def move_of(current: Replica, future: Replica, cleanup: Cleanup) -> Move:
     return Move(current, future, lost_ranges, bool(lost_ranges) and current_cost <= future_cost)
 
 
-def spans_with(partition: Partition, deleted: Sequence[Replica], committed_end: int) -> Iterator[Span]:
+def spans_with_deleted_logs(partition: Partition, deleted: Sequence[Replica], committed_end: int) -> Iterator[Span]:
     """Yield the partition's spans. Logs that will be `deleted` show what was written and committed, but do not
     count as holders, since no leader will have them. Raises `OSError`.
     """
-    all_logs = [*partition.replicas.values(), *map(_apart, deleted)]
+    all_logs = [*partition.replicas.values(), *map(_with_unused_broker_id, deleted)]
     for span in spans_of(compared(partition.topic, partition.number, all_logs, partition.cleanup), committed_end):
         yield span._replace(holders=span.holders.intersection(partition.replicas))
 
 
-def _apart(replica: Replica) -> Replica:
+def _with_unused_broker_id(replica: Replica) -> Replica:
     """Give the replica an id that no broker has, so that two logs of one broker can be compared."""
     return replace(replica, broker=-1 - replica.broker)

@@ -20,9 +20,9 @@ from tidegauge.checker._operations.disk import judgements as kinds
 from tidegauge.checker._operations.disk import metadata_log, text_files
 from tidegauge.checker._operations.disk.batches import Checksum, Tail
 from tidegauge.checker._operations.disk.cluster import BrokerRegistration, Cluster, Registration, replayed
-from tidegauge.checker._operations.disk.directories import SET_ASIDE, STAGING, LogDirectory, SmallFiles, parsed
+from tidegauge.checker._operations.disk.directories import SET_ASIDE, UNFINISHED_COPY, LogDirectory, SmallFiles, parsed
 from tidegauge.checker._operations.disk.encoding import Malformed
-from tidegauge.checker._operations.disk.future_logs import Move, move_of
+from tidegauge.checker._operations.disk.future_logs import Move, compare_move
 from tidegauge.checker._operations.disk.judgements import Judgement, inconclusive
 from tidegauge.checker._operations.disk.replicas import TOPIC_ID, Cleanup, Replica, absent_replica, read_replica
 from tidegauge.model.errors import UsageError
@@ -66,7 +66,7 @@ class Inventory:
     def __init__(self, directories: Sequence[LogDirectory], checksum: Checksum | None = None) -> None:
         _require_one_cluster(directories)
         self.directories = tuple(directories)
-        cluster, self.problems = _metadata(directories, checksum)
+        cluster, self.problems = _load_metadata(directories, checksum)
         self.has_metadata = cluster is not None
         self.cluster = cluster or Cluster()
         # Whether the metadata is faulty, or no majority of the controllers is known to have its last change.
@@ -84,7 +84,7 @@ class Inventory:
         registrations = (changes[-1].registration for changes in self.cluster.history.values())
         assigned_ids = {directory_id for registration in registrations for directory_id in registration.directories}
         brokers = {
-            node: _broker(node_directories, self.cluster.brokers.get(node), assigned_ids)
+            node: _build_broker(node_directories, self.cluster.brokers.get(node), assigned_ids)
             for node, node_directories in by_node.items()
         }
         self.brokers = {node: broker for node, broker in sorted(brokers.items()) if broker.directories}
@@ -121,7 +121,7 @@ class Inventory:
             if self._is_stale(directory):
                 text = f"{directory.path} was shut down before its broker last ran; it may be an old copy"
                 yield Judgement(kinds.REMARK, brokers, (directory.path,), detail=text)
-            if (partial_copy := directory.path / STAGING).exists():
+            if (partial_copy := directory.path / UNFINISHED_COPY).exists():
                 text = f"Kafka does not start with {partial_copy}, which an interrupted copy left"
                 yield replace(inconclusive(f"{text}. Delete it, and run disk again"), files=(partial_copy,))
             for unreadable in directory.unreadable:
@@ -160,7 +160,7 @@ class Inventory:
         offsets = (
             directory.cleaner_offsets[name]
             for directory in self.holding.get(name, ())
-            if name in directory.cleaner_offsets and _topic_id(directory.partitions[name]) == topic_id
+            if name in directory.cleaner_offsets and _read_topic_id(directory.partitions[name]) == topic_id
         )
         return max(offsets, default=0)
 
@@ -168,7 +168,9 @@ class Inventory:
         """Return the partition's -stray, -delete and -future folders, except those known to be of an older topic."""
         topic_id = self.cluster.topics.get(name.rpartition("-")[0])
         return [
-            folder for folder in self._set_aside.get(name, ()) if not topic_id or _topic_id(folder) in (None, topic_id)
+            folder
+            for folder in self._set_aside.get(name, ())
+            if not topic_id or _read_topic_id(folder) in (None, topic_id)
         ]
 
     def locate(self, name: str, now: Registration | None, checksum: Checksum | None, cleanup: Cleanup) -> Located:
@@ -200,14 +202,16 @@ class Inventory:
         if now:
             directory_ids = dict(zip(now.replicas, now.directories, strict=False))
             for node in now.replicas:
-                self._complete(located, name, node, directory_ids.get(node, _ANY_DIRECTORY[0]), old_topic_dirs)
+                self._account_for_replica(
+                    located, name, node, directory_ids.get(node, _ANY_DIRECTORY[0]), old_topic_dirs
+                )
         return located
 
     def _promote(self, located: Located, future: Replica, cleanup: Cleanup) -> None:
         """Replace the broker's replica with its future log, as Kafka does even if the current log is offline."""
         node = future.broker
         if current := next((replica for replica in located.replicas if replica.broker == node), None):
-            move = move_of(current, future, cleanup)
+            move = compare_move(current, future, cleanup)
             located._moves.append(move)
             located.replicas[located.replicas.index(current)] = move.future
             located.judgements.append(move.judgement)
@@ -216,7 +220,9 @@ class Inventory:
             text = f"Broker {node} will start with {future.folder}, a copy of a missing log that may have been longer"
             located.judgements.append(replace(inconclusive(text), files=(future.folder,)))
 
-    def _complete(self, located: Located, name: str, node: int, directory_id: str, old_topic_dirs: set[Path]) -> None:
+    def _account_for_replica(
+        self, located: Located, name: str, node: int, directory_id: str, old_topic_dirs: set[Path]
+    ) -> None:
         """Account for an assigned replica that has no folder, or has it in a failed directory."""
         broker = self.brokers.get(node)
         if broker is None:
@@ -248,15 +254,15 @@ class Inventory:
             located.not_given.append(node)
 
 
-def _topic_id(folder: Path) -> str | None:
+def _read_topic_id(folder: Path) -> str | None:
     return cast("str | None", SmallFiles(folder).parse(TOPIC_ID, text_files.parse_topic_id, None))
 
 
-def _why_stray(replica: Replica, now: Registration | None) -> str:
-    if now and replica.broker not in now.replicas:
+def _why_stray(replica: Replica, registration: Registration | None) -> str:
+    if registration and replica.broker not in registration.replicas:
         return "is not assigned to that broker"
     if (
-        now
+        registration
         and replica.topic_id is None
         and not any(unreadable.file.name == TOPIC_ID for unreadable in replica.unreadable)
     ):
@@ -269,12 +275,14 @@ def _has_metadata(directory: LogDirectory) -> bool:
     return directory.metadata is not None and directory.metadata.end > 0
 
 
-def _broker(given: Sequence[LogDirectory], registration: BrokerRegistration | None, assigned_ids: set[str]) -> Broker:
+def _build_broker(
+    node_directories: Sequence[LogDirectory], registration: BrokerRegistration | None, assigned_ids: set[str]
+) -> Broker:
     registered = frozenset(registration.directories if registration else ())
     # A separate metadata.log.dir is not a log directory, and never has a shutdown marker.
     directories = tuple(
         directory
-        for directory in given
+        for directory in node_directories
         if directory.identity.directory in registered
         or directory.partitions
         or directory.high_watermarks
@@ -315,7 +323,9 @@ def _require_one_cluster(directories: Sequence[LogDirectory]) -> None:
             )
 
 
-def _metadata(directories: Sequence[LogDirectory], checksum: Checksum | None) -> tuple[Cluster | None, list[Judgement]]:
+def _load_metadata(
+    directories: Sequence[LogDirectory], checksum: Checksum | None
+) -> tuple[Cluster | None, list[Judgement]]:
     """Replay the newest metadata log of a controller or, failing that, of a broker. Also return its problems."""
     logs = [directory.metadata for directory in directories if directory.metadata]
     voters = metadata_log.voters_of(logs)

@@ -20,7 +20,7 @@ from tidegauge.checker._operations.disk.judgements import Judgement, inconclusiv
 from tidegauge.checker._operations.disk.partitions import Partition
 from tidegauge.checker._operations.disk.replicas import EPOCH_CACHE, Replica, epoch_at
 
-_DAMAGE = {Ending.CUT_OFF: "an incomplete batch", Ending.NONSENSE: "an invalid batch header"}
+_DAMAGE_TEXTS = {Ending.CUT_OFF: "an incomplete batch", Ending.NONSENSE: "an invalid batch header"}
 
 
 def committed_end(partition: Partition, acknowledged: Sequence[int]) -> int:
@@ -42,44 +42,44 @@ def judged(
 ) -> Iterator[Judgement]:
     """Yield the findings on each pair of replicas, on each replica alone, and on the partition as a whole."""
     for (broker, peer), divergence in partition.partings.items():
-        yield _apart(partition.replicas[broker], partition.replicas[peer], divergence)
+        yield _judge_divergence(partition.replicas[broker], partition.replicas[peer], divergence)
     committed = committed_end(partition, acknowledged)
     starts = partition.starts  # by broker, the offset below which records were removed on purpose
     for replica in partition.replicas.values():
-        yield from _alone(replica)
-        yield from _missing_offsets(partition, replica, starts[replica.broker], committed)
+        yield from _judge_replica(replica)
+        yield from _judge_missing_offsets(partition, replica, starts[replica.broker], committed)
     if registration is not None:
-        yield from _beside_controller(partition, registration, committed)
-    yield from _nowhere(partition, [offset for offset in acknowledged if offset >= min(starts.values())])
-    yield from _unknown(partition, committed, spans_of(partition, committed) if spans is None else spans)
+        yield from _compare_with_metadata(partition, registration, committed)
+    yield from _find_lost_acknowledged(partition, [offset for offset in acknowledged if offset >= min(starts.values())])
+    yield from _judge_unknown_commits(partition, committed, spans_of(partition, committed) if spans is None else spans)
 
 
-def _apart(replica: Replica, other: Replica, divergence: Parting) -> Judgement:
-    brokers = (replica.broker, other.broker)
-    files = (_file_at(replica, divergence.offset), _file_at(other, divergence.offset))
+def _judge_divergence(replica: Replica, peer: Replica, divergence: Parting) -> Judgement:
+    brokers = (replica.broker, peer.broker)
+    files = (_segment_at(replica, divergence.offset), _segment_at(peer, divergence.offset))
     # the logs differ within one epoch
     if divergence.clash is not None:
         epoch = epoch_at(replica.log.epochs, divergence.clash)
         return Judgement(kinds.SAME_EPOCH, brokers, files, (divergence.clash, divergence.clash + 1), (epoch,))
-    end = min(replica.log.end, other.log.end)
-    is_below_watermarks = divergence.offset < min(replica.high_watermark or 0, other.high_watermark or 0)
+    end = min(replica.log.end, peer.log.end)
+    is_below_watermarks = divergence.offset < min(replica.high_watermark or 0, peer.high_watermark or 0)
     kind = kinds.DIVERGED_BELOW if is_below_watermarks else kinds.DIVERGED
     return Judgement(kind, brokers, files, (divergence.offset, end), divergence.epochs)
 
 
-def _file_at(replica: Replica, offset: int) -> Path:
+def _segment_at(replica: Replica, offset: int) -> Path:
     """Return the segment that holds the offset. A segment is named after its first offset."""
     earlier_segments = [file for file in replica.log.segments if int(file.name[:20]) <= offset]
     return earlier_segments[-1] if earlier_segments else replica.folder
 
 
-def _alone(replica: Replica) -> Iterator[Judgement]:
+def _judge_replica(replica: Replica) -> Iterator[Judgement]:
     log = replica.log
     brokers = (replica.broker,)
     if replica.is_absent:
         yield Judgement(kinds.EMPTY, brokers, (replica.directory,))
     if (replica.high_watermark or 0) > log.end:
-        files = (replica.directory / HIGH_WATERMARKS, _file_at(replica, log.end))
+        files = (replica.directory / HIGH_WATERMARKS, _segment_at(replica, log.end))
         yield Judgement(kinds.MISSING, brokers, files, (log.end, replica.high_watermark or 0))
     if log.disorder:
         disorder = log.disorder
@@ -93,21 +93,21 @@ def _alone(replica: Replica) -> Iterator[Judgement]:
     for unreadable in replica.unreadable:
         yield Judgement(kinds.UNREADABLE, brokers, (unreadable.file,), detail=unreadable.why)
     if not any(unreadable.file.name == EPOCH_CACHE for unreadable in replica.unreadable):
-        yield from _epoch_cache(replica)
+        yield from _judge_epoch_cache(replica)
 
 
 def _damage_text(tail: Tail) -> str:
-    return f"{_DAMAGE.get(tail.ending, tail.ending.value)} ({tail.size:,} bytes)"
+    return f"{_DAMAGE_TEXTS.get(tail.ending, tail.ending.value)} ({tail.size:,} bytes)"
 
 
-def _missing_offsets(partition: Partition, replica: Replica, start: int, committed: int) -> Iterator[Judgement]:
+def _judge_missing_offsets(partition: Partition, replica: Replica, start: int, committed: int) -> Iterator[Judgement]:
     """Find missing offsets that the checkpoints, the epoch cache or another replica say the log should have."""
     log = replica.log
     brokers = (replica.broker,)
     peers = [peer for peer in partition.replicas.values() if peer is not replica]
     for first_offset, end in ((start, log.start), *log.holes):
         if end > start:
-            yield Judgement(kinds.HOLE, brokers, (_file_at(replica, first_offset),), (max(first_offset, start), end))
+            yield Judgement(kinds.HOLE, brokers, (_segment_at(replica, first_offset),), (max(first_offset, start), end))
     # gaps that only an unfinished compaction could explain
     for first_offset, end in log.suspect:
         is_shared = peers and all((first_offset, end) in peer.log.suspect for peer in peers)
@@ -115,7 +115,7 @@ def _missing_offsets(partition: Partition, replica: Replica, start: int, committ
         # segment. The last such gap ends at `thinned`.
         is_compacted = log.thinned and (is_shared or (log.thinned > end and not partition.cleanup.cleaned))
         if end > start and not is_compacted:
-            yield Judgement(kinds.POSSIBLE_HOLE, brokers, (_file_at(replica, first_offset),), (first_offset, end))
+            yield Judgement(kinds.POSSIBLE_HOLE, brokers, (_segment_at(replica, first_offset),), (first_offset, end))
     if (replica.recovery_point or 0) > max(log.end, committed):
         flushed = offsets_text(log.end, replica.recovery_point or 0)
         yield inconclusive(f"Broker {replica.broker} has lost the flushed {flushed}, which may have been committed")
@@ -124,7 +124,7 @@ def _missing_offsets(partition: Partition, replica: Replica, start: int, committ
         yield Judgement(kinds.REMARK, brokers, detail=f"{text}, below another replica's log start offset")
 
 
-def _epoch_cache(replica: Replica) -> Iterator[Judgement]:
+def _judge_epoch_cache(replica: Replica) -> Iterator[Judgement]:
     """The first record whose epoch the cache has wrong. Entries without records are normal, and so are records before
     the first entry: DeleteRecords trims the cache at once, and the log start is checkpointed later."""
     log = replica.log
@@ -134,12 +134,12 @@ def _epoch_cache(replica: Replica) -> Iterator[Judgement]:
         for offset in (start,) if log.has_gaps else (max(start, first_offset), end - 1):
             if first_offset <= offset < end and (cached_epoch := epoch_at(cache, offset)) != epoch:
                 detail = f"its epoch cache has {'none' if cached_epoch < 0 else cached_epoch}"
-                files = (replica.folder / EPOCH_CACHE, _file_at(replica, offset))
+                files = (replica.folder / EPOCH_CACHE, _segment_at(replica, offset))
                 yield Judgement(kinds.CACHE, (replica.broker,), files, (offset, offset + 1), (epoch,), detail)
                 return
 
 
-def _beside_controller(partition: Partition, registration: Registration, committed: int) -> Iterator[Judgement]:
+def _compare_with_metadata(partition: Partition, registration: Registration, committed: int) -> Iterator[Judgement]:
     for replica in partition.replicas.values():
         brokers = (replica.broker,)
         log = replica.log
@@ -147,12 +147,12 @@ def _beside_controller(partition: Partition, registration: Registration, committ
         if newer_epochs:
             epoch, start = newer_epochs[0]
             epochs = (epoch, registration.leader_epoch)
-            yield Judgement(kinds.AHEAD, brokers, (_file_at(replica, start),), (start, log.end), epochs)
+            yield Judgement(kinds.AHEAD, brokers, (_segment_at(replica, start),), (start, log.end), epochs)
         if replica.broker in registration.isr and log.end < committed:
-            yield Judgement(kinds.BEHIND, brokers, (_file_at(replica, log.end),), (log.end, committed))
+            yield Judgement(kinds.BEHIND, brokers, (_segment_at(replica, log.end),), (log.end, committed))
 
 
-def _nowhere(partition: Partition, acknowledged: Sequence[int]) -> Iterator[Judgement]:
+def _find_lost_acknowledged(partition: Partition, acknowledged: Sequence[int]) -> Iterator[Judgement]:
     replicas = partition.replicas.values()
     lost_ranges = (
         (offset, offset + 1)
@@ -163,7 +163,7 @@ def _nowhere(partition: Partition, acknowledged: Sequence[int]) -> Iterator[Judg
         yield Judgement(kinds.NOWHERE, tuple(partition.replicas), offsets=offsets)
 
 
-def _unknown(partition: Partition, committed: int, spans: Sequence[Span]) -> Iterator[Judgement]:
+def _judge_unknown_commits(partition: Partition, committed: int, spans: Sequence[Span]) -> Iterator[Judgement]:
     """Report what the high watermarks leave open: whether anything was committed, or which of the diverged records."""
     if not committed and any(replica.log.end for replica in partition.replicas.values()):
         yield Judgement(kinds.NO_MARK, tuple(partition.replicas))

@@ -98,7 +98,9 @@ def inconclusive(text: str) -> Judgement:
     return Judgement(NOT_JUDGED, (), detail=text)
 
 
-def _kind(name: str, weight: Weight, title: str, template: str, certainty: Certainty = Certainty.CERTAIN) -> Kind:
+def _define_kind(
+    name: str, weight: Weight, title: str, template: str, certainty: Certainty = Certainty.CERTAIN
+) -> Kind:
     def format_sentence(judgement: Judgement) -> str:
         epoch_phrases = [
             f"epoch {epoch} on {broker}" for epoch, broker in zip(judgement.epochs, judgement.brokers, strict=False)
@@ -118,171 +120,171 @@ def _kind(name: str, weight: Weight, title: str, template: str, certainty: Certa
     return Kind(name, weight, certainty, format_sentence, title)
 
 
-NO_FOLDER: Final = _kind(
+NO_FOLDER: Final = _define_kind(
     "partition-missing",
     Weight.WORRY,
     "The partition is on no disk",
     "the metadata assigns it to {brokers}, but no log directory has it; it will restart empty",
 )
-NOWHERE: Final = _kind(
+NOWHERE: Final = _define_kind(
     "acknowledged-records-in-no-log",
     Weight.WORRY,
     "Acknowledged records are in no log",
     "no given log has the acknowledged {offsets}",
 )
-FUTURE_LOG: Final = _kind(
+FUTURE_LOG: Final = _define_kind(
     "abandoned-future-log",
     Weight.WORRY,
     "An unfinished move between log directories will delete records",
     "when {brokers} starts, it replaces its log with {file}, which lacks {detail}",
 )
-DIVERGED_BELOW: Final = _kind(
+DIVERGED_BELOW: Final = _define_kind(
     "diverged-below-high-watermark",
     Weight.WORRY,
     "Logs diverge below the high watermark",
     "{brokers} have different records from offset {first}, below both high watermarks ({held})",
 )
-SAME_EPOCH: Final = _kind(
+SAME_EPOCH: Final = _define_kind(
     "different-records-in-one-epoch",
     Weight.WORRY,
     "Different records in one epoch",
     "{brokers} have different records at offset {first} in epoch {epochs[0]}; truncation does not detect this",
 )
-HOLE: Final = _kind(
+HOLE: Final = _define_kind(
     "hole-in-log",
     Weight.WORRY,
     "A log has a hole, which replication does not fill",
     "the log of {brokers} has a hole at {offsets}",
 )
-CORRUPT: Final = _kind(
+CORRUPT: Final = _define_kind(
     "corrupt-segment",
     Weight.WORRY,
     "A segment is corrupt and will not be recovered",
     "a segment of {brokers} has {detail}; no recovery runs after a clean shutdown or below the recovery point",
 )
-MISSING: Final = _kind(
+MISSING: Final = _define_kind(
     "committed-records-missing",
     Weight.WORRY,
     "A replica has lost committed records",
     "{brokers} has lost the committed {offsets}: its high watermark was {end} and its log ends at {first}",
 )
-BEHIND: Final = _kind(
+BEHIND: Final = _define_kind(
     "isr-member-behind",
     Weight.WORRY,
     "An ISR member lacks committed records",
     "{brokers} is in the ISR, but its log ends at {first}, below the high watermark {end}",
     Certainty.LOWER_BOUND,
 )
-CUT_LOG: Final = _kind(
+CUT_LOG: Final = _define_kind(
     "log-breaks-off",
     Weight.WORRY,
     "Recovery will delete segments",
     "the log of {brokers} has {detail} at offset {first}; recovery deletes all later segments",
 )
-DIVERGED: Final = _kind(
+DIVERGED: Final = _define_kind(
     "diverged",
     Weight.WORRY,
     "Logs diverge above a high watermark",
     "the logs of {brokers} diverge at offset {first} ({held}); the follower will truncate there",
 )
-CACHE: Final = _kind(
+CACHE: Final = _define_kind(
     "epoch-cache-differs",
     Weight.WORRY,
     "An epoch cache does not match its log",
     "the log of {brokers} has epoch {epochs[0]} at offset {first}, but {detail}",
 )
-AHEAD: Final = _kind(
+AHEAD: Final = _define_kind(
     "epoch-ahead-of-controller",
     Weight.WORRY,
     "A log is ahead of the metadata",
     "{brokers} has epoch {epochs[0]} from offset {first}, but the controller's leader epoch is {epochs[1]}",
     Certainty.IF_COMPLETE,
 )
-DISORDER: Final = _kind(
+DISORDER: Final = _define_kind(
     "log-out-of-order",
     Weight.WORRY,
     "A log is out of order",
     "in the log of {brokers}, the epoch or the offset decreases at offset {first}",
 )
-NOT_JUDGED: Final = _kind("not-judged", Weight.INCONCLUSIVE, "Information is missing", "{detail}")
-UNREADABLE: Final = _kind(
+NOT_JUDGED: Final = _define_kind("not-judged", Weight.INCONCLUSIVE, "Information is missing", "{detail}")
+UNREADABLE: Final = _define_kind(
     "unreadable-file", Weight.INCONCLUSIVE, "A file is unreadable", "{file} of {brokers} cannot be used: {detail}"
 )
-SETTING: Final = _kind(
+SETTING: Final = _define_kind(
     "depends-on-setting",
     Weight.INCONCLUSIVE,
     "A setting is unknown; pass the controller's server.properties with --config",
     "{detail}",
 )
-POSSIBLE_HOLE: Final = _kind(
+POSSIBLE_HOLE: Final = _define_kind(
     "possible-hole",
     Weight.INCONCLUSIVE,
     "A compacted log may have a hole",
     "{brokers} lacks {offsets} above the cleaner's checkpoint: either compaction was interrupted, or the end of a"
     " segment was lost",
 )
-NO_MARK: Final = _kind(
+NO_MARK: Final = _define_kind(
     "no-high-watermark",
     Weight.INCONCLUSIVE,
     "No high watermark is stored",
     "no high watermark is stored on {brokers}, so it is unknown what was committed",
 )
-EITHER: Final = _kind(
+EITHER: Final = _define_kind(
     "either-may-be-committed",
     Weight.INCONCLUSIVE,
     "It is unknown which records were committed",
     "records were committed at {offsets}, but they may not be those on {brokers}",
 )
-UNCONFIRMED: Final = _kind(
+UNCONFIRMED: Final = _define_kind(
     "may-be-acknowledged",
     Weight.INCONCLUSIVE,
     "Records above the stored high watermark may have been acknowledged",
     "{brokers} can be elected and lacks {offsets}, above the stored high watermark",
 )
-ONLY_IN_STRAY: Final = _kind(
+ONLY_IN_STRAY: Final = _define_kind(
     "only-in-stray-folder",
     Weight.INCONCLUSIVE,
     "Records are only in a folder that Kafka does not use",
     "{file} has {offsets}, which no given replica has and which may have been acknowledged",
 )
-BEHIND_DAMAGE: Final = _kind(
+BEHIND_DAMAGE: Final = _define_kind(
     "only-behind-damage",
     Weight.INCONCLUSIVE,
     "Records are only behind the damage in a segment",
     "{file} has {offsets} behind the damage, which no given replica has and which may have been acknowledged",
 )
-LEFTOVER_ELR: Final = _kind(
+LEFTOVER_ELR: Final = _define_kind(
     "disabled-elr",
     Weight.INCONCLUSIVE,
     "The ELR feature was switched off while in use",
     "{detail}",
 )
-TAIL: Final = _kind(
+TAIL: Final = _define_kind(
     "torn-tail",
     Weight.REMARK,
     "Recovery will truncate an incomplete tail",
     "the log of {brokers} ends at offset {end} with {detail}, which recovery truncates",
 )
-EMPTY: Final = _kind(
+EMPTY: Final = _define_kind(
     "empty-replica",
     Weight.REMARK,
     "A replica will start empty",
     "{brokers} has no copy of this partition and will start empty",
 )
-STRAY: Final = _kind(
+STRAY: Final = _define_kind(
     "stray-replica", Weight.REMARK, "Stray replicas were ignored", "{file} on {brokers} is a stray: it {detail}"
 )
-PAST_ELECTION: Final = _kind(
+PAST_ELECTION: Final = _define_kind(
     "unclean-election",
     Weight.REMARK,
     "An earlier unclean election may have lost records",
     "{brokers} was elected uncleanly at metadata offset {detail}, which may have lost records",
 )
-REMARK: Final = _kind("remark", Weight.REMARK, "Other notes", "{detail}")
+REMARK: Final = _define_kind("remark", Weight.REMARK, "Other notes", "{detail}")
 #: Damage that replication does not repair.
 LASTING: Final = (HOLE, CORRUPT, DISORDER)
 #: Unknowns that the choice of a leader settles.
-OF_ELECTIONS: Final = (SETTING, UNCONFIRMED, LEFTOVER_ELR)
+SETTLED_BY_ELECTION: Final = (SETTING, UNCONFIRMED, LEFTOVER_ELR)
 #: All kinds, the worst first.
 KINDS: Final = (
     *(NO_FOLDER, NOWHERE, FUTURE_LOG, DIVERGED_BELOW, SAME_EPOCH, HOLE, CORRUPT, MISSING),

@@ -64,10 +64,10 @@ class MetadataLog:
 
 def segments_of(folder: Path) -> tuple[tuple[int, Path], ...]:
     """Return the segments in a partition's folder, each with its base offset, in order."""
-    return _numbered(folder, _SEGMENT)
+    return _list_by_offset(folder, _SEGMENT)
 
 
-def _numbered(folder: Path, pattern: re.Pattern[str]) -> tuple[tuple[int, Path], ...]:
+def _list_by_offset(folder: Path, pattern: re.Pattern[str]) -> tuple[tuple[int, Path], ...]:
     matches = ((pattern.fullmatch(path.name), path) for path in folder.iterdir())
     return tuple(sorted((int(match[1]), path) for match, path in matches if match))
 
@@ -83,9 +83,9 @@ def open_log(folder: Path, node: int) -> MetadataLog:
             if batch.base_offset != end:
                 complete_from = batch.base_offset
             end = epoch_ends[batch.epoch] = batch.end_offset
-            voters = _voters(batch, data) or voters
+            voters = _read_voters(batch, data) or voters
     # A snapshot is usable only if the segments continue from it without a gap.
-    snapshots = [(offset, file) for offset, file in _numbered(folder, _SNAPSHOT) if offset >= complete_from]
+    snapshots = [(offset, file) for offset, file in _list_by_offset(folder, _SNAPSHOT) if offset >= complete_from]
     snapshot = snapshots[0][1] if snapshots and complete_from else None  # the oldest leaves the most history
     if snapshots and snapshots[-1][0] >= end and (snapshots[-1][0] > end or not epoch_ends):
         # the newest snapshot supersedes the segments
@@ -94,8 +94,8 @@ def open_log(folder: Path, node: int) -> MetadataLog:
         epoch_ends[int(snapshot.name[21:31])] = end
     if snapshots and not voters:
         control_batches = takewhile(lambda pair: pair[0].is_control, with_records(snapshots[-1][1]))
-        voters = tuple(voter for batch, data in control_batches for voter in _voters(batch, data))
-    quorum = _quorum(folder / "quorum-state")
+        voters = tuple(voter for batch, data in control_batches for voter in _read_voters(batch, data))
+    quorum = _read_quorum_state(folder / "quorum-state")
     return MetadataLog(
         node,
         folder,
@@ -111,14 +111,14 @@ def open_log(folder: Path, node: int) -> MetadataLog:
     )
 
 
-def _voters(batch: Batch, data: bytes) -> tuple[int, ...]:
+def _read_voters(batch: Batch, data: bytes) -> tuple[int, ...]:
     if not batch.is_control:
         return ()
     values = [record.value for record in records(batch, data) if record.key == _VOTERS_KEY]
     return voters_record(values[-1] or b"") if values else ()
 
 
-def _quorum(file: Path) -> QuorumState | None:
+def _read_quorum_state(file: Path) -> QuorumState | None:
     try:
         return quorum_state(file)
     except (OSError, Malformed):
@@ -129,7 +129,7 @@ def damaged_files(log: MetadataLog, checksum: Checksum | None) -> Iterator[Path]
     """Yield the incomplete snapshots and the files with a wrong checksum. The newest snapshot is checked even if it
     is not used here, since Kafka loads it. Raises `OSError`.
     """
-    newest = [file for _, file in _numbered(log.folder, _SNAPSHOT)[-1:]]
+    newest = [file for _, file in _list_by_offset(log.folder, _SNAPSHOT)[-1:]]
     snapshots = sorted({*newest, *filter(None, [log.snapshot])})
     segments = log.segments if checksum else ()
     for file in (*snapshots, *segments):
@@ -189,7 +189,7 @@ def missing_voters(logs: Sequence[MetadataLog]) -> tuple[int, ...]:
 
 def has_changes_from(log: MetadataLog, offset: int) -> bool:
     """Whether anything but no-op records follows the offset. Raises `OSError`, `Malformed`."""
-    later_entries = (entry for file in log.segments for entry in _entries_of(file, [], offset))
+    later_entries = (entry for file in log.segments for entry in _read_entries(file, [], offset))
     return log.end > offset and (
         log.start > offset or any(entry.record.kind is not Kind.NO_OP for entry in later_entries)
     )
@@ -217,12 +217,12 @@ def _all_entries(log: MetadataLog, tails: list[Tail]) -> Iterator[Entry]:
     start = 0
     if log.snapshot is not None:
         start = int(log.snapshot.name[:20])
-        yield from (Entry(start - 1, NO_TIME, entry.record) for entry in _entries_of(log.snapshot, tails, 0))
+        yield from (Entry(start - 1, NO_TIME, entry.record) for entry in _read_entries(log.snapshot, tails, 0))
     for file in log.segments:
-        yield from _entries_of(file, tails, start)
+        yield from _read_entries(file, tails, start)
 
 
-def _entries_of(file: Path, tails: list[Tail], start: int) -> Iterator[Entry]:
+def _read_entries(file: Path, tails: list[Tail], start: int) -> Iterator[Entry]:
     for batch, data in with_records(file, tails):
         if batch.is_control or batch.end_offset <= start:
             continue

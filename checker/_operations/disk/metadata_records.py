@@ -15,7 +15,7 @@ from tidegauge.checker._operations.disk.encoding import Decoder, Malformed
 
 Read: TypeAlias = Callable[[Decoder], Any]
 
-_FRAME: Final = 1
+_FRAME_VERSION: Final = 1
 NO_LEADER: Final = -1
 LEADER_UNCHANGED: Final = -2
 
@@ -60,15 +60,15 @@ class Field:
     tag: int | None = None
 
 
-def _number(code: str) -> Read:
+def _number_reader(code: str) -> Read:
     return lambda decoder: decoder.number(code)
 
 
-def _flag(decoder: Decoder) -> bool:
+def _boolean(decoder: Decoder) -> bool:
     return bool(decoder.number("b"))
 
 
-def _text(decoder: Decoder) -> str:
+def _required_string(decoder: Decoder) -> str:
     text = decoder.string()
     if text is None:
         raise Malformed("a string is null that must not be")
@@ -79,7 +79,7 @@ def _uuids(decoder: Decoder) -> tuple[str, ...] | None:
     return decoder.array(decoder.uuid)
 
 
-def _structures(*fields: Field) -> Read:
+def _struct_array_reader(*fields: Field) -> Read:
     """Return a reader for an array of structures, each with tagged fields at its end."""
 
     def structure(decoder: Decoder) -> dict[str, Any]:
@@ -90,70 +90,73 @@ def _structures(*fields: Field) -> Read:
     return lambda decoder: decoder.array(lambda: structure(decoder))
 
 
-_numbers = Decoder.int32s
-_int8, _int16, _int32, _int64 = map(_number, "bhiq")
-_ENDPOINTS: Final = _structures(
-    Field("name", _text), Field("host", _text), Field("port", _number("H")), Field("security_protocol", _int16)
+_int32_array = Decoder.int32s
+_int8, _int16, _int32, _int64 = map(_number_reader, "bhiq")
+_ENDPOINTS: Final = _struct_array_reader(
+    Field("name", _required_string),
+    Field("host", _required_string),
+    Field("port", _number_reader("H")),
+    Field("security_protocol", _int16),
 )
-_FEATURES: Final = _structures(
-    Field("name", _text), Field("min_supported_version", _int16), Field("max_supported_version", _int16)
+_FEATURES: Final = _struct_array_reader(
+    Field("name", _required_string), Field("min_supported_version", _int16), Field("max_supported_version", _int16)
 )
 _BROKER: Final = (Field("broker_id", _int32), Field("broker_epoch", _int64))
 
 FIELDS: Final[Mapping[Kind, tuple[Field, ...]]] = {
     Kind.REGISTER_BROKER: (
         Field("broker_id", _int32),
-        Field("is_migrating_zk_broker", _flag, since=2),
+        Field("is_migrating_zk_broker", _boolean, since=2),
         Field("incarnation_id", Decoder.uuid),
         Field("broker_epoch", _int64),
         Field("end_points", _ENDPOINTS),
         Field("features", _FEATURES),
         Field("rack", Decoder.string),
-        Field("fenced", _flag),
-        Field("in_controlled_shutdown", _flag, since=1),
+        Field("fenced", _boolean),
+        Field("in_controlled_shutdown", _boolean, since=1),
         Field("log_dirs", _uuids, since=3, tag=0),
         Field("cordoned_log_dirs", _uuids, since=4, tag=1),
     ),
     Kind.UNREGISTER_BROKER: _BROKER,
-    Kind.TOPIC: (Field("name", _text), Field("topic_id", Decoder.uuid)),
+    Kind.TOPIC: (Field("name", _required_string), Field("topic_id", Decoder.uuid)),
     Kind.PARTITION: (
         Field("partition_id", _int32),
         Field("topic_id", Decoder.uuid),
-        Field("replicas", _numbers),
-        Field("isr", _numbers),
-        Field("removing_replicas", _numbers),
-        Field("adding_replicas", _numbers),
+        Field("replicas", _int32_array),
+        Field("isr", _int32_array),
+        Field("removing_replicas", _int32_array),
+        Field("adding_replicas", _int32_array),
         Field("leader", _int32),
         Field("leader_recovery_state", _int8, tag=0),
         Field("leader_epoch", _int32),
         Field("partition_epoch", _int32),
         Field("directories", _uuids, since=1),
-        Field("eligible_leader_replicas", _numbers, since=2, tag=1),
-        Field("last_known_elr", _numbers, since=2, tag=2),
+        Field("eligible_leader_replicas", _int32_array, since=2, tag=1),
+        Field("last_known_elr", _int32_array, since=2, tag=2),
     ),
     Kind.CONFIG: (
         Field("resource_type", _int8),
-        Field("resource_name", _text),
-        Field("name", _text),
+        Field("resource_name", _required_string),
+        Field("name", _required_string),
         Field("value", Decoder.string),
     ),
     Kind.PARTITION_CHANGE: (
         Field("partition_id", _int32),
         Field("topic_id", Decoder.uuid),
-        Field("isr", _numbers, tag=0),
+        Field("isr", _int32_array, tag=0),
         Field("leader", _int32, tag=1),
-        Field("replicas", _numbers, tag=2),
-        Field("removing_replicas", _numbers, tag=3),
-        Field("adding_replicas", _numbers, tag=4),
+        Field("replicas", _int32_array, tag=2),
+        Field("removing_replicas", _int32_array, tag=3),
+        Field("adding_replicas", _int32_array, tag=4),
         Field("leader_recovery_state", _int8, tag=5),
-        Field("eligible_leader_replicas", _numbers, since=2, tag=6),
-        Field("last_known_elr", _numbers, since=2, tag=7),
+        Field("eligible_leader_replicas", _int32_array, since=2, tag=6),
+        Field("last_known_elr", _int32_array, since=2, tag=7),
         Field("directories", _uuids, since=1, tag=8),
     ),
     Kind.FENCE_BROKER: _BROKER,
     Kind.UNFENCE_BROKER: _BROKER,
     Kind.REMOVE_TOPIC: (Field("topic_id", Decoder.uuid),),
-    Kind.FEATURE_LEVEL: (Field("name", _text), Field("feature_level", _int16)),
+    Kind.FEATURE_LEVEL: (Field("name", _required_string), Field("feature_level", _int16)),
     Kind.BROKER_REGISTRATION_CHANGE: (
         *_BROKER,
         Field("fenced", _int8, tag=0),
@@ -165,7 +168,7 @@ FIELDS: Final[Mapping[Kind, tuple[Field, ...]]] = {
     Kind.BEGIN_TRANSACTION: (Field("name", Decoder.string, tag=0),),
     Kind.END_TRANSACTION: (),
     Kind.ABORT_TRANSACTION: (Field("reason", Decoder.string, tag=0),),
-    Kind.CLEAR_ELR: (Field("topic_name", _text),),
+    Kind.CLEAR_ELR: (Field("topic_name", _required_string),),
 }
 
 
@@ -175,9 +178,9 @@ def metadata_record(value: bytes) -> MetadataRecord | None:
     frame = decoder.uvarint()
     key = decoder.uvarint()
     version = decoder.uvarint()
-    if frame != _FRAME:
+    if frame != _FRAME_VERSION:
         raise Malformed(f"a metadata record is framed in version {frame}")
-    if key not in _KEYS:
+    if key not in _KNOWN_API_KEYS:
         return None
     kind = Kind(key)
     schema = [field for field in FIELDS[kind] if version >= field.since]
@@ -192,9 +195,11 @@ def metadata_record(value: bytes) -> MetadataRecord | None:
 def voters_record(value: bytes) -> tuple[int, ...]:
     """Return the node ids in the control record that lists a dynamic quorum (KIP-853). Raises `Malformed`."""
     decoder = Decoder(value)
-    endpoints = _structures(Field("name", _text), Field("host", _text), Field("port", _number("H")))
+    endpoints = _struct_array_reader(
+        Field("name", _required_string), Field("host", _required_string), Field("port", _number_reader("H"))
+    )
     versions = Field("kraft_versions", lambda reader: (reader.take(4), reader.tagged()))
-    read_voters = _structures(
+    read_voters = _struct_array_reader(
         Field("id", _int32), Field("directory", Decoder.uuid), Field("endpoints", endpoints), versions
     )
     # skip the version
@@ -202,4 +207,4 @@ def voters_record(value: bytes) -> tuple[int, ...]:
     return tuple(voter["id"] for voter in read_voters(decoder) or ())
 
 
-_KEYS: Final = {kind.value for kind in Kind}
+_KNOWN_API_KEYS: Final = {kind.value for kind in Kind}

@@ -78,24 +78,24 @@ class Partition:
         if len(set(own_starts.values())) == 1:
             return own_starts
         return {
-            broker: max(self._shared(broker, peer, start) for peer, start in own_starts.items())
+            broker: max(self._shared_deletion_end(broker, peer, start) for peer, start in own_starts.items())
             for broker in own_starts
         }
 
-    def _shared(self, broker: int, other: int, start: int) -> int:
+    def _shared_deletion_end(self, broker: int, peer: int, start: int) -> int:
         """Return how far the records that `peer` has deleted below `start` can have been those of `broker`."""
-        if broker == other or self.same_until(broker, other) > start:
+        if broker == peer or self.same_until(broker, peer) > start:
             return start
         # A log that agrees with `peer` up to there shows what the deleted records were.
         agreeing_brokers = (
             candidate
             for candidate in self.replicas
-            if self.same_until(candidate, other) > start
-            or (self.same_until(candidate, other) == start and not self.parting(candidate, other))
+            if self.same_until(candidate, peer) > start
+            or (self.same_until(candidate, peer) == start and not self.parting(candidate, peer))
         )
-        partings = (self.parting(broker, candidate) for candidate in (other, *agreeing_brokers))
+        partings = (self.parting(broker, candidate) for candidate in (peer, *agreeing_brokers))
         divergence_offsets = [parting.offset for parting in partings if parting]
-        epoch_bound = self.replicas[other].highest_epoch(start - 1)
+        epoch_bound = self.replicas[peer].highest_epoch(start - 1)
         newer_starts = [offset for epoch, offset in self.replicas[broker].epoch_cache if epoch > epoch_bound]
         return min([start, *divergence_offsets, *newer_starts])
 
@@ -139,12 +139,12 @@ class Partition:
         replica = self.replicas[broker]
         epochs = replica.epochs
         return tuple(
-            Block(start, end, epoch_at(epochs, end - 1), self._source(broker, end))
+            Block(start, end, epoch_at(epochs, end - 1), self._lowest_agreeing_broker(broker, end))
             for start, end in pairwise(ranks.offsets)
             if replica.start <= start and end <= replica.log.end
         )
 
-    def _source(self, broker: int, end: int) -> int:
+    def _lowest_agreeing_broker(self, broker: int, end: int) -> int:
         return min(peer for peer in self.replicas if peer == broker or self.same_until(broker, peer) >= end)
 
 

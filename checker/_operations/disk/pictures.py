@@ -31,13 +31,13 @@ def timeline_of(diagnosis: Diagnosis, partition: Partition, leaders: tuple[int, 
     drawer = _Drawer(diagnosis, partition)
     elections = [election for election in diagnosis.leading if election.leader in leaders]
     frames = (
-        Frame(0, "", ON_DISK, tuple(map(drawer.on_disk, partition.replicas)), ()),
+        Frame(0, "", ON_DISK, tuple(map(drawer.draw_on_disk, partition.replicas)), ()),
         *(
             Frame(
                 number,
                 "",
                 leading_text(election),
-                tuple(drawer.led_by(election, broker) for broker in partition.replicas),
+                tuple(drawer.draw_after_election(election, broker) for broker in partition.replicas),
                 (),
             )
             for number, election in enumerate(elections, start=1)
@@ -67,17 +67,20 @@ class _Drawer:
     def _position(self, offset: int) -> int:
         return sum(start < offset for start in self.offsets)
 
-    def on_disk(self, broker: int) -> DrawnLane:
+    def draw_on_disk(self, broker: int) -> DrawnLane:
         """Draw a broker's log, with its high watermark and its roles according to the controller."""
         replica = self.partition.replicas[broker]
         deleted_below = self.partition.starts[broker]
         absent_cells = (
             _DELETED if offset < deleted_below else _MISSING for offset in self.offsets if offset < replica.start
         )
-        cells = (*absent_cells, *(self._cell(broker, block) for block in self.partition.blocks(broker, self._ranks)))
+        cells = (
+            *absent_cells,
+            *(self._draw_block(broker, block) for block in self.partition.blocks(broker, self._ranks)),
+        )
         return DrawnLane(Lane(str(broker), cells, self._marks(broker), tuple(self._badges(broker))))
 
-    def _cell(self, broker: int, block: Block) -> CellText:
+    def _draw_block(self, broker: int, block: Block) -> CellText:
         last_offset = block.end - 1
         text = f"{block.start:,}" if block.start == last_offset else f"{block.start:,}–{last_offset:,}"
         replicas = self.partition.replicas
@@ -107,9 +110,9 @@ class _Drawer:
         is_clean = self.diagnosis.clean.get(broker, replica.clean_stop is not None)
         yield Badge("clean shutdown") if is_clean else Badge("unclean shutdown", Role.STALE)
 
-    def led_by(self, election: Leading, broker: int) -> DrawnLane:
+    def draw_after_election(self, election: Leading, broker: int) -> DrawnLane:
         """Draw a broker's log after the broker has started and truncated."""
-        lane = self.on_disk(broker).lane
+        lane = self.draw_on_disk(broker).lane
         cells = lane.cells or ()
         if broker == election.leader:
             return DrawnLane(Lane(lane.name, cells, lane.marks, (Badge("leader", Role.LEADER),)))

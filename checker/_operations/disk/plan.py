@@ -35,8 +35,8 @@ from tidegauge.checker._operations.disk.judgements import Weight
 from tidegauge.checker._operations.disk.metadata_records import NO_LEADER
 
 EXHAUSTIVE_UP_TO: Final = 5
-_PASSES = 3
-_PLACES = 6
+_LOCAL_SEARCH_PASSES = 3
+_INSERTION_STEPS = 6
 
 #: Costs are compared from left to right, in the order that `_rank_outcome` explains.
 _Cost = tuple[int, ...]
@@ -53,7 +53,7 @@ class _Case(NamedTuple):
     situation: Situation
     rules: tuple[Rules, ...]
     stakes: tuple[Stake, ...]
-    is_known: bool
+    is_fully_known: bool
 
 
 class _Choice(NamedTuple):
@@ -72,7 +72,7 @@ def plan_for(partitions: Sequence[Diagnosis], brokers: Iterable[int] = (), copie
     }
     for copy in copies:
         log_sources[copy.partition][copy.to_broker] = copy.from_broker
-    all_cases = ((diagnosis.name, _case(diagnosis, log_sources[diagnosis.name])) for diagnosis in affected)
+    all_cases = ((diagnosis.name, _build_case(diagnosis, log_sources[diagnosis.name])) for diagnosis in affected)
     cases = {name: case for name, case in all_cases if case}
     # Only the partitions whose replicas differ in cost have a say in the order.
     order = _best_order(Counter(case for case in cases.values() if len(set(case.stakes)) > 1))
@@ -89,16 +89,19 @@ def plan_for(partitions: Sequence[Diagnosis], brokers: Iterable[int] = (), copie
         if case is None:
             undecided.append(diagnosis.name)
             continue
-        choice = _choice(case, positions)
+        choice = _plan_partition(case, positions)
         if choice.elect_after is not None:
             elect[case.replicas[choice.elect_after]].append(diagnosis.name)
         logs = {election.leader: election for election in diagnosis.leading}
         leaders = {broker: logs[log_source[broker]] for broker in logs if case.replicas.index(broker) in choice.leaders}
-        losses += (*_losses(diagnosis, leaders, is_committed=True), *_losses(diagnosis, leaders, is_committed=False))
-        bad_followers = _wrong_followers(diagnosis, leaders, log_source)
+        losses += (
+            *_list_losses(diagnosis, leaders, is_committed=True),
+            *_list_losses(diagnosis, leaders, is_committed=False),
+        )
+        bad_followers = _find_followers_to_rebuild(diagnosis, leaders, log_source)
         elections = list(leaders.values())
-        is_rebuild_unsafe = _keep_more(diagnosis, [log_source[broker] for broker in bad_followers], elections)
-        if NO_LEADER in choice.leaders or _is_open(diagnosis, elections, log_source) or is_rebuild_unsafe:
+        is_rebuild_unsafe = _is_rebuild_unsafe(diagnosis, [log_source[broker] for broker in bad_followers], elections)
+        if NO_LEADER in choice.leaders or _stays_inconclusive(diagnosis, elections, log_source) or is_rebuild_unsafe:
             undecided.append(diagnosis.name)
         else:
             rebuild += bad_followers.items()
@@ -114,7 +117,7 @@ def plan_for(partitions: Sequence[Diagnosis], brokers: Iterable[int] = (), copie
     )
 
 
-def repair_for(partitions: Sequence[Diagnosis], brokers: Iterable[int], plan: Plan) -> Plan | None:
+def plan_repair(partitions: Sequence[Diagnosis], brokers: Iterable[int], plan: Plan) -> Plan | None:
     """Return a plan that copies folders, if it saves more than `plan`, which copies none."""
     if not (plan.losses or plan.undecided):
         return None
@@ -128,10 +131,10 @@ def repair_for(partitions: Sequence[Diagnosis], brokers: Iterable[int], plan: Pl
     must_finish_move = any(
         diagnosis._finished and diagnosis._finished[0] for diagnosis in affected if diagnosis.name in unsafe_names
     )
-    return repair if must_finish_move or _harm(after_moves, repair) < _harm(affected, plan) else None
+    return repair if must_finish_move or _measure_harm(after_moves, repair) < _measure_harm(affected, plan) else None
 
 
-def _harm(partitions: Sequence[Diagnosis], plan: Plan) -> tuple[int, int, int]:
+def _measure_harm(partitions: Sequence[Diagnosis], plan: Plan) -> tuple[int, int, int]:
     """Count the surviving committed and unconfirmed records that a plan loses at worst, and its undecided
     partitions.
     """
@@ -148,7 +151,7 @@ def _harm(partitions: Sequence[Diagnosis], plan: Plan) -> tuple[int, int, int]:
     return lost_count, unconfirmed, len(plan.undecided)
 
 
-def _case(diagnosis: Diagnosis, origin: Mapping[int, int]) -> _Case | None:
+def _build_case(diagnosis: Diagnosis, log_source: Mapping[int, int]) -> _Case | None:
     """Return None if elections cannot be predicted. `log_source` says whose log each broker will start with."""
     if diagnosis.rules is None or diagnosis.partition is None:
         return None
@@ -165,12 +168,12 @@ def _case(diagnosis: Diagnosis, origin: Mapping[int, int]) -> _Case | None:
         registration.replicas,
         situation(registration, diagnosis.unfenced, diagnosis.clean, diagnosis.offline),
         (diagnosis.rules, *(rules for rules, _ in diagnosis.alternatives)),
-        tuple(stakes[origin[broker]] if broker in origin else Stake() for broker in registration.replicas),
-        doubts <= set(kinds.OF_ELECTIONS),
+        tuple(stakes[log_source[broker]] if broker in log_source else Stake() for broker in registration.replicas),
+        doubts <= set(kinds.SETTLED_BY_ELECTION),
     )
 
 
-def _losses(diagnosis: Diagnosis, leaders: Mapping[int, Leading], *, is_committed: bool) -> Iterator[Loss]:
+def _list_losses(diagnosis: Diagnosis, leaders: Mapping[int, Leading], *, is_committed: bool) -> Iterator[Loss]:
     """Yield each distinct loss among the possible leaders, with the brokers whose logs still have those records."""
     by_leader = {
         broker: election.lost if is_committed else election.unconfirmed for broker, election in leaders.items()
@@ -194,11 +197,11 @@ def _losses(diagnosis: Diagnosis, leaders: Mapping[int, Leading], *, is_committe
         )
 
 
-def _is_open(diagnosis: Diagnosis, leaders: Sequence[Leading], origin: Mapping[int, int]) -> bool:
+def _stays_inconclusive(diagnosis: Diagnosis, leaders: Sequence[Leading], log_source: Mapping[int, int]) -> bool:
     """Whether the result stays inconclusive for a reason that neither the leader nor a copy settles."""
-    replaced = {(broker,) for broker, source in origin.items() if broker != source}
+    replaced = {(broker,) for broker, source in log_source.items() if broker != source}
     remaining_kinds = {judgement.kind for judgement in diagnosis.judgements if judgement.brokers not in replaced} - set(
-        kinds.OF_ELECTIONS
+        kinds.SETTLED_BY_ELECTION
     )
     is_unknown = kinds.AHEAD in remaining_kinds or (kinds.NO_FOLDER in remaining_kinds and not diagnosis.committed)
     # damage that replication does not repair
@@ -207,15 +210,15 @@ def _is_open(diagnosis: Diagnosis, leaders: Sequence[Leading], origin: Mapping[i
     return is_unknown or is_unsafe or any(kind.weight is Weight.INCONCLUSIVE for kind in remaining_kinds)
 
 
-def _wrong_followers(
-    diagnosis: Diagnosis, leaders: Mapping[int, Leading], origin: Mapping[int, int]
+def _find_followers_to_rebuild(
+    diagnosis: Diagnosis, leaders: Mapping[int, Leading], log_source: Mapping[int, int]
 ) -> dict[int, Path]:
     """Return the folders of followers that would rejoin the ISR with a log that differs from the leader's."""
     partition = diagnosis.partition
     folders = {}
     assert partition is not None
     for broker in partition.replicas.keys() - leaders.keys():
-        source_broker = origin[broker]
+        source_broker = log_source[broker]
         elections = (election for election in leaders.values() if election.leader != source_broker)
         stays_diverged = any(
             election.cuts[source_broker] > partition.same_until(source_broker, election.leader)
@@ -227,7 +230,7 @@ def _wrong_followers(
     return folders
 
 
-def _keep_more(diagnosis: Diagnosis, followers: Iterable[int], leaders: Sequence[Leading]) -> bool:
+def _is_rebuild_unsafe(diagnosis: Diagnosis, followers: Iterable[int], leaders: Sequence[Leading]) -> bool:
     """Whether rebuilding these followers could delete committed records that the leader lacks. Such records may also
     survive behind the damage in a corrupt segment."""
     corrupt = {judgement.brokers[0] for judgement in diagnosis.judgements if judgement.kind is kinds.CORRUPT}
@@ -251,7 +254,7 @@ def _best_order(cases: Counter[_Case]) -> list[int]:
     def pick_cheapest(orders: Iterable[Sequence[int]], relevant_cases: Sequence[_Case]) -> list[int]:
         def total_cost(order: Sequence[int]) -> _Cost:
             positions = {broker: position for position, broker in enumerate(order)}
-            costs = ([part * cases[case] for part in _choice(case, positions).cost] for case in relevant_cases)
+            costs = ([part * cases[case] for part in _plan_partition(case, positions).cost] for case in relevant_cases)
             return tuple(map(sum, zip(*costs, strict=True)))
 
         cheapest_order = min(orders, key=total_cost)
@@ -261,11 +264,11 @@ def _best_order(cases: Counter[_Case]) -> list[int]:
     if len(order) <= EXHAUSTIVE_UP_TO:
         return pick_cheapest(permutations(order), list(cases))
     # Local search: move each broker to the best of a few evenly spaced positions, until nothing improves.
-    for _ in range(_PASSES):
+    for _ in range(_LOCAL_SEARCH_PASSES):
         previous_order = order
         for broker in previous_order:
             peers = [peer for peer in order if peer != broker]
-            positions = (len(peers) * step // _PLACES for step in range(_PLACES + 1))
+            positions = (len(peers) * step // _INSERTION_STEPS for step in range(_INSERTION_STEPS + 1))
             order = pick_cheapest(
                 [order, *([*peers[:index], broker, *peers[index:]] for index in positions)], cases_by_broker[broker]
             )
@@ -277,16 +280,16 @@ def _best_order(cases: Counter[_Case]) -> list[int]:
 # One partition under a given order
 
 
-def _choice(case: _Case, positions: dict[int, int]) -> _Choice:
+def _plan_partition(case: _Case, positions: dict[int, int]) -> _Choice:
     startable = (replica for replica, clean in enumerate(case.situation.clean) if clean is not None)
     order = tuple(sorted(startable, key=lambda replica: positions[case.replicas[replica]]))
-    return _best_choice(case.situation, case.rules, case.stakes, order, case.is_known)
+    return _best_choice(case.situation, case.rules, case.stakes, order, case.is_fully_known)
 
 
 @lru_cache(maxsize=2**16)
 def _best_choice(
     stopped_state: Situation,
-    possible: tuple[Rules, ...],
+    possible_rules: tuple[Rules, ...],
     stakes: tuple[Stake, ...],
     order: tuple[int, ...],
     is_fully_known: bool,
@@ -295,10 +298,10 @@ def _best_choice(
     is_complete = len(order) == len(stakes) and not stopped_state.offline
     choices = []
     for elect_after in (None, *order) if is_complete else (None,):
-        leaders = [_leaders(stopped_state, rules, order, elect_after) for rules in possible]
+        leaders = [_possible_leaders(stopped_state, rules, order, elect_after) for rules in possible_rules]
         all_leaders = frozenset[int]().union(*leaders)
         cost = (
-            *_cost(stakes, leaders[0], all_leaders),
+            *_rank_outcome(stakes, leaders[0], all_leaders),
             is_fully_known and NO_LEADER in all_leaders,
             elect_after is not None,
         )
@@ -306,7 +309,7 @@ def _best_choice(
     return min(choices, key=lambda choice: choice.cost)
 
 
-def _cost(stakes: Sequence[Stake], likely_leaders: frozenset[int], all_leaders: frozenset[int]) -> _Cost:
+def _rank_outcome(stakes: Sequence[Stake], likely_leaders: frozenset[int], all_leaders: frozenset[int]) -> _Cost:
     """Return the cost of the possible leaders.
 
     Going back to a log that a later epoch has superseded is worst, since clients have moved on. Then come the worst
@@ -329,7 +332,9 @@ def _cost(stakes: Sequence[Stake], likely_leaders: frozenset[int], all_leaders: 
 
 
 @lru_cache(maxsize=2**16)
-def _leaders(stopped_state: Situation, rules: Rules, order: tuple[int, ...], elect_after: int | None) -> frozenset[int]:
+def _possible_leaders(
+    stopped_state: Situation, rules: Rules, order: tuple[int, ...], elect_after: int | None
+) -> frozenset[int]:
     outcomes = all_fenced(stopped_state, rules)
     if not rules.elr:  # the start of any other broker, or the periodic preferred election, clears a leftover ELR
         outcomes |= {Outcome(outcome.quorum._replace(elr=frozenset())) for outcome in outcomes}

@@ -31,7 +31,7 @@ Epochs = tuple[tuple[int, int], ...]
 #: Half-open ranges of offsets.
 Ranges = tuple[tuple[int, int], ...]
 
-_START: Final = itemgetter(1)
+_START_OFFSET: Final = itemgetter(1)
 _LOG_FILE: Final = re.compile(r"([0-9]{20})(\.log|\.log\.swap|\..*\.cleaned)")
 
 
@@ -149,7 +149,7 @@ class Replica:
 
 def epoch_at(epochs: Epochs, offset: int) -> int:
     """Return the epoch of an offset, or -1 before the first epoch."""
-    index = bisect_right(epochs, offset, key=_START)
+    index = bisect_right(epochs, offset, key=_START_OFFSET)
     return epochs[index - 1][0] if index else -1
 
 
@@ -204,12 +204,12 @@ def read_log(
     """
     segments = _loaded_segments(folder)
     start = segments[0][0] if segments else 0
-    scan = _Scan(cleanup, start)
+    scan = _LogScanner(cleanup, start)
     corrupt: list[Tail] = []
     torn_tail = None
     for number, (base, file) in enumerate(segments):
         next_base = segments[number + 1][0] if number + 1 < len(segments) else None
-        tail = scan.read(base, file, checksum)
+        tail = scan.read_segment(base, file, checksum)
         if tail and recover_from is not None and (next_base is None or next_base > recover_from):
             torn_tail = tail
             break
@@ -228,13 +228,13 @@ def read_log(
         suspect=tuple(scan.suspect),
         corrupt=tuple(corrupt),
         digest=scan.digest,
-        epoch_ends=(*scan.before_epochs, scan.last_batch_end)[1:],
+        epoch_ends=(*scan.previous_epoch_ends, scan.last_batch_end)[1:],
         thinned=scan.thinned,
     )
 
 
 @dataclass(slots=True)
-class _Scan:
+class _LogScanner:
     """Collects the fields of a `Log`, one segment at a time."""
 
     cleanup: Cleanup
@@ -247,11 +247,11 @@ class _Scan:
     after_damage: bool = False
     after_swap: bool = False
     digest: int = 0
-    before_epochs: list[int] = field(default_factory=list)
+    previous_epoch_ends: list[int] = field(default_factory=list)
     last_batch_end: int = 0
     thinned: int = 0
 
-    def read(self, base: int, file: Path, checksum: Checksum | None) -> Tail | None:
+    def read_segment(self, base: int, file: Path, checksum: Checksum | None) -> Tail | None:
         """Add a segment, and return whatever follows its last valid batch."""
         tails: list[Tail] = []
         is_gap_explained = self.after_damage or self.after_swap
@@ -270,7 +270,7 @@ class _Scan:
                 if batch.epoch > last_epoch:
                     last_epoch = batch.epoch
                     self.epochs.append((last_epoch, batch.base_offset))
-                    self.before_epochs.append(self.last_batch_end)
+                    self.previous_epoch_ends.append(self.last_batch_end)
             self.end = self.last_batch_end = batch.end_offset
             self.digest = hash((self.digest, batch))
         self.after_damage = bool(tails)
@@ -319,11 +319,11 @@ def loaded_epochs(replica: Replica) -> Epochs:
     added, and entries below the log's start are moved up to it.
     """
     recovered = () if replica.clean_stop else replica.log.epochs
-    return _loaded_epochs(replica.epoch_cache, recovered, replica.start, replica.log.end)
+    return _recover_epoch_cache(replica.epoch_cache, recovered, replica.start, replica.log.end)
 
 
 @lru_cache(maxsize=8)  # the replicas of a partition are usually alike
-def _loaded_epochs(cached: Epochs, recovered: Epochs, log_start: int, log_end: int) -> Epochs:
+def _recover_epoch_cache(cached: Epochs, recovered: Epochs, log_start: int, log_end: int) -> Epochs:
     entries: list[tuple[int, int]] = []
     newest_epoch = max((epoch for epoch, _ in cached), default=-1)
     for epoch, start in (*cached, *(entry for entry in recovered if entry[0] > newest_epoch)):

@@ -38,7 +38,7 @@ from tidegauge.checker._operations.disk.wording import basis_text, cost_text, he
 HISTORY: Final = ("offset", "time (UTC)", "leader", "epoch", "ISR", "ELR", "last known", "brokers")
 _MARGIN: Final = "  "
 _STYLES: Final = {Weight.WORRY: Style.BAD, Weight.INCONCLUSIVE: Style.WARNING, Weight.REMARK: Style.PLAIN}
-_LATEST_YEAR: Final = 253_402_300_799_000  # milliseconds; the latest date that can be formatted
+_MAX_TIMESTAMP: Final = 253_402_300_799_000  # milliseconds; the latest date that can be formatted
 
 
 def disk_lines(
@@ -130,15 +130,15 @@ def _partition_lines(diagnosis: Diagnosis, if_leads: int | None, width: int) -> 
                 yield from wrapped(frame.sentence, width)
             yield from lanes(frame.number, _MARGIN)
             yield BLANK
-    yield from _section("Metadata history", list(_history_lines(diagnosis, width)))
-    yield from _section("Findings", list(_judgement_lines(diagnosis.judgements, width)))
+    yield from _section_lines("Metadata history", list(_history_lines(diagnosis, width)))
+    yield from _section_lines("Findings", list(_judgement_lines(diagnosis.judgements, width)))
     rules = wrapped(rules_of(diagnosis), width, Style.FAINT, _MARGIN)
     starts = (start_text(diagnosis, start) for start in diagnosis.starts)
-    yield from _section("Elections without intervention", [*_sentences(starts, width), *rules])
-    yield from _section("Loss by leader", list(_costs(diagnosis, width)))
+    yield from _section_lines("Elections without intervention", [*_wrap_sentences(starts, width), *rules])
+    yield from _section_lines("Loss by leader", list(_loss_by_leader_lines(diagnosis, width)))
 
 
-def _section(title: str, lines: Sequence[Line]) -> Iterator[Line]:
+def _section_lines(title: str, lines: Sequence[Line]) -> Iterator[Line]:
     if lines:
         yield line(title, Style.HEADING)
         yield from lines
@@ -153,12 +153,12 @@ def _judgement_lines(judgements: Sequence[Judgement], width: int, margin: str = 
             yield from wrapped(basis_text(judgement), width, Style.FAINT, margin + _MARGIN)
 
 
-def _sentences(texts: Iterator[str], width: int) -> Iterator[Line]:
+def _wrap_sentences(texts: Iterator[str], width: int) -> Iterator[Line]:
     for text in texts:
         yield from wrapped(text, width, margin=_MARGIN)
 
 
-def _costs(diagnosis: Diagnosis, width: int) -> Iterator[Line]:
+def _loss_by_leader_lines(diagnosis: Diagnosis, width: int) -> Iterator[Line]:
     for election in diagnosis.leading:
         text = cost_text(diagnosis, election)
         yield from wrapped(text, width, Style.BAD if election.loses else Style.PLAIN, _MARGIN)
@@ -195,20 +195,24 @@ def history_texts(diagnosis: Diagnosis) -> Iterator[tuple[str, ...]]:
         time_columns = (
             ("–", "from a snapshot") if change.from_snapshot else (f"{change.offset:,}", time_text(change.timestamp))
         )
-        yield (*time_columns, *_registration(change.registration), events_text)
+        yield (*time_columns, *_registration_columns(change.registration), events_text)
 
 
-def _registration(now: Registration) -> tuple[str, ...]:
-    leader = "none" if now.leader == NO_LEADER else str(now.leader)
-    return leader, str(now.leader_epoch), *(_members(brokers) for brokers in (now.isr, now.elr, now.last_known))
+def _registration_columns(registration: Registration) -> tuple[str, ...]:
+    leader = "none" if registration.leader == NO_LEADER else str(registration.leader)
+    return (
+        leader,
+        str(registration.leader_epoch),
+        *(_format_brokers(brokers) for brokers in (registration.isr, registration.elr, registration.last_known)),
+    )
 
 
-def _members(brokers: tuple[int, ...]) -> str:
+def _format_brokers(brokers: tuple[int, ...]) -> str:
     return ",".join(map(str, brokers)) or "–"
 
 
 def time_text(milliseconds: int) -> str:
     """Format a timestamp in UTC, as in `2026-12-09 17:19:35`."""
-    if not 0 <= milliseconds <= _LATEST_YEAR:
+    if not 0 <= milliseconds <= _MAX_TIMESTAMP:
         return "–"
     return datetime.fromtimestamp(milliseconds // 1000, UTC).strftime("%Y-%m-%d %H:%M:%S")

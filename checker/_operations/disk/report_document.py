@@ -34,16 +34,16 @@ def streamed_disk_document(findings: Findings, verified: bool) -> dict[str, Any]
         "schema": SCHEMA,
         "exit_code": int(findings.exit_code),
         "checksums_compared": verified,
-        "judgements": [_judgement(judgement) for judgement in findings.judgements],
-        "partitions": (_diagnosis(diagnosis, findings.plan) for diagnosis in findings.partitions),
-        "plan": _plan(findings.plan),
+        "judgements": [_judgement_document(judgement) for judgement in findings.judgements],
+        "partitions": (_diagnosis_document(diagnosis, findings.plan) for diagnosis in findings.partitions),
+        "plan": _plan_document(findings.plan),
         "left_out": findings.left_out,
-        "repair": _plan(findings.repair) if findings.repair else None,
-        "instructions": _instructions(findings),
+        "repair": _plan_document(findings.repair) if findings.repair else None,
+        "instructions": _instructions_document(findings),
     }
 
 
-def _instructions(findings: Findings) -> list[dict[str, Any]]:
+def _instructions_document(findings: Findings) -> list[dict[str, Any]]:
     commands = Commands(findings, full=True)
     plan = findings.plan
     instructions: list[Instruction] = []
@@ -57,13 +57,13 @@ def _instructions(findings: Findings) -> list[dict[str, Any]]:
     ]
 
 
-def _plan(plan: Plan) -> dict[str, Any]:
+def _plan_document(plan: Plan) -> dict[str, Any]:
     return {
         "backups": [str(folder) for folder in plan.backups],
         "steps": [{"broker": step.broker, "elect": list(step.elect)} for step in plan.steps],
-        "losses": list(map(_loss, plan.losses)),
+        "losses": list(map(_loss_document, plan.losses)),
         # records that may have been acknowledged
-        "unconfirmed": list(map(_loss, plan.unconfirmed)),
+        "unconfirmed": list(map(_loss_document, plan.unconfirmed)),
         "rebuild": [{"broker": broker, "folder": str(folder)} for broker, folder in plan.rebuild],
         "undecided": list(plan.undecided),
         "combined_nodes": list(plan.combined),
@@ -82,7 +82,7 @@ def _plan(plan: Plan) -> dict[str, Any]:
     }
 
 
-def _loss(loss: Loss) -> dict[str, Any]:
+def _loss_document(loss: Loss) -> dict[str, Any]:
     return {
         "partition": loss.partition,
         "offsets": list(map(list, loss.offsets)),
@@ -92,15 +92,15 @@ def _loss(loss: Loss) -> dict[str, Any]:
     }
 
 
-def _diagnosis(diagnosis: Diagnosis, plan: Plan) -> dict[str, Any]:
+def _diagnosis_document(diagnosis: Diagnosis, plan: Plan) -> dict[str, Any]:
     brokers = diagnosis.partition.replicas if diagnosis.partition else ()
     return {
         "partition": diagnosis.name,
         # the severity
         "weight": diagnosis.weight.value,
         "committed": diagnosis.committed,
-        "replicas": [_replica(diagnosis, broker) for broker in brokers],
-        "judgements": [_judgement(judgement) for judgement in diagnosis.judgements],
+        "replicas": [_replica_document(diagnosis, broker) for broker in brokers],
+        "judgements": [_judgement_document(judgement) for judgement in diagnosis.judgements],
         "history": [
             {
                 "offset": change.offset,
@@ -117,21 +117,21 @@ def _diagnosis(diagnosis: Diagnosis, plan: Plan) -> dict[str, Any]:
                 "keeps": election.keeps,
                 "loses": election.loses,
                 # where the followers truncate
-                "others_keep": _by_name(election.cuts),
+                "others_keep": _with_string_keys(election.cuts),
                 "lost": list(map(list, election.lost)),
             }
             for election in diagnosis.leading
         ],
-        "starts": _starts(diagnosis.starts),
+        "starts": _starts_document(diagnosis.starts),
         "advice": list(advice(diagnosis, plan)),
         "rules": asdict(diagnosis.rules) if diagnosis.rules else None,
         "alternatives": [
-            {"rules": asdict(rules), "starts": _starts(starts)} for rules, starts in diagnosis.alternatives
+            {"rules": asdict(rules), "starts": _starts_document(starts)} for rules, starts in diagnosis.alternatives
         ],
     }
 
 
-def _starts(starts: Sequence[Start]) -> list[dict[str, Any]]:
+def _starts_document(starts: Sequence[Start]) -> list[dict[str, Any]]:
     """List who may be elected after each set of brokers has been started."""
     return [
         {
@@ -143,7 +143,7 @@ def _starts(starts: Sequence[Start]) -> list[dict[str, Any]]:
     ]
 
 
-def _replica(diagnosis: Diagnosis, broker: int) -> dict[str, Any]:
+def _replica_document(diagnosis: Diagnosis, broker: int) -> dict[str, Any]:
     assert diagnosis.partition is not None
     replica = diagnosis.partition.replicas[broker]
     return {
@@ -162,18 +162,18 @@ def _replica(diagnosis: Diagnosis, broker: int) -> dict[str, Any]:
     }
 
 
-def _registration_document(now: Registration) -> dict[str, Any]:
+def _registration_document(registration: Registration) -> dict[str, Any]:
     return {
-        "leader": None if now.leader == NO_LEADER else now.leader,
-        "leader_epoch": now.leader_epoch,
-        "partition_epoch": now.partition_epoch,
-        "isr": list(now.isr),
-        "elr": list(now.elr),
-        "last_known": list(now.last_known),
+        "leader": None if registration.leader == NO_LEADER else registration.leader,
+        "leader_epoch": registration.leader_epoch,
+        "partition_epoch": registration.partition_epoch,
+        "isr": list(registration.isr),
+        "elr": list(registration.elr),
+        "last_known": list(registration.last_known),
     }
 
 
-def _judgement(judgement: Judgement) -> dict[str, Any]:
+def _judgement_document(judgement: Judgement) -> dict[str, Any]:
     return {
         "kind": judgement.kind.name,
         "weight": judgement.kind.weight.value,
@@ -186,5 +186,5 @@ def _judgement(judgement: Judgement) -> dict[str, Any]:
     }
 
 
-def _by_name(cuts: Mapping[int, int]) -> dict[str, int]:
-    return {str(broker): end for broker, end in cuts.items()}
+def _with_string_keys(offsets: Mapping[int, int]) -> dict[str, int]:
+    return {str(broker): end for broker, end in offsets.items()}

@@ -33,26 +33,26 @@ from tidegauge.checker._operations.disk.wording import basis_text, cost_text, he
 SIGN: Final = '<meta name="generator" content="tidegauge disk">'
 MAX_DETAILED: Final = 200
 #: A name from a damaged metadata log must not become a path.
-_FILE_NAME: Final = re.compile(r"[A-Za-z0-9._-]{1,250}")
+_SAFE_FILE_NAME: Final = re.compile(r"[A-Za-z0-9._-]{1,250}")
 
 
 def disk_pages(findings: Findings, verified: bool, everything: bool = False) -> dict[str, str]:
     """Return the contents of the files by name. With `everything`, healthy partitions get details too."""
     shown_partitions = worth_telling(findings, everything)[:MAX_DETAILED]
-    pictures = {diagnosis.name: _picture(diagnosis) for diagnosis in shown_partitions if diagnosis.partition}
+    pictures = {diagnosis.name: _draw_partition(diagnosis) for diagnosis in shown_partitions if diagnosis.partition}
     page = filled(
         "_operations/disk/report_pages.html",
         sign=SIGN,
         summary=counts_text(findings),
         sections=list(sections(findings, full=True)),
         anchors={diagnosis.name: number for number, diagnosis in enumerate(shown_partitions)},
-        partitions=[_partition(diagnosis, pictures.get(diagnosis.name, "")) for diagnosis in shown_partitions],
+        partitions=[_partition_context(diagnosis, pictures.get(diagnosis.name, "")) for diagnosis in shown_partitions],
         columns=HISTORY,
         remark=f"{quiet_text(findings, shown_partitions)} {last_remark(verified)}",
     )
     return {
         "index.html": page,
-        **{f"{name}.svg": picture for name, picture in pictures.items() if _FILE_NAME.fullmatch(name)},
+        **{f"{name}.svg": picture for name, picture in pictures.items() if _SAFE_FILE_NAME.fullmatch(name)},
         **{
             election_file(step): _election_json(step) for step in (findings.repair or findings.plan).steps if step.elect
         },
@@ -65,37 +65,37 @@ def _election_json(step: Step) -> str:
     return json.dumps({"partitions": partitions}, indent=2) + "\n"
 
 
-def _picture(diagnosis: Diagnosis) -> str:
+def _draw_partition(diagnosis: Diagnosis) -> str:
     assert diagnosis.partition is not None
     return svg_of(timeline_of(diagnosis, diagnosis.partition, tuple(diagnosis.partition.replicas)))
 
 
-def _partition(diagnosis: Diagnosis, picture: str) -> dict[str, Any]:
+def _partition_context(diagnosis: Diagnosis, picture: str) -> dict[str, Any]:
     return {
         "name": diagnosis.name,
         "headline": headline(diagnosis),
         "weight": diagnosis.weight.value,
         "picture": picture,
-        "judgements": [_judgement(judgement) for judgement in diagnosis.judgements],
-        "leaders": list(_leaders(diagnosis)),
-        "costs": [_item(cost_text(diagnosis, election), election.loses) for election in diagnosis.leading],
+        "judgements": [_judgement_entry(judgement) for judgement in diagnosis.judgements],
+        "leaders": list(_election_entries(diagnosis)),
+        "costs": [_text_entry(cost_text(diagnosis, election), election.loses) for election in diagnosis.leading],
         "history": list(history_texts(diagnosis)),
     }
 
 
-def _leaders(diagnosis: Diagnosis) -> Iterator[dict[str, str]]:
+def _election_entries(diagnosis: Diagnosis) -> Iterator[dict[str, str]]:
     """Yield who is elected after each start of brokers, and then the election settings."""
     for start in diagnosis.starts:
-        yield _item(start_text(diagnosis, start), start in diagnosis.losing_starts)
+        yield _text_entry(start_text(diagnosis, start), start in diagnosis.losing_starts)
     if diagnosis.rules:
-        yield _item(rules_of(diagnosis))
+        yield _text_entry(rules_of(diagnosis))
 
 
-def _item(text: str, is_worry: bool = False) -> dict[str, str]:
+def _text_entry(text: str, is_worry: bool = False) -> dict[str, str]:
     return {"text": text, "weight": (Weight.WORRY if is_worry else Weight.REMARK).value, "basis": ""}
 
 
-def _judgement(judgement: Judgement) -> dict[str, str]:
+def _judgement_entry(judgement: Judgement) -> dict[str, str]:
     """Return the entry for a finding. Its `basis` names the files that show it."""
     return {
         "text": judgement.text,

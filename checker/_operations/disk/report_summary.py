@@ -23,8 +23,8 @@ from tidegauge.checker._operations.disk.report_commands import election_file as 
 from tidegauge.checker._operations.disk.wording import lacks_text, loss_text
 
 #: An abridged summary has at most this many rows in a list, and this many partitions in a row.
-_ROWS = 8
-_NAMES = 4
+_MAX_ROWS = 8
+_MAX_NAMES = 4
 
 
 class Item(NamedTuple):
@@ -78,7 +78,7 @@ def cause_of(found: Diagnosis) -> Cause:
             0, "Committed records are in no given log", f"{sentence(ranges_text(lost_ranges))}{explanation}{damage}"
         )
     if found.leading and not found.whole:
-        return Cause(2, "No replica has all committed records", f"{sentence(_only_on(found))}{damage}")
+        return Cause(2, "No replica has all committed records", f"{sentence(_describe_record_holders(found))}{damage}")
     if worst and (not losing_elections or worst.kind is kinds.HOLE):
         rank = 1 if worst.kind is kinds.NO_FOLDER else 6 + kinds.KINDS.index(worst.kind)
         return Cause(rank, worst.kind.title, worst.text)
@@ -106,7 +106,7 @@ def _cause_with_move(diagnosis: Diagnosis, after_move: Diagnosis, losing_brokers
     return worse_cause._replace(text=f"{worse_cause.text} {text}")
 
 
-def _only_on(diagnosis: Diagnosis) -> str:
+def _describe_record_holders(diagnosis: Diagnosis) -> str:
     spans = [span for span in diagnosis.spans if span.is_committed and len(span.holders) < len(diagnosis.leading)]
     return "; ".join(
         f"{ranges_text(ranges_of(span for span in spans if span.holders == holders))} only on"
@@ -140,26 +140,26 @@ def sections(findings: Findings, full: bool) -> Iterator[Section]:
     """Yield all sections after the counts. Unless `full`, long lists are abridged, and say so."""
     reasons = [("", judgement.text) for judgement in findings.judgements if judgement.kind.weight is not Weight.REMARK]
     if reasons:
-        yield Section("Incomplete input", _rows(reasons, full), Weight.INCONCLUSIVE)
+        yield Section("Incomplete input", _group_rows(reasons, full), Weight.INCONCLUSIVE)
     for (weight, title), group in groupby(worst_first(findings), lambda entry: (entry[1].weight, entry[0].title)):
         rows = [(diagnosis.name, cause.text) for cause, diagnosis in group]
         label = "At risk" if weight is Weight.WORRY else "Inconclusive"
         heading = f"{label} ({len(rows):,}): {title[0].lower()}{title[1:]}"
-        yield Section(heading, _rows(rows, full), weight)
+        yield Section(heading, _group_rows(rows, full), weight)
     commands = Commands(findings, full)
     if findings.plan.backups or findings.plan.steps:
-        yield Section("Back up before starting anything", _items(commands.backups()))
-    yield from _plan(findings, commands, full)
+        yield Section("Back up before starting anything", _instruction_items(commands.backups()))
+    yield from _plan_sections(findings, commands, full)
     remarks = [(diagnosis.name, judgement) for diagnosis in findings.partitions for judgement in diagnosis.judgements]
     remarks += [("", judgement) for judgement in findings.judgements]
     remarks.sort(key=lambda entry: entry[1].kind is not kinds.PAST_ELECTION)
     if notes := dict.fromkeys(
         (name, judgement.text) for name, judgement in remarks if judgement.kind.weight is Weight.REMARK
     ):
-        yield Section("Notes", _rows(list(notes), full, most=6))
+        yield Section("Notes", _group_rows(list(notes), full, max_rows=6))
 
 
-def _rows(rows: Sequence[tuple[str, str]], full: bool, most: int = _ROWS) -> list[Item]:
+def _group_rows(rows: Sequence[tuple[str, str]], full: bool, max_rows: int = _MAX_ROWS) -> list[Item]:
     """Partitions with the same text share a row."""
     names_by_text: dict[str, list[str]] = {}
     for name, text in rows:
@@ -168,16 +168,18 @@ def _rows(rows: Sequence[tuple[str, str]], full: bool, most: int = _ROWS) -> lis
             names_by_text[text].append(name)
     if full:
         return [Item(text, tuple(names)) for text, names in names_by_text.items()]
-    items = [Item(text, tuple(names[:_NAMES]), more=len(names[_NAMES:])) for text, names in names_by_text.items()]
-    hidden_count = sum(len(item.partitions) + item.more or 1 for item in items[most:])
-    return [*items[:most], Item(f"And {hidden_count:,} more; see --verbose.")] if hidden_count else items
+    items = [
+        Item(text, tuple(names[:_MAX_NAMES]), more=len(names[_MAX_NAMES:])) for text, names in names_by_text.items()
+    ]
+    hidden_count = sum(len(item.partitions) + item.more or 1 for item in items[max_rows:])
+    return [*items[:max_rows], Item(f"And {hidden_count:,} more; see --verbose.")] if hidden_count else items
 
 
-def _items(instructions: Iterable[Instruction]) -> list[Item]:
+def _instruction_items(instructions: Iterable[Instruction]) -> list[Item]:
     return [Item(instruction.text, literal=instruction.lines) for instruction in instructions]
 
 
-def _plan(findings: Findings, commands: Commands, full: bool) -> Iterator[Section]:
+def _plan_sections(findings: Findings, commands: Commands, full: bool) -> Iterator[Section]:
     plan = findings.repair or findings.plan  # a repair is a better plan that first copies folders
     is_complete = heaviest(findings.judgements) is Weight.REMARK
     title = "Start plan" if is_complete and not plan.not_given else "Provisional start plan"
@@ -189,17 +191,17 @@ def _plan(findings: Findings, commands: Commands, full: bool) -> Iterator[Sectio
         elif is_complete and len(plan.undecided) < len(findings.partitions):
             yield Section(title, [Item("None for the partitions above. For the others, any start order will do.")])
         return
-    yield Section(title, _items(commands.steps()), is_numbered=True)
-    items = _rows([(loss.partition, sentence(loss_text(loss))) for loss in plan.losses], full)
+    yield Section(title, _instruction_items(commands.steps()), is_numbered=True)
+    items = _group_rows([(loss.partition, sentence(loss_text(loss))) for loss in plan.losses], full)
     undecided = set(plan.undecided)
     items = items or [Item(f"No record known to be committed{', with these reservations:' if undecided else '.'}")]
-    items += _rows([(loss.partition, sentence(loss_text(loss))) for loss in plan.unconfirmed], full)
+    items += _group_rows([(loss.partition, sentence(loss_text(loss))) for loss in plan.unconfirmed], full)
     reasons = (
-        (diagnosis.name, _open_text(diagnosis, plan))
+        (diagnosis.name, _explain_undecided(diagnosis, plan))
         for diagnosis in findings.partitions
         if diagnosis.name in undecided
     )
-    items += _rows([(name, f"Undecided. {text}") for name, text in reasons if text], full)
+    items += _group_rows([(name, f"Undecided. {text}") for name, text in reasons if text], full)
     if plan.unfenced and any(not loss.is_certain for loss in plan.losses):
         items.append(Item("Once the brokers are fenced, disk may find a better plan."))
     if not is_complete:
@@ -214,7 +216,7 @@ def _plan(findings: Findings, commands: Commands, full: bool) -> Iterator[Sectio
             loss for loss in (*findings.plan.losses, *findings.plan.unconfirmed) if not _also_loses(plan, loss)
         )
         if rows := [(loss.partition, sentence(loss_text(loss))) for loss in avoided_losses]:
-            yield Section("Without the copies, the best plan would also lose", _rows(rows, full))
+            yield Section("Without the copies, the best plan would also lose", _group_rows(rows, full))
 
 
 def _also_loses(plan: Plan, loss: Loss) -> bool:
@@ -226,9 +228,9 @@ def _also_loses(plan: Plan, loss: Loss) -> bool:
     )
 
 
-def _open_text(diagnosis: Diagnosis, plan: Plan) -> str:
+def _explain_undecided(diagnosis: Diagnosis, plan: Plan) -> str:
     """Say why a partition is undecided, unless the plan's list of possibly acknowledged records says it all."""
-    unsettled = [judgement for judgement in diagnosis.judgements if judgement.kind not in kinds.OF_ELECTIONS]
+    unsettled = [judgement for judgement in diagnosis.judgements if judgement.kind not in kinds.SETTLED_BY_ELECTION]
     reasons = [judgement.text for judgement in unsettled if judgement.kind.weight is Weight.INCONCLUSIVE]
     damage_texts = [
         judgement.text for judgement in unsettled if judgement.kind in (*kinds.LASTING, kinds.SAME_EPOCH, kinds.AHEAD)

@@ -26,17 +26,17 @@ from tidegauge.checker._operations.configuration import (
 from tidegauge.checker._operations.disk.cluster import ELR_FEATURE, Cluster
 from tidegauge.checker._operations.disk.elections import Rules
 from tidegauge.checker._operations.formats import other_format
-from tidegauge.checker._operations.ignored import ignored_lines
+from tidegauge.checker._operations.ignored_settings import ignored_lines
 from tidegauge.model.errors import SourceLocation, UsageError
 from tidegauge.model.text_files import decode_text, read_bytes
 
 _ROLES: Final = "process.roles"
 _COPY_DISABLED: Final = "remote.log.copy.disable"
-_POLICIES: Final = ("compact", "delete")
-_RELEVANT: Final = configuration.node_names(MIN_ISR, UNCLEAN_ELECTION, CLEANUP_POLICY)
+_CLEANUP_POLICIES: Final = ("compact", "delete")
+_RELEVANT_KEYS: Final = configuration.node_names(MIN_ISR, UNCLEAN_ELECTION, CLEANUP_POLICY)
 #: A file with none of these, and no relevant setting, is no evidence that the defaults apply.
-_SIGNS: Final = (_ROLES, "node.id", "broker.id", "log.dirs", "log.dir", "listeners")
-_INSTEAD: Final = (
+_SERVER_KEYS: Final = (_ROLES, "node.id", "broker.id", "log.dirs", "log.dir", "listeners")
+_CONFIG_ADVICE: Final = (
     f"Pass the server.properties that the controller runs with, or a file with its {UNCLEAN_ELECTION}=VALUE and "
     f"{MIN_ISR}=VALUE. A running controller shows them with kafka-configs.sh --bootstrap-controller HOST:9093 "
     "--describe --all --entity-type brokers --entity-name ID"
@@ -57,17 +57,19 @@ def read_static(file: Path) -> StaticConfig:
     """Read a file of --config. Raises `UsageError`, even for an invalid value that no topic uses."""
     content = read_bytes(file, limit=configuration.SIZE_LIMIT)
     if file_format := other_format(decode_text(content, str(file), fallback="latin-1"), str(file)):
-        raise file_format.refusal("--config", _INSTEAD)
-    text = configuration.as_kafka_reads(content, str(file), (*_RELEVANT, _ROLES))
-    warnings = tuple(f"{where}: {cause}." for where, cause in ignored_lines(text, str(file), (*_RELEVANT, _ROLES)))
-    settings = configuration.parse_properties(text, str(file), (*_RELEVANT, *_SIGNS))
+        raise file_format.refusal("--config", _CONFIG_ADVICE)
+    text = configuration.decode_like_kafka(content, str(file), (*_RELEVANT_KEYS, _ROLES))
+    warnings = tuple(f"{where}: {cause}." for where, cause in ignored_lines(text, str(file), (*_RELEVANT_KEYS, _ROLES)))
+    settings = configuration.parse_properties(text, str(file), (*_RELEVANT_KEYS, *_SERVER_KEYS))
     if not settings:
         where = SourceLocation(str(file), 0)
         raise UsageError(
-            "this file has no settings of a Kafka server", where=where, why=" ".join(warnings), instead=_INSTEAD
+            "this file has no settings of a Kafka server", where=where, why=" ".join(warnings), instead=_CONFIG_ADVICE
         )
     is_controller = _ROLES not in settings or "controller" in settings[_ROLES].choices(("broker", "controller"))
-    static = StaticConfig({name: settings[name] for name in _RELEVANT if name in settings}, is_controller, warnings)
+    static = StaticConfig(
+        {name: settings[name] for name in _RELEVANT_KEYS if name in settings}, is_controller, warnings
+    )
     # only to validate the values
     topic_settings(Cluster(), "", [static], None)
     return static
@@ -117,7 +119,7 @@ def topic_settings(cluster: Cluster, topic: str, files: Sequence[StaticConfig], 
     if elr and not override and is_unknown(settings):  # min ISR affects elections only through the ELR
         min_isr_values += range(1, factor + 1)
     policies = [
-        setting.choices(_POLICIES)
+        setting.choices(_CLEANUP_POLICIES)
         for setting in resolve_at_nodes(CLEANUP_POLICY, list(cluster.brokers), files)
         if setting
     ]

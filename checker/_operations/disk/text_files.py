@@ -20,8 +20,8 @@ from tidegauge.model.errors import UsageError
 from tidegauge.model.text_files import decode_text
 
 #: A larger file cannot be one of these files.
-_LARGEST = 2**26
-_USUAL = 2**12
+_MAX_BYTES = 2**26
+_FIRST_READ_BYTES = 2**12
 _IDENTITY_KEYS = ("node.id", "broker.id", "cluster.id", "directory.id")
 
 
@@ -36,7 +36,7 @@ class Identity:
 
 def text_of_file(file: Path) -> str:
     """Read a small file as text. Raises `OSError`, `Malformed`."""
-    return _text(content_of(file))
+    return _decode(content_of(file))
 
 
 def content_of(file: Path | str) -> bytes:
@@ -44,16 +44,16 @@ def content_of(file: Path | str) -> bytes:
     descriptor = os.open(file, os.O_RDONLY)  # a file object costs more than reading such a file
     content = b""
     try:
-        while len(content) <= _LARGEST and (piece := os.read(descriptor, _USUAL + len(content))):
+        while len(content) <= _MAX_BYTES and (piece := os.read(descriptor, _FIRST_READ_BYTES + len(content))):
             content += piece
     finally:
         os.close(descriptor)
-    if len(content) > _LARGEST:
+    if len(content) > _MAX_BYTES:
         raise Malformed("it is larger than 64 MiB")
     return content
 
 
-def _text(content: bytes) -> str:
+def _decode(content: bytes) -> str:
     try:
         return decode_text(content, "")
     except UsageError as error:
@@ -62,16 +62,16 @@ def _text(content: bytes) -> str:
 
 def checkpoint(file: Path) -> tuple[tuple[str, ...], ...]:
     """Read a checkpoint's entries as tuples of words. An empty file, created but never written, has no entries."""
-    return _entries(content_of(file))
+    return _parse_checkpoint(content_of(file))
 
 
-def _entries(content: bytes) -> tuple[tuple[str, ...], ...]:
-    lines = [line.strip() for line in _text(content).splitlines()]
+def _parse_checkpoint(content: bytes) -> tuple[tuple[str, ...], ...]:
+    lines = [line.strip() for line in _decode(content).splitlines()]
     if not lines:
         return ()
     if lines[0] != "0":
         raise Malformed(f"its first line should be 0, the version, and is {lines[0][:40]!r}")
-    count = _number(lines[1]) if len(lines) > 1 else -1
+    count = _parse_number(lines[1]) if len(lines) > 1 else -1
     entries = tuple(tuple(line.split()) for line in lines[2:] if line.strip())
     if count != len(entries):
         raise Malformed(f"it announces {max(count, 0)} entries and has {len(entries)}")
@@ -80,7 +80,7 @@ def _entries(content: bytes) -> tuple[tuple[str, ...], ...]:
 
 def offsets_by_partition(file: Path) -> dict[str, int]:
     """Read a checkpoint with lines `topic partition offset`, and return the offsets by `topic-partition`."""
-    rows = _rows(content_of(file), 3, "topic partition offset")
+    rows = _parse_rows(content_of(file), 3, "topic partition offset")
     return {sys.intern(f"{topic}-{partition}"): offset for topic, partition, offset in rows}
 
 
@@ -91,14 +91,14 @@ def epoch_starts(file: Path) -> tuple[tuple[int, int], ...]:
 
 @lru_cache(maxsize=1)  # the next replica usually has the same file
 def parse_epoch_starts(content: bytes) -> tuple[tuple[int, int], ...]:
-    return tuple((_number(epoch), start) for epoch, start in _rows(content, 2, "epoch offset"))
+    return tuple((_parse_number(epoch), start) for epoch, start in _parse_rows(content, 2, "epoch offset"))
 
 
-def _rows(content: bytes, columns: int, form: str) -> list[tuple[Any, ...]]:
-    rows = _entries(content)
+def _parse_rows(content: bytes, columns: int, form: str) -> list[tuple[Any, ...]]:
+    rows = _parse_checkpoint(content)
     if any(len(row) != columns for row in rows):
         raise Malformed(f"an entry is not of the form `{form}`")
-    return [(*row[:-1], _number(row[-1])) for row in rows]
+    return [(*row[:-1], _parse_number(row[-1])) for row in rows]
 
 
 def properties(file: Path) -> dict[str, str]:
@@ -117,7 +117,7 @@ def identity(file: Path) -> Identity:
     node = values.get("node.id", values.get("broker.id"))
     if node is None:
         raise Malformed("it has no node.id")
-    return Identity(_number(node), values.get("cluster.id", ""), values.get("directory.id"))
+    return Identity(_parse_number(node), values.get("cluster.id", ""), values.get("directory.id"))
 
 
 def topic_id(file: Path) -> str:
@@ -127,7 +127,7 @@ def topic_id(file: Path) -> str:
 
 @lru_cache(maxsize=1)  # partitions are read topic by topic
 def parse_topic_id(content: bytes) -> str:
-    words = [line.partition(":") for line in _text(content).splitlines()]
+    words = [line.partition(":") for line in _decode(content).splitlines()]
     ids = [value.strip() for name, _, value in words if name.strip() == "topic_id"]
     if not ids or not ids[0]:
         raise Malformed("it has no topic_id")
@@ -139,7 +139,7 @@ def broker_epoch_of_clean_stop(file: Path) -> int | None:
     text = text_of_file(file)
     if not text.strip():
         return None
-    epoch = _json(text).get("brokerEpoch")
+    epoch = _parse_json_object(text).get("brokerEpoch")
     if not isinstance(epoch, int):
         raise Malformed("it has no brokerEpoch")
     return epoch
@@ -156,7 +156,7 @@ class QuorumState:
 
 def quorum_state(file: Path) -> QuorumState:
     """Read `quorum-state`, in version 0 or 1."""
-    document = _json(text_of_file(file))
+    document = _parse_json_object(text_of_file(file))
     leader = document.get("leaderId")
     epoch = document.get("leaderEpoch")
     if not isinstance(leader, int) or not isinstance(epoch, int):
@@ -168,7 +168,7 @@ def quorum_state(file: Path) -> QuorumState:
     return QuorumState(leader, epoch, tuple(voter_id for voter_id in ids if isinstance(voter_id, int)))
 
 
-def _json(text: str) -> dict[str, Any]:
+def _parse_json_object(text: str) -> dict[str, Any]:
     try:
         document = json.loads(text)
     except (ValueError, RecursionError) as error:
@@ -178,7 +178,7 @@ def _json(text: str) -> dict[str, Any]:
     return document
 
 
-def _number(text: str) -> int:
+def _parse_number(text: str) -> int:
     if not (text.removeprefix("-").isdecimal() and text.isascii() and len(text) < 20):
         raise Malformed(f"{text[:40]!r} is not a number")
     return int(text)

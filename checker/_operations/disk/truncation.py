@@ -32,8 +32,8 @@ from tidegauge.model.user_code import definition
 
 __all__ = ["DEFAULT", "Policy", "cut", "kept", "kept_by_leader", "policy_named"]
 
-_APART: Final = 16
-_NONE: Final = -1
+_RANK_SPACING: Final = 16
+_NO_OFFSET: Final = -1
 
 
 def policy_named(name: str) -> Policy:
@@ -74,23 +74,25 @@ def cut(policy: Policy, follower: Side, leader: Side) -> int:
     """Return the rank of the follower's log end after truncating. It is cached, since most partitions rank alike."""
     new_epoch = 1 + max(epoch for epoch, _ in ((0, 0), *follower.epochs, *leader.epochs))
     epochs = Range(0, new_epoch)
-    offsets = Range(0, _APART * max(follower.log_end, leader.log_end))
-    leader_cache = epoch_cache.assigned(_cache(leader.epochs, epochs, offsets), new_epoch, leader.log_end * _APART)
-    leader_state = _state(leader_cache, offsets, leader.log_end, 0)
-    follower_cache = _cache(follower.epochs, epochs, offsets)
+    offsets = Range(0, _RANK_SPACING * max(follower.log_end, leader.log_end))
+    leader_cache = epoch_cache.assigned(
+        _build_epoch_cache(leader.epochs, epochs, offsets), new_epoch, leader.log_end * _RANK_SPACING
+    )
+    leader_state = _build_replica_state(leader_cache, offsets, leader.log_end, 0)
+    follower_cache = _build_epoch_cache(follower.epochs, epochs, offsets)
     log_end = follower.log_end
     # enough rounds to drop every epoch and offset
     for _ in range(new_epoch + follower.log_end + 2):
-        follower_state = _state(follower_cache, offsets, log_end, min(follower.high_watermark, log_end))
+        follower_state = _build_replica_state(follower_cache, offsets, log_end, min(follower.high_watermark, log_end))
         # the follower does not ask the leader
-        if _value(policy.is_silent(follower_state)):
-            return _rank(policy, policy.without_answer(follower_state), log_end)
-        if _fetches(policy) and not _diverges(policy, follower_state, leader_state):
+        if _constant_value(policy.is_silent(follower_state)):
+            return _to_rank(policy, policy.without_answer(follower_state), log_end)
+        if _truncates_on_fetch(policy) and not _diverges(policy, follower_state, leader_state):
             return log_end
         answer = policy.round(follower_state, leader_state)
-        log_end = _rank(policy, answer, log_end)
-        follower_cache = epoch_cache.truncated(follower_cache, log_end * _APART)
-        if not _fetches(policy) and _value(answer.finished):
+        log_end = _to_rank(policy, answer, log_end)
+        follower_cache = epoch_cache.truncated(follower_cache, log_end * _RANK_SPACING)
+        if not _truncates_on_fetch(policy) and _constant_value(answer.finished):
             return log_end
     raise ModelError(
         "the truncation policy never comes to an end that the leader serves",
@@ -99,7 +101,7 @@ def cut(policy: Policy, follower: Side, leader: Side) -> int:
     )
 
 
-def _fetches(policy: Policy) -> bool:
+def _truncates_on_fetch(policy: Policy) -> bool:
     """Whether the follower truncates whenever a fetch says that the logs diverge, as since Kafka 2.7 and in users'
     policies. Older policies ask when they get a new leader, until they are finished.
     """
@@ -110,7 +112,7 @@ def _diverges(policy: Policy, follower: ReplicaState, leader: ReplicaState) -> b
     """Whether the leader refuses to serve the follower's next fetch."""
     asked_epoch = policy.epoch_asked_by(follower)
     check = policy.fetch_check(leader.epoch_cache, leader.log.length, asked_epoch, follower.log.length)
-    return not _value(check.served)
+    return not _constant_value(check.served)
 
 
 @dataclass(frozen=True, slots=True)
@@ -120,26 +122,26 @@ class _Log:
     length: Any
 
 
-def _state(epoch_starts: MapValue, offsets: Range, log_end: int, high_watermark: int) -> ReplicaState:
+def _build_replica_state(epoch_starts: MapValue, offsets: Range, log_end: int, high_watermark: int) -> ReplicaState:
     """Build as much of the model's replica state as a policy reads."""
-    length = member(offsets, log_end * _APART)
-    watermark = member(offsets, high_watermark * _APART)
+    length = member(offsets, log_end * _RANK_SPACING)
+    watermark = member(offsets, high_watermark * _RANK_SPACING)
     return cast(ReplicaState, SimpleNamespace(epoch_cache=epoch_starts, log=_Log(length), high_watermark=watermark))
 
 
-def _cache(entries: Epochs, epochs: Range, offsets: Range) -> MapValue:
+def _build_epoch_cache(entries: Epochs, epochs: Range, offsets: Range) -> MapValue:
     starts = dict(entries)
-    values = (ex.constant(starts[epoch] * _APART if epoch in starts else _NONE) for epoch in epochs.codes())
+    values = (ex.constant(starts[epoch] * _RANK_SPACING if epoch in starts else _NO_OFFSET) for epoch in epochs.codes())
     return MapValue(Map(epochs, Option(offsets)), Computed(tuple(values)), 0)
 
 
-def _value(symbolic: Any) -> int:
+def _constant_value(symbolic: Any) -> int:
     """Return the number in an expression of the model. All inputs are constants, so every expression folds."""
     return int(symbolic.expr.value if hasattr(symbolic, "expr") else symbolic)
 
 
-def _rank(policy: Policy, answer: Cut, log_end: int) -> int:
-    rank, remainder = divmod(_value(answer.offset), _APART)
+def _to_rank(policy: Policy, answer: Cut, log_end: int) -> int:
+    rank, remainder = divmod(_constant_value(answer.offset), _RANK_SPACING)
     if remainder or not 0 <= rank <= log_end:
         raise ModelError(
             "the policy truncates to an offset that comes from neither the leader's response nor the follower",

@@ -41,7 +41,7 @@ def start_text(diagnosis: Diagnosis, start: Start) -> str:
     return sentence(f"{opening}, {'; or '.join(texts)}")
 
 
-def _settings(rules: Rules) -> list[str]:
+def _list_election_settings(rules: Rules) -> list[str]:
     """List the settings that matter. min.insync.replicas affects elections only through the ELR."""
     settings = []
     if rules.elr:
@@ -54,8 +54,8 @@ def settings_text(rules: Rules, others: Sequence[Rules]) -> str:
     return listed(
         [
             setting
-            for setting in _settings(rules)
-            if any(setting not in _settings(alternative) for alternative in others)
+            for setting in _list_election_settings(rules)
+            if any(setting not in _list_election_settings(alternative) for alternative in others)
         ]
     )
 
@@ -63,7 +63,7 @@ def settings_text(rules: Rules, others: Sequence[Rules]) -> str:
 def rules_text(rules: Rules, others: Sequence[Rules] = ()) -> str:
     """State the election rules, and mark as assumed what differs from the `others`."""
     assumed = settings_text(rules, others)
-    settings = (f"{setting} (assumed)" if setting in assumed else setting for setting in _settings(rules))
+    settings = (f"{setting} (assumed)" if setting in assumed else setting for setting in _list_election_settings(rules))
     return f"Rules: ELR {'on' if rules.elr else 'off'}, {', '.join(settings)}."
 
 
@@ -76,11 +76,13 @@ def outcomes_text(diagnosis: Diagnosis) -> str:
         leaders = diagnosis.leaders(starts)
         outcomes.setdefault(frozenset(election.lost for election in leaders) or frozenset([()]), (rules, leaders))
     all_rules = [rules for rules, _ in outcomes.values()]
-    texts = [f"With {settings_text(rules, all_rules)}, {_outcome(leaders)}" for rules, leaders in outcomes.values()]
+    texts = [
+        f"With {settings_text(rules, all_rules)}, {_describe_outcome(leaders)}" for rules, leaders in outcomes.values()
+    ]
     return ". ".join(texts) if len(texts) > 1 else ""
 
 
-def _outcome(leaders: Sequence[Leading]) -> str:
+def _describe_outcome(leaders: Sequence[Leading]) -> str:
     if not any(election.loses for election in leaders):
         return "no committed record is lost"
     orders = "every start order loses" if all(election.loses for election in leaders) else "some start orders lose"

@@ -89,7 +89,7 @@ def run(
     observe the property, Java, Maven or Kafka is missing, or the run did not finish.
     """
     require_writable(None, json_file)
-    plan = _plan(str(trace), known, version, parse_controls(controls))
+    plan = _load_plan(str(trace), known, version, parse_controls(controls))
     if pauses:
         plan = with_pauses(plan)
     if classes is not None:
@@ -108,10 +108,10 @@ def run(
     return result._exit_code
 
 
-def _plan(name: str, known: Known, version: str, controls: dict[str, str]) -> Plan:
+def _load_plan(name: str, model_options: Known, version: str, controls: dict[str, str]) -> Plan:
     """Plan a fixed scenario or a trace. `model_options` holds --spec and the other flags that give a trace's model."""
     if name in SCENARIOS and not Path(name).is_file():
-        if known != NOTHING_KNOWN:
+        if model_options != NOTHING_KNOWN:
             raise UsageError(f"{name} has no model", instead="Leave out --spec, --policy, --protocol and --invariants")
         return scenario_plan(name, version, controls)
     try:
@@ -120,7 +120,7 @@ def _plan(name: str, known: Known, version: str, controls: dict[str, str]) -> Pl
         if is_slip(name, SCENARIOS):
             error.instead = nearest(name, SCENARIOS)
         raise
-    stored_trace = load(path, known)
+    stored_trace = load(path, model_options)
     if stored_trace.warning:
         warn(stored_trace.warning)
     return plan_for(stored_trace, version, controls)

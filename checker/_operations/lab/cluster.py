@@ -97,11 +97,11 @@ class RunningCluster:
         self._history.offsets = {value: self._writes[value]._offset for value in self._history.acknowledged}
         return self._history
 
-    def _note(self, kind: Kind, what: str) -> None:
+    def _record_intervention(self, kind: Kind, what: str) -> None:
         if (intervention := Intervention(len(self.marks), kind, what)) not in self._interventions:
             self._interventions.append(intervention)
 
-    def _skip(self, why: str) -> None:
+    def _note_unforced_step(self, why: str) -> None:
         """Note that a step was not fully forced. Most messages change nothing that is compared, so it would not
         show.
         """
@@ -134,25 +134,25 @@ class RunningCluster:
 
     def partition(self) -> Registration:
         """The partition as the controller has it."""
-        return self._cluster().changes(TOPIC, 0)[-1].registration
+        return self._replay_metadata().changes(TOPIC, 0)[-1].registration
 
     def log(self, broker: int) -> tuple[str, ...]:
         """The values in the broker's segments, from its log start offset on."""
-        return tuple(self._stored(broker).values())
+        return tuple(self._read_stored_records(broker).values())
 
-    def _stored(self, broker: int) -> dict[int, str]:
+    def _read_stored_records(self, broker: int) -> dict[int, str]:
         start = self._log_start(broker)
         try:
             stored_batches = [
                 batch_and_data for segment in self._segments(broker) for batch_and_data in with_records(segment)
             ]
         except FileNotFoundError:  # Kafka has just deleted a segment
-            return self._stored(broker)
+            return self._read_stored_records(broker)
         stored_records = (record for batch, data in stored_batches for record in records(batch, data))
         return {record.offset: (record.value or b"").decode() for record in stored_records if record.offset >= start}
 
     def _log_end(self, broker: int) -> int:
-        return max(self._stored(broker), default=self._log_start(broker) - 1) + 1
+        return max(self._read_stored_records(broker), default=self._log_start(broker) - 1) + 1
 
     def _segments(self, broker: int) -> list[Path]:
         return sorted((self._disk(broker) / PARTITION).glob("*.log"))
@@ -165,11 +165,11 @@ class RunningCluster:
     def _metadata(self) -> metadata_log.MetadataLog:
         return metadata_log.open_log(self._nodes.directory(CONTROLLER) / metadata_log.FOLDER, CONTROLLER)
 
-    def _cluster(self) -> Cluster:
+    def _replay_metadata(self) -> Cluster:
         return replayed(metadata_log.entries(self._metadata(), []))
 
     def _is_fenced(self, broker: int) -> bool:
-        return self._cluster().brokers[broker].is_fenced
+        return self._replay_metadata().brokers[broker].is_fenced
 
     def crash(self, broker: int, kept: int | None = None) -> None:
         """SIGKILL. With `kept`, a power loss: unflushed records from that offset on are removed from the segment."""
@@ -181,7 +181,9 @@ class RunningCluster:
             size = sum(batch.size for batch in batches(segment) if batch.base_offset < max(kept or 0, flushed_offset))
             if size < segment.stat().st_size:
                 os.truncate(segment, size)
-                self._note("edited-file", f"the segment of {name_of(broker)} was truncated to imitate a power loss")
+                self._record_intervention(
+                    "edited-file", f"the segment of {name_of(broker)} was truncated to imitate a power loss"
+                )
 
     def _recovery_point(self, broker: int) -> int:
         """The offset up to which the broker reports having flushed."""
@@ -194,7 +196,7 @@ class RunningCluster:
     def epoch_end(self, broker: int, current_epoch: int, epoch: int) -> tuple[int, int] | str:
         return wire.epoch_end(self._nodes.ports[broker], current_epoch, epoch)
 
-    def _serves(self, broker: int) -> bool:
+    def _is_serving(self, broker: int) -> bool:
         if not self._nodes._is_running(broker):
             return False
         try:
@@ -205,7 +207,7 @@ class RunningCluster:
 
     def _log_start(self, broker: int) -> int:
         """Return the log start offset, or the last reported value if the broker cannot be asked."""
-        if self._serves(broker):
+        if self._is_serving(broker):
             response = wire.list_offset(self._nodes.ports[broker], wire.EARLIEST)
             self._log_starts[broker] = response if isinstance(response, int) else 0
         return self._log_starts[broker]
@@ -213,7 +215,7 @@ class RunningCluster:
     def _read(self, broker: int, step: int | None = None) -> Read | None:
         """Fetch the whole log as a consumer would. Return None if the broker does not serve the partition."""
         port = self._nodes.ports[broker]
-        fetched = wire.fetch_as_consumer(port, self._log_start(broker)) if self._serves(broker) else None
+        fetched = wire.fetch_as_consumer(port, self._log_start(broker)) if self._is_serving(broker) else None
         if fetched and max(fetched[0], default=-1) >= fetched[1]:
             # Partition.readRecords takes the high watermark before the records, and it may advance in between.
             fetched = wire.fetch_as_consumer(port, self._log_start(broker))
@@ -227,7 +229,7 @@ class RunningCluster:
         """Consumers may fetch from followers (KIP-392), and from a leader that does not know it has been replaced."""
         self._history.reads += filter(None, (self._read(broker, len(self.marks) - 1) for broker in self._brokers))
 
-    def _consumed(self) -> tuple[str, ...]:
+    def _get_consumed_values(self) -> tuple[str, ...]:
         consumer = self._history.consumer
         if not consumer:
             return ()
@@ -243,7 +245,7 @@ class RunningCluster:
             leader_read = self._read(partition.leader)
             return (
                 leader_read
-                if leader_read and all(self._agrees(broker, leader_read) for broker in partition.isr)
+                if leader_read and all(self._has_same_records(broker, leader_read) for broker in partition.isr)
                 else None
             )
 
@@ -251,10 +253,12 @@ class RunningCluster:
         self.poll(lambda: all(write.acknowledged() is not None for write in self._writes.values()))
         return tuple(self._history.reads[-1].records.values())
 
-    def _agrees(self, broker: int, read: Read) -> bool:
+    def _has_same_records(self, broker: int, read: Read) -> bool:
         """Compare from the broker's own log start offset, which a follower never lowers to the leader's."""
         start = self._log_start(broker)
-        return self._stored(broker) == {offset: value for offset, value in read.records.items() if offset >= start}
+        return self._read_stored_records(broker) == {
+            offset: value for offset, value in read.records.items() if offset >= start
+        }
 
     # Producers
 
@@ -297,17 +301,19 @@ class RunningCluster:
     def _retry(self, leader: int, value: str) -> None:
         """The producer sends the same batch again. A leader that already has it responds with its offset."""
         first_attempt = self._writes[value]
-        if first_attempt.acknowledged() or not self._serves(leader):
+        if first_attempt.acknowledged() or not self._is_serving(leader):
             return
         first_attempt.close()
         self._writes[value] = self._send(leader, value)
         why = first_attempt._error or "no response"
-        self._note("retry", f"the idempotent producer of {value} got {why}, and retried only now, at {name_of(leader)}")
+        self._record_intervention(
+            "retry", f"the idempotent producer of {value} got {why}, and retried only now, at {name_of(leader)}"
+        )
 
     # Admin requests
 
     def reassign(self, add: int | None = None, remove: int | None = None) -> None:
-        staying = [replica for replica in self._target() if replica not in (add, remove)]
+        staying = [replica for replica in self._get_target_replicas() if replica not in (add, remove)]
         self._assign(staying if add is None else [*staying, add], "reassignment to")
 
     def _begin_long_reassignment(self, add: int) -> None:
@@ -315,37 +321,42 @@ class RunningCluster:
         spare = self._settings._spare
         assert spare is not None
         description = f"reassignment that also adds {name_of(spare)}, a further broker that does not catch up, to"
-        self._assign([*(replica for replica in self._target() if replica not in (add, spare)), add, spare], description)
+        self._assign(
+            [*(replica for replica in self._get_target_replicas() if replica not in (add, spare)), add, spare],
+            description,
+        )
 
     def _cancel_reassignment(self) -> None:
         if self.partition().is_reassigned:
             wire.cancel_reassignment(self._controller)
-            self._note("admin-request", "reassignment cancelled")
+            self._record_intervention("admin-request", "reassignment cancelled")
         else:
-            self._skip("there was no reassignment to cancel")
+            self._note_unforced_step("there was no reassignment to cancel")
 
     def _reorder_replicas(self) -> None:
-        self.prefer(self._target()[-1])
+        self.prefer(self._get_target_replicas()[-1])
 
     def _set_min_isr(self, value: int) -> None:
         wire.configure_topic(self._controller, MIN_ISR, str(value))
-        self._note("admin-request", f"{MIN_ISR}={value}")
+        self._record_intervention("admin-request", f"{MIN_ISR}={value}")
 
     def prefer(self, broker: int) -> None:
         """Move the broker to the front of the assignment: Kafka elects the first candidate, the model any."""
-        target = self._target()
+        target = self._get_target_replicas()
         if broker in target[1:]:
             self._assign(sorted(target, key=lambda replica: replica != broker), "replicas reordered to")
 
     def _assign(self, replicas: Sequence[int], what: str) -> None:
         wire.reassign(self._controller, replicas)
-        self._note("admin-request", f"{what} {', '.join(map(name_of, replicas))}")
+        self._record_intervention("admin-request", f"{what} {', '.join(map(name_of, replicas))}")
 
     def elect(self, unclean: bool) -> None:
         wire.elect(self._controller, unclean=unclean)
-        self._note("admin-request", "manual unclean election" if unclean else "preferred leader election")
+        self._record_intervention(
+            "admin-request", "manual unclean election" if unclean else "preferred leader election"
+        )
 
-    def _target(self) -> list[int]:
+    def _get_target_replicas(self) -> list[int]:
         partition = self.partition()
         return [replica for replica in partition.replicas if replica not in partition.removing]
 
@@ -361,4 +372,6 @@ class RunningCluster:
                 value for position, value in earlier_read.records.items() if position < offset
             )
             self._history.deleted_below = max(self._history.deleted_below, offset)
-        self._note("admin-request", f"DeleteRecords below offset {offset} at {name_of(leader)} ({response})")
+        self._record_intervention(
+            "admin-request", f"DeleteRecords below offset {offset} at {name_of(leader)} ({response})"
+        )

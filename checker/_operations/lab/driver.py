@@ -28,9 +28,9 @@ from tidegauge.checker._operations.lab.settings import CONTROLLER, RESET, TOPIC,
 __all__ = ["GRACE", "PATIENCE", "Driver", "Found"]
 
 _OFFSET_OUT_OF_RANGE: Final = 1
-_ASKING_SECONDS: Final = 2
+_ISR_REQUEST_SECONDS: Final = 2
 #: What Partition logs once it has handled an AlterPartition response. No request shows that.
-_HANDLED: Final = re.compile("ISR updated to|Failed to alter partition to")
+_ISR_RESPONSE_LOGGED: Final = re.compile("ISR updated to|Failed to alter partition to")
 
 
 class Driver(RunningCluster):
@@ -63,10 +63,12 @@ class Driver(RunningCluster):
         if self._relay.failure:
             raise LabError("a message between the nodes cannot be decoded", why=self._relay.failure)
 
-    def _view(self, broker: int) -> Registration | None:
+    def _get_broker_view(self, broker: int) -> Registration | None:
         """The partition as the broker has it, if it hosts a replica."""
         limit = self._relay.links[broker].metadata_limit or 0
-        applied_states = [change.registration for change in self._cluster().changes(TOPIC, 0) if change.offset < limit]
+        applied_states = [
+            change.registration for change in self._replay_metadata().changes(TOPIC, 0) if change.offset < limit
+        ]
         return (
             applied_states[-1]
             if applied_states and self._nodes.is_up(broker) and broker in applied_states[-1].replicas
@@ -125,14 +127,18 @@ class Driver(RunningCluster):
         link = self._relay.links[broker]
         if link.kept and broker in self._failed_disks:
             link.heartbeats_pass = True
-            self._wait("the failure to be reported", lambda: len(self._cluster().brokers[broker].directories) == 1)
+            self._wait(
+                "the failure to be reported", lambda: len(self._replay_metadata().brokers[broker].directories) == 1
+            )
         link.heartbeats_pass = link.kept = False
         self._wait(f"the session of {name_of(broker)} to expire", lambda: self._is_fenced(broker))
 
     def unfence(self, broker: int) -> None:
         link = self._relay.links[broker]
         link.heartbeats_pass = link.kept = True
-        self._wait(f"{name_of(broker)} to be unfenced", lambda: not self._is_fenced(broker) and self._serves(broker))
+        self._wait(
+            f"{name_of(broker)} to be unfenced", lambda: not self._is_fenced(broker) and self._is_serving(broker)
+        )
 
     def deliver_metadata(self, broker: int, step: int | None = None) -> None:
         """The broker applies the metadata log as it was after that step, or all of it. Then it gets the response to
@@ -176,7 +182,7 @@ class Driver(RunningCluster):
         def is_known() -> bool:
             partition = self.partition()
             assigned = dict(zip(partition.replicas, partition.directories, strict=True))
-            return broker not in assigned or assigned[broker] in self._cluster().brokers[broker].directories
+            return broker not in assigned or assigned[broker] in self._replay_metadata().brokers[broker].directories
 
         self._wait(f"{name_of(broker)} to report the directory of its replica", is_known)
 
@@ -187,7 +193,7 @@ class Driver(RunningCluster):
         before = self.partition().directories
         (target,) = set(self._nodes._disks[broker]) - {self._disk(broker)}
         wire.move_replica(self._nodes.ports[broker], str(target.resolve()))
-        self._note("admin-request", f"the replica of {name_of(broker)} is moved at one byte per second")
+        self._record_intervention("admin-request", f"the replica of {name_of(broker)} is moved at one byte per second")
         self._wait("the controller to accept the new directory", lambda: self.partition().directories != before)
 
     def _fail_directory(self, broker: int) -> None:
@@ -200,7 +206,9 @@ class Driver(RunningCluster):
         disk.rename(disk.with_suffix(".failed"))
         disk.touch()
         self._failed_disks[broker] = disk
-        self._note("failed-disk", f"one of the two log directories of {name_of(broker)} was replaced by a file")
+        self._record_intervention(
+            "failed-disk", f"one of the two log directories of {name_of(broker)} was replaced by a file"
+        )
         self._wait(f"{name_of(broker)} to notice", lambda: self.epoch_end(broker, -1, 0) == wire.STORAGE_ERROR)
 
     def _remove_failed_directory(self, broker: int, is_replaced: bool) -> None:
@@ -210,7 +218,9 @@ class Driver(RunningCluster):
         if not is_replaced:
             self._nodes._disks[broker].remove(disk)
         what = "replaced by a new, formatted one" if is_replaced else "removed from log.dirs"
-        self._note("edited-file", f"{name_of(broker)} was stopped cleanly, and its failed directory {what}")
+        self._record_intervention(
+            "edited-file", f"{name_of(broker)} was stopped cleanly, and its failed directory {what}"
+        )
 
     # Replication
 
@@ -235,7 +245,9 @@ class Driver(RunningCluster):
         if self._log_start(leader) > self._log_end(follower):
             self._fetch(follower, leader, error=_OFFSET_OUT_OF_RANGE)
         else:
-            self._skip(f"the log of {name_of(follower)} did not end below the log start of {name_of(leader)}")
+            self._note_unforced_step(
+                f"the log of {name_of(follower)} did not end below the log start of {name_of(leader)}"
+            )
 
     def _fetch(self, follower: int, leader: int, answered: bool = True, diverges: bool = False, error: int = 0) -> None:
         self._serve_fetch(follower, leader, diverges, error)
@@ -244,8 +256,8 @@ class Driver(RunningCluster):
     def _serve_fetch(self, follower: int, leader: int, diverges: bool = False, error: int = 0) -> None:
         """Let the leader handle one fetch, and hold the response until `_answer_fetch`."""
         self._answer_fetch(follower, leader)  # one of an earlier epoch, which the follower ignores
-        follower_view = self._view(follower)
-        leader_view = self._view(leader)
+        follower_view = self._get_broker_view(follower)
+        leader_view = self._get_broker_view(leader)
         views_agree = (
             follower_view
             and leader_view
@@ -253,7 +265,7 @@ class Driver(RunningCluster):
             and follower_view.leader_epoch == leader_view.leader_epoch
         )
         if not (views_agree and leader_view and follower in leader_view.replicas):
-            self._skip(f"{name_of(follower)} was not a follower of {name_of(leader)} in the same epoch")
+            self._note_unforced_step(f"{name_of(follower)} was not a follower of {name_of(leader)} in the same epoch")
             return
 
         def succeeds() -> bool:
@@ -282,7 +294,7 @@ class Driver(RunningCluster):
         else:
             self.poll(lambda: self._log_end(follower) >= wire.fetched_end(exchange.response or b"", exchange.version))
         if is_lost:
-            self._note("lost-message", f"a fetch response from {name_of(leader)} to {name_of(follower)}")
+            self._record_intervention("lost-message", f"a fetch response from {name_of(leader)} to {name_of(follower)}")
 
     def _delay_fetch(self, follower: int, leader: int) -> None:
         """The first request may be left over from an earlier epoch, so the one after it is kept."""
@@ -292,21 +304,25 @@ class Driver(RunningCluster):
                 exchange._abandon()
                 self._late_fetches[follower] = exchange
         if follower not in self._late_fetches:
-            self._skip(f"{name_of(follower)} sent no fetch to {name_of(leader)}")
+            self._note_unforced_step(f"{name_of(follower)} sent no fetch to {name_of(leader)}")
             return
-        self._note("lost-message", f"the connection of {name_of(follower)} to {name_of(leader)} broke during a fetch")
+        self._record_intervention(
+            "lost-message", f"the connection of {name_of(follower)} to {name_of(leader)} broke during a fetch"
+        )
 
     def _deliver_late_fetch(self, follower: int) -> None:
         self._deliver_late(self._late_fetches.pop(follower, None), "a fetch")
 
     def _deliver_late(self, exchange: Exchange | None, what: str) -> None:
         if exchange is None:
-            self._skip(f"{what} was to arrive late, but none had been kept")
+            self._note_unforced_step(f"{what} was to arrive late, but none had been kept")
             return
         self._pass_on(exchange)
         exchange.deliver.set()
         if exchange._abandoned:
-            self._note("late-request", f"{what} of {name_of(exchange.sender)} arrived after its connection had closed")
+            self._record_intervention(
+                "late-request", f"{what} of {name_of(exchange.sender)} arrived after its connection had closed"
+            )
 
     def _forward(self, key: int, sender: int, receiver: int) -> Exchange | None:
         exchange = self._relay.held(key, sender, receiver)
@@ -324,11 +340,11 @@ class Driver(RunningCluster):
         """Wait until the leader asks for an ISR change; the request stays held."""
         leads = self.partition().leader == leader
         if leads and not self.poll(lambda: self._relay.held(ALTER_PARTITION, leader, CONTROLLER)):
-            self._skip(f"{name_of(leader)} asked for no ISR change")
+            self._note_unforced_step(f"{name_of(leader)} asked for no ISR change")
 
     def _prompt_expansion(self, follower: int, leader: int) -> None:
         """Kafka asks to add a follower while it serves a fetch. Unless it has just done so, it gets another one."""
-        if not self.poll(lambda: self._relay.held(ALTER_PARTITION, leader, CONTROLLER), _ASKING_SECONDS):
+        if not self.poll(lambda: self._relay.held(ALTER_PARTITION, leader, CONTROLLER), _ISR_REQUEST_SECONDS):
             self.fetch(follower, leader, answered=False)
 
     def apply_isr_request(self, leader: int) -> None:
@@ -353,7 +369,7 @@ class Driver(RunningCluster):
         if exchange := self.poll(lambda: self._forward(ALTER_PARTITION, leader, CONTROLLER)):
             self._isr_responses[leader] = exchange
         else:
-            self._skip(f"{name_of(leader)} had no AlterPartition request to refuse")
+            self._note_unforced_step(f"{name_of(leader)} had no AlterPartition request to refuse")
 
     def _clear_isr_request(self, leader: int) -> None:
         if exchange := self._forward(ALTER_PARTITION, leader, CONTROLLER):
@@ -363,9 +379,9 @@ class Driver(RunningCluster):
         if response := self._isr_responses.pop(leader, None):
             output_length = len(self._nodes._output(leader))
             response.deliver.set()
-            self.poll(lambda: _HANDLED.search(self._nodes._output(leader), output_length))
+            self.poll(lambda: _ISR_RESPONSE_LOGGED.search(self._nodes._output(leader), output_length))
         else:
-            self._skip(f"no AlterPartition response to {name_of(leader)} was held")
+            self._note_unforced_step(f"no AlterPartition response to {name_of(leader)} was held")
 
     def _keep_isr_request(self, leader: int, changed: frozenset[int]) -> None:
         """Remember the held request, for which its leader is about to stop waiting."""
@@ -377,10 +393,12 @@ class Driver(RunningCluster):
         self._keep_isr_request(leader, changed)
         if exchange := self._relay.held(ALTER_PARTITION, leader, CONTROLLER) or self._isr_responses.pop(leader, None):
             exchange._abandon()
-            self._note("retry", f"the connection of {name_of(leader)} broke, and it sent AlterPartition again")
+            self._record_intervention(
+                "retry", f"the connection of {name_of(leader)} broke, and it sent AlterPartition again"
+            )
             self.poll(lambda: self._relay.held(ALTER_PARTITION, leader, CONTROLLER))
         else:
-            self._skip(f"{name_of(leader)} had no AlterPartition request to retry")
+            self._note_unforced_step(f"{name_of(leader)} had no AlterPartition request to retry")
 
     def _deliver_late_isr_request(self, changed: frozenset[int]) -> None:
         self._deliver_late(self._late_isr_requests.pop(changed, None), "an AlterPartition request")
@@ -401,7 +419,7 @@ class Driver(RunningCluster):
         assert consumer is not None
         relay._consumer_reaches = broker
         relay._consumer_fetched = False
-        self._note("lost-message", f"the consumer's requests to any broker but {name_of(broker)}")
+        self._record_intervention("lost-message", f"the consumer's requests to any broker but {name_of(broker)}")
 
         def is_done() -> bool:
             consumed = consumer.poll()

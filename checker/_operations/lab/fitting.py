@@ -56,8 +56,8 @@ def without_elr(stored: StoredTrace, rules: Variant, version: str) -> StoredTrac
         protocol = spec.full_protocol()
         steps = {step_text(protocol, step): step for step in protocol.steps}
         predicates = {condition.name: condition for condition in (*protocol.properties, *protocol.witnesses)}
-        start_by_leader = {_leader(protocol, state): state for state in protocol.initial}
-        leader = _leader(trace.protocol, trace.states[0])
+        start_by_leader = {_read_leader(protocol, state): state for state in protocol.initial}
+        leader = _read_leader(trace.protocol, trace.states[0])
         predicate = trace.predicate if trace.is_walk else predicates[trace.predicate.name]
         replayed_trace = replay(
             protocol, predicate, start_by_leader[leader], [steps[step_text(trace.protocol, s)] for s in trace.steps]
@@ -69,7 +69,7 @@ def without_elr(stored: StoredTrace, rules: Variant, version: str) -> StoredTrac
     return StoredTrace(replayed_trace, spec, stored.warning)
 
 
-def _leader(protocol: Protocol, state: State) -> str | None:
+def _read_leader(protocol: Protocol, state: State) -> str | None:
     state_json: ModelState = to_json(protocol, state)
     leader: str | None = state_json["quorum"]["leader"]
     return leader
@@ -85,7 +85,7 @@ class Elections(NamedTuple):
     early: Mapping[int, str]
 
 
-def candidates(state: ModelState) -> set[str]:
+def find_active_replicas(state: ModelState) -> set[str]:
     """Return the replicas that are assigned, unfenced and not shutting down."""
     quorum = state["quorum"]
     return set(state["replicas"]) - {*quorum["fenced"], *quorum.get("removed", ()), *quorum.get("shutting_down", ())}
@@ -101,7 +101,7 @@ def automatic_elections(states: Sequence[ModelState], steps: Sequence[Step], is_
     skipped_epochs = set()
     for number in range(1, len(states)):
         quorum = fitted_states[number]["quorum"]
-        if quorum["leader"] is not None or not candidates(states[number]):
+        if quorum["leader"] is not None or not find_active_replicas(states[number]):
             continue
         next_change = next((later for later in range(number, len(states)) if states[later]["quorum"] != quorum), None)
         if next_change is None or steps[next_change - 1][0] != "elect_by_hand":

@@ -18,7 +18,9 @@ from tidegauge.checker._operations.lab.predictions import ModelState
 from tidegauge.checker._operations.lab.settings import FAILED_DIRECTORY, NAMES, Settings, broker_id
 
 
-def equipped(settings: Settings, states: Sequence[ModelState], steps: Sequence[fitting.Step]) -> Settings:
+def add_broker_requirements(
+    settings: Settings, states: Sequence[ModelState], steps: Sequence[fitting.Step]
+) -> Settings:
     """Add what the steps need: second disks, a spare broker that keeps a reassignment open, and unannounced stops."""
     actions = {action for action, _ in steps}
     stops_while_unfenced = (
@@ -36,56 +38,66 @@ def equipped(settings: Settings, states: Sequence[ModelState], steps: Sequence[f
     )
 
 
-def operations(at: Position, settings: Settings) -> Operations | None:
+def operations(position: Position, settings: Settings) -> Operations | None:
     """Return the calls that force the step, or None if it is not an operator's step."""
-    match at.action:
+    match position.action:
         case "begin_shutdown" | "begin_shutdown_of_last_leader" | "begin_shutdown_and_elect":
             if not settings._announces_stops:
                 raise CannotForce("another step stops an unfenced broker, which needs controlled.shutdown.enable=false")
-            return [*preference(at), partial(Driver._begin_shutdown, broker=at.broker("replica"))]
+            return [
+                *plan_preferred_successor(position),
+                partial(Driver._begin_shutdown, broker=position.broker("replica")),
+            ]
         case "stop":
-            return [partial(step, broker=at.broker("replica")) for step in (Driver.fence, Driver._stop)]
+            return [partial(step, broker=position.broker("replica")) for step in (Driver.fence, Driver._stop)]
         case "stop_unannounced":
-            _require_started(at)
-            return [partial(Driver._stop, broker=at.broker("replica"))]
+            _require_started(position)
+            return [partial(Driver._stop, broker=position.broker("replica"))]
         case "fail_directory":
-            _require_started(at)
-            if (at.action, at.given) in at.earlier:
+            _require_started(position)
+            if (position.action, position.given) in position.earlier:
                 raise CannotForce("lab fails only one directory of a broker")
-            return [partial(Driver._fail_directory, broker=at.broker("replica"))]
+            return [partial(Driver._fail_directory, broker=position.broker("replica"))]
         case "drop_directory":
-            is_replaced = FAILED_DIRECTORY in at.controls
-            return [partial(Driver._remove_failed_directory, broker=at.broker("replica"), is_replaced=is_replaced)]
+            is_replaced = FAILED_DIRECTORY in position.controls
+            return [
+                partial(Driver._remove_failed_directory, broker=position.broker("replica"), is_replaced=is_replaced)
+            ]
         case "set_min_insync":
-            return [partial(Driver._set_min_isr, value=at.given["value"])]
+            return [partial(Driver._set_min_isr, value=position.given["value"])]
         case "cancel_reassignment":
-            return _cancellation(at)
+            return _plan_cancellation(position)
     return None
 
 
-def preference(at: Position) -> Operations:
+def plan_preferred_successor(position: Position) -> Operations:
     """Put the model's next leader first in the assignment, since Kafka elects the first candidate and the model any."""
-    if "successor" in at.given and fitting.candidates(at.before) - {at.given["replica"], at.given["successor"]}:
-        return [partial(Driver.prefer, broker=at.broker("successor"))]
+    if "successor" in position.given and fitting.find_active_replicas(position.before) - {
+        position.given["replica"],
+        position.given["successor"],
+    }:
+        return [partial(Driver.prefer, broker=position.broker("successor"))]
     return []
 
 
-def _require_started(at: Position) -> None:
-    replica_actions = (action for action, arguments in at.earlier if arguments.get("replica") == at.given["replica"])
+def _require_started(position: Position) -> None:
+    replica_actions = (
+        action for action, arguments in position.earlier if arguments.get("replica") == position.given["replica"]
+    )
     changes = [action for action in replica_actions if action.startswith(("register", "unfence"))]
     if changes and changes[-1].startswith("register"):
         raise CannotForce("a broker has not finished starting until it is unfenced")
 
 
-def is_cancelled(at: Position) -> bool:
+def is_cancelled(position: Position) -> bool:
     """Whether the reassignment that the step begins ends in a cancellation."""
-    ends = (step for step in at.later if step[0] in ("remove_replica", "cancel_reassignment"))
-    return next(ends, None) == ("cancel_reassignment", at.given)
+    ends = (step for step in position.later if step[0] in ("remove_replica", "cancel_reassignment"))
+    return next(ends, None) == ("cancel_reassignment", position.given)
 
 
-def _cancellation(at: Position) -> Operations:
-    if len(at.before["replicas"]) == len(NAMES):
+def _plan_cancellation(position: Position) -> Operations:
+    if len(position.before["replicas"]) == len(NAMES):
         raise CannotForce("it needs a further broker to keep the reassignment from completing")
-    if at.before["quorum"]["adding"] != [at.given["replica"]]:
+    if position.before["quorum"]["adding"] != [position.given["replica"]]:
         raise CannotForce("Kafka cancels the addition of all new replicas at once")
     return [partial(Driver._cancel_reassignment)]

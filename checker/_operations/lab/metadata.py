@@ -26,7 +26,7 @@ SERVED_FETCHES: Final = (
 _SAME_ISR_RECORDS: Final = ("change_partition_otherwise", "assign_replica")
 
 
-def has_messages(state: ModelState) -> bool:
+def has_isr_messages(state: ModelState) -> bool:
     return "unread" in state
 
 
@@ -50,23 +50,23 @@ def is_current(state: ModelState, leader: str | None) -> bool:
     return has_read_partition(state, leader) and state["replicas"][leader].get("min_insync") == min_isr
 
 
-def steps_in(epoch: int, states: Sequence[ModelState]) -> list[int]:
+def list_steps_in_epoch(epoch: int, states: Sequence[ModelState]) -> list[int]:
     return [number for number, state in enumerate(states) if state["quorum"]["leader_epoch"] == epoch]
 
 
-def delivery(states: Sequence[ModelState], steps: Sequence[Step]) -> tuple[str, int] | None:
+def find_metadata_read(states: Sequence[ModelState], steps: Sequence[Step]) -> tuple[str, int] | None:
     """The leader that reads metadata in the last of these steps, and the step up to which it reads."""
     action, arguments = steps[-1]
     last_step = len(steps)
     leader = arguments.get("leader", states[last_step]["quorum"]["leader"])
     match action:
         case "become_leader":
-            return leader, steps_in(arguments["epoch"], states)[0]
+            return leader, list_steps_in_epoch(arguments["epoch"], states)[0]
         case "leader_replays_partition":
-            return leader, _last_record(states, steps, leader)
+            return leader, _find_isr_record_step(states, steps, leader)
         case "leader_replays_known_change":
-            response_step = _last(steps, "leader_learns_isr", leader)
-            return leader, _last(steps[:response_step], "controller_alters_isr", leader)
+            response_step = _find_last_step(steps, "leader_learns_isr", leader)
+            return leader, _find_last_step(steps[:response_step], "controller_alters_isr", leader)
         case "leader_reads_min_insync":
             return leader, last_step
         case "set_min_insync" if leader:
@@ -77,14 +77,14 @@ def delivery(states: Sequence[ModelState], steps: Sequence[Step]) -> tuple[str, 
     return None
 
 
-def _last(steps: Sequence[Step], action: str, leader: str) -> int:
+def _find_last_step(steps: Sequence[Step], action: str, leader: str) -> int:
     return max(number for number, step in enumerate(steps, start=1) if step == (action, {"leader": leader}))
 
 
-def _last_record(states: Sequence[ModelState], steps: Sequence[Step], leader: str) -> int:
+def _find_isr_record_step(states: Sequence[ModelState], steps: Sequence[Step], leader: str) -> int:
     """The step that wrote the ISR that the leader has in the last state. The model merges repetitions."""
     replica = states[-1]["replicas"][leader]
-    election_step, *later_steps = steps_in(replica["leader_epoch"], states)
+    election_step, *later_steps = list_steps_in_epoch(replica["leader_epoch"], states)
     isrs = [state["quorum"]["isr"] for state in states]
     writing_steps = (
         number

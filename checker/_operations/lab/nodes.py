@@ -29,14 +29,14 @@ from tidegauge.checker._operations.lab.workspace import Workspace
 from tidegauge.model.errors import ExitCode, MissingError, TidegaugeError
 
 #: Without performance data, a killed JVM leaves nothing in /tmp/hsperfdata_*.
-_JVM: Final = ("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:-UsePerfData", "-Xms64m", "-Xmx256m")
+_JVM_OPTIONS: Final = ("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:-UsePerfData", "-Xms64m", "-Xmx256m")
 _SOURCES: Final = tuple(
     Path(__file__).with_name(name) for name in ("Node.java", "Reader.java", "StaticLoggerBinder.java")
 )
 _CLUSTER_ID: Final = "dGlkZWdhdWdlLWxhYi0wMQ"
 _ARCHIVE_SECONDS: Final = 120
 #: A stopped JVM cannot notice that tidegauge has ended, so a shell resumes it when its own input closes.
-_PAUSE: Final = 'kill -STOP "$0"; echo; read -r _; kill -CONT "$0"'
+_PAUSE_SCRIPT: Final = 'kill -STOP "$0"; echo; read -r _; kill -CONT "$0"'
 
 
 class LabError(TidegaugeError):
@@ -63,7 +63,7 @@ class Nodes:
         self._space = space
         self._java, javac = find_jdk()
         jars = kafka_jars(settings.version).resolve()
-        launcher = _launcher(javac, jars, space)
+        launcher = _build_launcher(javac, jars, space)
         self._classpath = os.pathsep.join(map(str, (launcher, *sorted(jars.glob("*.jar")))))
         self._archive = launcher.with_suffix(".jsa")
         self._patched: list[int] = []
@@ -73,9 +73,9 @@ class Nodes:
         self._processes: dict[int, subprocess.Popen[bytes]] = {}
         self._pausers: dict[int, subprocess.Popen[bytes]] = {}
         self._stopping: set[int] = set()
-        self._reserved = {node: _reserve_port() for node in (CONTROLLER, *brokers)}
+        self._port_reservations = {node: _reserve_port() for node in (CONTROLLER, *brokers)}
         self.ports: dict[int, int] = {
-            node: reservation.getsockname()[1] for node, reservation in self._reserved.items()
+            node: reservation.getsockname()[1] for node, reservation in self._port_reservations.items()
         }
         self._disks = {node: [self.directory(node)] for node in self.ports}  # each node's log.dirs
         for node in settings._two_disks:
@@ -106,7 +106,7 @@ class Nodes:
             command += ["format", "-t", _CLUSTER_ID, "-c", properties.name, *self._settings.format_arguments]
             command += ["--ignore-formatted"]
         if sys.platform != "linux":  # only Linux lets the node bind a port that is still reserved
-            self._reserved[node].close()
+            self._port_reservations[node].close()
         self._processes[node] = self._spawn(command, directory.with_suffix(".log"))
 
     def _output(self, node: int) -> str:
@@ -117,7 +117,7 @@ class Nodes:
         return self._spawn(command, self.folder / "consumer.log", subprocess.PIPE)
 
     def _command(self, archive_option: str, program: str, *arguments: str) -> list[str]:
-        options = [*_JVM, archive_option, "-Xlog:disable", f"-Djava.io.tmpdir={self._space.folder}"]
+        options = [*_JVM_OPTIONS, archive_option, "-Xlog:disable", f"-Djava.io.tmpdir={self._space.folder}"]
         return [self._java, *options, "-cp", self._classpath, f"tidegauge.{program}", *arguments]
 
     def _spawn(self, command: Sequence[str], log_file: Path, stdout: int | None = None) -> subprocess.Popen[bytes]:
@@ -143,7 +143,7 @@ class Nodes:
         self._stopping.discard(node)
 
     def _pause(self, node: int) -> None:
-        command = ["/bin/sh", "-c", _PAUSE, str(self._processes[node].pid)]
+        command = ["/bin/sh", "-c", _PAUSE_SCRIPT, str(self._processes[node].pid)]
         shell = self._pausers[node] = self._spawn(command, self.directory(node).with_suffix(".log"), subprocess.PIPE)
         assert shell.stdout is not None
         shell.stdout.readline()
@@ -189,7 +189,7 @@ class Nodes:
     def close(self) -> None:
         for node in list(self._processes):
             self.kill(node)
-        for reservation in self._reserved.values():
+        for reservation in self._port_reservations.values():
             reservation.close()
 
 
@@ -206,7 +206,7 @@ def _has_base_archive(java: str) -> bool:
     return (Path(java).resolve().parent.parent / "lib" / "server" / "classes.jsa").exists()
 
 
-def _launcher(javac: str, jars: Path, workspace: Workspace) -> Path:
+def _build_launcher(javac: str, jars: Path, workspace: Workspace) -> Path:
     """The jar of this package's Java classes, cached for each JDK and Kafka version."""
     jdk = f"{Path(javac).resolve()} {Path(javac).stat().st_mtime_ns}"
     key = hashlib.sha256(b"".join([os.fsencode(jdk), *(source.read_bytes() for source in _SOURCES)])).hexdigest()[:12]
@@ -215,7 +215,7 @@ def _launcher(javac: str, jars: Path, workspace: Workspace) -> Path:
         return launcher
     classes = workspace.folder / "classes"
     new_jar = workspace.folder / launcher.name
-    command = [javac, *(f"-J{option}" for option in _JVM), "-proc:none", "-d", str(classes), "-cp", f"{jars}/*"]
+    command = [javac, *(f"-J{option}" for option in _JVM_OPTIONS), "-proc:none", "-d", str(classes), "-cp", f"{jars}/*"]
     status, output = run_guarded([*command, *map(str, _SOURCES)], workspace, jvm_environment())
     if status and failed_to_start(output):
         raise MissingError("javac's JVM does not start", why=failure_reason(output))

@@ -14,7 +14,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Final
 
-from tidegauge.checker._operations.conform.overrides import PACKAGES, REBUILD, fixes_in
+from tidegauge.checker._operations.conform.overrides import PACKAGES, REBUILD, read_fix_names
 from tidegauge.model.errors import UsageError, nearest
 
 #: A top-level class of Kafka in a constant pool: a constant of its own, or part of a descriptor.
@@ -69,22 +69,22 @@ class Patch:
             raise UsageError(f"the classes in {self.folder} cannot be run", why=error[0][:300], instead=REBUILD)
 
 
-def read_patch(given: Path, chosen: Sequence[str], nodes: Mapping[str, int], version: str) -> Patch:
+def read_patch(user_path: Path, patched_options: Sequence[str], nodes: Mapping[str, int], version: str) -> Patch:
     """Read the classes for the nodes that `--patched` names, or else for all `nodes`. Raise `UsageError` for bad
     input.
     """
-    names = [name.strip() for option in chosen for name in option.split(",")] or list(nodes)
+    names = [name.strip() for option in patched_options for name in option.split(",")] or list(nodes)
     for name in names:
         if name not in nodes:
             raise UsageError(f"--patched: this cluster has no node {name!r}", instead=nearest(name, nodes))
     try:
-        for folder in (given / "classes", given):
+        for folder in (user_path / "classes", user_path):
             if any(any((folder / package).rglob("*.class")) for package in PACKAGES):
                 files = {path.relative_to(folder).as_posix(): path.read_bytes() for path in folder.rglob("*.class")}
                 patched = {name: node for name, node in nodes.items() if name in names}
-                return Patch(folder, patched, files, fixes_in(folder, version))
+                return Patch(folder, patched, files, read_fix_names(folder, version))
     except OSError as error:
         raise UsageError(f"cannot read {error.filename}", why=error.strerror or "") from error
-    what = f"{given} has no compiled classes of Kafka" if given.is_dir() else f"{given} is not a directory"
+    what = f"{user_path} has no compiled classes of Kafka" if user_path.is_dir() else f"{user_path} is not a directory"
     instead = "Give --classes the output of conform fixes, or a directory that contains kafka/ or org/apache/kafka/"
     raise UsageError(what, instead=instead)

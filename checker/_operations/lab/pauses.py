@@ -40,7 +40,7 @@ _RECORD: Final = "m0"
 _FETCH_EXPIRY_SECONDS: Final = 0.9
 
 
-def _roles(plan: Plan) -> dict[str, str] | None:
+def _match_roles(plan: Plan) -> dict[str, str] | None:
     """Which replica has which part, if the plan is that of the re-election loss."""
     if plan._is_scenario:
         return None
@@ -58,7 +58,7 @@ def with_pauses(plan: Plan) -> Plan:
 
     Raise `UsageError` for any other trace, and with --control.
     """
-    roles = _roles(plan)
+    roles = _match_roles(plan)
     if roles is None:
         raise UsageError("--pauses can only force the re-election loss", instead="Run kafka-4.3-NoAcknowledgedLoss")
     if plan.settings.controls:
@@ -86,7 +86,7 @@ class Pauser(RunningCluster):
         super().__init__(settings, nodes)
         self._a = self._b = self._c = 0
         self._in_session: set[int] = set()
-        self._paused: dict[int, float] = {}
+        self._pause_start_times: dict[int, float] = {}
 
     def boot(self, a: int, b: int, c: int) -> None:
         self._a = a
@@ -107,11 +107,11 @@ class Pauser(RunningCluster):
         for broker in self._brokers:
             if not self._nodes.is_up(broker):
                 self._nodes.start(broker, self._nodes.ports)
-        self._wait("the brokers to start", lambda: all(map(self._serves, self._brokers)))
+        self._wait("the brokers to start", lambda: all(map(self._is_serving, self._brokers)))
 
     def start(self, broker: int) -> None:
         self._nodes.start(broker, self._nodes.ports)
-        self._wait(f"{name_of(broker)} to start", lambda: self._serves(broker) and not self._is_fenced(broker))
+        self._wait(f"{name_of(broker)} to start", lambda: self._is_serving(broker) and not self._is_fenced(broker))
 
     def stop_cleanly(self, broker: int) -> None:
         if broker not in self._nodes._stopping:
@@ -128,7 +128,7 @@ class Pauser(RunningCluster):
 
     def disable_elr(self) -> None:
         wire.disable_elr(self._controller)
-        self._note("admin-request", f"{ELR}=0")
+        self._record_intervention("admin-request", f"{ELR}=0")
 
     def write_without_c(self) -> None:
         self._pause(self._c)
@@ -188,9 +188,9 @@ class Pauser(RunningCluster):
             raise LabError(f"the session of {name_of(broker)} expired out of turn", why="The machine may be overloaded")
 
     def _pause(self, broker: int) -> None:
-        self._paused[broker] = time.monotonic()
+        self._pause_start_times[broker] = time.monotonic()
         self._nodes._pause(broker)
 
     def _resume(self, broker: int) -> None:
         self._nodes._resume(broker)
-        self._pauses.append(Pause(name_of(broker), round(time.monotonic() - self._paused.pop(broker), 1)))
+        self._pauses.append(Pause(name_of(broker), round(time.monotonic() - self._pause_start_times.pop(broker), 1)))

@@ -42,9 +42,9 @@ Operation: TypeAlias = Callable[[Any], None]
 
 _NO_OPERATION: Final = "the lab has no operation for this action"
 _SKIPPED_EPOCH: Final = "The predictions leave out a leaderless epoch that only the model has."
-_MOST_NAMED: Final = 5
+_MAX_REFUSALS_SHOWN: Final = 5
 #: The controls that replace a step, and the actions that they apply to.
-_REPLACED_BY: Final = {
+_ACTIONS_BY_CONTROL: Final = {
     LATE_REQUESTS: ("controller_accepts_late_copy", "late_fetch_arrives"),
     FAILED_DIRECTORY: ("drop_directory",),
 }
@@ -96,10 +96,10 @@ def plan_for(stored: StoredTrace, version: str, controls: Mapping[str, str]) -> 
             notes.append(note)
     states: Sequence[ModelState] = [to_json(trace.protocol, state) for state in trace.states]
     steps: Sequence[fitting.Step] = [(step.action, parameters_of(trace.protocol, step)) for step in trace.steps]
-    texts = [f"{action}({', '.join(map(_argument, arguments.values()))})" for action, arguments in steps]
+    texts = [f"{action}({', '.join(map(_format_argument, arguments.values()))})" for action, arguments in steps]
     shrinks = any(action in SHRINKS for action, _ in steps)
     settings = settings_for(source.rules, source.size.min_insync, version, controls, shrinks)
-    settings = maintenance.equipped(settings, states, steps)
+    settings = maintenance.add_broker_requirements(settings, states, steps)
     _require_effect(controls, steps)
     if not settings._announces_stops:
         notes.append("The brokers have controlled.shutdown.enable=false, because an unfenced one stops unannounced.")
@@ -108,15 +108,19 @@ def plan_for(stored: StoredTrace, version: str, controls: Mapping[str, str]) -> 
         states, steps, early_elections = fitting.automatic_elections(states, steps, settings.values[UNCLEAN] == "true")
     if early_elections:
         notes.append(f"elect_by_hand stands for {UNCLEAN}=true, with which Kafka elects at once. {_SKIPPED_EPOCH}")
-    replaced = _replaced(states[0], steps)
-    setup = tuple(_setup(states[0], replaced, source.size.min_insync))
+    replaced = _find_replaced_replica(states[0], steps)
+    setup = tuple(_plan_setup(states[0], replaced, source.size.min_insync))
     flushes = source.rules.flush == "before-it-counts"
-    moves = _moves(_Trace(states, steps, texts, replaced, early_elections, _retries(states, steps), flushes, settings))
+    moves = _plan_moves(
+        _Trace(
+            states, steps, texts, replaced, early_elections, _find_producer_retries(states, steps), flushes, settings
+        )
+    )
     return Plan(stored.spec.name, settings, states[0], setup, moves, _violates=violated_property, _notes=tuple(notes))
 
 
 def _require_effect(controls: Mapping[str, str], steps: Sequence[fitting.Step]) -> None:
-    for name, actions in _REPLACED_BY.items():
+    for name, actions in _ACTIONS_BY_CONTROL.items():
         if name in controls and not any(action in actions for action, _ in steps):
             what = f"--control {name}={controls[name]} would change nothing"
             raise UsageError(what, why=f"The trace has no step {' or '.join(actions)}")
@@ -125,7 +129,7 @@ def _require_effect(controls: Mapping[str, str], steps: Sequence[fitting.Step]) 
         raise UsageError(what, why="The trace changes that setting itself", instead="Use another control")
 
 
-def _argument(value: object) -> str:
+def _format_argument(value: object) -> str:
     return f"{{{', '.join(map(str, value))}}}" if isinstance(value, list) else str(value)
 
 
@@ -142,43 +146,49 @@ class _Trace:
     steps: Sequence[fitting.Step]
     texts: Sequence[str]
     replaced: str | None
-    early: Mapping[int, str] | None
+    early_elections: Mapping[int, str] | None
     retries: Mapping[str, int]
     flushes: bool
     settings: Settings
 
 
-def _moves(trace: _Trace) -> tuple[Move, ...]:
+def _plan_moves(trace: _Trace) -> tuple[Move, ...]:
     moves = []
     refusals = []
     for number, ((action, _), text) in enumerate(zip(trace.steps, trace.texts, strict=True), start=1):
         try:
-            moves.append(Move(action, text, tuple(_in_context(trace, number)), trace.states[number]))
+            moves.append(Move(action, text, tuple(_plan_step_in_context(trace, number)), trace.states[number]))
         except CannotForce as reason:
             refusals.append(f"Step {number}, {text}: {reason}")
     if refusals:
-        more = f". {len(refusals) - _MOST_NAMED} more follow" if len(refusals) > _MOST_NAMED else ""
-        raise UsageError("this trace cannot be forced on a cluster", why=". ".join(refusals[:_MOST_NAMED]) + more)
+        more = f". {len(refusals) - _MAX_REFUSALS_SHOWN} more follow" if len(refusals) > _MAX_REFUSALS_SHOWN else ""
+        raise UsageError(
+            "this trace cannot be forced on a cluster", why=". ".join(refusals[:_MAX_REFUSALS_SHOWN]) + more
+        )
     return tuple(moves)
 
 
-def _in_context(trace: _Trace, number: int) -> Iterator[Operation]:
+def _plan_step_in_context(trace: _Trace, number: int) -> Iterator[Operation]:
     """The operations of a step, with what other steps require of it."""
     action, arguments = trace.steps[number - 1]
     history = trace.states[:number]
     if trace.flushes and action == "lose_power" and view_of(history[-1]).logs != view_of(trace.states[number]).logs:
         raise CannotForce(f"with {FLUSH}=1, lab cannot stop a broker between an append and its flush")
-    if trace.early and number in trace.early and len(fitting.candidates(trace.states[number])) > 1:
-        yield partial(Driver.prefer, broker=broker_id(trace.early[number]))
+    if (
+        trace.early_elections
+        and number in trace.early_elections
+        and len(fitting.find_active_replicas(trace.states[number])) > 1
+    ):
+        yield partial(Driver.prefer, broker=broker_id(trace.early_elections[number]))
     position = Position(trace.states, trace.steps, number, trace.settings.controls)
-    yield from messages.preparations(position)
+    yield from messages.plan_before_step(position)
     if trace.replaced and number == 1:
         yield from _complete_replacement(history[0], trace.replaced)
     elif action == "write" and (value := _next_value(history[-1])) in trace.retries:
         yield partial(Driver._write_idempotently, leader=broker_id(arguments["leader"]), value=value)
-    elif action != "elect_by_hand" or trace.early is None:
-        yield from _operations(position, trace.settings)
-    yield from messages.consequences(position)
+    elif action != "elect_by_hand" or trace.early_elections is None:
+        yield from _plan_step(position, trace.settings)
+    yield from messages.plan_after_step(position)
     if METADATA in position.controls:
         yield partial(Driver._deliver_all_metadata)
     for value, step in trace.retries.items():
@@ -186,7 +196,7 @@ def _in_context(trace: _Trace, number: int) -> Iterator[Operation]:
             yield partial(Driver._retry, leader=broker_id(arguments["leader"]), value=value)
 
 
-def _retries(states: Sequence[ModelState], steps: Sequence[fitting.Step]) -> dict[str, int]:
+def _find_producer_retries(states: Sequence[ModelState], steps: Sequence[fitting.Step]) -> dict[str, int]:
     """The model lets whichever leader commits a record acknowledge it. Kafka responds only at the broker that has the
     request, while it leads. Any other acknowledgement takes a retry: this gives the step for each such record."""
     waiting_at: dict[str, str | None] = {}
@@ -225,7 +235,7 @@ def _kraft_source(stored: StoredTrace) -> KafkaSource:
 # The initial state
 
 
-def _replaced(start: ModelState, steps: Sequence[tuple[str, Mapping[str, Any]]]) -> str | None:
+def _find_replaced_replica(start: ModelState, steps: Sequence[tuple[str, Mapping[str, Any]]]) -> str | None:
     """The replica that the first step removes in favour of one that is being added."""
     quorum = start["quorum"]
     if len(quorum.get("adding", ())) != 1 or not steps or steps[0][0] != "remove_replica":
@@ -259,7 +269,7 @@ def _is_constructible(start: ModelState, replaced: str | None, min_isr: int) -> 
     )
 
 
-def _setup(start: ModelState, replaced: str | None, min_isr: int) -> Iterator[Operation]:
+def _plan_setup(start: ModelState, replaced: str | None, min_isr: int) -> Iterator[Operation]:
     if not _is_constructible(start, replaced, min_isr):
         raise UsageError(
             "the initial state of this trace cannot be forced on a cluster",
@@ -302,54 +312,54 @@ def _complete_replacement(start: ModelState, replaced: str) -> list[Operation]:
 # Steps. `history` has the states from the initial one to the one before the step.
 
 
-def _operations(at: Position, settings: Settings) -> list[Operation]:
-    action = at.action
-    arguments = at.given
-    history = at.states[: at.number]
-    if (operations := messages.operations(at)) is not None:
+def _plan_step(position: Position, settings: Settings) -> list[Operation]:
+    action = position.action
+    arguments = position.given
+    history = position.states[: position.number]
+    if (operations := messages.operations(position)) is not None:
         return operations
-    if (operations := maintenance.operations(at, settings)) is not None:
+    if (operations := maintenance.operations(position, settings)) is not None:
         return operations
     if action in SHRINKS:
-        catch_up_fetches = _keep_in_sync(at.before, arguments["leader"], leaving(arguments))
-        await_proposal = partial(Driver.await_isr_request, leader=at.broker("leader"))
-        return [*catch_up_fetches, *_refresh(at.before, arguments["leader"]), await_proposal]
+        catch_up_fetches = _keep_in_sync(position.before, arguments["leader"], leaving(arguments))
+        await_proposal = partial(Driver.await_isr_request, leader=position.broker("leader"))
+        return [*catch_up_fetches, *_plan_metadata_refresh(position.before, arguments["leader"]), await_proposal]
     if action.startswith("consumer_"):
-        return _of_consumer(action, arguments)
+        return _plan_consumer_step(action, arguments)
     if "follower" in arguments and "leader" in arguments:
-        return _between_replicas(action, arguments, history)
+        return _plan_replication_step(action, arguments, history)
     if "leader" in arguments:
-        return _of_leader(action, arguments, history)
+        return _plan_leader_step(action, arguments, history)
     if action in ("remove_replica", "assign_replica", "assign_replica_and_elect", "delete_log"):
-        return _of_reassignment(at)
+        return _plan_reassignment_step(position)
     if "replica" in arguments:
-        return _of_broker(at)
+        return _plan_broker_step(position)
     raise CannotForce(_NO_OPERATION)
 
 
-def _of_consumer(action: str, given: Mapping[str, Any]) -> list[Operation]:
+def _plan_consumer_step(action: str, arguments: Mapping[str, Any]) -> list[Operation]:
     match action:
         case "consumer_refreshes":  # it gets that metadata from the broker that it contacts next
             return []
         case "consumer_fetches":
-            return [partial(Driver._consume, broker=broker_id(given["replica"]), offset=given["offset"])]
+            return [partial(Driver._consume, broker=broker_id(arguments["replica"]), offset=arguments["offset"])]
         case "consumer_validates_position" | "consumer_out_of_range" | "consumer_resets":
-            return [partial(Driver._consume, broker=broker_id(given["leader"]))]
+            return [partial(Driver._consume, broker=broker_id(arguments["leader"]))]
     raise CannotForce(_NO_OPERATION)
 
 
-def _of_broker(at: Position) -> list[Operation]:
-    action = at.action
-    arguments = at.given
-    state = at.before
-    broker = at.broker("replica")
+def _plan_broker_step(position: Position) -> list[Operation]:
+    action = position.action
+    arguments = position.given
+    state = position.before
+    broker = position.broker("replica")
     match action:
         case "crash" | "lose_power":
             return [partial(Driver.crash, broker=broker, kept=arguments.get("kept"))]
         case "flush":  # it only limits what a later power loss removes
             return []
         case "fence" | "fence_leader" | "fence_leader_and_elect":
-            return [*maintenance.preference(at), partial(Driver.fence, broker=broker)]
+            return [*maintenance.plan_preferred_successor(position), partial(Driver.fence, broker=broker)]
         case "delete_records":
             if state["replicas"][arguments["replica"]]["leader"] != arguments["replica"]:
                 raise CannotForce("only retention deletes at a follower, and lab sends DeleteRecords to leaders")
@@ -363,8 +373,8 @@ def _of_broker(at: Position) -> list[Operation]:
     raise CannotForce(_NO_OPERATION)
 
 
-def _of_leader(action: str, given: Mapping[str, Any], history: Sequence[ModelState]) -> list[Operation]:
-    leader = broker_id(given["leader"])
+def _plan_leader_step(action: str, arguments: Mapping[str, Any], history: Sequence[ModelState]) -> list[Operation]:
+    leader = broker_id(arguments["leader"])
     match action:
         case "write":
             return [partial(Driver.write, leader=leader, value=_next_value(history[-1]))]
@@ -373,7 +383,7 @@ def _of_leader(action: str, given: Mapping[str, Any], history: Sequence[ModelSta
         case "leader_reads_min_insync":  # `messages.plan_after_step` delivers the metadata
             return []
         case "become_leader":
-            step = metadata.steps_in(given["epoch"], history)[0]
+            step = metadata.list_steps_in_epoch(arguments["epoch"], history)[0]
             return [partial(Driver.deliver_metadata, broker=leader, step=step)]
         case "leader_replays_partition":
             return [partial(Driver.deliver_metadata, broker=leader)]
@@ -382,14 +392,14 @@ def _of_leader(action: str, given: Mapping[str, Any], history: Sequence[ModelSta
     raise CannotForce(_NO_OPERATION)
 
 
-def _between_replicas(action: str, given: Mapping[str, Any], history: Sequence[ModelState]) -> list[Operation]:
-    follower = broker_id(given["follower"])
-    leader = broker_id(given["leader"])
+def _plan_replication_step(action: str, arguments: Mapping[str, Any], history: Sequence[ModelState]) -> list[Operation]:
+    follower = broker_id(arguments["follower"])
+    leader = broker_id(arguments["leader"])
     state = history[-1]
     match action:
         case "follow":
-            step = metadata.steps_in(given["epoch"], history)[-1]
-            if given["follower"] in history[step]["quorum"].get("removed", ()):
+            step = metadata.list_steps_in_epoch(arguments["epoch"], history)[-1]
+            if arguments["follower"] in history[step]["quorum"].get("removed", ()):
                 raise CannotForce("a broker that learns of this epoch also deletes its replica")
             return [partial(Driver.deliver_metadata, broker=follower, step=step)]
         case "fetch_record_if_matching" | "fetch_nothing_if_matching":
@@ -398,21 +408,25 @@ def _between_replicas(action: str, given: Mapping[str, Any], history: Sequence[M
             return [partial(Driver._fetch_diverging, follower=follower, leader=leader)]
         case "restart_log":
             replicas = state["replicas"]
-            if len(replicas[given["follower"]]["log"]) == replicas[given["leader"]]["log_start"]:
+            if len(replicas[arguments["follower"]]["log"]) == replicas[arguments["leader"]]["log_start"]:
                 raise CannotForce("Kafka serves a fetch at the log start offset; only a proposed fix refuses it")
             return [partial(Driver._restart_log, follower=follower, leader=leader)]
         case "fetch_unanswered":
             return [partial(Driver.fetch, follower=follower, leader=leader, answered=False)]
         case "propose_expansion":
             prompt = partial(Driver._prompt_expansion, follower=follower, leader=leader)
-            return [*_refresh(state, given["leader"]), prompt, partial(Driver.await_isr_request, leader=leader)]
+            return [
+                *_plan_metadata_refresh(state, arguments["leader"]),
+                prompt,
+                partial(Driver.await_isr_request, leader=leader),
+            ]
     raise CannotForce(_NO_OPERATION)
 
 
-def _of_reassignment(at: Position) -> list[Operation]:
-    action = at.action
-    name = at.given["replica"]
-    state = at.before
+def _plan_reassignment_step(position: Position) -> list[Operation]:
+    action = position.action
+    name = position.given["replica"]
+    state = position.before
     broker = broker_id(name)
     quorum = state["quorum"]
     if action == "delete_log":
@@ -423,15 +437,15 @@ def _of_reassignment(at: Position) -> list[Operation]:
         if state["replicas"].keys() - {name, *quorum["removed"], *quorum["isr"]}:
             raise CannotForce("Kafka completes a plain removal only when all remaining replicas are in sync")
         return [partial(Driver.reassign, remove=broker)]
-    assign = Driver._begin_long_reassignment if maintenance.is_cancelled(at) else Driver.reassign
-    return [partial(assign, add=broker), *_refresh(state, quorum["leader"])]
+    assign = Driver._begin_long_reassignment if maintenance.is_cancelled(position) else Driver.reassign
+    return [partial(assign, add=broker), *_plan_metadata_refresh(state, quorum["leader"])]
 
 
-def _refresh(state: ModelState, leader: str | None) -> list[Operation]:
+def _plan_metadata_refresh(state: ModelState, leader: str | None) -> list[Operation]:
     """In the model, a leader that knows the current epoch and ISR also knows the assignment and who is fenced."""
     if leader is None or any(state["replicas"][leader][key] != state["quorum"][key] for key in ("leader_epoch", "isr")):
         return []
-    if not metadata.has_messages(state):
+    if not metadata.has_isr_messages(state):
         return [partial(Driver.deliver_metadata, broker=broker_id(leader))]
     if metadata.is_current(state, leader):
         return [partial(Driver._send_metadata, broker=broker_id(leader))]

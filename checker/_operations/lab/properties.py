@@ -78,7 +78,7 @@ def judge(name: str, history: History) -> Violation:
     return Violation(name, "observed", evidence) if evidence else Violation(name, "not-observed", no_evidence_text)
 
 
-def _lost(history: History) -> Iterator[str]:
+def _find_lost_records(history: History) -> Iterator[str]:
     accounted_for = {*history.reads[-1].records.values(), *history.deleted}
     if lost := [value for value in history.acknowledged if value not in accounted_for]:
         evidence = f"Kafka acknowledged {listed(lost)}, which a consumer did not find after recovery"
@@ -93,7 +93,7 @@ def _lost(history: History) -> Iterator[str]:
         yield evidence
 
 
-def _replaced(history: History) -> Iterator[str]:
+def _find_replaced_records(history: History) -> Iterator[str]:
     first_read_by_offset: dict[int, Read] = {}
     for read in history.reads:
         for offset, value in read.records.items():
@@ -102,8 +102,8 @@ def _replaced(history: History) -> Iterator[str]:
                 yield f"at offset {offset}, consumers read {old_value} {earlier.place}, and {value} {read.place}"
 
 
-def _rolled_back(history: History) -> Iterator[str]:
-    yield from _replaced(history)
+def _find_rollbacks(history: History) -> Iterator[str]:
+    yield from _find_replaced_records(history)
     final_records = history.reads[-1].records
     for read in history.reads:
         for offset, value in read.records.items():
@@ -111,15 +111,15 @@ def _rolled_back(history: History) -> Iterator[str]:
                 yield f"a consumer read {value} {read.place}, and did not find it after recovery"
 
 
-def _uncommitted(history: History) -> Iterator[str]:
+def _find_uncommitted_reads(history: History) -> Iterator[str]:
     for read in history.reads:
         for offset, value in read.records.items():
             if offset >= read.high_watermark:
                 yield f"a consumer read {value} {read.place}, though the high watermark was {read.high_watermark}"
-    yield from _replaced(history)
+    yield from _find_replaced_records(history)
 
 
-def _latest_went_back(history: History) -> Iterator[str]:
+def _find_offset_regressions(history: History) -> Iterator[str]:
     end = 0
     for read in history.reads:
         if isinstance(read.latest, int) and read.latest < end:
@@ -127,7 +127,7 @@ def _latest_went_back(history: History) -> Iterator[str]:
         end = max(end, max(read.records, default=-1) + 1)
 
 
-def _missed_truncation(history: History) -> Iterator[str]:
+def _find_missed_truncations(history: History) -> Iterator[str]:
     consumer = history.consumer
     log = history.reads[-1].records
     if consumer is None or consumer.error or consumer.resumed_at is None:
@@ -142,13 +142,19 @@ def _missed_truncation(history: History) -> Iterator[str]:
 
 #: For each property, what yields the evidence of a violation, and what is reported if there is none.
 OBSERVERS: Final[Mapping[str, tuple[Callable[[History], Iterator[str]], str]]] = {
-    "NoAcknowledgedLoss": (_lost, "no acknowledged record was lost"),
-    "Durability": (_lost, "no acknowledged record was lost"),
-    "NoVisibleRollback": (_rolled_back, "no record that a consumer had read was lost or replaced"),
+    "NoAcknowledgedLoss": (_find_lost_records, "no acknowledged record was lost"),
+    "Durability": (_find_lost_records, "no acknowledged record was lost"),
+    "NoVisibleRollback": (_find_rollbacks, "no record that a consumer had read was lost or replaced"),
     "OnlyCommittedIsRead": (
-        _uncommitted,
+        _find_uncommitted_reads,
         "consumers read nothing beyond a high watermark, and no two records at one offset",
     ),
-    "LatestOffsetNeverBack": (_latest_went_back, "no leader reported a latest offset below what consumers had read"),
-    CONSUMER_PROPERTY: (_missed_truncation, "the Java consumer did not read on past a record that had been replaced"),
+    "LatestOffsetNeverBack": (
+        _find_offset_regressions,
+        "no leader reported a latest offset below what consumers had read",
+    ),
+    CONSUMER_PROPERTY: (
+        _find_missed_truncations,
+        "the Java consumer did not read on past a record that had been replaced",
+    ),
 }

@@ -163,14 +163,14 @@ class Relay:
         if link is None:
             return _round_trip(server, frame)
         if key == HEARTBEAT:
-            return _heartbeat(link, request, frame, server)
+            return _forward_heartbeat(link, request, frame, server)
         if key == FETCH and receiver == CONTROLLER:
-            return self._metadata(link, frame, version, server)
+            return self._forward_metadata_fetch(link, frame, version, server)
         if key in (FETCH, ALTER_PARTITION) and self.holding:
             return self._hold(Exchange(key, version, sender, receiver, client), frame, server)
         return _round_trip(server, frame)
 
-    def _metadata(self, link: Link, frame: bytes, version: int, server: socket.socket) -> bytes:
+    def _forward_metadata_fetch(self, link: Link, frame: bytes, version: int, server: socket.socket) -> bytes:
         # A limit raised during the round trip must not apply: the response may have only some of the batches below it.
         earlier_limit = link.metadata_limit
         response = _round_trip(server, frame)
@@ -205,7 +205,7 @@ class Relay:
                     _round_trip(server, heartbeat.frame)
 
 
-def _heartbeat(link: Link, request: Decoder, frame: bytes, server: socket.socket) -> bytes | None:
+def _forward_heartbeat(link: Link, request: Decoder, frame: bytes, server: socket.socket) -> bytes | None:
     """Remember a heartbeat, and forward it if the link allows. Return None to leave the broker without a response."""
     # skip the header's tagged fields
     request.tagged()

@@ -89,17 +89,21 @@ def lab_lines(result: LabResult, keep: Path | None, width: int) -> Iterator[Line
         yield from wrapped(f"Patched nodes: {', '.join(patch.nodes)}", width)
         yield from wrapped(f"{'Fixes' if patch.fixes else 'Classes'} in {patch.folder}: {names}", width)
     yield BLANK
-    entries = [[plain(""), faint("predicted"), faint("observed")], *_steps(result), *_ending(result)]
+    entries = [
+        [plain(""), faint("predicted"), faint("observed")],
+        *_tabulate_steps(result),
+        *_tabulate_recovery(result),
+    ]
     if result._is_scenario:  # nothing is predicted
         entries = [entry[::2] if isinstance(entry, list) else entry for entry in entries]
     rows = iter(grid([entry for entry in entries if isinstance(entry, list)], margin="      "))
     yield from (next(rows) if isinstance(entry, list) else entry for entry in entries)
     yield BLANK
-    for note in (*result._notes, *_tolerances(result)):
+    for note in (*result._notes, *_explain_tolerances(result)):
         yield from wrapped(note, width, Style.FAINT)
-    yield from _means(result, width)
+    yield from _describe_interventions(result, width)
     yield BLANK
-    yield from wrapped(_verdict(result), width, _STYLES[result._exit_code])
+    yield from wrapped(_compose_verdict(result), width, _STYLES[result._exit_code])
     if keep is not None:
         yield line(f"The nodes' data and logs are in {keep}")
 
@@ -108,13 +112,13 @@ def _row(label: str, predicted: str, observed: str, differs: bool) -> list[Piece
     return [faint(label), plain(predicted), (f"{observed} !", Style.BAD) if differs else plain(observed)]
 
 
-def _steps(result: LabResult) -> Iterator[Line | list[Piece]]:
+def _tabulate_steps(result: LabResult) -> Iterator[Line | list[Piece]]:
     """Under each step, the values that it changed on either side."""
     last_shown: dict[str, tuple[str, str]] = {}
     for number, step in enumerate(result.steps, start=1):
         yield line(f"{number:>3} {step.step}")
         for (label, fields, predicted), (_, _, observed) in zip(
-            _cells(step.predicted), _cells(step.observed), strict=True
+            _describe_view(step.predicted), _describe_view(step.observed), strict=True
         ):
             if last_shown.get(label, ("none", "none")) != (predicted, observed):
                 last_shown[label] = predicted, observed
@@ -123,18 +127,18 @@ def _steps(result: LabResult) -> Iterator[Line | list[Piece]]:
                 )
 
 
-def _cells(view: View) -> Iterator[tuple[str, set[str], str]]:
+def _describe_view(view: View) -> Iterator[tuple[str, set[str], str]]:
     """Yield each row's label, the fields of the view that it shows, and its text."""
     yield "leader", {"leader", "leader_epoch"}, f"{view.leader or 'none'}, epoch {view.leader_epoch}"
-    yield "ISR", {"isr"}, _names(view.isr)
-    yield "ELR", {"elr"}, _names(view.elr)
+    yield "ISR", {"isr"}, _join_names(view.isr)
+    yield "ELR", {"elr"}, _join_names(view.elr)
     for name, log in view.logs.items():
-        yield f"log of {name}", {"logs"}, _names(log)
-    yield "acknowledged", {"acknowledged"}, _names(view.acknowledged)
-    yield "consumer read", {"consumed"}, _names(view.consumed)
+        yield f"log of {name}", {"logs"}, _join_names(log)
+    yield "acknowledged", {"acknowledged"}, _join_names(view.acknowledged)
+    yield "consumer read", {"consumed"}, _join_names(view.consumed)
 
 
-def _ending(result: LabResult) -> Iterator[Line | list[Piece]]:
+def _tabulate_recovery(result: LabResult) -> Iterator[Line | list[Piece]]:
     yield BLANK
     yield line("After recovery, with every replica in sync")
     deletes = result.observed.deleted or (result.predicted and result.predicted.deleted)
@@ -142,8 +146,8 @@ def _ending(result: LabResult) -> Iterator[Line | list[Piece]]:
     if deletes:
         fields.append("deleted")
     for field in (*fields, "read_back", "lost"):
-        predicted = _names(getattr(result.predicted, field)) if result.predicted else "no prediction"
-        observed = _names(getattr(result.observed, field))
+        predicted = _join_names(getattr(result.predicted, field)) if result.predicted else "no prediction"
+        observed = _join_names(getattr(result.observed, field))
         is_compared = result.predicted is not None and field in ("read_back", "lost")
         yield _row(field.replace("_", " "), predicted, observed, is_compared and predicted != observed)
     if result._is_scenario:
@@ -154,10 +158,15 @@ def _ending(result: LabResult) -> Iterator[Line | list[Piece]]:
     yield line("OffsetsForLeaderEpoch (broker, current leader epoch, requested epoch)")
     for query in result.queries:
         label = f"{query.replica}, {query.current_leader_epoch}, {query.leader_epoch}"
-        yield _row(label, _answer(query.predicted), _answer(query.observed), query.predicted != query.observed)
+        yield _row(
+            label,
+            _format_epoch_answer(query.predicted),
+            _format_epoch_answer(query.observed),
+            query.predicted != query.observed,
+        )
 
 
-def _tolerances(result: LabResult) -> Iterator[str]:
+def _explain_tolerances(result: LabResult) -> Iterator[str]:
     """Explains the unequal values that do not count as differences."""
     agreeing_steps = [step for step in result.steps if not step.differences]
     if any(step.predicted.acknowledged != step.observed.acknowledged for step in agreeing_steps):
@@ -168,7 +177,7 @@ def _tolerances(result: LabResult) -> Iterator[str]:
         yield f"The ELR membership of {listed(names)} is not compared: it results from setting up the initial state."
 
 
-def _means(result: LabResult, width: int) -> Iterator[Line]:
+def _describe_interventions(result: LabResult, width: int) -> Iterator[Line]:
     """What it took to force the run."""
     if result.settings._has_relay:
         method = (
@@ -191,22 +200,22 @@ def _means(result: LabResult, width: int) -> Iterator[Line]:
         yield from other_lines
 
 
-def _names(names: Sequence[str]) -> str:
+def _join_names(names: Sequence[str]) -> str:
     return ", ".join(names) or "none"
 
 
-def _answer(answer: EpochAnswer) -> str:
+def _format_epoch_answer(answer: EpochAnswer) -> str:
     if isinstance(answer, str):
         return answer
     return "undefined" if answer == (-1, -1) else f"epoch {answer[0]} ends at {answer[1]}"
 
 
-def _verdict(result: LabResult) -> str:
+def _compose_verdict(result: LabResult) -> str:
     lost = result.observed.lost
     violation = result.violation
     noun = "record" if len(lost) == 1 else "records"
     loss = f"Kafka lost the acknowledged {noun} {listed(lost)}" if lost else "no acknowledged record was lost"
-    sentences = [_finding(result, loss)]
+    sentences = [_compose_headline(result, loss)]
     is_about_loss = violation and violation.property in ("NoAcknowledgedLoss", "Durability")
     is_changed = result.settings.controls or result.settings._patch
     if violation and not is_about_loss and (lost or is_changed):
@@ -226,7 +235,7 @@ def _verdict(result: LabResult) -> str:
     return ". ".join(sentences) + "."
 
 
-def _finding(result: LabResult, loss: str) -> str:
+def _compose_headline(result: LabResult, loss: str) -> str:
     violation = result.violation
     controls = result.settings.controls
     control = f"Control run with {listed([*map('='.join, controls.items())])}" if controls else ""

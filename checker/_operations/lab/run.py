@@ -134,15 +134,15 @@ def run_plan(plan: Plan, keep: Path | None = None, observer: Observer = SILENT) 
         if keep.exists() and any(keep.iterdir()):
             raise OutputError(f"{keep} is not empty", instead="Give --keep a new or empty directory")
     observer.phase(f"starting Kafka {plan.settings.version}")
-    with running(plan, keep) as driver:
-        result = _drive(plan, driver, observer)
+    with open_cluster(plan, keep) as driver:
+        result = _execute_plan(plan, driver, observer)
         observer.phase("stopping Kafka")
         driver._nodes.save_class_archive()
     return result
 
 
 @contextlib.contextmanager
-def running(plan: Plan, keep: Path | None) -> Iterator[RunningCluster]:
+def open_cluster(plan: Plan, keep: Path | None) -> Iterator[RunningCluster]:
     """The plan's cluster, with no node started yet. Leaving the block kills them all."""
     with contextlib.ExitStack() as stack:
         space = stack.enter_context(workspace())
@@ -159,8 +159,8 @@ def running(plan: Plan, keep: Path | None) -> Iterator[RunningCluster]:
         yield driver
 
 
-def _drive(plan: Plan, driver: RunningCluster, observer: Observer) -> LabResult:
-    with _during("setup"):
+def _execute_plan(plan: Plan, driver: RunningCluster, observer: Observer) -> LabResult:
+    with _label_errors("setup"):
         for operation in plan.setup:
             operation(driver)
         driver.mark()
@@ -169,8 +169,8 @@ def _drive(plan: Plan, driver: RunningCluster, observer: Observer) -> LabResult:
     steps: list[StepResult] = []
     on_trace = True
     for number, move in enumerate(plan.moves, start=1):
-        with _during(f"step {number}, {move.text}"):
-            steps.append(_take(plan, move, driver, on_trace))
+        with _label_errors(f"step {number}, {move.text}"):
+            steps.append(_force_move(plan, move, driver, on_trace))
         on_trace = on_trace and not steps[-1].differences
         observer.done(number, len(plan.moves), "steps")
     observer.phase("recovering")
@@ -179,7 +179,7 @@ def _drive(plan: Plan, driver: RunningCluster, observer: Observer) -> LabResult:
     predicted = (
         None if surviving is None else Records(view_of(final_state).acknowledged, surviving, deleted_in(final_state))
     )
-    with _during("recovery"):
+    with _label_errors("recovery"):
         read_back = driver.recover()
         queries = tuple(
             EpochQuery(name, current, epoch, answer, driver.epoch_end(broker_id(name), current, epoch))
@@ -206,14 +206,14 @@ def _drive(plan: Plan, driver: RunningCluster, observer: Observer) -> LabResult:
 
 
 @contextlib.contextmanager
-def _during(phase: str) -> Iterator[None]:
+def _label_errors(phase: str) -> Iterator[None]:
     try:
         yield
     except (LabError, ConnectionError, TimeoutError) as error:
         raise LabError(f"{phase}: {error}", instead="--keep DIR saves the nodes' logs") from error
 
 
-def _take(plan: Plan, move: Move, driver: RunningCluster, on_trace: bool) -> StepResult:
+def _force_move(plan: Plan, move: Move, driver: RunningCluster, on_trace: bool) -> StepResult:
     predicted = None if plan._is_scenario else view_of(move.state)
     for operation in move.operations:
         operation(driver)
@@ -251,5 +251,5 @@ def _observe(plan: Plan, driver: RunningCluster) -> View:
         tuple(sorted(map(name_of, partition.elr))),
         driver.acknowledged(),
         {name_of(broker): driver.log(broker) for broker in plan.brokers},
-        driver._consumed(),
+        driver._get_consumed_values(),
     )

@@ -40,11 +40,11 @@ def scenario_plan(name: str, version: str, controls: Mapping[str, str]) -> Plan:
     if name == DISABLED_ELR:
         settings = replace(settings, _has_relay=False)
         boot = partial(Pauser.create, replicas=BROKERS)
-        moves = _disabled_elr(is_switched=ELR not in controls)
+        moves = _script_disabled_elr(is_switched=ELR not in controls)
     else:
         settings = replace(settings, _two_disks=frozenset([B]))
         boot = partial(Driver.boot, replicas=BROKERS)
-        moves = _abandoned_future_log(is_late=METADATA not in controls)
+        moves = _script_abandoned_future_log(is_late=METADATA not in controls)
     start = {"replicas": list("ABC")}
     return Plan(name, settings, start, (boot,), tuple(moves), _violates="NoAcknowledgedLoss", _is_scenario=True)
 
@@ -53,7 +53,7 @@ def _step(text: str, *operations: Operation) -> Move:
     return Move("scenario", text, operations, {})
 
 
-def _disabled_elr(is_switched: bool) -> Iterator[Move]:
+def _script_disabled_elr(is_switched: bool) -> Iterator[Move]:
     yield _step("m0 is written to A", partial(Pauser.commit, leader=A, value="m0"))
     yield _step("C stops cleanly", partial(Pauser.stop_cleanly, broker=C))
     yield _step("m1 is written to A", partial(Pauser.commit, leader=A, value="m1"))
@@ -64,7 +64,7 @@ def _disabled_elr(is_switched: bool) -> Iterator[Move]:
     yield _step("B starts", partial(Pauser.start, broker=B))
 
 
-def _abandoned_future_log(is_late: bool) -> Iterator[Move]:
+def _script_abandoned_future_log(is_late: bool) -> Iterator[Move]:
     def stop(broker: int) -> list[Operation]:
         return [partial(operation, broker=broker) for operation in (Driver._begin_shutdown, Driver.fence, Driver._stop)]
 

@@ -40,7 +40,7 @@ _ADVANCING: Final = (
     "leader_replays_known_change",
 )
 #: Kafka takes these within the event before them.
-_WITHIN: Final = ("advance_high_watermark", "propose_expansion", "flush")
+_PART_OF_PREVIOUS_EVENT: Final = ("advance_high_watermark", "propose_expansion", "flush")
 _MOST_SCHEDULES: Final = 30_000
 
 
@@ -55,7 +55,7 @@ def rescheduled(trace: Trace) -> tuple[Trace, str]:
     original = [step_text(trace.protocol, step) for step in trace.steps]
     if search.accepts(original):
         return trace, ""
-    schedule = search.first(tuple(_with_detours(search, original)))
+    schedule = search.find_schedule(tuple(_add_helper_steps(search, original)))
     if schedule is None:
         return trace, "The trace postpones what Kafka does at once, and lab found no order of its steps without that."
     # Drop the added steps that turn out to be unnecessary.
@@ -72,15 +72,15 @@ def rescheduled(trace: Trace) -> tuple[Trace, str]:
     )
 
 
-def _with_detours(search: _Search, texts: Sequence[str]) -> Iterator[str]:
+def _add_helper_steps(search: _Search, texts: Sequence[str]) -> Iterator[str]:
     """The steps, with those that Kafka may need around an ISR change."""
     trace = search.trace
     for text, state in zip(texts, trace.states, strict=False):
         state_json: ModelState = to_json(trace.protocol, state)
-        action, arguments = search.named(text)
+        action, arguments = search.parse_step(text)
         nearby_steps = [text]
         if action in SHRINKS:
-            for name in _lagging(state_json, arguments):
+            for name in _find_lagging_followers(state_json, arguments):
                 fetches = ("fetch_nothing_if_matching", "send_fetch", "receive_nothing")
                 nearby_steps[-1:-1] = [f"{fetch}(follower={name}, leader={arguments['leader']})" for fetch in fetches]
         elif action == "propose_expansion":
@@ -92,7 +92,7 @@ def _with_detours(search: _Search, texts: Sequence[str]) -> Iterator[str]:
         yield from (step for step in nearby_steps if step in search.steps)
 
 
-def _lagging(state: ModelState, shrink: Mapping[str, Any]) -> list[str]:
+def _find_lagging_followers(state: ModelState, shrink: Mapping[str, Any]) -> list[str]:
     """The followers that are to stay, though the leader has not seen them at its log end."""
     leader_state = state["replicas"][shrink["leader"]]
     staying = (name for name in leader_state["isr"] if name not in (shrink["leader"], *leaving(shrink)))
@@ -105,7 +105,7 @@ class _Run:
     metadata, those that it counts as `caught_up`, and the leader that is about to advance its high watermark."""
 
     state: State
-    shown: tuple[ModelState, ...]
+    json_states: tuple[ModelState, ...]
     texts: tuple[str, ...] = ()
     fenced: _Pairs = frozenset()
     caught_up: _Pairs = frozenset()
@@ -122,10 +122,10 @@ class _Search:
         self._named: dict[str, fitting.Step] = {}
         self._has_lag_timer = any(step.action in SHRINKS for step in trace.steps)
         start: ModelState = to_json(trace.protocol, trace.states[0])
-        fenced = frozenset(pair for leader in start["replicas"] for pair in _inactive(start, leader))
+        fenced = frozenset(pair for leader in start["replicas"] for pair in _pair_with_inactive(start, leader))
         self._start = _Run(trace.states[0], (start,), fenced=fenced)
 
-    def named(self, text: str) -> fitting.Step:
+    def parse_step(self, text: str) -> fitting.Step:
         if text not in self._named:
             self._named[text] = self.steps[text].action, parameters_of(self.trace.protocol, self.steps[text])
         return self._named[text]
@@ -133,12 +133,12 @@ class _Search:
     def accepts(self, texts: Sequence[str]) -> bool:
         run = self._start
         for text in texts:
-            if text not in self._choices(run, [text]):
+            if text not in self._list_next_steps(run, [text]):
                 return False
-            run = self._after(run, text)
+            run = self._extend_run(run, text)
         return run.is_violated
 
-    def first(self, pool: tuple[str, ...]) -> list[str] | None:
+    def find_schedule(self, pool: tuple[str, ...]) -> list[str] | None:
         """Depth first, preferring the given order. Each step is used at most once, unless Kafka takes it by itself."""
         stack = [(self._start, pool)]
         seen: set[object] = set()
@@ -146,67 +146,75 @@ class _Search:
             run, unused_steps = stack.pop()
             if run.is_violated:
                 return list(run.texts)
-            key = run.state, unused_steps, run.fenced, run.caught_up, run.advancing, self._expansion(run)
+            key = run.state, unused_steps, run.fenced, run.caught_up, run.advancing, self._find_due_expansion(run)
             if key in seen:
                 continue
             seen.add(key)
-            for text in reversed(self._choices(run, unused_steps)):
+            for text in reversed(self._list_next_steps(run, unused_steps)):
                 index = unused_steps.index(text) if text in unused_steps else len(unused_steps)
-                stack.append((self._after(run, text), unused_steps[:index] + unused_steps[index + 1 :]))
+                stack.append((self._extend_run(run, text), unused_steps[:index] + unused_steps[index + 1 :]))
         return None
 
-    def _choices(self, run: _Run, wanted: Sequence[str]) -> list[str]:
+    def _list_next_steps(self, run: _Run, available_steps: Sequence[str]) -> list[str]:
         """Return the steps that may come next. A step that Kafka takes at once goes before the available steps."""
-        expansion = self._expansion(run)
+        expansion = self._find_due_expansion(run)
         optional_steps = []
         if expansion:
-            arguments = self.named(expansion)[1]
+            arguments = self.parse_step(expansion)[1]
             if (arguments["leader"], arguments["follower"]) not in run.fenced:
                 return [expansion]
-            before = run.shown[-2]
+            before = run.json_states[-2]
             can_read_metadata = metadata.is_current(before, arguments["leader"])
-            if can_read_metadata and arguments["follower"] in fitting.candidates(before) and expansion in wanted:
+            if (
+                can_read_metadata
+                and arguments["follower"] in fitting.find_active_replicas(before)
+                and expansion in available_steps
+            ):
                 optional_steps = [expansion]
         advance = f"advance_high_watermark(leader={run.advancing})"
-        if run.advancing and self._is_enabled(run, advance) and not _waits(run, run.advancing):
+        if run.advancing and self._is_enabled(run, advance) and not _is_waiting_for_follower(run, run.advancing):
             return [*optional_steps, advance]
-        forcible_steps = (text for text in dict.fromkeys(wanted) if _is_forcible(run.shown[-1], self.named(text)))
+        forcible_steps = (
+            text for text in dict.fromkeys(available_steps) if _is_forcible(run.json_states[-1], self.parse_step(text))
+        )
         return [*optional_steps, *(text for text in forcible_steps if self._is_enabled(run, text))]
 
     def _is_enabled(self, run: _Run, text: str) -> bool:
         return text in self.steps and enabled(self.steps[text], run.state)
 
-    def _expansion(self, run: _Run) -> str | None:
+    def _find_due_expansion(self, run: _Run) -> str | None:
         """The request that the model allows after the fetch that has just been served."""
-        action, arguments = self.named(run.texts[-1]) if run.texts else ("", {})
+        action, arguments = self.parse_step(run.texts[-1]) if run.texts else ("", {})
         if action not in SERVED_FETCHES:
             return None
         text = f"propose_expansion(leader={arguments['leader']}, follower={arguments['follower']})"
         return text if self._is_enabled(run, text) else None
 
-    def _after(self, run: _Run, text: str) -> _Run:
+    def _extend_run(self, run: _Run, text: str) -> _Run:
         protocol = self.trace.protocol
-        action, arguments = self.named(text)
+        action, arguments = self.parse_step(text)
         state = apply(protocol, self.steps[text], run.state)
-        json_states = (*run.shown, to_json(protocol, state))
+        json_states = (*run.json_states, to_json(protocol, state))
         texts = (*run.texts, text)
         # This is the leader that reads metadata now, if any, and the step up to which it reads.
-        metadata_read = metadata.delivery(json_states, [self.named(earlier_text) for earlier_text in texts])
+        metadata_read = metadata.find_metadata_read(
+            json_states, [self.parse_step(earlier_text) for earlier_text in texts]
+        )
         if action == "propose_expansion" and (arguments["leader"], arguments["follower"]) in run.fenced:
             metadata_read = arguments["leader"], len(texts)
         fenced = run.fenced
         if metadata_read:
-            fenced = frozenset(pair for pair in fenced if pair[0] != metadata_read[0]) | _inactive(
+            fenced = frozenset(pair for pair in fenced if pair[0] != metadata_read[0]) | _pair_with_inactive(
                 json_states[metadata_read[1]], metadata_read[0]
             )
-        advancing = run.advancing if action in _WITHIN else None
+        advancing = run.advancing if action in _PART_OF_PREVIOUS_EVENT else None
         if action in _ADVANCING or (action in SERVED_FETCHES and _moves_offset(json_states, arguments)):
             advancing = arguments["leader"]
-        caught_up = self._caught_up(run.caught_up, (action, arguments), json_states[-1])
+        caught_up = self._update_caught_up(run.caught_up, (action, arguments), json_states[-1])
         is_violated = not holds_on_arrival(self.trace.predicate, run.state, state)
         return _Run(state, json_states, texts, fenced, caught_up, advancing, is_violated)
 
-    def _caught_up(self, pairs: _Pairs, step: fitting.Step, state: ModelState) -> _Pairs:
+    def _update_caught_up(self, pairs: _Pairs, step: fitting.Step, state: ModelState) -> _Pairs:
         """Without the lag timer, having been in the ISR at any time is recent enough."""
         action, arguments = step
         if action in SERVED_FETCHES:
@@ -220,8 +228,8 @@ class _Search:
         return frozenset(pair for pair in pairs if state["replicas"][pair[1]].get("up", True))
 
 
-def _inactive(state: ModelState, leader: str) -> _Pairs:
-    return frozenset((leader, name) for name in state["replicas"].keys() - fitting.candidates(state))
+def _pair_with_inactive(state: ModelState, leader: str) -> _Pairs:
+    return frozenset((leader, name) for name in state["replicas"].keys() - fitting.find_active_replicas(state))
 
 
 def _moves_offset(states: Sequence[ModelState], fetch: Mapping[str, Any]) -> bool:
@@ -229,8 +237,8 @@ def _moves_offset(states: Sequence[ModelState], fetch: Mapping[str, Any]) -> boo
     return bool(before != after)
 
 
-def _waits(run: _Run, leader: str) -> bool:
-    leader_state = run.shown[-1]["replicas"][leader]
+def _is_waiting_for_follower(run: _Run, leader: str) -> bool:
+    leader_state = run.json_states[-1]["replicas"][leader]
     awaited = (name for pair_leader, name in run.caught_up - run.fenced if pair_leader == leader)
     return any((leader_state["positions"][name] or 0) <= leader_state["high_watermark"] for name in awaited)
 
@@ -239,7 +247,7 @@ def _is_forcible(state: ModelState, step: fitting.Step) -> bool:
     """Whether lab can bring it about at a time of its choosing."""
     action, arguments = step
     if action in SHRINKS:
-        return not _lagging(state, arguments)
+        return not _find_lagging_followers(state, arguments)
     if action == "leader_reads_min_insync":
         return metadata.has_read_partition(state, arguments["leader"])
     return action not in ("advance_high_watermark", "propose_expansion")

@@ -34,7 +34,7 @@ RESET: Final = "auto.offset.reset"
 METADATA = "metadata"
 LATE_REQUESTS = "late-requests"
 FAILED_DIRECTORY = "failed-directory"
-_OF_SCHEDULE: Final = {METADATA: ("on-time",), LATE_REQUESTS: ("dropped",), FAILED_DIRECTORY: ("replaced",)}
+_SCHEDULE_CONTROLS: Final = {METADATA: ("on-time",), LATE_REQUESTS: ("dropped",), FAILED_DIRECTORY: ("replaced",)}
 CONTROLS: Final = {
     ACKS: ("all", "1"),
     MIN_ISR: ("1", "2", "3", "4", "5"),
@@ -42,12 +42,12 @@ CONTROLS: Final = {
     FLUSH: ("1",),
     ELR: ("0", "1"),
     CLEANUP: ("compact",),  # Kafka then refuses DeleteRecords
-    **_OF_SCHEDULE,
+    **_SCHEDULE_CONTROLS,
 }
 
 #: A timeout that no run reaches, in milliseconds.
 NEVER: Final = 3_600_000
-_LAG: Final = 20_000
+_LAG_TIME_MS: Final = 20_000
 
 _EVERY_NODE: Final = {
     "controller.listener.names": "CONTROLLER",
@@ -148,7 +148,7 @@ class Settings:
             **_EVERY_NODE,
         }
         if self._has_relay:
-            values |= {**_BEHIND_RELAY, "replica.lag.time.max.ms": _LAG if self.shrinks else NEVER}
+            values |= {**_BEHIND_RELAY, "replica.lag.time.max.ms": _LAG_TIME_MS if self.shrinks else NEVER}
         if node in self._two_disks:
             values |= {"metadata.log.dir": node_name(node), "log.dirs": ",".join(_disks)}
             values |= {"log.dir.failure.timeout.ms": NEVER}
@@ -190,5 +190,5 @@ def settings_for(rules: Variant, min_isr: int, version: str, controls: Mapping[s
     for name, value in controls.items():
         if values.get(name) == value:
             raise UsageError(f"the trace already runs with {name}={value}", instead="Give --control another value")
-    values |= {name: value for name, value in controls.items() if name not in _OF_SCHEDULE}
+    values |= {name: value for name, value in controls.items() if name not in _SCHEDULE_CONTROLS}
     return Settings(full_version(version), values, controls, shrinks)

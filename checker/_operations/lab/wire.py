@@ -23,7 +23,7 @@ with warnings.catch_warnings():  # it loads its schemas with functions that Pyth
     from kafka.protocol import admin, consumer, producer
     from kafka.record import MemoryRecords, MemoryRecordsBuilder
 
-_SECONDS: Final = 120
+_SOCKET_TIMEOUT_SECONDS: Final = 120
 _MEGABYTE: Final = 2**20
 EARLIEST = -2
 LATEST = -1
@@ -58,17 +58,17 @@ def _receive(connection: socket.socket, size: int) -> bytes:
 
 
 def connect(port: int) -> socket.socket:
-    return socket.create_connection((HOST, port), timeout=_SECONDS)
+    return socket.create_connection((HOST, port), timeout=_SOCKET_TIMEOUT_SECONDS)
 
 
-def _encoded(request: Any) -> bytes:
+def _encode_request(request: Any) -> bytes:
     request.with_header(client_id="tidegauge")
     return bytes(request.encode(header=True))
 
 
 def _call(port: int, request: Any, response: Any) -> Any:
     with connect(port) as connection:
-        send_frame(connection, _encoded(request))
+        send_frame(connection, _encode_request(request))
         return response.decode(receive_frame(connection), version=request.API_VERSION, header=True)
 
 
@@ -200,7 +200,7 @@ class Write:
         self._error: str | None = None  # empty for a success
         self._offset = -1
         self._connection = connect(port)
-        send_frame(self._connection, _encoded(request))
+        send_frame(self._connection, _encode_request(request))
 
     def acknowledged(self) -> bool | None:
         """None while the producer is waiting."""

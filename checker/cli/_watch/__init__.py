@@ -41,13 +41,13 @@ Version: TypeAlias = tuple[int, int] | None
 
 _POLL_SECONDS: Final = 0.1
 #: Files that stay the same for so long are taken to be saved. If they are not, the check begins again.
-_REST_SECONDS: Final = 0.02
+_SETTLE_SECONDS: Final = 0.02
 #: Modules that a check loads late. With their imports, they are its engines.
 _ENGINES: Final = (
     "_decide.background",
     "_decide.chosen_bounds",
     "_decide.methods.searches",
-    "_decide.methods.sizes.attempt",
+    "_decide.methods.sizes.proof_setup",
     "_core.compile.native",
     "_core.explore.breadth_first",
     "_core.explore.core.search_loop",
@@ -79,18 +79,18 @@ def check_at_every_save(arguments: Sequence[str], spec: str, options: Options, j
         while True:
             versions: dict[Path, Version] = {}
             with _discard_stale_result(json_file):
-                code_or_file = _checked(arguments, versions, folder)
+                code_or_file = _run_one_check(arguments, versions, folder)
             if isinstance(code_or_file, int):
                 code = code_or_file
                 if not versions:  # the command line is wrong, and no save can change that
                     break
                 print_note(f"Exit code {code}. Waiting for changes.")
-                changed_file = _next_save(versions, folder)
+                changed_file = _wait_for_save(versions, folder)
             else:  # a terminal may still show its rows
                 print_note("That check was stopped, and has no verdict.")
                 changed_file = code_or_file  # even if that file is back as it was
             code = INTERRUPTED
-            _wait_for_rest(versions, folder)
+            _wait_until_settled(versions, folder)
             print_note(f"{changed_file.name} has changed. Checking again.")
     return code
 
@@ -114,17 +114,17 @@ def _discard_stale_result(json_file: str | None) -> Iterator[None]:
         yield
         return
     path = Path(json_file)
-    version = _version(path)
+    version = _read_version(path)
     try:
         yield
     finally:
         with suppress(OSError):
             # By a slip on the command line, the option may name a file that is no result.
-            if _version(path) == version and re.match(rb'\{\s*"schema": "tidegauge/', path.read_bytes()):
+            if _read_version(path) == version and re.match(rb'\{\s*"schema": "tidegauge/', path.read_bytes()):
                 path.resolve().unlink()
 
 
-def _checked(arguments: Sequence[str], versions: dict[Path, Version], folder: Path) -> int | Path:
+def _run_one_check(arguments: Sequence[str], versions: dict[Path, Version], folder: Path) -> int | Path:
     """Run one check, and fill in the versions of its files. Return its exit code, or the file that has stopped it."""
     try:
         Path.cwd()
@@ -136,7 +136,7 @@ def _checked(arguments: Sequence[str], versions: dict[Path, Version], folder: Pa
     try:
         while True:
             code = child.exit_code(_POLL_SECONDS)
-            versions.update(child.received())
+            versions.update(child.receive_messages())
             if code is not None:
                 return code
             if changed_file := _poll_files(versions, folder):
@@ -151,7 +151,7 @@ def _check_in_child(parent: Connection, arguments: Sequence[str]) -> None:
 
     @cache
     def send(path: Path) -> None:
-        parent.send((path, _version(path)))
+        parent.send((path, _read_version(path)))
 
     # an empty context, so that the child reuses no file contents that the parent has read
     context = contextvars.Context()
@@ -160,18 +160,18 @@ def _check_in_child(parent: Connection, arguments: Sequence[str]) -> None:
     context.run(main)
 
 
-def _next_save(versions: dict[Path, Version], folder: Path) -> Path:
+def _wait_for_save(versions: dict[Path, Version], folder: Path) -> Path:
     """Wait until a file has changed, and return it."""
     while not (changed_file := _poll_files(versions, folder)):
         time.sleep(_POLL_SECONDS)
     return changed_file
 
 
-def _wait_for_rest(versions: dict[Path, Version], folder: Path) -> None:
+def _wait_until_settled(versions: dict[Path, Version], folder: Path) -> None:
     """Wait until the files stay the same, since an editor may save in several steps."""
     while _poll_files(versions, folder):
-        versions = {path: _version(path) for path in versions}
-        time.sleep(_REST_SECONDS)
+        versions = {path: _read_version(path) for path in versions}
+        time.sleep(_SETTLE_SECONDS)
 
 
 def _poll_files(versions: dict[Path, Version], folder: Path) -> Path | None:
@@ -184,10 +184,10 @@ def _poll_files(versions: dict[Path, Version], folder: Path) -> Path | None:
     # A change of branch may replace the working directory. Relative paths would then stay in the removed directory.
     with suppress(OSError):
         os.chdir(folder)
-    return next((path for path, version in versions.items() if _version(path) != version), None)
+    return next((path for path, version in versions.items() if _read_version(path) != version), None)
 
 
-def _version(path: Path) -> Version:
+def _read_version(path: Path) -> Version:
     with suppress(OSError, ValueError):
         if path.is_dir():
             return 0, 0  # only its existence matters

@@ -30,39 +30,39 @@ class BoundsTable(Interface):
     #: Each entry has more of one thing than `SMALL` and less of the others, so that a short search gets far.
     NARROW: tuple[Bounds, ...]
     #: The numbers of replicas and min ISR to try when no failed proof leads to a violation.
-    PROBES: tuple[Bounds, ...]
+    FALLBACK_CLUSTERS: tuple[Bounds, ...]
     #: Smaller bounds at which every state can be searched. Each entry includes the entries before it.
-    LADDER: tuple[Bounds, ...]
+    COMPLETE_SEARCH_BOUNDS: tuple[Bounds, ...]
     #: The constant to assume if the user's code cannot be analysed symbolically.
-    UNKNOWN_NUMBER: int
+    DEFAULT_LARGEST_CONSTANT: int
 
-    def fewest_replicas(self, own: Bounds) -> Bounds: ...
+    def fewest_replicas(self, spec_bounds: Bounds) -> Bounds: ...
 
     def at_least(self, size: int) -> Bounds:
         """Return the small bounds, each raised to this size."""
 
-    def growing(self) -> Iterable[Bounds]:
+    def growing_bounds(self) -> Iterable[Bounds]:
         """Return ever larger bounds at which to try induction."""
 
     def more_elections(self, edits: Edits) -> Iterable[Bounds]:
         """Return bounds with more epochs, if an edited action holds an election."""
 
-    def long_runs(self, edits: Edits, number: int) -> Iterable[Bounds]:
+    def long_runs(self, edits: Edits, largest_constant: int) -> Iterable[Bounds]:
         """Return large bounds, which are affordable only with the fewest replicas."""
 
-    def one_larger(self, edits: Edits, number: int) -> Iterable[Bounds]:
+    def one_larger(self, edits: Edits, largest_constant: int) -> Iterable[Bounds]:
         """Return the small bounds with one kind of bound raised at a time, which is affordable with all replicas."""
 
-    def in_cluster(self, replicas: int, quorum: int, lifted: Collection[str]) -> Bounds:
+    def in_cluster(self, replicas: int, min_isr: int, raisable_bounds: Collection[str]) -> Bounds:
         """Return bounds at which to look for a violation in this cluster. Only the named fault counts may be raised."""
 
-    def for_liveness(self, number: int) -> list[Bounds]:
+    def for_liveness(self, largest_constant: int) -> list[Bounds]:
         """Return bounds at which every state can be searched, with the longest logs first."""
 
-    def for_recovery(self, number: int) -> Bounds:
+    def for_recovery(self, largest_constant: int) -> Bounds:
         """Return the bounds at which to prove that Kafka can recover from faults under a user's truncation rule."""
 
-    def for_stalls(self, number: int) -> Bounds:
+    def for_stuck_states(self, largest_constant: int) -> Bounds:
         """Return longer logs and more crashes at which to look for a stuck state, or nothing if the constant is
         small.
         """

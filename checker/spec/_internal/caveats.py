@@ -12,7 +12,7 @@ from typing import NamedTuple, Self
 from tidegauge.model.errors import SourceLocation
 
 
-class Shown(enum.Enum):
+class CaveatPlacement(enum.Enum):
     """Where reports put a caveat. The JSON of a check lists all of them."""
 
     ON_REQUEST = enum.auto()  # It appears only where a report asks for this kind.
@@ -24,10 +24,10 @@ class Shown(enum.Enum):
 class CaveatKind(enum.StrEnum):
     """The value is the kind's name in JSON. `notice` is the kind of notice that the CI check gives for it, if any."""
 
-    shown: Shown
+    shown: CaveatPlacement
     notice: str
 
-    def __new__(cls, value: str, shown: Shown = Shown.ON_REQUEST, notice: str = "") -> Self:
+    def __new__(cls, value: str, shown: CaveatPlacement = CaveatPlacement.ON_REQUEST, notice: str = "") -> Self:
         kind = str.__new__(cls, value)
         kind._value_ = value
         kind.shown = shown
@@ -43,30 +43,38 @@ class CaveatKind(enum.StrEnum):
     MERGED = "merged"  # one group of merged steps
     WEAKENED = "weakened"  # Steps are merged although the spec's name suggests otherwise.
     SKIPS = "skips"  # An invariant leaves out cases that a stronger invariant covers.
-    FALLBACK = "merged steps", Shown.WARNING, "merged steps"  # Steps are merged although nobody asked for that.
-    MISNAMED = "wrong name", Shown.WARNING, "wrong name"
-    AMBIGUOUS = "ambiguous code", Shown.ON_REQUEST, "ambiguous code"
-    UNLIMITED = "bound ignored", Shown.WARNING, "bound ignored"
-    OLDER_RULES = "older rules", Shown.WARNING
+    FALLBACK = (
+        "merged steps",
+        CaveatPlacement.WARNING,
+        "merged steps",
+    )  # Steps are merged although nobody asked for that.
+    MISNAMED = "wrong name", CaveatPlacement.WARNING, "wrong name"
+    AMBIGUOUS = "ambiguous code", CaveatPlacement.ON_REQUEST, "ambiguous code"
+    UNLIMITED = "bound ignored", CaveatPlacement.WARNING, "bound ignored"
+    OLDER_RULES = "older rules", CaveatPlacement.WARNING
     # Custom code is compared with the built-in model, to find behaviour that it rules out.
-    NOT_COMPARED = "not compared", Shown.ON_REQUEST, "custom code not compared"
+    NOT_COMPARED = "not compared", CaveatPlacement.ON_REQUEST, "custom code not compared"
     RESTRICTED = "restricted"  # If this action never runs, custom code may be the reason.
     # This caveat's `name` is the key of the spec under which to declare the assumption.
-    UNDECLARED = "undeclared assumption", Shown.WARNING, "undeclared assumption"
+    UNDECLARED = "undeclared assumption", CaveatPlacement.WARNING, "undeclared assumption"
 
     # These are found during the check.
     SIZES = "sizes"  # what is known beyond the checked bounds
-    OTHER_CLUSTER = "other cluster", Shown.ASIDE  # about another number of replicas or min ISR
-    LARGER_BOUNDS = "restricted at larger bounds", Shown.ASIDE
-    UNPROVED_SHORTCUT = "unproved shortcut", Shown.ASIDE, "unproved shortcut"  # named as `restricts` declares it
-    LOSSES_OPEN = "open with lost messages", Shown.ASIDE
-    STALL = "stuck state", Shown.ASIDE
-    UNUSED_RUN = "unused run", Shown.ASIDE, "code not used"  # about a counterexample that the spec lists
-    UNEXERCISED = "not exercised", Shown.HEADLINE  # The bounds are too small to reach a case that matters.
-    IDLE = "never enabled", Shown.HEADLINE  # An action is proved never to run.
-    UNSEEN = "not seen", Shown.HEADLINE  # No search has seen an action run.
-    NEVER_WRITTEN = "never written", Shown.HEADLINE  # No step changes a variable.
-    CANNOT_FAIL = "cannot fail", Shown.HEADLINE, "cannot fail"  # An invariant is true whatever the state.
+    OTHER_CLUSTER = "other cluster", CaveatPlacement.ASIDE  # about another number of replicas or min ISR
+    LARGER_BOUNDS = "restricted at larger bounds", CaveatPlacement.ASIDE
+    UNPROVED_SHORTCUT = (
+        "unproved shortcut",
+        CaveatPlacement.ASIDE,
+        "unproved shortcut",
+    )  # named as `restricts` declares it
+    LOSSES_OPEN = "open with lost messages", CaveatPlacement.ASIDE
+    STALL = "stuck state", CaveatPlacement.ASIDE
+    UNUSED_RUN = "unused run", CaveatPlacement.ASIDE, "code not used"  # about a counterexample that the spec lists
+    UNEXERCISED = "not exercised", CaveatPlacement.HEADLINE  # The bounds are too small to reach a case that matters.
+    IDLE = "never enabled", CaveatPlacement.HEADLINE  # An action is proved never to run.
+    UNSEEN = "not seen", CaveatPlacement.HEADLINE  # No search has seen an action run.
+    NEVER_WRITTEN = "never written", CaveatPlacement.HEADLINE  # No step changes a variable.
+    CANNOT_FAIL = "cannot fail", CaveatPlacement.HEADLINE, "cannot fail"  # An invariant is true whatever the state.
 
 
 class Caveat(NamedTuple):

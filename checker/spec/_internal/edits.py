@@ -13,7 +13,7 @@ from pathlib import Path
 from typing import NamedTuple
 from typing import Protocol as Interface
 
-from tidegauge.checker.spec._internal.guesses import Aids, Subject
+from tidegauge.checker.spec._internal.guesses import Auxiliaries, LemmaTemplate
 from tidegauge.checker.spec.protocol_source import ProtocolSource
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language.expr import Expr
@@ -21,7 +21,7 @@ from tidegauge.model.language.marks import PredicateFunction
 from tidegauge.model.language.protocol import Protocol, State, Step
 
 
-class Weakening(NamedTuple):
+class ChangedAssumption(NamedTuple):
     """A way in which an action may change the assumptions. It really does so if any state satisfies `states`.
 
     `description` completes the sentence "This lets the action …".
@@ -29,7 +29,7 @@ class Weakening(NamedTuple):
 
     action: str
     variable: str
-    what: str
+    description: str
     place: SourceLocation
     states: Expr
     is_remote: bool = False  # The action uses a variable of another node.
@@ -71,7 +71,7 @@ class Deviation(NamedTuple):
 
     number: int
     place: SourceLocation
-    usual: State | None  # None if the initial state differs
+    original_successor: State | None  # None if the initial state differs
     text: str = ""
     guards: tuple[Expr, ...] = ()
     details: tuple[Deviation, ...] = ()
@@ -83,21 +83,21 @@ class Assumptions(Interface):
     def broker_variables(self) -> list[str]:
         """Return the variables that the edit adds to a broker, as the spec's key `durable` names them."""
 
-    def on_disk(self) -> list[str]:
+    def durable_variables(self) -> list[str]:
         """Return the new broker variables that a crash keeps or reads."""
 
-    def without_crash(self) -> dict[str, Expr]:
+    def crash_blocking_states(self) -> dict[str, Expr]:
         """Return for each broker the states in which its own new variables keep it from crashing."""
 
-    def crashes(self) -> set[str]:
+    def crash_actions(self) -> set[str]:
         """Return the actions that stop a broker uncleanly."""
 
-    def elections(self) -> set[str]:
+    def election_actions(self) -> set[str]:
         """Return the actions that begin a leader epoch."""
 
     def message_kinds(self) -> list[str]: ...
 
-    def lossless(self) -> list[str]:
+    def lossless_kinds(self) -> list[str]:
         """Return the kinds of message that always arrive."""
 
     def dropped_kinds(self) -> list[str]:
@@ -113,13 +113,13 @@ class Edits(Interface):
     #: Identifies the original among the shipped machines, for cache keys.
     original_name: str
     #: The original's proof that it can recover from faults. It is checked again for the copy.
-    sketch: Path
+    recovery_proof_file: Path
     #: Counterexamples to deliberately broken versions of the original, which are replayed on the copy.
-    mined: Path
+    mutant_runs_file: Path
     #: Runs that lose a record if the leader commits without replica C. Any number of replicas can play B or C.
-    lagging: Sequence[tuple[str, ...]]
+    lagging_replica_runs: Sequence[tuple[str, ...]]
 
-    def records(self, any_cluster: bool, has_history: bool = False) -> Path:
+    def instantiations_file(self, any_cluster: bool, has_history: bool = False) -> Path:
         """Return the file with the quantifier instances of the original's proof for all sizes, which are tried
         first.
         """
@@ -127,7 +127,7 @@ class Edits(Interface):
     def in_any_cluster(self) -> ProtocolSource | None:
         """Return the copy with the number of replicas and min ISR left symbolic too, if its original supports that."""
 
-    def with_aids(self, aids: Aids) -> ProtocolSource:
+    def with_auxiliaries(self, auxiliaries: Auxiliaries) -> ProtocolSource:
         """Return the copy with auxiliary lemmas and history variables. Nothing but a proof may use the result."""
 
     def reads_history(self) -> bool:
@@ -151,7 +151,7 @@ class Edits(Interface):
     def crash_line(self) -> SourceLocation:
         """Return the line at which the copy edits the original's crash."""
 
-    def like_the_original(self) -> Collection[str]:
+    def unchanged_actions(self) -> Collection[str]:
         """Return the actions that have the same steps at these bounds as an original whose encoding the tests
         verify.
         """
@@ -159,7 +159,7 @@ class Edits(Interface):
     def as_written(self) -> Protocol:
         """Return the copy without Kafka's properties and lemmas, which is quicker to build."""
 
-    def with_action_at(self, place: SourceLocation) -> Protocol:
+    def with_action_at(self, location: SourceLocation) -> Protocol:
         """Return `as_written` with the steps of only the action whose function contains this line, if there is one."""
 
     def variables(self) -> Collection[str]:
@@ -173,9 +173,9 @@ class Edits(Interface):
     def largest_number(self) -> int:
         """Return the largest constant in the edited lines, the new bounds and the new domains."""
 
-    def world(self) -> Assumptions: ...
+    def fault_model(self) -> Assumptions: ...
 
-    def losing(self, kinds: Collection[str]) -> ProtocolSource:
+    def with_lossy_messages(self, kinds: Collection[str]) -> ProtocolSource:
         """Return the copy on a network that loses these kinds of message."""
 
     def with_one_more_per_pair(self) -> ProtocolSource:
@@ -183,7 +183,7 @@ class Edits(Interface):
         traces.
         """
 
-    def subjects(self) -> list[Subject]:
+    def lemma_templates(self) -> list[LemmaTemplate]:
         """Return the templates from which lemmas about the edit may be guessed."""
 
     def terms_in(self, lemma: str) -> list[str]:
@@ -195,30 +195,30 @@ class Edits(Interface):
     def history(self, state: State, /) -> Mapping[str, str]:
         """Return what a report should call each history variable in a state."""
 
-    def weakenings(self) -> Iterator[Weakening]:
+    def assumption_changes(self) -> Iterator[ChangedAssumption]:
         """Yield the ways in which a step of the copy may change the assumptions."""
 
     def list_shortcuts(self) -> Iterator[Shortcut]:
         """Yield the original's shortcuts that an edit of another action could make unsafe."""
 
-    def is_of_the_question(self, variable: str) -> bool:
+    def affects_assumptions(self, variable: str) -> bool:
         """Return whether writing this variable differently may change the assumptions, as for the counter of a
         bound.
         """
 
-    def line(self, action: str, place: SourceLocation | None) -> SourceLocation:
+    def responsible_edit(self, action: str, location: SourceLocation | None) -> SourceLocation:
         """Return the edited line that is behind a difference that shows at this location."""
 
-    def is_edited(self, place: SourceLocation) -> bool: ...
+    def is_edited(self, location: SourceLocation) -> bool: ...
 
-    def diff(self, place: SourceLocation) -> Iterator[str]:
+    def diff(self, location: SourceLocation) -> Iterator[str]:
         """Yield the edit at a line of the copy, as lines that begin with `-` or `+`."""
 
     def quote(self, places: Collection[SourceLocation]) -> list[str]:
         """Return these lines of a new action with the conditions above them, as lines that begin with `+`."""
 
-    def causes(self, steps: Sequence[Step], states: Sequence[State]) -> Iterator[Deviation]:
+    def find_deviations(self, steps: Sequence[Step], states: Sequence[State]) -> Iterator[Deviation]:
         """Yield each edit by which a step of a trace departs from the original."""
 
-    def lacking(self, state: State) -> list[str]:
+    def removed_actions_enabled_in(self, state: State) -> list[str]:
         """Return the actions that the original can take in a state, and that the copy has removed."""

@@ -20,9 +20,9 @@ from tidegauge.model.errors import UsageError
 
 #: In a user's copy of the one-file model of Kafka (a machine), this variable names the model that was copied.
 STAMP: Final = "__original__"
-_MACHINE: Final = re.compile(rf"def replication\(|^{STAMP}\b", re.MULTILINE)
+_MACHINE_MARKER: Final = re.compile(rf"def replication\(|^{STAMP}\b", re.MULTILINE)
 # A line like these marks a file as a spec, even if the file is broken.
-_MEANT: Final = re.compile(r"[\"']?(?:variant|protocol|extends|invariants|expect)[\"']?\s*=|\[\s*expect\s*[\].]")
+_SPEC_MARKER: Final = re.compile(r"[\"']?(?:variant|protocol|extends|invariants|expect)[\"']?\s*=|\[\s*expect\s*[\].]")
 
 
 def is_directory(name: str) -> bool:
@@ -86,9 +86,9 @@ def is_meant(path: Path) -> bool:
         read_once(path)
     except OSError:
         return True
-    return any(_MEANT.match(line.lstrip()) for line in source_text(path).replace("\0", "").splitlines())
+    return any(_SPEC_MARKER.match(line.lstrip()) for line in source_text(path).replace("\0", "").splitlines())
 
 
 def is_machine(path: Path) -> bool:
     """Return whether a file is a copy of the one-file model of Kafka, without running it."""
-    return path.suffix.lower() == ".py" and os.path.isfile(path) and bool(_MACHINE.search(source_text(path)))  # noqa: PTH113  # never raises
+    return path.suffix.lower() == ".py" and os.path.isfile(path) and bool(_MACHINE_MARKER.search(source_text(path)))  # noqa: PTH113  # never raises

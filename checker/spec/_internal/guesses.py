@@ -15,17 +15,17 @@ from typing import Final, NamedTuple
 
 from tidegauge.model.language import expr as ex
 
-PASTE: Final = "These lemmas were guessed. To keep them, paste them above the list of actions:"
+PASTE_INSTRUCTION: Final = "These lemmas were guessed. To keep them, paste them above the list of actions:"
 
 
-class Aids(NamedTuple):
+class Auxiliaries(NamedTuple):
     """What a proof adds to the user's file: history variables that record past epochs, and guessed lemmas as source."""
 
     has_history: bool = False
     guesses: str = ""
 
 
-NO_AIDS: Final = Aids()
+NO_AUXILIARIES: Final = Auxiliaries()
 
 
 class Atom(NamedTuple):
@@ -35,18 +35,18 @@ class Atom(NamedTuple):
     stays true once it is true. Such a fact is never negated.
     """
 
-    true: str
-    false: str
+    source: str
+    negated_source: str
     is_new: bool
-    lasts: bool = False
+    is_stable: bool = False
 
     @property
-    def is_fixed(self) -> bool:
-        return "state" not in self.true
+    def reads_only_message(self) -> bool:
+        return "state" not in self.source
 
 
 @dataclass(frozen=True, eq=False)
-class Subject:
+class LemmaTemplate:
     """The material for guesses about one subject, such as a kind of message.
 
     An instance is one possible message: the condition that it is in flight, and the value of each atom for it.
@@ -59,8 +59,8 @@ class Subject:
     atoms: Sequence[Atom]
     contexts: Sequence[int]
     instances: Sequence[tuple[ex.Expr, Sequence[ex.Expr]]]
-    has_pairs: bool = True
-    to_itself: int | None = None  # the atom that a message's sender is its receiver
+    allows_two_literals: bool = True
+    self_send_atom: int | None = None  # the atom that a message's sender is its receiver
 
 
 @dataclass(frozen=True, eq=False)
@@ -70,35 +70,35 @@ class Guess:
     A literal is the index of an atom and the truth value that the atom should have.
     """
 
-    subject: Subject
+    template: LemmaTemplate
     context: int | None
     literals: tuple[tuple[int, bool], ...]
 
     @cached_property
-    def lasts(self) -> bool:
+    def is_stable(self) -> bool:
         """Whether only the sending of a message can break the guess."""
-        atoms = (self.subject.atoms[index] for index, _ in self.clause)
-        return all(atom.lasts or atom.is_fixed for atom in atoms)
+        atoms = (self.template.atoms[index] for index, _ in self.clause)
+        return all(atom.is_stable or atom.reads_only_message for atom in atoms)
 
     @property
-    def rank(self) -> tuple[int, bool, bool]:
+    def complexity(self) -> tuple[int, bool, bool]:
         """A sort key that prefers short guesses, then stable guesses, and then guesses without a context."""
-        return len(self.literals), not self.lasts, self.context is not None
+        return len(self.literals), not self.is_stable, self.context is not None
 
     @property
-    def spares_steps(self) -> bool:
+    def forbids_self_send(self) -> bool:
         """Whether the guess says that no broker sends the message to itself, which rules out the steps hardest to
         prove.
         """
-        return self.clause == ((self.subject.to_itself, False),)
+        return self.clause == ((self.template.self_send_atom, False),)
 
     @property
-    def is_of_use(self) -> bool:
+    def is_worth_trying(self) -> bool:
         """Whether the guess is about something new, negates no stable atom, and does not repeat its context."""
-        if any(self.subject.atoms[index].lasts and not is_positive for index, is_positive in self.literals):
+        if any(self.template.atoms[index].is_stable and not is_positive for index, is_positive in self.literals):
             return False
         atoms = [index for index, _ in self.literals]
-        return self.context not in atoms and any(self.subject.atoms[index].is_new for index in atoms)
+        return self.context not in atoms and any(self.template.atoms[index].is_new for index in atoms)
 
     @property
     def clause(self) -> tuple[tuple[int, bool], ...]:
@@ -106,9 +106,9 @@ class Guess:
 
     @cached_property
     def expr(self) -> ex.Expr:
-        return self.about(self.subject.instances)
+        return self.formula_for(self.template.instances)
 
-    def about(self, instances: Iterable[tuple[ex.Expr, Sequence[ex.Expr]]]) -> ex.Expr:
+    def formula_for(self, instances: Iterable[tuple[ex.Expr, Sequence[ex.Expr]]]) -> ex.Expr:
         """Return what the guess says of some of its template's instances."""
         return ex.conjunction(
             ex.disjunction(
@@ -122,22 +122,22 @@ class Guess:
 
     @property
     def text(self) -> str:
-        atoms = self.subject.atoms
+        atoms = self.template.atoms
         return " or ".join(
-            atoms[index].true if is_positive else atoms[index].false for index, is_positive in self.clause
+            atoms[index].source if is_positive else atoms[index].negated_source for index, is_positive in self.clause
         )
 
 
-def as_source(guesses: Sequence[Guess]) -> str:
+def guesses_as_source(guesses: Sequence[Guess]) -> str:
     """Return Python source with the imports, one lemma for each template, and a comment on how to list the lemmas."""
     lemmas = []
-    for template in dict.fromkeys(guess.subject for guess in guesses):
+    for template in dict.fromkeys(guess.template for guess in guesses):
         indent = next(line for line in template.source.splitlines() if "{}" in line).partition("{}")[0]
-        clauses = (f"({guess.text})" for guess in guesses if guess.subject is template)
+        clauses = (f"({guess.text})" for guess in guesses if guess.template is template)
         lemmas.append(template.source.replace("{}", f"\n{indent}and ".join(clauses)))
     source = "\n\n\n".join(lemmas)
     names_by_module: dict[str, list[str]] = {}
-    for name, module in sorted(guesses[0].subject.imports.items(), key=lambda entry: entry[::-1]):
+    for name, module in sorted(guesses[0].template.imports.items(), key=lambda entry: entry[::-1]):
         if re.search(rf"\b{name}\b", source):
             names_by_module.setdefault(module, []).append(name)
     imports = "\n".join(f"from {module} import {', '.join(names)}" for module, names in names_by_module.items())

@@ -24,7 +24,7 @@ def properties_in(path: Path, taken: tuple[str, ...]) -> list[PredicateFunction]
     """
     namespace = run(path, KIND, parsed(path, KIND))
     decorated = dict.fromkeys(value for value in namespace.values() if isinstance(value, PredicateFunction))
-    properties = [predicate for predicate in decorated if _place(predicate).file == str(path)]
+    properties = [predicate for predicate in decorated if _definition_location(predicate).file == str(path)]
     if not properties:
         problem = "the file defines no invariant"
         instead = "Write @invariant or @reachable above a function of the state"
@@ -32,9 +32,9 @@ def properties_in(path: Path, taken: tuple[str, ...]) -> list[PredicateFunction]
     for predicate in properties:
         if predicate.name in taken:
             problem = f"the protocol has {predicate.name} already"
-            raise ModelError(problem, where=_place(predicate), instead="Give the function another name")
+            raise ModelError(problem, where=_definition_location(predicate), instead="Give the function another name")
     return properties
 
 
-def _place(marked: PredicateFunction) -> SourceLocation:
-    return definition(marked.function) or SourceLocation("", 0)
+def _definition_location(predicate: PredicateFunction) -> SourceLocation:
+    return definition(predicate.function) or SourceLocation("", 0)

@@ -25,7 +25,7 @@ from tidegauge.model.language.protocol import Predicate, Protocol
 
 #: A name whose plural ends in a plain s.
 _PLAIN_NOUN = re.compile(r"[a-z]+(?<!ed|ng|.[hsxyz])")
-_UNCORRECTED = (
+_PRE_0_5_WARNING = (
     "This is from before 0.5.0, and keeps the rules that it had then. They do not acknowledge a commit by custom "
     "code, or lack a step of careful operation. That can hide a loss, so check it again."
 )
@@ -38,21 +38,21 @@ def caveats_of(spec: Spec) -> list[Caveat]:
     # Only a user's edited copy of the one-file model of Kafka has edits.
     edits = traits_of(spec.protocol_source).edits()
     with suppress(TidegaugeError), sized_for_proofs():
-        texts[CaveatKind.IN_FLIGHT] = in_flight_text(edits.world().per_pair()) if edits else ""
+        texts[CaveatKind.IN_FLIGHT] = in_flight_text(edits.fault_model().per_pair()) if edits else ""
     merge_caveats = (Caveat(CaveatKind.MERGED, steps) for steps in traits_of(spec.protocol_source).merged_steps())
     skip_caveats = (Caveat(CaveatKind.SKIPS, text, name) for name, text in skipped(spec, spec.invariants).items())
     return [
-        *_warnings(spec),
+        *_model_warnings(spec),
         *(Caveat(kind, text) for kind, text in texts.items() if text),
         *merge_caveats,
         *skip_caveats,
     ]
 
 
-def idle_caveats(idle: Sequence[str], uncovered_actions: Sequence[str]) -> Iterator[Caveat]:
+def unused_action_caveats(dead_actions: Sequence[str], uncovered_actions: Sequence[str]) -> Iterator[Caveat]:
     """Yield caveats for the actions that are proved never to run, and for the actions that no search has seen run."""
-    if idle:
-        yield Caveat(CaveatKind.IDLE, f"{listed(idle)} {agreeing(len(idle), 'are')} never enabled.")
+    if dead_actions:
+        yield Caveat(CaveatKind.IDLE, f"{listed(dead_actions)} {agreeing(len(dead_actions), 'are')} never enabled.")
     if uncovered_actions:
         yield Caveat(
             CaveatKind.UNSEEN, f"{listed(uncovered_actions)} {agreeing(len(uncovered_actions), 'are')} not seen to run."
@@ -64,7 +64,7 @@ def assumption_of(spec: Spec) -> str:
     if (assumption := traits_of(spec.protocol_source).assumption()) is not None:
         return assumption
     # A custom protocol may be built on Kafka's model, and then carries that model's assumption.
-    protocol = _staged(spec)
+    protocol = _try_build_protocol(spec)
     return protocol._assumes if protocol else ""
 
 
@@ -89,9 +89,9 @@ def skipped(spec: Spec, holding: Iterable[str]) -> dict[str, str]:
     The phrase is true only of the built-in invariants, so it is left out if the user's code defines either name.
     """
     traits = traits_of(spec.protocol_source)
-    names = [name for name in holding if name in traits.stronger]
+    names = [name for name in holding if name in traits.stronger_invariants]
     if names and (spec.code or not traits.is_shipped):
-        protocol = _staged(spec)
+        protocol = _try_build_protocol(spec)
         builtin_names = (
             {predicate.name for predicate in protocol.properties if predicate.place and predicate.place.is_ours}
             if protocol
@@ -101,17 +101,17 @@ def skipped(spec: Spec, holding: Iterable[str]) -> dict[str, str]:
             builtin_names.update(
                 protocol._unrequested
             )  # These are built in too, but are added only when a spec selects them.
-        names = [name for name in names if {name, traits.stronger[name][1]} <= builtin_names]
-    return {name: "skips {}; {} does not".format(*traits.stronger[name]) for name in names}
+        names = [name for name in names if {name, traits.stronger_invariants[name][1]} <= builtin_names]
+    return {name: "skips {}; {} does not".format(*traits.stronger_invariants[name]) for name in names}
 
 
 def gloss(spec: Spec, predicate: Predicate) -> str:
     """Describe a built-in invariant in a few words. Return "" for a user's invariant, even of the same name."""
     is_builtin = predicate.place and predicate.place.is_ours
-    return traits_of(spec.protocol_source).glosses.get(predicate.name, "") if is_builtin else ""
+    return traits_of(spec.protocol_source).invariant_summaries.get(predicate.name, "") if is_builtin else ""
 
 
-def _staged(spec: Spec) -> Protocol | None:
+def _try_build_protocol(spec: Spec) -> Protocol | None:
     """Return the spec's protocol at finite bounds, even if it is too large to search, or None if it has an error."""
     with suppress(TidegaugeError), sized_for_proofs():
         return spec.window().full_protocol()
@@ -160,14 +160,15 @@ def scope_text(bounds: Collection[tuple[str, int | str]]) -> str:
 
 def spec_warnings(spec: Spec) -> list[str]:
     """Say how the model that is checked differs from the one that the user asked for."""
-    return [*map(str, _warnings(spec))]
+    return [*map(str, _model_warnings(spec))]
 
 
-def _warnings(spec: Spec) -> Iterator[Caveat]:
+def _model_warnings(spec: Spec) -> Iterator[Caveat]:
     traits = traits_of(spec.protocol_source)
     yield from (Caveat(CaveatKind.FALLBACK, text, name) for name, text in traits.fallback_warnings().items())
     yield from (
-        Caveat(CaveatKind.MISNAMED, text, location.portable, location) for location, text in traits.slips().items()
+        Caveat(CaveatKind.MISNAMED, text, location.portable, location)
+        for location, text in traits.misnaming_warnings().items()
     )
     ignored_bounds = ""
     with suppress(TidegaugeError), sized_for_proofs(), prints_aside():
@@ -177,22 +178,22 @@ def _warnings(spec: Spec) -> Iterator[Caveat]:
         yield Caveat(CaveatKind.UNLIMITED, text, "bounds")
     # This flag is set when work that an earlier release stored is reopened with that release's rules.
     if getattr(spec.protocol_source, "_as_in_0_4", False):
-        yield Caveat(CaveatKind.OLDER_RULES, _UNCORRECTED)
+        yield Caveat(CaveatKind.OLDER_RULES, _PRE_0_5_WARNING)
 
 
-def own_line(spec: Spec, key: str) -> SourceLocation | None:
+def line_in_own_file(spec: Spec, key: str) -> SourceLocation | None:
     """Return the line of a key, if it is in the spec's own file and not in a spec that it extends."""
     location = spec.document.lines.get((key,))
     return location if location and Path(location.file) == spec.path else None
 
 
-def declaring(key: str, names: Sequence[str], line: SourceLocation | None) -> str:
+def declaration_advice(key: str, names: Sequence[str], line: SourceLocation | None) -> str:
     """Tell the user how to list these names under a key, as in `change mine.toml:9 to restricts = ["write"]`."""
     text = f"{key} = {json.dumps([*names])}"
     return f"change {line} to {text}" if line else f"write {text} at the top of the spec"
 
 
-def shown_name(spec: Spec) -> str:
+def spec_display_name(spec: Spec) -> str:
     """Return the name for reports. Every new project has a spec named `machine`, so that spec goes by its folder."""
     if spec.name == "machine" and spec.code:
         return spec.code[0].absolute().parent.resolve().name or spec.name

@@ -13,6 +13,6 @@ _STRING_OR_LAYOUT: Final = re.compile(
 )
 
 
-def in_one_line(text: str) -> str:
+def join_condition_lines(text: str) -> str:
     """Join the lines without their comments, as Python reads them inside brackets."""
     return " ".join(_STRING_OR_LAYOUT.sub(r"\1", text).strip().splitlines())

@@ -26,7 +26,7 @@ from tidegauge.model.language.protocol import State
 from tidegauge.model.language.scalars import Scalarlike
 
 
-def formula_in(
+def stage_for_state(
     state: State, spec: Spec, text: str, label: str, to_condition: Callable[[Any], Any] = lambda x: x
 ) -> Formula:
     """Return the text as a formula that is valid in this state only. `to_condition` is applied to the text's value.
@@ -50,11 +50,11 @@ def formula_in(
         return condition
 
     with suppress(UsageError):
-        return spec._condition(text, label, partial(compute_and_check, False))
-    return spec._condition(text, label, partial(compute_and_check, True))
+        return spec._compile_condition(text, label, partial(compute_and_check, False))
+    return spec._compile_condition(text, label, partial(compute_and_check, True))
 
 
-def shown_in(state: State, value: object) -> str:
+def format_value_in(state: State, value: object) -> str:
     """Format a symbolic value as a trace would show it in this state. Call this while staging is still under way."""
 
     def evaluate_scalar(expr: Expr) -> int:
@@ -73,5 +73,5 @@ def shown_in(state: State, value: object) -> str:
         case set():
             return f"{{{', '.join(sorted(map(str, value)))}}}"
         case list() | tuple() | Items():
-            return f"[{', '.join(shown_in(state, element) for element in fixed(value))}]"
+            return f"[{', '.join(format_value_in(state, element) for element in fixed(value))}]"
     raise ModelError("this cannot be printed", instead="Ask for a variable, a number, a condition, a set or a list")

@@ -19,7 +19,7 @@ from tidegauge.model.language._symbolic import Form
 from tidegauge.model.language.protocol import Protocol
 
 
-def kept_counts(spec: Spec) -> set[str]:
+def fixed_fault_counts(spec: Spec) -> set[str]:
     """Return the fault counts that keep their values, because the user states them or a `[certify]` table fixes
     them.
     """
@@ -37,16 +37,18 @@ def lifted_bounds(spec: Spec, kept: Collection[str]) -> tuple[str, ...]:
     return tuple(name for name in (*SIZES, *symbolic_counts) if name in used_bounds)
 
 
-def for_induction(spec: Spec, actions: Collection[str] | None = None) -> Protocol:
+def protocol_for_induction(spec: Spec, actions: Collection[str] | None = None) -> Protocol:
     """Build the protocol with what induction needs. To save time, it may have the steps of only these `actions`."""
     return replace(spec, protocol_source=traits_of(spec.protocol_source).for_induction(actions)).full_protocol()
 
 
-def staged_at(spec: Spec, bounds: Mapping[str, int], actions: Collection[str]) -> tuple[Protocol, dict[str, int]]:
+def induction_protocol_at(
+    spec: Spec, bounds: Mapping[str, int], actions: Collection[str]
+) -> tuple[Protocol, dict[str, int]]:
     """Return `protocol_for_induction` with some bounds changed, and the values of all its bounds."""
     with sized_for_proofs():
         resized_spec = spec._resized(dict(bounds))
-        return for_induction(resized_spec, actions), resized_spec.all_bounds()
+        return protocol_for_induction(resized_spec, actions), resized_spec.all_bounds()
 
 
 def symbolic_form(spec: Spec, fixed: Collection[str] = ()) -> tuple[Form, dict[str, int]]:
@@ -58,6 +60,6 @@ def symbolic_form(spec: Spec, fixed: Collection[str] = ()) -> tuple[Form, dict[s
     user_properties = []
     if spec.user_invariants is not None:
         user_properties = properties_in(spec.user_invariants.path, ())
-    builtin_names = {*spec._requested} - {predicate.name for predicate in user_properties}
+    builtin_names = {*spec._requested_names} - {predicate.name for predicate in user_properties}
     form, minimum_by_bound = traits_of(spec.protocol_source).symbolic_form(fixed, builtin_names, spec.place)
     return replace(form, functions=[*form.functions, *user_properties]), minimum_by_bound

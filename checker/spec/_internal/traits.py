@@ -26,9 +26,9 @@ if TYPE_CHECKING:
     from tidegauge.model.language.protocol import Protocol, State, Step
     from tidegauge.model.language.show import Snapshot
 
-Change: TypeAlias = Callable[[ProtocolSource], ProtocolSource]
+SourceChange: TypeAlias = Callable[[ProtocolSource], ProtocolSource]
 #: A function that gives the line of a key in the spec.
-Place: TypeAlias = Callable[[str], SourceLocation | None]
+KeyLocator: TypeAlias = Callable[[str], SourceLocation | None]
 
 
 class OtherRules(NamedTuple):
@@ -49,9 +49,9 @@ class Traits:
     #: Whether the protocol is tidegauge's built-in model, apart from any custom code.
     is_shipped: ClassVar[bool] = False
     #: For each weak invariant, the cases that it skips and the name of an invariant that covers them.
-    stronger: ClassVar[Mapping[str, tuple[str, str]]] = {}
+    stronger_invariants: ClassVar[Mapping[str, tuple[str, str]]] = {}
     #: What each invariant means, in a few words.
-    glosses: ClassVar[Mapping[str, str]] = {}
+    invariant_summaries: ClassVar[Mapping[str, str]] = {}
     #: The features that release 0.2.0 lacks.
     later_features: ClassVar[Collection[str]] = ()
     #: The model's own counters and records, which no real node could change. Each has the kind of change by a user's
@@ -63,21 +63,25 @@ class Traits:
     def __init__(self, source: ProtocolSource) -> None:
         self.source = source
 
-    def sizes(self) -> Collection[str]:
+    def monotone_bounds(self) -> Collection[str]:
         """Return the bounds that only limit runs, so that a run at lower values is also a run at higher values."""
         return ()
 
     # Changing the source
 
-    def split(self, settings: Mapping[str, str], bounds: Mapping[str, int]) -> tuple[dict[str, str], dict[str, int]]:
+    def split_settings(
+        self, settings: Mapping[str, str], bounds: Mapping[str, int]
+    ) -> tuple[dict[str, str], dict[str, int]]:
         """Return the settings and the bounds, after moving each setting that really gives a bound to the bounds."""
         return dict(settings), dict(bounds)
 
-    def stating(self, _bounds: Collection[str]) -> ProtocolSource:
+    def with_explicit_bounds(self, _bounds: Collection[str]) -> ProtocolSource:
         """Mark these bounds as requested by the user, even where they have their defaults. May raise `UsageError`."""
         return self.source
 
-    def fitted(self, _stated: Collection[str] = (), change: Change = lambda source: source) -> ProtocolSource:
+    def fit_features(
+        self, _stated: Collection[str] = (), change: SourceChange = lambda source: source
+    ) -> ProtocolSource:
         """Apply a change, and choose the features that the user did not state to suit the custom code and the
         bounds.
         """
@@ -98,7 +102,7 @@ class Traits:
     def has_custom_crashes(self) -> bool:
         return False
 
-    def fixes(self, _actions: Collection[str]) -> Iterable[OtherRules]:
+    def known_fixes(self, _actions: Collection[str]) -> Iterable[OtherRules]:
         """Return corrected rules for each known bug of the protocol that a trace of these actions can show."""
         return ()
 
@@ -106,7 +110,7 @@ class Traits:
         """Return the rules with each other choice of a custom feature, and without a custom truncation policy."""
         return ()
 
-    def mistake(
+    def describe_mistake(
         self, _safe: Protocol, _step: Step, _old: State, _new: State | None, _actual: Snapshot, /
     ) -> tuple[str, str]:
         """Say what a step that leads to `_actual` does wrong, and what the safe protocol does. Either may be empty."""
@@ -129,13 +133,13 @@ class Traits:
         return self.source
 
     def symbolic_form(
-        self, _fixed: Collection[str], _requested: Collection[str], place: Place
+        self, _fixed: Collection[str], _requested: Collection[str], place: KeyLocator
     ) -> tuple[Form, dict[str, int]]:
         """Return the protocol with unknown bounds, and the least value of each unknown, or raise `UsageError`."""
         problem = "a custom protocol has no symbolic form, because its bounds are plain numbers"
         raise UsageError(problem, where=place("protocol"), instead="Use the Kafka model with custom mechanisms")
 
-    def require_sizeless(self) -> None:
+    def require_all_sizes_support(self) -> None:
         """Raise `UsageError` or `ModelError` unless the method `all-sizes` can check the protocol."""
         raise UsageError("a custom protocol has no proof for all sizes", instead='Write method = "auto"')
 
@@ -151,7 +155,7 @@ class Traits:
         """Return the user's changes if the protocol is an edited copy of a built-in protocol, and else None."""
         return None
 
-    def completed(self, document: Document) -> Document:
+    def with_default_keys(self, document: Document) -> Document:
         """Fill in the keys that a spec of this protocol may leave out."""
         return document
 
@@ -169,7 +173,7 @@ class Traits:
         """Return the words that complete "assuming that …", or None if the protocol must be built to find out."""
         return None
 
-    def abridged(self, sentence: str, /) -> str:
+    def abridge_sentence(self, sentence: str, /) -> str:
         """Shorten the description of a step, by leaving out what the logs beside it show."""
         return sentence
 
@@ -188,11 +192,11 @@ class Traits:
         """Return the features that fell back to merged steps although nobody asked for that, each with the reason."""
         return {}
 
-    def slips(self) -> dict[SourceLocation, str]:
+    def misnaming_warnings(self) -> dict[SourceLocation, str]:
         """Return warnings for the lines of custom code that misname a parameter or a choice."""
         return {}
 
-    def offers(self) -> Iterable[tuple[str, str, SourceLocation, bool]]:
+    def custom_definitions(self) -> Iterable[tuple[str, str, SourceLocation, bool]]:
         """List the user's choices, functions and files, each with a warning for if it is unused, and whether it is
         used.
         """

@@ -16,14 +16,14 @@ from typing import Any, Final, NamedTuple, TypeAlias
 
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language._internal.draft import drafts
-from tidegauge.model.language._internal.source_location import is_the_authors
+from tidegauge.model.language._internal.source_location import is_client_file
 
-_CACHED: Final = type(lru_cache(len))
+_LRU_CACHE_TYPE: Final = type(lru_cache(len))
 
-Key: TypeAlias = tuple[str, int, str]
+FunctionKey: TypeAlias = tuple[str, int, str]
 
 
-class Context(NamedTuple):
+class CallContext(NamedTuple):
     """What one call could see: the protocol's selected rules (`mechanisms`), its variables, and the local names.
 
     The printer uses this to leave out branches that the protocol never takes.
@@ -35,15 +35,15 @@ class Context(NamedTuple):
 
 
 @dataclass(frozen=True, slots=True)
-class Called:
+class CalledFunction:
     """A function that ran, with the globals of its module and the contexts of its calls."""
 
     code: CodeType
     module: dict[str, Any]
-    contexts: list[Context] = field(default_factory=list)
+    contexts: list[CallContext] = field(default_factory=list)
 
 
-def key_of(code: CodeType) -> Key:
+def function_key(code: CodeType) -> FunctionKey:
     """Identify a function by file, line and name. Code objects will not do, since equal code in two files compares
     equal.
     """
@@ -54,30 +54,32 @@ def runs_custom_code(stage: Callable[[], object] | None) -> bool:
     """Return whether staging calls a function that is no part of tidegauge."""
     if not stage:
         return False
-    files = {file for file, _, _ in calls(stage, lambda _: False)}
+    files = {file for file, _, _ in trace_calls(stage, lambda _: False)}
     files.discard("<string>")  # This is generated code, such as the methods of a dataclass.
     return not all(SourceLocation(file, 0).is_ours for file in files)
 
 
-def calls(stage: Callable[[], object], wants_contexts: Callable[[str], bool]) -> dict[Key, Called]:
+def trace_calls(
+    stage: Callable[[], object], wants_contexts: Callable[[str], bool]
+) -> dict[FunctionKey, CalledFunction]:
     """Run `stage`, and return the functions that it calls, in the order of their first calls.
 
     The modelling language and the standard library are left out. Contexts are recorded only for the files that
     `wants_contexts` accepts.
     """
-    functions: dict[Key, Called] = {}
-    is_protocol_file = cache(is_the_authors)
+    functions: dict[FunctionKey, CalledFunction] = {}
+    is_protocol_file = cache(is_client_file)
     wants_contexts = cache(wants_contexts)
 
     def observe(frame: FrameType, _event: str, _: object) -> None:
         if is_protocol_file((code := frame.f_code).co_filename):
-            if (key := key_of(code)) not in functions:
-                functions[key] = Called(code, frame.f_globals)
-                _forget_results(frame)
+            if (key := function_key(code)) not in functions:
+                functions[key] = CalledFunction(code, frame.f_globals)
+                _clear_helper_caches(frame)
             # `drafts` is the stack of symbolic states that are being staged.
             if drafts and code.co_name != "<genexpr>" and wants_contexts(code.co_filename):
                 functions[key].contexts.append(
-                    Context(drafts[-1].mechanisms, drafts[-1]._variables, dict(frame.f_locals))
+                    CallContext(drafts[-1].mechanisms, drafts[-1]._variables, dict(frame.f_locals))
                 )
 
     previous_tracer = sys.gettrace()
@@ -93,9 +95,9 @@ def calls(stage: Callable[[], object], wants_contexts: Callable[[str], bool]) ->
     return functions
 
 
-def _forget_results(frame: FrameType) -> None:
+def _clear_helper_caches(frame: FrameType) -> None:
     """Empty the caches of the user's helpers that a function names, or they would not run a second time."""
     for name in frame.f_code.co_names:
         helper: Any = frame.f_globals.get(name)
-        if isinstance(helper, _CACHED) and not helper.__module__.startswith("tidegauge."):
+        if isinstance(helper, _LRU_CACHE_TYPE) and not helper.__module__.startswith("tidegauge."):
             helper.cache_clear()

@@ -23,15 +23,17 @@ class Variable:
     meaning: str
 
 
-def variables_of(protocol: Protocol) -> list[Variable]:
+def list_variables(protocol: Protocol) -> list[Variable]:
     """Return the rows for all variables. A record is listed field by field, unless it is described only as a whole."""
     meanings = protocol._meanings
     return [
-        variable for name, domain in protocol.variables.items() for variable in _parts(name, name, domain, meanings)
+        variable
+        for name, domain in protocol.variables.items()
+        for variable in _expand_variable(name, name, domain, meanings)
     ]
 
 
-def _parts(key: str, path: str, domain: Domain, meanings: Mapping[str, str]) -> Iterator[Variable]:
+def _expand_variable(key: str, path: str, domain: Domain, meanings: Mapping[str, str]) -> Iterator[Variable]:
     """Yield the rows for one variable or field. `key` is its name in `meanings`, such as `replicas.log`."""
     if isinstance(domain, Messages):
         # A network gets a row for each kind of message, and its own description goes into the first row.
@@ -48,7 +50,7 @@ def _parts(key: str, path: str, domain: Domain, meanings: Mapping[str, str]) -> 
         key not in meanings or any(described_key.startswith(f"{key}.") for described_key in meanings)
     ):
         for name, field_domain in value_domain.fields.items():
-            yield from _parts(f"{key}.{name}", f"{value_path}.{name}", field_domain, meanings)
+            yield from _expand_variable(f"{key}.{name}", f"{value_path}.{name}", field_domain, meanings)
     else:
         yield Variable(path, domain, " ".join(meanings.get(key, "").split()))
 

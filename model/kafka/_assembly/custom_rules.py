@@ -45,14 +45,14 @@ def install(model: Model) -> None:
     if is_user_rule(features.crash):
         # A rule that does not count its crashes needs no bound `crashes`, and a stated 0 is refused.
         limits = {"limits_crashes": bool(model.bounds.crashes > 0), "limits_losses": features.limits_losses}
-        model.replace(model._rule("crash"), _counting(model._rule("crash"), **limits))
+        model.replace(model._rule("crash"), _add_crash_counting(model._rule("crash"), **limits))
     model.deferred.append(functools.partial(_add_elections, model, model._rule("succession.follows")))
     if is_user_rule(features.election) and features.restart == "leaves-isr":
         # A rule that elects from the ISR only needs the last member to stay in it, as without the ELR.
-        features.elects_from_isr_only = functools.cache(lambda: _inputs(model, without_isr=True) is None)
+        features.elects_from_isr_only = functools.cache(lambda: _find_election_inputs(model, without_isr=True) is None)
 
 
-def _counting(crash: ActionFunction, *, limits_crashes: bool, limits_losses: bool) -> ActionFunction:
+def _add_crash_counting(crash: ActionFunction, *, limits_crashes: bool, limits_losses: bool) -> ActionFunction:
     """A custom crash counts as one unless it does the counting itself, and as a loss whenever it shortens a log."""
 
     @functools.wraps(crash.function)
@@ -74,7 +74,7 @@ def _counting(crash: ActionFunction, *, limits_crashes: bool, limits_losses: boo
 # what it reads. An election that is missing would leave the partition without a leader, and hide every later loss.
 
 
-def _and_elect(restart: ActionFunction) -> ActionFunction:
+def _combine_with_election(restart: ActionFunction) -> ActionFunction:
     """A restart that empties the ELR elects a waiting replica in the same change."""
 
     def choose(state: State, successor: Replica) -> None:
@@ -97,7 +97,7 @@ def _and_elect(restart: ActionFunction) -> ActionFunction:
     return ActionFunction(elects, fairness=restart.fairness)
 
 
-def _inputs(model: Model, *, without_isr: bool) -> set[str] | None:
+def _find_election_inputs(model: Model, *, without_isr: bool) -> set[str] | None:
     """Return the paths of the variables that the election rule reads, or None if it can elect no replica.
 
     They are found by staging (symbolically running) an action that only calls the rule. Whether the candidate itself is
@@ -114,10 +114,10 @@ def _inputs(model: Model, *, without_isr: bool) -> set[str] | None:
 
     # This is set if the bounds are symbolic. It builds the same model with concrete bounds.
     if model._with_numbers:
-        inputs = _inputs(model._with_numbers(), without_isr=without_isr)
+        inputs = _find_election_inputs(model._with_numbers(), without_isr=without_isr)
         # Other inputs add elections, which is safe at any bounds. Any other answer must not depend on them.
         Form(model.state(), None, [is_candidate], [], model.domains, model.rules).actions()
-        if (without_isr or _is_usual(inputs)) and any(has_read_bounds() for has_read_bounds in watches):
+        if (without_isr or _are_standard_inputs(inputs)) and any(has_read_bounds() for has_read_bounds in watches):
             raise ModelError(
                 "which elections this rule makes possible may depend on the bounds",
                 where=definition(model._rule("succession.follows")),
@@ -136,7 +136,7 @@ def _inputs(model: Model, *, without_isr: bool) -> set[str] | None:
     return read_paths if probe.steps else None
 
 
-def _is_usual(inputs: set[str] | None) -> bool:
+def _are_standard_inputs(inputs: set[str] | None) -> bool:
     variables = {path.partition("[")[0] for path in inputs or ()}
     return variables <= {"quorum.isr", "quorum.eligible", "quorum.last_leader"}
 
@@ -161,14 +161,14 @@ def _add_elections(model: Model, original: object) -> None:
             )
         return
     if is_replaced or is_user_rule(features.election):
-        if is_replaced or not _is_usual(_inputs(model, without_isr=False)):
+        if is_replaced or not _are_standard_inputs(_find_election_inputs(model, without_isr=False)):
             _add_optional(model, unfence_and_elect_another, elect_when_possible)
         if "register_uncleanly" in map(name_of, model.parts):
             _add_optional(model, register_uncleanly_and_elect)
         if features.reassignment != "none":
             _add_optional(model, assign_replica_and_elect)
     if is_user_rule(features.restart) and (features.elects_others or is_replaced):
-        _add_optional(model, _and_elect(model.get(model._rule("restart"))))
+        _add_optional(model, _combine_with_election(model.get(model._rule("restart"))))
 
 
 # Separate messages
@@ -182,7 +182,7 @@ def fit_to_messages(model: Model) -> None:
 
     def record_custom_changes() -> None:
         if model._rule("membership.store") is not store:
-            model.wrap("membership.store", _recording_changes)
+            model.wrap("membership.store", _add_partition_epoch)
 
     def refuse_bypassed(feature: str, rule: str, shipped: object) -> None:
         """A late fetch cannot use a rule that reads the follower as it is on arrival."""
@@ -202,7 +202,7 @@ def fit_to_messages(model: Model) -> None:
     model.deferred += [record_custom_changes, check_fetches] if features.isr_messages == "separate" else [check_fetches]
 
 
-def _recording_changes(store: Callable[[State, SetValue], None]) -> Callable[[State, SetValue], None]:
+def _add_partition_epoch(store: Callable[[State, SetValue], None]) -> Callable[[State, SetValue], None]:
     """Wrap `store` so that a changed ISR starts a partition epoch. Recording a change twice has no effect."""
 
     def store_and_record(state: State, isr: SetValue) -> None:

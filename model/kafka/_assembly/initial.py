@@ -17,11 +17,11 @@ from tidegauge.model.language.domains import individual_name
 
 def want_possible(initial: Initial, variant: Features, bounds: Bounds) -> None:
     """Raise `UsageError` for the first problem. The error's key names the field, such as `isr` or `A.log`."""
-    for problem in _problems(initial, variant, bounds):
+    for problem in _find_problems(initial, variant, bounds):
         raise problem
 
 
-def _problems(initial: Initial, variant: Features, bounds: Bounds) -> Iterator[UsageError]:
+def _find_problems(initial: Initial, variant: Features, bounds: Bounds) -> Iterator[UsageError]:
     if variant.controller != "kraft" or variant.crash == "none" or variant.acks == "unobserved":
         what = "[initial] needs the KRaft controller, crashes and acknowledgements"
         yield _error("", what, "Name one of the variants kraft/…")

@@ -23,12 +23,14 @@ def with_consumer(lanes: Drawer) -> Drawer:
     """Add a lane with the records that the consumer has before its position."""
 
     def draw(state: Snapshot) -> tuple[Lane, ...]:
-        return *lanes(without(state, "consumer", "committed_position", "reassignment_epochs")), _lane(state)
+        return *lanes(without(state, "consumer", "committed_position", "reassignment_epochs")), _draw_consumer_lane(
+            state
+        )
 
     return draw
 
 
-def _lane(state: Snapshot) -> Lane:
+def _draw_consumer_lane(state: Snapshot) -> Lane:
     consumer = state.consumer
     records = list(consumer.position.read.values())[: max(0, consumer.position.offset)]
     cells = (
@@ -39,28 +41,28 @@ def _lane(state: Snapshot) -> Lane:
         badges.append(Badge(f"at {source}"))
     if consumer.leader_epoch is not None:
         badges.append(Badge(f"epoch {consumer.leader_epoch}"))
-    facts = [Fact("position", _position(consumer.position))]
+    facts = [Fact("position", _format_position(consumer.position))]
     if hasattr(state, "committed_position"):
-        facts.append(Fact("committed", _position(state.committed_position)))
+        facts.append(Fact("committed", _format_position(state.committed_position)))
     return Lane("consumer", tuple(cells), badges=tuple(badges), facts=tuple(facts))
 
 
-def _position(position: Snapshot) -> str:
+def _format_position(position: Snapshot) -> str:
     return f"offset {position.offset} ({'no epoch' if position.epoch is None else f'epoch {position.epoch}'})"
 
 
-def _metadata(state: Snapshot) -> str:
+def _format_metadata(state: Snapshot) -> str:
     consumer = state.consumer
     epoch = ", without an epoch" if consumer.leader_epoch is None else f" epoch {consumer.leader_epoch}"
     pending = "; validation is pending" if consumer.phase == "validating" else ""
     return f"learns that {consumer.leader} leads{epoch}{pending}"
 
 
-def _outcome(after: Snapshot) -> str:
+def _format_outcome(after: Snapshot) -> str:
     consumer = after.consumer
     if consumer.phase != "fetching":
         return "raises an error" if consumer.phase == "failed" else "must reset its position"
-    return f"{'keeps' if consumer.error == 'ok' else 'rewinds to'} {_position(consumer.position)}"
+    return f"{'keeps' if consumer.error == 'ok' else 'rewinds to'} {_format_position(consumer.position)}"
 
 
 def _exchange(replica: str, request: str, response: str) -> tuple[Drawn, ...]:
@@ -77,22 +79,22 @@ def as_note(describe: Callable[..., str]) -> StepDrawer:
 
 
 def describe_refresh(before: Snapshot, after: Snapshot, epoch: int) -> str:
-    return f"The consumer {_metadata(after)}."
+    return f"The consumer {_format_metadata(after)}."
 
 
 def draw_refresh(before: Snapshot, after: Snapshot, epoch: int) -> tuple[Drawn, ...]:
-    return (Note((CONSUMER,), _metadata(after)),)
+    return (Note((CONSUMER,), _format_metadata(after)),)
 
 
 def describe_validate(before: Snapshot, after: Snapshot, leader: str) -> str:
     starts = epoch_starts(before.replicas[leader].epoch_cache)
     asked_epoch = before.consumer.position.epoch
-    return f"The consumer asks {leader} (epoch cache: {starts}) where epoch {asked_epoch} ends, and {_outcome(after)}."
+    return f"The consumer asks {leader} (epoch cache: {starts}) where epoch {asked_epoch} ends, and {_format_outcome(after)}."
 
 
 def draw_validate(before: Snapshot, after: Snapshot, leader: str) -> tuple[Drawn, ...]:
     request = f"OffsetsForLeaderEpoch {before.consumer.position.epoch}"
-    return *_exchange(leader, request, "EpochEndOffset"), Note((CONSUMER,), _outcome(after))
+    return *_exchange(leader, request, "EpochEndOffset"), Note((CONSUMER,), _format_outcome(after))
 
 
 def describe_fetch(before: Snapshot, after: Snapshot, replica: str, offset: int) -> str:
@@ -111,11 +113,11 @@ def draw_fetch(before: Snapshot, after: Snapshot, replica: str, offset: int) -> 
 
 def describe_out_of_range(before: Snapshot, after: Snapshot, leader: str) -> str:
     side = f"beyond {leader}'s log end" if after.consumer.error == "beyond_end" else f"below {leader}'s log start"
-    return f"The consumer fetches offset {before.consumer.position.offset}, {side}, and {_outcome(after)}."
+    return f"The consumer fetches offset {before.consumer.position.offset}, {side}, and {_format_outcome(after)}."
 
 
 def draw_out_of_range(before: Snapshot, after: Snapshot, leader: str) -> tuple[Drawn, ...]:
-    return *_fetch(before, leader, "OFFSET_OUT_OF_RANGE"), Note((CONSUMER,), _outcome(after))
+    return *_fetch(before, leader, "OFFSET_OUT_OF_RANGE"), Note((CONSUMER,), _format_outcome(after))
 
 
 def describe_reset(before: Snapshot, after: Snapshot, leader: str) -> str:
@@ -139,11 +141,11 @@ def describe_return(before: Snapshot, after: Snapshot) -> str:
 
 
 def describe_commit(before: Snapshot, after: Snapshot) -> str:
-    return f"The consumer commits {_position(after.committed_position)}."
+    return f"The consumer commits {_format_position(after.committed_position)}."
 
 
 def describe_restart(before: Snapshot, after: Snapshot, epoch: int) -> str:
-    return f"A new consumer starts at the committed {_position(after.committed_position)}, and {_metadata(after)}."
+    return f"A new consumer starts at the committed {_format_position(after.committed_position)}, and {_format_metadata(after)}."
 
 
 def describe_acknowledge(before: Snapshot, after: Snapshot, leader: str) -> str:
@@ -164,46 +166,48 @@ def draw_acknowledge(before: Snapshot, after: Snapshot, leader: str) -> tuple[Dr
 PRODUCER: Final = "Producer"
 
 
-def _numbered(state: Snapshot, message: str) -> str:
+def _format_message(state: Snapshot, message: str) -> str:
     batch = state.messages[message]
     return f"{message} (producer epoch {batch.bumps}, sequence {batch.sequence})"
 
 
-def _appends(after: Snapshot, leader: str) -> str:
+def _format_append(after: Snapshot, leader: str) -> str:
     log = after.replicas[leader].log
     return f"appends it as {log[-1].id} at offset {len(log) - 1} in epoch {log[-1].epoch}"
 
 
-def _receives(before: Snapshot, leader: str, message: str) -> str:
+def _format_arrival(before: Snapshot, leader: str, message: str) -> str:
     retry = "a retry of " if any(record.message == message for record in before.produced_records.values()) else ""
-    return f"{leader} receives {retry}{_numbered(before, message)}"
+    return f"{leader} receives {retry}{_format_message(before, message)}"
 
 
 def describe_write(before: Snapshot, after: Snapshot, leader: str, message: str) -> str:
-    return f"{_receives(before, leader, message)}, and {_appends(after, leader)}."
+    return f"{_format_arrival(before, leader, message)}, and {_format_append(after, leader)}."
 
 
 def draw_write(before: Snapshot, after: Snapshot, leader: str, message: str) -> tuple[Drawn, ...]:
-    return Message(PRODUCER, leader, _numbered(before, message)), Note((leader,), _appends(after, leader))
+    return Message(PRODUCER, leader, _format_message(before, message)), Note((leader,), _format_append(after, leader))
 
 
-def _appends_batch(after: Snapshot, leader: str) -> str:
+def _format_batch_append(after: Snapshot, leader: str) -> str:
     log = after.replicas[leader].log
     return f"appends it as {log[-2].id} and {log[-1].id} at offset {len(log) - 2} in epoch {log[-1].epoch}"
 
 
 def describe_write_batch(before: Snapshot, after: Snapshot, leader: str, message: str) -> str:
-    return f"{_receives(before, leader, message)}, and {_appends_batch(after, leader)}."
+    return f"{_format_arrival(before, leader, message)}, and {_format_batch_append(after, leader)}."
 
 
 def draw_write_batch(before: Snapshot, after: Snapshot, leader: str, message: str) -> tuple[Drawn, ...]:
-    return Message(PRODUCER, leader, _numbered(before, message)), Note((leader,), _appends_batch(after, leader))
+    return Message(PRODUCER, leader, _format_message(before, message)), Note(
+        (leader,), _format_batch_append(after, leader)
+    )
 
 
 def describe_response(before: Snapshot, after: Snapshot, leader: str, message: str) -> str:
     if after.messages[message].status == "acknowledged":
         return f"The producer learns from {leader} that {message} is committed."
-    return f"{leader} refuses {_numbered(before, message)}, which follows no batch that it remembers."
+    return f"{leader} refuses {_format_message(before, message)}, which follows no batch that it remembers."
 
 
 def draw_response(before: Snapshot, after: Snapshot, leader: str, message: str) -> tuple[Drawn, ...]:
@@ -215,7 +219,7 @@ def describe_rejection(before: Snapshot, after: Snapshot, message: str) -> str:
 
 
 def describe_bump(before: Snapshot, after: Snapshot) -> str:
-    pending = [_numbered(after, name) for name, batch in after.messages.items() if batch.status == "pending"]
+    pending = [_format_message(after, name) for name, batch in after.messages.items() if batch.status == "pending"]
     return f"The producer bumps its epoch, and renumbers {' and '.join(pending) or 'nothing'}."
 
 

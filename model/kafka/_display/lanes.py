@@ -13,7 +13,7 @@ from tidegauge.model.kafka._display import network
 from tidegauge.model.kafka._display.phrases import epoch_starts, set_text
 from tidegauge.model.kafka._display.shipped import shipped
 from tidegauge.model.kafka._extension.order import CONTROLLER_ORDER, GLOBAL_ORDER, REPLICA_ORDER
-from tidegauge.model.language._internal.trees import Mail
+from tidegauge.model.language._internal.trees import MessagesSnapshot
 from tidegauge.model.language.drawing import Badge, CellText, Fact, Lane, Mark, Role
 from tidegauge.model.language.show import Snapshot
 
@@ -21,24 +21,26 @@ from tidegauge.model.language.show import Snapshot
 def lanes(state: Snapshot, custom: Collection[str] = ()) -> tuple[Lane, ...]:
     """The controller first, then the replicas. `custom` has a user's variables, such as `quorum.paused`."""
     shipped_state = shipped(state, custom)
-    extra_facts = _others(state.quorum, CONTROLLER_ORDER, custom, "quorum.") + _others(state, GLOBAL_ORDER, custom)
+    extra_facts = _list_extra_facts(state.quorum, CONTROLLER_ORDER, custom, "quorum.") + _list_extra_facts(
+        state, GLOBAL_ORDER, custom
+    )
     replicas = (
-        _replica(shipped_state, name, _others(replica, REPLICA_ORDER, custom, "replicas."))
+        _draw_replica(shipped_state, name, _list_extra_facts(replica, REPLICA_ORDER, custom, "replicas."))
         for name, replica in state.replicas.items()
     )
-    return (_controller(shipped_state, extra_facts), *replicas)
+    return (_draw_controller(shipped_state, extra_facts), *replicas)
 
 
 # The controller
 
 
-def _controller(state: Snapshot, further: Collection[Fact]) -> Lane:
+def _draw_controller(state: Snapshot, extra_facts: Collection[Fact]) -> Lane:
     quorum = state.quorum
     facts = [Fact("ISR", set_text(quorum.isr))]
     facts += [Fact(name, set_text(members)) for name, field in _SETS.items() if (members := getattr(quorum, field, []))]
     if getattr(quorum, "last_leader", None) is not None:
         facts.append(Fact("last known leader", quorum.last_leader))
-    return Lane("controller", badges=_decision(quorum), facts=(*facts, *further))
+    return Lane("controller", badges=_list_leader_badges(quorum), facts=(*facts, *extra_facts))
 
 
 _SETS = {
@@ -50,7 +52,7 @@ _SETS = {
 }
 
 
-def _decision(quorum: Snapshot) -> tuple[Badge, ...]:
+def _list_leader_badges(quorum: Snapshot) -> tuple[Badge, ...]:
     if quorum.leader_epoch is None:
         return (Badge("no leader yet"),)
     leader_badge = Badge("no leader") if quorum.leader is None else Badge(f"leader {quorum.leader}", Role.LEADER)
@@ -60,14 +62,14 @@ def _decision(quorum: Snapshot) -> tuple[Badge, ...]:
 # Replicas
 
 
-def _replica(state: Snapshot, name: str, further: Collection[Fact]) -> Lane:
+def _draw_replica(state: Snapshot, name: str, extra_facts: Collection[Fact]) -> Lane:
     replica = state.replicas[name]
     return Lane(
         name,
         cells=tuple(_cell(state, offset, record) for offset, record in enumerate(replica.log)),
         marks=_marks(replica),
         badges=tuple(_badges(state, name)),
-        facts=(*_facts(state, name), *further),
+        facts=(*_facts(state, name), *extra_facts),
         dimmed=not _is_up(replica),
     )
 
@@ -114,7 +116,7 @@ def _facts(state: Snapshot, name: str) -> list[Fact]:
     facts = [Fact("its ISR", set_text(replica.isr))] if replica.leader == name and replica.isr != quorum.isr else []
     if hasattr(replica, "proposal") and replica.proposal.isr:
         facts.append(Fact("asks for ISR", set_text(replica.proposal.isr)))
-    if replica.leader == name and (offsets := ", ".join(_positions(state, replica))):
+    if replica.leader == name and (offsets := ", ".join(_format_fetch_offsets(state, replica))):
         facts.append(Fact("fetch offsets", offsets))
     if (
         replica.leader == name
@@ -122,23 +124,23 @@ def _facts(state: Snapshot, name: str) -> list[Fact]:
         and replica.min_insync != getattr(quorum, "min_insync", replica.min_insync)
     ):
         facts.append(Fact("its min insync", str(replica.min_insync)))
-    if hasattr(replica, "epoch_cache") and not _follows_from_log(replica, name):
+    if hasattr(replica, "epoch_cache") and not _is_cache_implied_by_log(replica, name):
         facts.append(Fact("epoch cache", epoch_starts(replica.epoch_cache)))
     return facts
 
 
-def _positions(state: Snapshot, own: Snapshot) -> Iterator[str]:
-    for name, offset in getattr(own, "positions", {}).items():
+def _format_fetch_offsets(state: Snapshot, replica: Snapshot) -> Iterator[str]:
+    for name, offset in getattr(replica, "positions", {}).items():
         if offset is not None:
             end = len(state.replicas[name].log)
             yield f"{name} at {offset}" + (f" (stale: its log ends at {end})" if end < offset else "")
 
 
-def _follows_from_log(own: Snapshot, name: str) -> bool:
+def _is_cache_implied_by_log(replica: Snapshot, name: str) -> bool:
     """The cache has where each epoch of the log starts, and perhaps a leader's own epoch at the log end."""
-    starts = {str(record.epoch): offset for offset, record in reversed(list(enumerate(own.log)))}
-    leader_entry = {str(own.leader_epoch): len(own.log)} if own.leader == name else {}
-    return {epoch: start for epoch, start in own.epoch_cache.items() if start is not None} in (
+    starts = {str(record.epoch): offset for offset, record in reversed(list(enumerate(replica.log)))}
+    leader_entry = {str(replica.leader_epoch): len(replica.log)} if replica.leader == name else {}
+    return {epoch: start for epoch, start in replica.epoch_cache.items() if start is not None} in (
         starts,
         leader_entry | starts,
     )
@@ -159,7 +161,7 @@ _HISTORY = """
 """
 
 
-def _others(record: Snapshot, drawn: str, custom: Collection[str], prefix: str = "") -> list[Fact]:
+def _list_extra_facts(record: Snapshot, drawn: str, custom: Collection[str], prefix: str = "") -> list[Fact]:
     """Return a fact for each variable of `record` that is not drawn in another way.
 
     A user's variable is shown even if another variant has a variable of that name that is hidden or drawn elsewhere.
@@ -168,25 +170,25 @@ def _others(record: Snapshot, drawn: str, custom: Collection[str], prefix: str =
     if getattr(record, "checkpointed", None) == 0:  # idle until the first checkpoint
         elsewhere.append("checkpointed")
     hidden = [name for name in (*drawn.split(), *elsewhere) if prefix + name not in custom]
-    hidden += [name for name, value in vars(record).items() if isinstance(value, Mail)]  # drawn as messages
-    texts = {name: _text(value) for name, value in vars(record).items() if name not in hidden}
+    hidden += [name for name, value in vars(record).items() if isinstance(value, MessagesSnapshot)]  # drawn as messages
+    texts = {name: _format_value(value) for name, value in vars(record).items() if name not in hidden}
     return [Fact(name.replace("_", " "), text) for name, text in texts.items() if text]
 
 
-def _text(value: object, form: str = "{}") -> str:
+def _format_value(value: object, form: str = "{}") -> str:
     """Format the parts of a value that are in use, leaving out None, False, empty sets and maps of zeros."""
     match value:
         case SimpleNamespace():
-            return _text(vars(value), form)
+            return _format_value(vars(value), form)
         case dict():
             parts = [
                 key if element is True else f"{key} {text}"
                 for key, element in value.items()
-                if (text := _text(element, "({})"))
+                if (text := _format_value(element, "({})"))
             ]
             return form.format(", ".join(parts)) if parts and any(element != 0 for element in value.values()) else ""
         case list():
-            return f"[{', '.join(_text(element, '({})') or '-' for element in value)}]" if value else ""
+            return f"[{', '.join(_format_value(element, '({})') or '-' for element in value)}]" if value else ""
         case bool() | None:
             return "true" if value else ""
         case _:

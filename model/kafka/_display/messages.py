@@ -11,10 +11,10 @@ from tidegauge.model.language.sequence_diagram import Drawn, Message, Note
 from tidegauge.model.language.show import Snapshot
 
 
-def change_text(own: Snapshot) -> str:
+def change_text(broker: Snapshot) -> str:
     """What a leader's pending request asks for: `add C`."""
-    added = [member for member in own.proposal.isr if member not in own.isr]
-    removed = [member for member in own.isr if member not in own.proposal.isr]
+    added = [member for member in broker.proposal.isr if member not in broker.isr]
+    removed = [member for member in broker.isr if member not in broker.proposal.isr]
     return f"add {' and '.join(added)}" if added else f"remove {' and '.join(removed)}"
 
 

@@ -27,7 +27,11 @@ def mistake(safe: Protocol, step: Step, before: State, after: State | None, actu
     follower = arguments["follower"]
     leader = arguments["leader"]
     if after is None:
-        return _refused(safe, step, before, follower, leader) if step.action.startswith(_REQUESTS) else ("", "")
+        return (
+            _explain_refused_request(safe, step, before, follower, leader)
+            if step.action.startswith(_REQUESTS)
+            else ("", "")
+        )
     if step.action not in _TRUNCATING:
         return "", ""
     actual_replica = actual.replicas[follower]
@@ -46,7 +50,7 @@ def mistake(safe: Protocol, step: Step, before: State, after: State | None, actu
     return f"ends {follower}'s truncation too early" if is_early else "", ""
 
 
-def _refused(safe: Protocol, step: Step, before: State, follower: str, leader: str) -> tuple[str, str]:
+def _explain_refused_request(safe: Protocol, step: Step, before: State, follower: str, leader: str) -> tuple[str, str]:
     enabled_steps = {
         safe_step.action: (safe_step, next_state)
         for safe_step, next_state in successors(safe, before)

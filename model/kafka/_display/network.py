@@ -25,27 +25,31 @@ _APPLYING: Final = ("controller_alters_isr", "controller_expands_isr", "controll
 def in_flight(state: Snapshot, custom: Collection[str] = ()) -> Iterator[InFlight]:
     """A user's variables, whose paths are in `custom`, stand for no message, whatever their names."""
     state = shipped(state, custom)
-    yield from _late_copies(state)
+    yield from _list_late_copies(state)
     for name, replica in state.replicas.items():
         if hasattr(replica, "proposal"):
-            yield from (_separate if hasattr(replica, "isr_response") else _merged)(state, name)
-        yield from _epochs(state, name)
-        yield from _fetches(state, name)
+            yield from (_list_separate_isr_messages if hasattr(replica, "isr_response") else _list_merged_isr_messages)(
+                state, name
+            )
+        yield from _list_epoch_messages(state, name)
+        yield from _list_fetch_messages(state, name)
         if name in getattr(state.quorum, "deleting", ()):
-            yield _metadata(name, "replica removed", _by("delete_log", replica=name))
-        if _leads(state, name) and getattr(replica, "min_insync", 0) < getattr(state.quorum, "min_insync", 0):
-            reads = _by("leader_reads_min_insync", leader=name)
+            yield _metadata(name, "replica removed", _match_step("delete_log", replica=name))
+        if _is_current_leader(state, name) and getattr(replica, "min_insync", 0) < getattr(
+            state.quorum, "min_insync", 0
+        ):
+            reads = _match_step("leader_reads_min_insync", leader=name)
             yield _metadata(name, f"min.insync.replicas={state.quorum.min_insync}", reads)
 
 
-def _by(*prefixes: str, **expected: object) -> StepTest:
+def _match_step(*prefixes: str, **expected: object) -> StepTest:
     """Return a test for a step whose action's name has one of the prefixes, and which has the expected arguments."""
     return lambda action, arguments, _: (
         action.startswith(prefixes) and all(arguments.get(key) == value for key, value in expected.items())
     )
 
 
-def _leads(state: Snapshot, name: str) -> bool:
+def _is_current_leader(state: Snapshot, name: str) -> bool:
     replica = state.replicas[name]
     quorum = state.quorum
     return bool(replica.leader == name == quorum.leader and replica.leader_epoch == quorum.leader_epoch)
@@ -55,7 +59,7 @@ def _metadata(name: str, text: str, arrives: StepTest) -> InFlight:
     return InFlight(Message(CONTROLLER, name, f"metadata log: {text}"), arrives)
 
 
-def _epochs(state: Snapshot, name: str) -> Iterator[InFlight]:
+def _list_epoch_messages(state: Snapshot, name: str) -> Iterator[InFlight]:
     """Yield a message for each leader epoch that a replica may still adopt.
 
     A replica that is down has forgotten its epoch. Followers often skip an epoch, but a leader that does so has missed
@@ -81,14 +85,14 @@ def _request(name: str, change: str) -> Message:
     return Message(name, CONTROLLER, f"AlterPartition: {change}")
 
 
-def _merged(state: Snapshot, name: str) -> Iterator[InFlight]:
+def _list_merged_isr_messages(state: Snapshot, name: str) -> Iterator[InFlight]:
     """Yield the ISR messages of a variant in which one message stands for the response and the metadata record."""
     replica = state.replicas[name]
 
     # Custom actions may have any names, so these also ask what the step did.
-    def applies(action: str, given: Mapping[str, Any], after: Snapshot) -> bool:
+    def applies(action: str, arguments: Mapping[str, Any], after: Snapshot) -> bool:
         is_applied = state.quorum.isr != after.quorum.isr == replica.proposal.isr
-        return name in given.values() and (is_applied or action in _APPLYING)
+        return name in arguments.values() and (is_applied or action in _APPLYING)
 
     def learns(_action: str, _arguments: object, after: Snapshot) -> bool:
         updated = after.replicas[name]
@@ -98,35 +102,35 @@ def _merged(state: Snapshot, name: str) -> Iterator[InFlight]:
 
     if replica.proposal.isr:
         yield InFlight(_request(name, change_text(replica)), applies, is_uncertain=True)
-    if _leads(state, name) and replica.isr != state.quorum.isr:
+    if _is_current_leader(state, name) and replica.isr != state.quorum.isr:
         response = Message(CONTROLLER, name, f"ISR {set_text(state.quorum.isr)}", is_answer=True)
         yield InFlight(response, learns)
 
 
-def _separate(state: Snapshot, name: str) -> Iterator[InFlight]:
+def _list_separate_isr_messages(state: Snapshot, name: str) -> Iterator[InFlight]:
     replica = state.replicas[name]
     if replica.isr_response != "pending":
         text = f"ISR {set_text(replica.proposal.isr)}" if replica.isr_response == "accepted" else "INELIGIBLE_REPLICA"
         response = Message(CONTROLLER, name, f"response: {text}", is_answer=True)
-        yield InFlight(response, _by("leader_learns_isr", "leader_gives_up_request", leader=name))
+        yield InFlight(response, _match_step("leader_learns_isr", "leader_gives_up_request", leader=name))
     elif replica.proposal.isr:
         request = _request(name, change_text(replica))
         has_copy = request in [
-            late_copy.message for late_copy in _late_copies(state)
+            late_copy.message for late_copy in _list_late_copies(state)
         ]  # the state has room for one only
-        retries = _by("retry_alter_partition", leader=name) if has_copy else _by()
+        retries = _match_step("retry_alter_partition", leader=name) if has_copy else _match_step()
         yield InFlight(request, lambda _a, _g, after: after.replicas[name].isr_response != "pending", retries)
     if getattr(replica, "known_record", False):
-        yield _metadata(name, f"ISR {set_text(replica.isr)}", _by("leader_replays_", leader=name))
+        yield _metadata(name, f"ISR {set_text(replica.isr)}", _match_step("leader_replays_", leader=name))
     for epoch, records in state.unread.items():
         if state.requests[epoch].leader == name and int(epoch) >= (replica.leader_epoch or 0):
             for slot, record in enumerate(entry for entry in records.values() if entry.isr):
                 is_next = slot == 0 and int(epoch) == replica.leader_epoch
-                reads = _by("leader_replays_partition", leader=name) if is_next else _by()
+                reads = _match_step("leader_replays_partition", leader=name) if is_next else _match_step()
                 yield _metadata(name, f"ISR {set_text(record.isr)}", reads)
 
 
-def _late_copies(state: Snapshot) -> Iterator[InFlight]:
+def _list_late_copies(state: Snapshot) -> Iterator[InFlight]:
     """Yield the earlier copies of retried AlterPartition requests. A request adds one follower, or removes some."""
     quorum = state.quorum
     changed_members = getattr(quorum, "late_copies", [])
@@ -134,14 +138,14 @@ def _late_copies(state: Snapshot) -> Iterator[InFlight]:
     for verb, names in (*changes, ("remove", [member for member in changed_members if member in quorum.isr])):
         if names and quorum.leader:
             request = _request(quorum.leader, f"{verb} {' and '.join(names)}")
-            yield InFlight(request, _accepts(names))
+            yield InFlight(request, _match_accepted_copy(names))
 
 
-def _accepts(names: list[str]) -> StepTest:
+def _match_accepted_copy(names: list[str]) -> StepTest:
     return lambda action, arguments, _: action == "controller_accepts_late_copy" and arguments["changed"][0] in names
 
 
-def _fetches(state: Snapshot, name: str) -> Iterator[InFlight]:
+def _list_fetch_messages(state: Snapshot, name: str) -> Iterator[InFlight]:
     replica = state.replicas[name]
     slots = {None: replica.late_fetch} if hasattr(replica, "late_fetch") else {}
     for slot, fetch in (
@@ -149,13 +153,17 @@ def _fetches(state: Snapshot, name: str) -> Iterator[InFlight]:
     ).items():
         if fetch.epoch is not None and (leader := state.requests[str(fetch.epoch)].leader or replica.leader):
             request = Message(name, leader, f"fetch from offset {fetch.offset}")
-            yield InFlight(request, _by("late_fetch_arrives", "further_fetch_arrives", follower=name, slot=slot))
+            yield InFlight(
+                request, _match_step("late_fetch_arrives", "further_fetch_arrives", follower=name, slot=slot)
+            )
     for follower, offset in getattr(replica, "stalled_fetches", {}).items():
         if offset is not None:
             request = Message(follower, name, f"stalled fetch from offset {offset}")
-            yield InFlight(request, _by("record_stalled_fetch", follower=follower, leader=name))
+            yield InFlight(request, _match_step("record_stalled_fetch", follower=follower, leader=name))
     for leader, answer in getattr(replica, "answers", {}).items():
         if answer.fetched_from is not None:
             response = Message(leader, name, answer_text(answer), True)
             participants = {"follower": name, "leader": leader}
-            yield InFlight(response, _by("receive_", **participants), _by("send_", **participants), has_parts=True)
+            yield InFlight(
+                response, _match_step("receive_", **participants), _match_step("send_", **participants), has_parts=True
+            )

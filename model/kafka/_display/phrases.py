@@ -87,10 +87,10 @@ def why_it_matters(before: Snapshot, dropped: list[Snapshot], own: str = "") -> 
 
 def decision_note(after: Snapshot, what: str) -> tuple[Drawn, ...]:
     quorum = after.quorum
-    return (Note((CONTROLLER,), f"{what}: {_terms(quorum.leader_epoch, quorum.leader, quorum.isr)}"),)
+    return (Note((CONTROLLER,), f"{what}: {_format_leadership(quorum.leader_epoch, quorum.leader, quorum.isr)}"),)
 
 
-def _terms(epoch: int, leader: str | None, isr: list[str]) -> str:
+def _format_leadership(epoch: int, leader: str | None, isr: list[str]) -> str:
     who = "no leader" if leader is None else f"leader {leader}"
     return f"epoch {epoch}, {who}, ISR {set_text(isr)}"
 
@@ -100,7 +100,7 @@ def control_message(after: Snapshot, replica: str, epoch: int) -> Message:
     if hasattr(after.quorum, "fenced"):  # KRaft, where the model keeps the ISR for the leader only
         isr = f", ISR {set_text(after.replicas[replica].isr)}" if request.leader == replica else ""
         return Message(CONTROLLER, replica, f"metadata log: epoch {epoch}, leader {request.leader}{isr}")
-    return Message(CONTROLLER, replica, f"LeaderAndIsr: {_terms(epoch, request.leader, request.isr)}")
+    return Message(CONTROLLER, replica, f"LeaderAndIsr: {_format_leadership(epoch, request.leader, request.isr)}")
 
 
 def truncation_note(before: Snapshot, after: Snapshot, follower: str) -> tuple[Drawn, ...]:

@@ -78,9 +78,9 @@ def describe_ask_and_truncate(
         asked_epoch, epoch, end = _lookup(before, follower, leader)
         return (
             f"To truncate, {follower} asks {leader} where epoch {asked_epoch} ends; "
-            f"{leader}'s epoch cache is {_cache(before, leader)}. "
+            f"{leader}'s epoch cache is {_format_cache(before, leader)}. "
             f"{leader} returns {_end_text(epoch, end)}. "
-            f"{_truncation(before, after, follower, asked_epoch, epoch)}{suffix}."
+            f"{_format_truncation(before, after, follower, asked_epoch, epoch)}{suffix}."
         )
     return f"{follower} asks {leader} where {follower}'s last epoch ends, and {cut(before, after, follower)}{suffix}."
 
@@ -143,7 +143,7 @@ def draw_become_leader(before: Snapshot, after: Snapshot, leader: str, epoch: in
 def describe_write(before: Snapshot, after: Snapshot, leader: str) -> str:
     text = f"{leader} {draw_write(before, after, leader)[0].text}"
     record = after.replicas[leader].log[-1]
-    return f"{text}, and acknowledges it at once." if _is_news(before, after, record) else f"{text}."
+    return f"{text}, and acknowledges it at once." if _is_newly_acknowledged(before, after, record) else f"{text}."
 
 
 def draw_write(before: Snapshot, after: Snapshot, leader: str) -> tuple[Drawn, ...]:
@@ -155,7 +155,7 @@ def describe_advance_high_watermark(before: Snapshot, after: Snapshot, leader: s
     replica = after.replicas[leader]
     committed = replica.log[replica.high_watermark - 1]
     isr = ", ".join(replica.isr)
-    acknowledged = " and acknowledged" if _is_news(before, after, committed) else ""
+    acknowledged = " and acknowledged" if _is_newly_acknowledged(before, after, committed) else ""
     text = f"{leader} advances its high watermark to {replica.high_watermark}"
     return f"{text}: {committed.id} is committed{acknowledged} with ISR {{{isr}}}."
 
@@ -182,7 +182,7 @@ def describe_leader_expands_isr(before: Snapshot, after: Snapshot, leader: str, 
     )
 
 
-def _is_news(before: Snapshot, after: Snapshot, record: Snapshot) -> bool:
+def _is_newly_acknowledged(before: Snapshot, after: Snapshot, record: Snapshot) -> bool:
     """Whether the step acknowledges the record; not all variants have acknowledgements."""
     ledgers = (getattr(state, "acknowledged", {}) for state in (before, after))
     old, new = (ledger.get(record.id) for ledger in ledgers)
@@ -194,8 +194,8 @@ def describe_fetch_diverging(
 ) -> str:
     if _lookup:
         asked_epoch, epoch, end = _lookup(before, follower, leader)
-        exchange = _diverging(before, follower, leader, asked_epoch, epoch, end)
-        return f"{exchange}. {_truncation(before, after, follower, asked_epoch, epoch)}."
+        exchange = _format_diverging_fetch(before, follower, leader, asked_epoch, epoch, end)
+        return f"{exchange}. {_format_truncation(before, after, follower, asked_epoch, epoch)}."
     return f"{follower} fetches, {leader} returns a diverging epoch, and {follower} {cut(before, after, follower)}."
 
 
@@ -230,7 +230,7 @@ def describe_send_fetch(
     if replica.answers[leader].diverges_at is None:
         outcome = f"{leader} records that offset, and its response is in flight"
     elif _lookup:
-        return f"{_diverging(before, follower, leader, *_lookup(before, follower, leader))}; the response is in flight."
+        return f"{_format_diverging_fetch(before, follower, leader, *_lookup(before, follower, leader))}; the response is in flight."
     else:
         outcome = f"{leader} finds that the logs diverge, and its response is in flight"
     return f"{follower} fetches from {leader} at offset {len(replica.log)}: {outcome}."
@@ -276,26 +276,28 @@ def _end_text(epoch: int | None, offset: int | None) -> str:
     return f"{end}, no epoch" if epoch in (None, UNDEFINED) else f"epoch {epoch}, {end}"
 
 
-def _cache(state: Snapshot, name: str) -> str:
+def _format_cache(state: Snapshot, name: str) -> str:
     return f"[{epoch_starts(state.replicas[name].epoch_cache)}]"
 
 
-def _truncation(before: Snapshot, after: Snapshot, follower: str, asked_epoch: int, epoch: int) -> str:
+def _format_truncation(before: Snapshot, after: Snapshot, follower: str, asked_epoch: int, epoch: int) -> str:
     """If the response is about another epoch, the follower looks that up in its own cache."""
-    cache_clause = "" if epoch in (asked_epoch, UNDEFINED) else f", whose cache is {_cache(before, follower)},"
+    cache_clause = "" if epoch in (asked_epoch, UNDEFINED) else f", whose cache is {_format_cache(before, follower)},"
     return f"{follower}{cache_clause} {cut(before, after, follower)}"
 
 
-def _diverging(before: Snapshot, follower: str, leader: str, asked_epoch: int, epoch: int, end: int) -> str:
+def _format_diverging_fetch(
+    before: Snapshot, follower: str, leader: str, asked_epoch: int, epoch: int, end: int
+) -> str:
     request = (
         f"{follower} fetches from {leader} at offset {len(before.replicas[follower].log)} with last epoch {asked_epoch}"
     )
     response = f"{leader} returns diverging {_end_text(epoch, end)}"
-    return f"{request}; {leader}'s epoch cache is {_cache(before, leader)}. {response}"
+    return f"{request}; {leader}'s epoch cache is {_format_cache(before, leader)}. {response}"
 
 
 def _draw_request(before: Snapshot, follower: str, leader: str, text: str) -> tuple[Drawn, ...]:
-    return Note((leader,), f"epoch cache {_cache(before, leader)}"), Message(follower, leader, text)
+    return Note((leader,), f"epoch cache {_format_cache(before, leader)}"), Message(follower, leader, text)
 
 
 def _draw_diverging(before: Snapshot, follower: str, leader: str, asked_epoch: int) -> tuple[Drawn, ...]:

@@ -28,13 +28,15 @@ def shipped(state: Snapshot, custom: Collection[str]) -> Snapshot:
     return state
 
 
-def told_without(custom: Collection[str], action: Action) -> Action:
+def hide_custom_variables(custom: Collection[str], action: Action) -> Action:
     """Return the action with `describe` and `draws` functions that do not see the variables in `custom`."""
     if not custom:
         return action
-    describe, draws = (function and partial(_told, function, custom) for function in (action.describe, action.draws))
+    describe, draws = (
+        function and partial(_call_on_shipped_state, function, custom) for function in (action.describe, action.draws)
+    )
     return replace(action, describe=describe, draws=draws)
 
 
-def _told(function: Any, custom: Collection[str], /, *states: Snapshot, **parameters: Any) -> Any:
+def _call_on_shipped_state(function: Any, custom: Collection[str], /, *states: Snapshot, **parameters: Any) -> Any:
     return function(*(shipped(state, custom) for state in states), **parameters)

@@ -104,16 +104,16 @@ class Model:
         """Declare `state.replicas[replica].NAME`."""
         self._declare(self._replica, "replicas.", declared)
 
-    def _declare(self, known: dict[str, Domain], prefix: str, declared: Mapping[str, Any]) -> None:
+    def _declare(self, scope: dict[str, Domain], prefix: str, declared: Mapping[str, Any]) -> None:
         for name, declaration in declared.items():
             has_meaning = isinstance(declaration, tuple) and len(declaration) == 2 and isinstance(declaration[1], str)
             domain, meaning = declaration if has_meaning else (declaration, "")
-            if name in known or prefix + name in ("quorum", "replicas"):
+            if name in scope or prefix + name in ("quorum", "replicas"):
                 raise ModelError(f"the model already has a variable {name!r}", instead="Rename it")
             if not isinstance(domain, Scalar | Record | Map | Set | Sequence):
                 instead = 'Give one such as Bool() or Range(0, 2), or a pair such as (Bool(), "its meaning")'
                 raise ModelError(f"the variable {name} has no domain: {declaration!r}", instead=instead)
-            known[name] = domain
+            scope[name] = domain
             self._custom_variables |= {prefix + name} if SHIPPED_VARIABLES in self.rules else set()
             self._meanings |= {prefix + name: meaning} if meaning else {}
 
@@ -158,7 +158,7 @@ class Model:
         """Run `handler` in every step that reaches a hook."""
         if hook not in HOOKS:
             raise ModelError(f"there is no hook {hook!r}", instead=nearest(str(hook), HOOKS))
-        _want_handler(handler, HOOKS[hook])
+        _require_handler(handler, HOOKS[hook])
         self._wiring.check_order(handler, f"the hook {hook}", HOOKS[hook])
         self._hooks[hook].append(handler)
 
@@ -175,8 +175,8 @@ class Model:
     def _extend(self, action: Part, handler: Function, side: str) -> None:
         if not isinstance(action, ActionFunction):
             raise ModelError(f"{name_of(action)} is not an action", instead="Use model.replace to change it")
-        parameters = _positional(action.function)
-        taken = _taken_by(handler, parameters)  # `show` reads it from the closure, by name
+        parameters = _list_positional_names(action.function)
+        taken = _count_handler_arguments(handler, parameters)  # `show` reads it from the closure, by name
         if is_custom(handler):
             self._wiring.check_order(handler, name_of(action), parameters)
             self.rules[OF_ACTIONS].setdefault((side, name_of(action), len(parameters)), []).append((handler, taken))
@@ -199,7 +199,7 @@ class Model:
         """
         current_action = self.get(action)
         name = name_of(current_action)
-        count = len(_positional(current_action.function))
+        count = len(_list_positional_names(current_action.function))
 
         @functools.cache
         def final() -> Function:
@@ -207,7 +207,8 @@ class Model:
                 part.function for part in self.parts if isinstance(part, ActionFunction) and name_of(part) == name
             )
             return next(
-                (function for function in namesakes if len(_positional(function)) == count), current_action.function
+                (function for function in namesakes if len(_list_positional_names(function)) == count),
+                current_action.function,
             )
 
         def run(*arguments: Any, **rules: object) -> None:
@@ -260,7 +261,7 @@ class Model:
         if callable(self._rule(name)) and not callable(rule):
             raise ModelError(f"the rule {name} cannot be {rule!r}", instead="Give a function")
         if is_custom(rule) and inspect.isfunction(old_rule := self._rule(name)) and not is_custom(old_rule):
-            self._wiring.check_order(rule, f"the rule {name}", _positional(old_rule))
+            self._wiring.check_order(rule, f"the rule {name}", _list_positional_names(old_rule))
         rule = self.usage.watched(rule, name)
         bundle, _, part = name.partition(".")
         self.rules[bundle] = dataclasses.replace(self.rules[bundle], **{part: rule}) if part else rule
@@ -292,7 +293,7 @@ def _key(part: Part) -> tuple[object, str]:
     return (Role.LEMMA if is_lemma else type(part), name_of(part))
 
 
-def _positional(function: Function) -> list[str]:
+def _list_positional_names(function: Function) -> list[str]:
     return [
         parameter.name
         for parameter in inspect.signature(function).parameters.values()
@@ -300,7 +301,7 @@ def _positional(function: Function) -> list[str]:
     ]
 
 
-def _taken_by(handler: Function, parameters: list[str]) -> int:
+def _count_handler_arguments(handler: Function, parameters: list[str]) -> int:
     """How many of an action's arguments a handler takes: a feature may add a parameter that it does not know."""
     argument_count = len(parameters)
     if inspect.isfunction(handler):
@@ -309,11 +310,11 @@ def _taken_by(handler: Function, parameters: list[str]) -> int:
             argument_count = (
                 min(argument_count, sum(kind < inspect.Parameter.VAR_POSITIONAL for kind in kinds)) or argument_count
             )
-    _want_handler(handler, parameters[:argument_count])
+    _require_handler(handler, parameters[:argument_count])
     return argument_count
 
 
-def _want_handler(handler: object, takes: Collection[str]) -> None:
+def _require_handler(handler: object, takes: Collection[str]) -> None:
     if not inspect.isfunction(handler):
         raise ModelError(f"{handler!r} is not a plain function", instead=f"Write def handler({', '.join(takes)})")
     rules = [

@@ -76,7 +76,7 @@ def announce_history(state: State, committed: Collection[int]) -> None:
     """Replay the past of a state that a spec gives: records were written, fetched and committed, the brokers went
     down, some have restarted, and the controller has made its last decision.
     """
-    recall = _recalling(state)
+    recall = _make_event_replayer(state)
     with unguarded(state):
         _announce_logs(state, committed, recall)
         for replica, own in ((name, state.replicas[name]) for name in state.replicas):
@@ -104,7 +104,7 @@ def _announce_logs(state: State, committed: Collection[int], recall: Callable[..
                 recall("commit", state, holders[0], offset)
 
 
-def _recalling(state: State) -> Callable[..., None]:
+def _make_event_replayer(state: State) -> Callable[..., None]:
     """Like `announce`, for events whose outcome is given: a handler changes only the variables of custom mechanisms,
     and causes no further event."""
     draft = draft_of("a given initial state")

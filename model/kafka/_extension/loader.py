@@ -75,22 +75,24 @@ def load_rule(mechanism: RuleKind, choice: str) -> Any:
     namespace = run(path, _KIND, parsed(path, _KIND))
     if name not in namespace:
         public_names = [defined_name for defined_name in namespace if not defined_name.startswith("_")]
-        raise ModelError(f"there is no {name!r} in this file", where=_top(path), instead=nearest(name, public_names))
+        raise ModelError(
+            f"there is no {name!r} in this file", where=_locate_file(path), instead=nearest(name, public_names)
+        )
     rule = namespace[name]
     if mechanism.bundle is not None or mechanism.gives is ACTION:
-        return _of_kind(rule, mechanism, name, path)
-    want_signature(rule, name, mechanism.takes, _top(path))
-    return _checked(rule, mechanism)
+        return _require_bundle_or_action(rule, mechanism, name, path)
+    want_signature(rule, name, mechanism.takes, _locate_file(path))
+    return _add_result_check(rule, mechanism)
 
 
-def _of_kind(rule: Any, mechanism: RuleKind, name: str, path: Path) -> Any:
+def _require_bundle_or_action(rule: Any, mechanism: RuleKind, name: str, path: Path) -> Any:
     expected_type = mechanism.bundle or ActionFunction
     if not isinstance(rule, expected_type):
         instead = f"Write {name} = {expected_type.__name__}({', '.join(f'{part}=…' for part in mechanism.takes)})"
         what = mechanism.gives[1] if mechanism.bundle is None else f"one of {expected_type.__name__}"
         raise ModelError(
             f"{name} is not {what}",
-            where=(definition(rule) if callable(rule) else None) or _top(path),
+            where=(definition(rule) if callable(rule) else None) or _locate_file(path),
             instead=instead if mechanism.bundle else "Write @action above it",
         )
     return rule
@@ -111,7 +113,7 @@ def want_signature(
         raise ModelError(what, where=definition(function) or file, instead=head) from error
 
 
-def _checked(rule: Callable[..., Any], mechanism: RuleKind) -> Callable[..., Any]:
+def _add_result_check(rule: Callable[..., Any], mechanism: RuleKind) -> Callable[..., Any]:
     """Wrap the rule so that a result of the wrong type is reported at the rule's definition."""
     result_types, description = mechanism.gives
 
@@ -128,7 +130,7 @@ def _checked(rule: Callable[..., Any], mechanism: RuleKind) -> Callable[..., Any
     return called
 
 
-def _top(path: Path) -> SourceLocation:
+def _locate_file(path: Path) -> SourceLocation:
     return SourceLocation(str(path), 0)
 
 
@@ -234,13 +236,13 @@ _compared: set[tuple[Path, str]] = set()  # one check loads its policy many time
 def read_policy(path: Path) -> dict[str, Any]:
     """Run the file and return what it defines. Raises `ModelError`, with the file's line, for whatever is wrong."""
     tree = parsed(path, _POLICY)
-    _want_known_functions(path, tree)
+    _require_known_functions(path, tree)
     namespace = run(path, _POLICY, tree)
     for name in FUNCTIONS.keys() & namespace.keys():
-        want_signature(namespace[name], name, FUNCTIONS[name], _top(path))
+        want_signature(namespace[name], name, FUNCTIONS[name], _locate_file(path))
     if not FUNCTIONS.keys() & namespace.keys():
         instead = f"Define at least cut({', '.join(FUNCTIONS['cut'])})"
-        raise ModelError(f"the file defines none of {', '.join(FUNCTIONS)}", where=_top(path), instead=instead)
+        raise ModelError(f"the file defines none of {', '.join(FUNCTIONS)}", where=_locate_file(path), instead=instead)
     if not is_plain(tree):
         return namespace
     user_functions = {name: namespace[name] for name in FUNCTIONS if is_custom(namespace.get(name))}
@@ -252,7 +254,7 @@ def read_policy(path: Path) -> dict[str, Any]:
     return namespace | {name: for_the_model(function) for name, function in user_functions.items()}
 
 
-def _want_known_functions(path: Path, tree: ast.Module) -> None:
+def _require_known_functions(path: Path, tree: ast.Module) -> None:
     """Refuse a public function that nothing will call, since its name is probably misspelt."""
     used_names = (
         {*FUNCTIONS, *(reference.id for reference in ast.walk(tree) if isinstance(reference, ast.Name))}
@@ -302,11 +304,11 @@ def load_policy(name: str) -> Policy:
     default = _SHIPPED[DEFAULT]
     namespace = read_policy(Path(name)) if is_user_policy(name) else _SHIPPED[name]
     functions = {function: namespace.get(function, default[function]) for function in FUNCTIONS}
-    return Policy(name, **functions, asks_without_epoch=_flag(name, namespace))
+    return Policy(name, **functions, asks_without_epoch=_read_asks_without_epoch(name, namespace))
 
 
-def _flag(name: str, given: dict[str, Any]) -> bool:
-    flag = given.get("ASKS_WITHOUT_EPOCH", False)
+def _read_asks_without_epoch(name: str, namespace: dict[str, Any]) -> bool:
+    flag = namespace.get("ASKS_WITHOUT_EPOCH", False)
     if not isinstance(flag, bool):
         raise ModelError(f"ASKS_WITHOUT_EPOCH is {flag!r}", where=SourceLocation(name, 0), instead="Give True or False")
     return flag

@@ -26,7 +26,7 @@ from tidegauge.model.language._internal.clashes import NO_CELL
 from tidegauge.model.language._internal.draft import Draft, Impossible, being_staged, drafts, located
 from tidegauge.model.language._internal.sources import Computed
 from tidegauge.model.language._plain.files import VALUE_CLASSES
-from tidegauge.model.language._plain.paths import effects
+from tidegauge.model.language._plain.paths import fingerprint_effects
 from tidegauge.model.language.domains import INT
 from tidegauge.model.language.marks import Function
 from tidegauge.model.language.scalars import number
@@ -39,39 +39,45 @@ _LOG_SIZE: Final = 6
 VALUE_CLASSES.update((Cut, EpochEnd))
 
 
-def _cache(starts: list[ex.Expr]) -> MapValue:
+def _build_symbolic_cache(starts: list[ex.Expr]) -> MapValue:
     offsets = Range(0, max(0, *(start.high for start in starts)))
     return MapValue(Map(Range(0, len(starts) - 1), Option(offsets)), Computed(tuple(starts)), 0)
 
 
-def _evaluated(value: Any, state: tuple[int, ...] = ()) -> Any:
+def _evaluate_to_python(value: Any, state: tuple[int, ...] = ()) -> Any:
     if isinstance(value, Cut | EpochEnd):
-        return type(value)(*(_evaluated(getattr(value, field), state) for field in value.__match_args__))
+        return type(value)(*(_evaluate_to_python(getattr(value, field), state) for field in value.__match_args__))
     if isinstance(value, MapValue):
-        return {epoch: start for epoch in value._domain.key.codes() if (start := _evaluated(value[epoch], state)) >= 0}
+        return {
+            epoch: start
+            for epoch in value._domain.key.codes()
+            if (start := _evaluate_to_python(value[epoch], state)) >= 0
+        }
     if isinstance(value, Number | Truth):
         return (bool if isinstance(value, Truth) else int)(evaluate(value.expr, state))
     return value
 
 
-def _also_on_dicts(function: Function) -> Function:
+def _accept_dicts(function: Function) -> Function:
     """Wrap a function of the model so that it also accepts an epoch cache as an ordinary dict."""
 
     def converted(value: Any) -> Any:
         if not isinstance(value, Mapping):
             return value
-        return _cache([ex.constant(value.get(epoch, UNDEFINED)) for epoch in range(max(value, default=0) + 1)])
+        return _build_symbolic_cache(
+            [ex.constant(value.get(epoch, UNDEFINED)) for epoch in range(max(value, default=0) + 1)]
+        )
 
     @wraps(function)
     def apply(*arguments: Any, **keywords: Any) -> Any:
         result = function(*map(converted, arguments), **{name: converted(value) for name, value in keywords.items()})
-        return result if drafts else _evaluated(result)
+        return result if drafts else _evaluate_to_python(result)
 
     return apply
 
 
-end_offset_for: Callable[..., Any] = _also_on_dicts(epoch_cache.end_offset_for)
-latest: Callable[..., Any] = _also_on_dicts(epoch_cache.latest)
+end_offset_for: Callable[..., Any] = _accept_dicts(epoch_cache.end_offset_for)
+latest: Callable[..., Any] = _accept_dicts(epoch_cache.latest)
 
 
 def for_the_model(function: Function) -> Function:
@@ -86,7 +92,7 @@ def for_the_model(function: Function) -> Function:
                 raise ModelError(f"the truncation policy {clash.what}", where=clash._place)
             return result
         cache = copy(cache)
-        old_effects = effects()
+        old_effects = fingerprint_effects()
         cache._domain = replace(cache._domain, _is_sparse=True)
         raises = getattr(drafts[-1], "_raises", [])
         old_raise_count = len(raises)
@@ -95,7 +101,7 @@ def for_the_model(function: Function) -> Function:
                 cache, *(argument + 0 if isinstance(argument, Number) else argument for argument in arguments)
             )
             del raises[old_raise_count:]  # a step reports them, so a property that calls the policy need not
-            if effects() == old_effects:
+            if fingerprint_effects() == old_effects:
                 return result
         raise ModelError("a truncation policy cannot call require", where=definition(function), instead="Write `if`")
 
@@ -104,7 +110,7 @@ def for_the_model(function: Function) -> Function:
 
 def compare_with_python(name: str, function: Function) -> None:
     """Raises `ModelError` unless staging gives what CPython does, on seeded inputs."""
-    cache = _cache([ex.read(index, INT, UNDEFINED, _LOG_SIZE) for index in range(_EPOCHS)])
+    cache = _build_symbolic_cache([ex.read(index, INT, UNDEFINED, _LOG_SIZE) for index in range(_EPOCHS)])
     ranges = (0, _LOG_SIZE), (0, _LOG_SIZE), (UNDEFINED, _EPOCHS - 1), (UNDEFINED, _LOG_SIZE)
     log_end, watermark, epoch, end = (
         number(ex.read(index, INT, *limits)) for index, limits in enumerate(ranges, start=_EPOCHS)
@@ -116,13 +122,13 @@ def compare_with_python(name: str, function: Function) -> None:
     if not isinstance(staged, Cut | EpochEnd | Number | int):
         return  # the model says what to return
     fails = ex.disjunction(clash.occurs for clashes in draft.clashes.values() for clash in clashes)
-    with located(function), _as_in_a_test(function.__globals__):
-        for state in (sample for sample in _samples() if not evaluate(fails, sample)):
-            arguments = [_evaluated(value, state) for value in inputs]
-            model_result = _evaluated(staged, state)
+    with located(function), _suspend_staging(function.__globals__):
+        for state in (sample for sample in _generate_samples() if not evaluate(fails, sample)):
+            arguments = [_evaluate_to_python(value, state) for value in inputs]
+            model_result = _evaluate_to_python(staged, state)
             where = None
             try:
-                python_result = _evaluated(function(*arguments))
+                python_result = _evaluate_to_python(function(*arguments))
             except Exception as error:  # noqa: BLE001  # whatever the policy raises
                 python_result = f"{type(error).__name__} ({reason_of(error)})"
                 where = line_in(function.__code__.co_filename, error.__traceback__)
@@ -135,7 +141,7 @@ def compare_with_python(name: str, function: Function) -> None:
                 )
 
 
-def _samples() -> Iterator[tuple[int, ...]]:
+def _generate_samples() -> Iterator[tuple[int, ...]]:
     rng = random.Random(0)
     for _ in range(_SAMPLES):
         log_end, density = rng.randint(0, _LOG_SIZE), rng.random()
@@ -145,12 +151,12 @@ def _samples() -> Iterator[tuple[int, ...]]:
 
 
 @contextmanager
-def _as_in_a_test(names: dict[str, Any]) -> Iterator[None]:
+def _suspend_staging(names: dict[str, Any]) -> Iterator[None]:
     """Nothing is being staged, and what the file has imported from the Kafka model takes dicts."""
     saved_globals, saved_drafts = dict(names), drafts[:]
     for name, value in saved_globals.items():
         if inspect.isfunction(value) and value.__module__.startswith("tidegauge.model.kafka."):
-            names[name] = _also_on_dicts(value)
+            names[name] = _accept_dicts(value)
     drafts.clear()
     try:
         yield

@@ -104,7 +104,7 @@ def adopt_variables(features: Selected, custom: Collection[str]) -> None:
     vars(features).update({flag: True for path, flag in _FLAGS.items() if path in custom})
 
 
-def _undoing(name: str, features: Selected) -> dict[str, object]:
+def _find_plain_choices(name: str, features: Selected) -> dict[str, object]:
     """Return the choices to override so that the action does no more than its imported form."""
     return {
         key: plain
@@ -116,7 +116,7 @@ def _undoing(name: str, features: Selected) -> dict[str, object]:
 def with_keywords(action: ActionFunction, features: Selected) -> ActionFunction:
     """Return the action with its old keywords. If no feature extends it, this is the object that users import."""
     name = action.function.__name__
-    if not _undoing(name, features):
+    if not _find_plain_choices(name, features):
         return as_imported(action, features.controller if name in ("begin_shutdown", "stop") else "")
     takes_positions = name in ("leader_learns_isr", "leader_replays_partition")
     return replace(
@@ -132,7 +132,7 @@ def as_imported(action: ActionFunction, controller: str) -> ActionFunction:
     @functools.wraps(action.function)
     def imported(*arguments: Any, **parameters: Any) -> Any:
         features = selected()
-        overrides = _undoing(name, features) | (
+        overrides = _find_plain_choices(name, features) | (
             {} if controller in ("", features.controller) else {"controller": controller}
         )
         with passing({SELECTED: features.changed(overrides)} if overrides else {}):

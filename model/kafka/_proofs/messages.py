@@ -26,8 +26,8 @@ from tidegauge.model.language import SetValue, Truth, all_of, any_of, implies, l
 from tidegauge.model.language.reductions import Late
 
 
-def _is_within(part: SetValue, whole: SetValue) -> Truth:
-    return part.minus(whole).is_empty
+def _is_within(part: SetValue, superset: SetValue) -> Truth:
+    return part.minus(superset).is_empty
 
 
 # Of the messages alone: these hold with Kafka's bugs too

@@ -311,7 +311,10 @@ def install(model: Model) -> None:
 
     def add_first() -> None:
         cells = list(_explained(model))
-        model.provide(_epochs=EPOCHS._also_of(model.epoch, cells), _records=RECORDS._also_of(model.record, cells))
+        model.provide(
+            _epochs=EPOCHS._including_domain(model.epoch, cells),
+            _records=RECORDS._including_domain(model.record, cells),
+        )
         candidates = reductions(features, [part for part in model.parts if isinstance(part, ActionFunction)])
         model.parts[:0] = [part for part in candidates if isinstance(part, Reduction)]
 

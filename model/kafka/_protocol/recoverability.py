@@ -28,7 +28,7 @@ from tidegauge.model.language import Truth, all_of, any_of, implies, minimum, re
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language._internal.recovery import RECOVERABILITY, Clause, Recovery
 from tidegauge.model.language._internal.source_location import definition
-from tidegauge.model.language._internal.step_invariants import substituted
+from tidegauge.model.language._internal.step_invariants import substitute_cells
 from tidegauge.model.language._internal.twins import Twins
 from tidegauge.model.language.domains import Field
 from tidegauge.model.language.expr import Expr
@@ -62,21 +62,21 @@ class _Partition:
         paths = ([part.name for part in cell.path.parts if isinstance(part, Field)] for cell in host.cells)
         self.has = ({".".join(names[:2]) for names in paths} - added).__contains__
         actions = protocol.action_named
-        self.kafkas = (twins.original if twins else host).action_named
-        self.own = tuple(
+        self.kafka_actions = (twins.original if twins else host).action_named
+        self.user_actions = tuple(
             action.name
             for action in protocol.actions
-            if _is_own(action, self.kafkas.get(action.name) if twins else None)
+            if _is_own(action, self.kafka_actions.get(action.name) if twins else None)
         )
-        self.twin = twins.twin if twins else lambda step: None if step.action in self.own else step
+        self.twin = twins.twin if twins else lambda step: None if step.action in self.user_actions else step
         # the brokers that take part in a step
-        self.parties = twins.parties if twins else lambda _: ()
+        self.parties = twins.participants if twins else lambda _: ()
         self.added = added  # the paths of the user's variables
-        self.custom = [step for step in protocol.steps if twins and twins.is_custom(step)]
+        self.custom_steps = [step for step in protocol.steps if twins and twins.is_custom(step)]
         writes = [step for step in protocol.steps if self.may_write(step) and not actions[step.action]._is_fault]
         client_writes = [*filter(self.is_clients, writes)]  # beside a client's action, a fair one is the design's own
         self.writes = [
-            step for step in client_writes if step.action in self.kafkas or not actions[step.action].fairness
+            step for step in client_writes if step.action in self.kafka_actions or not actions[step.action].fairness
         ] or client_writes
         self.fills_log = any(actions[step.action].fairness for step in writes)
         self.min_insync = self.quorum.min_insync if self.has("quorum.min_insync") else min_insync
@@ -86,7 +86,7 @@ class _Partition:
         ]
         # Where a shrink starts an epoch, its leader stays the leader, so no step may drop its records meanwhile.
         changes_logs = any(
-            self.departs(step, broker.log.length) for step in self.custom for broker in self.replicas.values()
+            self.departs(step, broker.log.length) for step in self.custom_steps for broker in self.replicas.values()
         )
         spans_epochs = self.shrinking or (changes_logs and any(map(self.keeps_leader, protocol.steps)))
         leads = self.is_in_office if spans_epochs else self.leads
@@ -156,17 +156,19 @@ class _Partition:
         yield "the leader never learns the ISR", knows("isr")
 
     def following(self) -> _Milestones:
-        def agrees(_: Replica, own: Any, leader: Any) -> Truth:
-            starts = (own.log_start, leader.log_start) if self.has("replicas.log_start") else ()
+        def agrees(_: Replica, follower: Any, leader: Any) -> Truth:
+            starts = (follower.log_start, leader.log_start) if self.has("replicas.log_start") else ()
             stored = {
-                offset: all_of(own.log.has(offset), *(start <= offset for start in starts))
-                for offset in own.log.offsets
+                offset: all_of(follower.log.has(offset), *(start <= offset for start in starts))
+                for offset in follower.log.offsets
             }
-            equal = (implies(is_stored, own.log[offset] == leader.log[offset]) for offset, is_stored in stored.items())
-            return all_of(own.log.length <= leader.log.length, *equal)
+            equal = (
+                implies(is_stored, follower.log[offset] == leader.log[offset]) for offset, is_stored in stored.items()
+            )
+            return all_of(follower.log.length <= leader.log.length, *equal)
 
-        def has_copied(offset: int, _: Replica, own: Any, leader: Any) -> Truth:
-            return implies(leader.log.has(offset), own.log.has(offset))
+        def has_copied(offset: int, _: Replica, follower: Any, leader: Any) -> Truth:
+            return implies(leader.log.has(offset), follower.log.has(offset))
 
         def has_reported(name: Replica, _: Any, leader: Any) -> Truth:
             return any_of(_has_committed(leader), leader.positions[name] >= leader.log.length)
@@ -219,7 +221,7 @@ class _Partition:
         A fair step counts. So does a user's unmarked step, unless it acts like a fault, an operator or a client.
         """
         action = self.protocol.action_named[step.action]
-        if action._is_fault or not (action.fairness or action.name in self.own):
+        if action._is_fault or not (action.fairness or action.name in self.user_actions):
             return ex.FALSE
         harms = [] if restarts else [_changes(step, stays) for _, stays, _ in self.roles]
         for leads, _, length in self.roles:  # dropping a write is no way to have committed the whole log
@@ -262,7 +264,7 @@ class _Partition:
 
     def has_own_epoch(self, step: Step) -> bool:
         """The elections that the model adds for a custom rule have no twin, but their epochs are Kafka's."""
-        return (step.action in self.own or bool(self.twin(step))) and self.departs(step, self.state.next_epoch)
+        return (step.action in self.user_actions or bool(self.twin(step))) and self.departs(step, self.state.next_epoch)
 
     def shrinks(self, step: Step, *members: Replica) -> Expr:
         """One of these, by default any replica, leaves the ISR in a new epoch of the same leader."""
@@ -276,25 +278,25 @@ class _Partition:
         """Of a step that appends. A design's own record, such as a marker, is no client's, unless it has no `write`."""
         if step.action == "write" or (twin := self.twin(step)) is None:
             return step.action == "write" or (
-                step.action not in self.kafkas and "write" not in self.protocol.action_named
+                step.action not in self.kafka_actions and "write" not in self.protocol.action_named
             )
         return self.may_write(twin)
 
     @cached_property
     def brokers(self) -> list[Broker]:
         """None unless a custom step could run while one is down."""
-        names = self.replicas if self.custom and self.has("replicas.up") else ()
+        names = self.replicas if self.custom_steps and self.has("replicas.up") else ()
         return [Broker(self.protocol, str(name), self.added) for name in names]
 
     @cached_property
     def taken_by_brokers(self) -> set[int]:
-        return {step.number for step in self.custom if any(broker.takes(step) for broker in self.brokers)}
+        return {step.number for step in self.custom_steps if any(broker.takes(step) for broker in self.brokers)}
 
     def presumed(self) -> Iterator[tuple[str, str]]:
         """The actions that count as the controller's only because the design names no actors, each with a caveat."""
         steps = (
             step
-            for step in self.custom
+            for step in self.custom_steps
             if self.brokers and not (self.parties(step) or step.number in self.taken_by_brokers)
         )
         changed_steps = (step for step in steps if not (twin := self.twin(step)) or twin.enabled is not step.enabled)
@@ -306,14 +308,14 @@ class _Partition:
         """Where a custom step may be a stopped broker's, or fills a log unnoticed, which would excuse any write."""
         lengths = [length for *_, length in self.roles]
         doubts = defaultdict[int, list[Expr]](list)
-        for step, log in product(() if self.fills_log else self.custom, lengths):
+        for step, log in product(() if self.fills_log else self.custom_steps, lengths):
             doubts[step.number].append(ex.conjunction(ex.less(length.expr, _after(step, log)) for length in lengths))
         for broker, replica in zip(self.brokers, self.replicas.values(), strict=False):
             # Kafka's own steps, too, could run on a stopped broker that keeps its role.
             keeps_role = any(
-                self.departs(step, variable) for step in self.custom for variable in (replica.up, replica.leader)
+                self.departs(step, variable) for step in self.custom_steps for variable in (replica.up, replica.leader)
             )
-            for step in self.protocol.steps if keeps_role else self.custom:
+            for step in self.protocol.steps if keeps_role else self.custom_steps:
                 is_taken = step.number in self.taken_by_brokers
                 doubts[step.number].append(broker.acts_while_down(step, self.twin(step), self.parties(step), is_taken))
         return {
@@ -353,11 +355,11 @@ class _Partition:
         user_steps = (
             step
             for step in fair
-            if step.action in self.own or (self.has_own_epoch(step) and step not in self.shrinking)
+            if step.action in self.user_actions or (self.has_own_epoch(step) and step not in self.shrinking)
         )
         steps_down = any(_changes(step, epoch) is not ex.FALSE for step in user_steps)
         needed = where(self.is_led, 0, where(self.quorum.leader.is_none, 1, 2)) + int(steps_down)
-        if actions.keys() & self.kafkas.keys() & _SHRINKING:
+        if actions.keys() & self.kafka_actions.keys() & _SHRINKING:
             needed += self.quorum.isr.filter(lambda member: ~self.runs(member) & (self.quorum.leader != member)).size
         # A shrink counts only while it is due, or else the state after it would lack room again.
         if due := [
@@ -388,7 +390,9 @@ class _Partition:
         benign = tuple((step, ex.conjunction((counts, ex.negate(self.abandons(step))))) for step, counts in benign)
         milestones = tuple(goal for goal in goals if goal.expr is not ex.TRUE)
         marked = {action.name for action in self.protocol.actions if action.fairness or action._is_fault}
-        unmarked = tuple(step for step in self.protocol.steps if step.action in {*self.own} - marked and restarts)
+        unmarked = tuple(
+            step for step in self.protocol.steps if step.action in {*self.user_actions} - marked and restarts
+        )
         writes = tuple((step, self.grows_leader(step)) for step in self.writes)
         return Clause(
             milestones, benign, qualifies.expr, ex.disjunction(unknown), setting, writes, unmarked, self.unclear
@@ -404,7 +408,7 @@ class _Partition:
             clauses=(with_restarts, degraded),
             has_room=has_room.expr,
             spare=tuple(spare.items()),
-            custom=self.own,
+            custom=self.user_actions,
             caveats=(*_CAVEATS.items(), *self.presumed()),
         )
 
@@ -437,8 +441,8 @@ def _is_own(action: Action, kafkas: Action | None) -> bool:
     return not (is_shipped or action._is_copied or (kafkas and not (kafkas.fairness or action.fairness)))
 
 
-def _same(variable: str, _: Replica, own: Any, leader: Any) -> Truth:
-    return all_of(getattr(own, variable) == getattr(leader, variable))
+def _same(variable: str, _: Replica, follower: Any, leader: Any) -> Truth:
+    return all_of(getattr(follower, variable) == getattr(leader, variable))
 
 
 def _has_committed(leader: Any) -> Truth:
@@ -450,7 +454,7 @@ def _is_below_bound(number: Any) -> Truth:
 
 
 def _after(step: Step, value: Any) -> Expr:
-    return substituted(value.expr, {update.cell: update.value for update in step.updates})
+    return substitute_cells(value.expr, {update.cell: update.value for update in step.updates})
 
 
 def _changes(step: Step, value: Any) -> Expr:

@@ -15,7 +15,7 @@ from typing import Final
 
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language._internal.messages import COPIES, RECEIVER, SENDER, networks
-from tidegauge.model.language._internal.step_invariants import substituted, substitution
+from tidegauge.model.language._internal.step_invariants import substitute_cells, substitute_in_all
 from tidegauge.model.language.expr import Expr, Op
 from tidegauge.model.language.protocol import Cell, Protocol, Step
 
@@ -37,25 +37,25 @@ class Broker:
         fields = {
             cell: "" if f"replicas.{field}" in added else field for cell, field in fields.items()
         }  # whatever its name
-        self._own = {cell.number for cell in fields if fields[cell] not in ("up", *_SENT, *_AWAITED)}
-        self._all = {cell.path.names[1] for cell in protocol.cells if cell.path.names[0] == "replicas"}
-        self._sent = {cell.number for cell in fields if fields[cell] in _SENT}
+        self._local_cells = {cell.number for cell in fields if fields[cell] not in ("up", *_SENT, *_AWAITED)}
+        self._broker_names = {cell.path.names[1] for cell in protocol.cells if cell.path.names[0] == "replicas"}
+        self._request_cells = {cell.number for cell in fields if fields[cell] in _SENT}
         self._copies: dict[str, list[Expr]] = {SENDER: [], RECEIVER: []}  # of each message from or to the broker
         self._payloads: list[tuple[Expr, Expr]] = []  # each cell of a message from the broker, with its copies
         self._entries = set[int]()  # the broker's entries in the user's global variables
-        self._noted = set[int]()  # cells held elsewhere that may be about the broker
+        self._foreign_cells = set[int]()  # cells held elsewhere that may be about the broker
         self._if_present = {self.up.number: ex.TRUE}  # the values that make the broker up and unfenced
-        self._at_controller = set[int]()  # what the controller notes about the broker
+        self._controller_cells = set[int]()  # what the controller notes about the broker
         for number, (variable, *rest) in enumerate(cell.path.names for cell in protocol.cells):
             is_added = any(path in added for path in (variable, *(f"{variable}.{part}" for part in rest[:2])))
-            notes = self._at_controller if variable == "quorum" else self._noted
+            notes = self._controller_cells if variable == "quorum" else self._foreign_cells
             if variable in nets:
                 kind = nets[variable]._kinds[rest[0]]
                 key = {**dict(zip(kind.keys, rest[1:], strict=False)), **kind.ends}
                 if key.get(SENDER) != name:
-                    self._noted.add(number)
+                    self._foreign_cells.add(number)
                 if rest[-1] == COPIES:
-                    self._count(protocol.cells[number], key)
+                    self._register_message(protocol.cells[number], key)
             elif is_added and name in rest:
                 (self._entries if variable in added else notes).add(number)
             elif is_added and name in map((domain := protocol.cells[number].domain).show, domain.codes()):
@@ -63,7 +63,7 @@ class Broker:
             elif [variable, *rest] == ["quorum", "fenced", name]:
                 self._if_present[number] = ex.FALSE
 
-    def _count(self, copies: Cell, key: Mapping[str, str]) -> None:
+    def _register_message(self, copies: Cell, key: Mapping[str, str]) -> None:
         """Notes where a message is the broker's. An end that has no field of its name may be any other field."""
         is_named = {field: ex.truth(value == self._name) for field, value in key.items()}
         slot = copies.path.names[:-1]
@@ -85,14 +85,14 @@ class Broker:
 
     def takes(self, step: Step) -> bool:
         """Whether the step is plainly its own: it needs the broker to be up, or its guard tests the broker's state."""
-        if (while_down := substituted(step.enabled, {self.up.number: ex.FALSE})) is ex.FALSE:
+        if (while_down := substitute_cells(step.enabled, {self.up.number: ex.FALSE})) is ex.FALSE:
             used_cells = {
                 *(cell for expr in step.expressions() for cell in ex.cells_read(expr)),
                 *(update.cell for update in step.updates),
             }
-            named_brokers = self._all.intersection(self._protocol.arguments(step).values())
-            return named_brokers == {self._name} or not self._own.isdisjoint(used_cells)
-        return not self._own.isdisjoint(ex.cells_read(while_down))
+            named_brokers = self._broker_names.intersection(self._protocol.arguments(step).values())
+            return named_brokers == {self._name} or not self._local_cells.isdisjoint(used_cells)
+        return not self._local_cells.isdisjoint(ex.cells_read(while_down))
 
     def acts_while_down(self, step: Step, twin: Step | None, parties: Collection[str], is_taken: bool) -> Expr:
         """Return the condition under which the step uses this broker while it is down, other than to restart it.
@@ -101,23 +101,29 @@ class Broker:
         are the step's declared participants. `is_taken` says whether some broker plainly takes the step.
         """
         is_up_after = next((update.value for update in step.updates if update.cell == self.up.number), self.up.read())
-        uses = self._uses(step, self._own | self._entries, self._sent)
+        uses = self._build_use_condition(step, self._local_cells | self._entries, self._request_cells)
         # To use what others note about a broker may be to hear from it, unless the step runs only because it is gone.
         if (is_named := self._is_named(step)) is not ex.FALSE:
-            noted = self._noted | self._at_controller if is_taken else self._noted
-            is_noted = ex.disjunction(self._reaches(step, noted, ()))
-            is_heard = ex.conjunction((is_named, substituted(step.enabled, self._if_present), is_noted))
+            noted = self._foreign_cells | self._controller_cells if is_taken else self._foreign_cells
+            is_noted = ex.disjunction(self._list_cell_accesses(step, noted, ()))
+            is_heard = ex.conjunction((is_named, substitute_cells(step.enabled, self._if_present), is_noted))
             uses = ex.disjunction((uses, is_heard))
         if parties:  # it names its actor, so only a use of the broker's own variables needs judging
-            uses = ex.disjunction((ex.truth(self._name in parties), *self._reaches(step, self._own, ())))
+            uses = ex.disjunction(
+                (ex.truth(self._name in parties), *self._list_cell_accesses(step, self._local_cells, ()))
+            )
         if twin:
             twin_cells = {cell for expr in twin.expressions() for cell in ex.cells_read(expr)} | {
                 update.cell for update in twin.updates
             }
             # Most of the original's guards rely on a crash to reset `leader`, in place of reading `up`.
-            as_crashed = substituted(twin.enabled, {self.leader.number: _lowest(self.leader)})
+            as_crashed = substitute_cells(twin.enabled, {self.leader.number: _lowest(self.leader)})
             twin_runs = ex.conjunction(guard for guard in (twin.enabled, as_crashed) if guard is not step.enabled)
-            uses = ex.choose(twin_runs, self._uses(step, self._own - twin_cells, self._sent - twin_cells), uses)
+            uses = ex.choose(
+                twin_runs,
+                self._build_use_condition(step, self._local_cells - twin_cells, self._request_cells - twin_cells),
+                uses,
+            )
         return ex.conjunction((ex.negate(self.up.read()), ex.negate(is_up_after), uses))
 
     def _is_named(self, step: Step) -> Expr:
@@ -127,21 +133,25 @@ class Broker:
         pending = (ex.less(ex.constant(0), count) for count in by_payload if reads.intersection(ex.cells_read(count)))
         return ex.disjunction((ex.truth(self._name in self._protocol.arguments(step).values()), *pending))
 
-    def _reaches(self, step: Step, own: Collection[int], request_cells: Collection[int]) -> list[Expr]:
+    def _list_cell_accesses(
+        self, step: Step, local_cells: Collection[int], request_cells: Collection[int]
+    ) -> list[Expr]:
         """List the conditions under which the step reads or changes a local cell, or fills an empty request cell."""
-        accesses = _dependence(
-            [step.enabled, *(update.value for update in step.updates if update.cell not in own)], own
+        accesses = _find_dependence(
+            [step.enabled, *(update.value for update in step.updates if update.cell not in local_cells)], local_cells
         )
         for number, cell, value in (
             (update.cell, self._protocol.cells[update.cell], update.value) for update in step.updates
         ):
-            is_unsent = ex.equal(cell.read(), _lowest(cell)) if number in request_cells else ex.truth(number in own)
+            is_unsent = (
+                ex.equal(cell.read(), _lowest(cell)) if number in request_cells else ex.truth(number in local_cells)
+            )
             accesses.append(ex.conjunction((is_unsent, ex.negate(ex.equal(value, cell.read())))))
         return accesses
 
-    def _uses(self, step: Step, own: Collection[int], request_cells: Collection[int]) -> Expr:
-        accesses = self._reaches(step, own, request_cells)
-        after = substitution(
+    def _build_use_condition(self, step: Step, local_cells: Collection[int], request_cells: Collection[int]) -> Expr:
+        accesses = self._list_cell_accesses(step, local_cells, request_cells)
+        after = substitute_in_all(
             chain(*self._copies.values(), *self._payloads), {update.cell: update.value for update in step.updates}
         )
         for part, count in self._payloads:  # to replace a message is to send one
@@ -157,7 +167,7 @@ def _lowest(cell: Cell) -> Expr:
     return ex.constant(cell.domain.low, cell.domain.sort)
 
 
-def _dependence(roots: list[Expr], cells: Collection[int]) -> list[Expr]:
+def _find_dependence(roots: list[Expr], cells: Collection[int]) -> list[Expr]:
     """For each root, where its value may depend on these cells: `not up or ready` does not where `up` is false."""
     depends: dict[Expr, Expr] = {}
     for node in ex.walk(roots):

@@ -21,7 +21,7 @@ from tidegauge.model.kafka._assembly.features import MODULES
 from tidegauge.model.kafka._assembly.initial import want_possible
 from tidegauge.model.kafka._display.lanes import lanes
 from tidegauge.model.kafka._display.network import in_flight
-from tidegauge.model.kafka._display.shipped import told_without
+from tidegauge.model.kafka._display.shipped import hide_custom_variables
 from tidegauge.model.kafka._extension.assembly import SHIPPED_VARIABLES, Model, Structural
 from tidegauge.model.kafka._extension.context import SELECTED
 from tidegauge.model.kafka._extension.features import Choices, is_user_rule
@@ -78,7 +78,9 @@ def fitting(
         staged = stage(assembled())
         require_no_bypass(rules, keep, assembled, staged)
         if mechanisms or any(map(is_user_rule, asdict(rules).values())):  # a policy sees only its own broker
-            recoverable = partial(staged._on_request[RECOVERABILITY], twins=partial(_twins, staged, rules, bounds))
+            recoverable = partial(
+                staged._on_request[RECOVERABILITY], twins=partial(_pair_with_shipped_steps, staged, rules, bounds)
+            )
             staged = replace(staged, _on_request={**staged._on_request, RECOVERABILITY: recoverable})
         return replace(staged, _replaced=tuple(sorted(asdict(rules).items() - asdict(variant).items())))
 
@@ -86,7 +88,7 @@ def fitting(
     return replace(staged, _conflict=fallback)
 
 
-def _twins(design: Protocol, rules: Variant, bounds: Bounds) -> Twins:
+def _pair_with_shipped_steps(design: Protocol, rules: Variant, bounds: Bounds) -> Twins:
     """Pair the design's steps with those of the model without custom code.
 
     That model has Kafka's rule in place of each user's rule, or else any rule that fits.
@@ -143,17 +145,17 @@ def stage(model: Model, *, _only: Container[str] | None = None) -> Protocol:
     for finish in model.deferred:
         finish()
     if _only is not None:
-        return _protocol_of(model, _only)
-    staged = _protocol_of(model)
+        return _stage_protocol(model, _only)
+    staged = _stage_protocol(model)
     # If custom code moves a high watermark, its actions are changed to record the commits, and staged again.
-    staged = _protocol_of(model) if record_own_commits(model, staged) else staged
+    staged = _stage_protocol(model) if record_own_commits(model, staged) else staged
     bounds = model.bounds  # staging skips the rest of an action that the bounds rule out
     if bounds.replicas >= max(2, bounds.min_insync) and bounds.epochs > 1:
         model.usage.check(excused=() if bounds.crashes else ("recovery", "checkpoint"))
     return staged
 
 
-def _protocol_of(model: Model, only: Container[str] | None = None) -> Protocol:
+def _stage_protocol(model: Model, only: Container[str] | None = None) -> Protocol:
     def properties(*roles: Role) -> list[PredicateFunction]:
         if only is not None:
             return []
@@ -193,14 +195,16 @@ def _protocol_of(model: Model, only: Container[str] | None = None) -> Protocol:
     return replace(
         staged,
         actions=tuple(
-            action if action.place and not action.place.is_ours else told_without(model._custom_variables, action)
+            action
+            if action.place and not action.place.is_ours
+            else hide_custom_variables(model._custom_variables, action)
             for action in described_actions
         ),
         _records=records,
         _in_flight=partial(in_flight, custom=model._custom_variables),
         _shown_as=_SHOWN_AS,
         _shortcuts=shortcuts,
-        _spare_lemmas=partial(_lemmas_alone, staged, spare(model), model.rules),
+        _spare_lemmas=partial(_stage_lemmas, staged, spare(model), model.rules),
         _on_request={
             name: partial(adding, marked=functions, mechanisms=model.rules)
             for name, functions in model._on_request.items()
@@ -211,7 +215,7 @@ def _protocol_of(model: Model, only: Container[str] | None = None) -> Protocol:
     )
 
 
-def _lemmas_alone(
+def _stage_lemmas(
     staged: Protocol, lemmas: Sequence[PredicateFunction], rules: Mapping[str, object]
 ) -> Sequence[Predicate]:
     return adding(replace(staged, lemma_sources=()), lemmas, rules).lemmas
@@ -238,8 +242,8 @@ def excerpt(variant: Variant, bounds: Bounds, invariants: tuple[str, ...], steps
     return replace(staged, actions=actions, _shown_as=_SHOWN_AS)
 
 
-def _staged(variant: Variant, bounds: Bounds, initial: Initial | None) -> Protocol:
+def _assemble_and_stage(variant: Variant, bounds: Bounds, initial: Initial | None) -> Protocol:
     return stage(assemble(variant, bounds, initial))
 
 
-staged_once = lru_cache(maxsize=MOST_KEPT)(_staged)
+staged_once = lru_cache(maxsize=MOST_KEPT)(_assemble_and_stage)

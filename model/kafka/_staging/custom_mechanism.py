@@ -66,7 +66,7 @@ def load_mechanisms(paths: Iterable[Path]) -> list[CustomMechanism]:
         tree = parsed(path, _KIND)
         mentions = [node for node in ast.walk(tree) if isinstance(node, ast.Name)]
         _quote_domains(tree, {node.id for node in mentions if isinstance(node.ctx, ast.Store)})
-        _compare_with_each(tree)
+        _replace_sets_with_tuples(tree)
         names = run(path, _KIND, tree)
         if not inspect.isfunction(names.get("install")):
             instead = "Write def install(model); tidegauge new NAME --mechanism writes an example"
@@ -74,9 +74,9 @@ def load_mechanisms(paths: Iterable[Path]) -> list[CustomMechanism]:
                 "the mechanism has no function install", where=SourceLocation(str(path), 0), instead=instead
             )
         used_names = {node.id for node in mentions if isinstance(node.ctx, ast.Load)}
-        _want_installed(path, names, used_names)
+        _require_parts_added(path, names, used_names)
         line = next((node.lineno for node in mentions if node.id == "FEATURES"), 0)
-        features = _features(names.get("FEATURES", ()), all_features, SourceLocation(str(path), line))
+        features = _register_features(names.get("FEATURES", ()), all_features, SourceLocation(str(path), line))
         # The controller's steps depend on this, and are staged before the action that makes the call.
         sends = any(names.get(name) is send_alter_partition for name in used_names)
         loaded.append(CustomMechanism(path, names, features, sends_requests=sends))
@@ -105,7 +105,7 @@ def _quote_domains(tree: ast.Module, assigned: set[str]) -> None:
             node.annotation = ast.copy_location(ast.Constant(node.annotation.id), node.annotation)
 
 
-def _compare_with_each(tree: ast.Module) -> None:
+def _replace_sets_with_tuples(tree: ast.Module) -> None:
     """Rewrite `x in {"a", "b"}` as `x in ("a", "b")`.
 
     A feature's value warns when it is compared with a misspelt choice. A set goes by hashes and would not compare.
@@ -117,7 +117,7 @@ def _compare_with_each(tree: ast.Module) -> None:
                     node.comparators = [ast.copy_location(ast.Tuple(members, ast.Load()), literal)]
 
 
-def _want_installed(path: Path, names: Mapping[str, Any], used: set[str]) -> None:
+def _require_parts_added(path: Path, names: Mapping[str, Any], used: set[str]) -> None:
     """Refuse an action or property that the file never uses, since leaving it out would hide counterexamples."""
     for name, part in names.items():
         if isinstance(part, Part) and name not in used and defined_in(path, part.function):
@@ -128,17 +128,21 @@ def _want_installed(path: Path, names: Mapping[str, Any], used: set[str]) -> Non
             )
 
 
-def _features(declared: Any, known: dict[str, Feature], where: SourceLocation) -> tuple[Feature, ...]:
+def _register_features(declared: Any, all_features: dict[str, Feature], where: SourceLocation) -> tuple[Feature, ...]:
     """Check a file's `FEATURES`, and enter them into `all_features`."""
     if not isinstance(declared, list | tuple) or not all(map(_is_feature, declared)):
         instead = 'Write FEATURES = [Feature("name", ["default", "other"], needs=["controller=kraft"])]'
         raise ModelError("FEATURES is not a list of features with named choices", where=where, instead=instead)
     for feature in declared:
-        hides = feature.name in HIDEABLE and known[feature.name] is SHIPPED_FEATURES[feature.name]
-        if (feature.name in known and not hides) or hasattr(Features, feature.name) or hasattr(Bounds, feature.name):
+        hides = feature.name in HIDEABLE and all_features[feature.name] is SHIPPED_FEATURES[feature.name]
+        if (
+            (feature.name in all_features and not hides)
+            or hasattr(Features, feature.name)
+            or hasattr(Bounds, feature.name)
+        ):
             raise ModelError(f"the name of the feature {feature.name!r} is taken", where=where, instead="Rename it")
-        known[feature.name] = feature
-    pairs = [f"{name}={choice}" for name, feature in known.items() for choice in feature.choices]
+        all_features[feature.name] = feature
+    pairs = [f"{name}={choice}" for name, feature in all_features.items() for choice in feature.choices]
     for feature in declared:
         needs = chain(feature.needs, *feature.choice_needs.values())
         references = [

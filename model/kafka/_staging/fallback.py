@@ -58,7 +58,7 @@ def first_fitting(
     raised, or its variant is passed to `otherwise`.
     """
     errors: dict[Variant, TidegaugeError] = {}
-    for rules in _alternatives(variant, keep):
+    for rules in _list_coarser_variants(variant, keep):
         try:
             outcome = attempt(rules)
         except (ModelError, UsageError) as error:  # such as a name that the messages use too
@@ -102,14 +102,14 @@ def optional_messages(variant: Variant, keep: Collection[str]) -> list[str]:
     return [name for name, merged in MERGED.items() if name not in keep and getattr(variant, name) != merged]
 
 
-def _alternatives(variant: Variant, keep: Collection[str]) -> list[Variant]:
+def _list_coarser_variants(variant: Variant, keep: Collection[str]) -> list[Variant]:
     """The variant, then with ever fewer messages. Those stay that a feature needs which is kept or in no preset."""
     optional = {name: MERGED[name] for name in optional_messages(variant, keep)}
     candidates = dict.fromkeys(map(variant.changed, ({}, *({name: rule} for name, rule in optional.items()), optional)))
-    return [candidate for candidate in candidates if not _lost(variant, candidate, keep)]
+    return [candidate for candidate in candidates if not _list_forbidden_changes(variant, candidate, keep)]
 
 
-def _lost(variant: Variant, other: Variant, keep: Collection[str]) -> list[str]:
+def _list_forbidden_changes(variant: Variant, other: Variant, keep: Collection[str]) -> list[str]:
     """List the features that differ in `other` although they are in `keep` or are not about messages."""
     changed = (name for name, choice in asdict(variant).items() if getattr(other, name) != choice)
     return [name for name in changed if name in keep or name not in MESSAGES]
@@ -125,7 +125,7 @@ def require_no_bypass(
         causes = misses_late_fetches(model) if name == "fetch_requests" else misses_isr_messages(model, staged)
         if not extensions_of(model, [_LATE[name]]) and (bypass := next(causes, None)):
             cause, call = bypass
-            needing = " and ".join(_lost(variant, variant.changed({name: MERGED[name]}), keep))
+            needing = " and ".join(_list_forbidden_changes(variant, variant.changed({name: MERGED[name]}), keep))
             raise Misfit(
                 f"{name}={choice} would bypass custom code{needing and f', and is needed by {needing}'}",
                 why=f"Custom code {cause}, which separate messages bypass. To keep the messages, "

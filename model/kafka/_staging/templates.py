@@ -30,7 +30,7 @@ _IMPORTED_FROM: Final = {
 }
 
 
-def _module(function: Any, feature: str) -> str:
+def _find_public_module(function: Any, feature: str) -> str:
     name: str = function.__module__
     if function is is_enough:
         return "tidegauge.model.kafka.core.state"
@@ -56,7 +56,7 @@ def rule_text(feature: str) -> str:
     if mechanism.bundle is not None:
         return _bundle_text(mechanism.bundle, mechanism.takes, example, feature)
     function = example.function if isinstance(example, ActionFunction) else example
-    head = f"from {_module(function, feature)} import {function.__name__}\n{_PLAIN}"
+    head = f"from {_find_public_module(function, feature)} import {function.__name__}\n{_PLAIN}"
     doc = f'"""{(inspect.getdoc(function) or feature).splitlines()[0]}"""'
     if isinstance(example, ActionFunction):
         return _action_text(as_imported(example, ""), head, doc)
@@ -66,10 +66,10 @@ def rule_text(feature: str) -> str:
 
 def _bundle_text(bundle: type, parts: tuple[str, ...], example: Any, feature: str) -> str:
     functions = {part: getattr(example, part) for part in parts}
-    modules = sorted({_module(member, feature) for member in (bundle, *functions.values())})
+    modules = sorted({_find_public_module(member, feature) for member in (bundle, *functions.values())})
     members = sorted((bundle, *functions.values()), key=lambda member: (not isinstance(member, type), member.__name__))
     names_by_module = {
-        module: dict.fromkeys(member.__name__ for member in members if _module(member, feature) == module)
+        module: dict.fromkeys(member.__name__ for member in members if _find_public_module(member, feature) == module)
         for module in modules
     }
     imports = [f"from {module} import {', '.join(names)}" for module, names in names_by_module.items()]

@@ -109,7 +109,7 @@ class Alias:
         if self._past:
             value = self._past[1][leaf]
         if leaf in self._draft._replaced:
-            for replacement in reversed(self._replacements(leaf)):
+            for replacement in reversed(self._list_replacements(leaf)):
                 value = ex.choose(replacement.condition, replacement.old, value)
             for use in self._followed:
                 if any(
@@ -124,7 +124,7 @@ class Alias:
         draft = self._draft
         for use in self._followed:
             use.is_written = True
-        for replacement in self._replacements(leaf):
+        for replacement in self._list_replacements(leaf):
             is_stale = ex.conjunction((*when, replacement.condition))
             if is_stale is ex.TRUE:
                 raise ModelError(
@@ -144,7 +144,7 @@ class Alias:
         self._draft.forbid(leaf, clash)
 
     def _addresses(self, leaf: int) -> dict[int, Expr]:
-        return {leaf: ex.negate(ex.disjunction(replacement.condition for replacement in self._replacements(leaf)))}
+        return {leaf: ex.negate(ex.disjunction(replacement.condition for replacement in self._list_replacements(leaf)))}
 
     def _release(self, addresses: dict[int, Expr], width: int) -> None:
         """Log that the containers of `width` leaves at these addresses are being replaced."""
@@ -159,7 +159,7 @@ class Alias:
                 draft._replaced.setdefault(leaf, []).append(replacement)
         draft._time += 1
 
-    def _replacements(self, leaf: int) -> list[Replacement]:
+    def _list_replacements(self, leaf: int) -> list[Replacement]:
         """List the replacements of this container, or of an enclosing one, since it was looked up, earliest first."""
         log = self._draft._replaced.get(leaf)
         if not log:

@@ -15,8 +15,8 @@ from functools import wraps
 from typing import TypeAlias, cast
 
 from tidegauge.model.errors import ModelError, nearest
-from tidegauge.model.language._internal.message_values import received
-from tidegauge.model.language._internal.messages import Kind, Messages, as_held
+from tidegauge.model.language._internal.message_values import read_message_argument
+from tidegauge.model.language._internal.messages import Kind, Messages, find_current_kind
 from tidegauge.model.language._internal.sets import MOST_SUBSETS
 from tidegauge.model.language._internal.source_location import definition
 from tidegauge.model.language._internal.subsets import Subsets
@@ -29,10 +29,10 @@ _NAME_A_DOMAIN = (
     "Annotate it with a scalar domain of its module or a Set of one, or name the domain in protocol(domains={...})"
 )
 #: The parameters of a function after the state, each with its scalar domain or its kind of message.
-Declared: TypeAlias = Mapping[str, Scalar | Kind]
+DeclaredParameters: TypeAlias = Mapping[str, Scalar | Kind]
 
 
-def flat_parameters(function: Function, declared: Declared) -> tuple[Parameter, ...]:
+def flatten_parameters(function: Function, declared: DeclaredParameters) -> tuple[Parameter, ...]:
     """List one parameter for each scalar, and for each key field of a message."""
     parameters = [parameter for declaration in declared.items() for parameter in flattened(*declaration)]
     for name in (
@@ -50,11 +50,11 @@ def flattened(name: str, domain: Scalar | Kind) -> list[Parameter]:
     return [Parameter(name, domain)]
 
 
-def messages_of(declared: Declared) -> dict[str, Kind]:
+def messages_of(declared: DeclaredParameters) -> dict[str, Kind]:
     return {name: domain for name, domain in declared.items() if isinstance(domain, Kind)}
 
 
-def flat_names(names: tuple[str, ...] | None, declared: Declared) -> tuple[str, ...] | None:
+def flat_names(names: tuple[str, ...] | None, declared: DeclaredParameters) -> tuple[str, ...] | None:
     """Flatten the parameter names in an action's `fair_each` option, where None means all parameters.
 
     A `per_pair` kind keeps a list of messages for each sender and receiver. Fairness is then for the pair, since
@@ -67,7 +67,7 @@ def flat_names(names: tuple[str, ...] | None, declared: Declared) -> tuple[str, 
     return names and tuple(flat_name for name in names for flat_name in keys.get(name, [name]))
 
 
-def with_messages(function: Function, declared: Declared, is_action: bool = True) -> Function:
+def with_messages(function: Function, declared: DeclaredParameters, is_action: bool = True) -> Function:
     """Wrap a function so that it takes the flattened parameters, and is passed the messages that they identify.
 
     An action then requires that its messages are in the network. A condition with an action's parameters requires
@@ -78,7 +78,7 @@ def with_messages(function: Function, declared: Declared, is_action: bool = True
     def call_with_messages(state: object, *arguments: object, **rules: object) -> object:
         remaining = iter(arguments)
         original_arguments = [
-            received(state, domain, tuple(next(remaining) for _ in domain.keys), is_action)
+            read_message_argument(state, domain, tuple(next(remaining) for _ in domain.keys), is_action)
             if isinstance(domain, Kind)
             else next(remaining)
             for domain in declared.values()
@@ -89,7 +89,9 @@ def with_messages(function: Function, declared: Declared, is_action: bool = True
     return call_with_messages if messages_of(declared) else function
 
 
-def declared_by(function: Function, domains: Mapping[str, Scalar], variables: Mapping[str, Domain]) -> Declared:
+def declared_by(
+    function: Function, domains: Mapping[str, Scalar], variables: Mapping[str, Domain]
+) -> DeclaredParameters:
     """Return the domain of each positional parameter after the state."""
     parameters = list(inspect.signature(function).parameters.values())
     positional = [parameter for parameter in parameters if parameter.kind is not inspect.Parameter.KEYWORD_ONLY]
@@ -99,13 +101,19 @@ def declared_by(function: Function, domains: Mapping[str, Scalar], variables: Ma
             where=definition(function),
             instead=f"Write def {function.__name__}(state, ...)",
         )
-    domain_by_name = {parameter.name: _domain(function, parameter, domains) for parameter in positional[1:]}
-    return domain_by_name | {name: as_held(kind, variables) for name, kind in messages_of(domain_by_name).items()}
+    domain_by_name = {
+        parameter.name: _find_parameter_domain(function, parameter, domains) for parameter in positional[1:]
+    }
+    return domain_by_name | {
+        name: find_current_kind(kind, variables) for name, kind in messages_of(domain_by_name).items()
+    }
 
 
-def _domain(function: Function, parameter: inspect.Parameter, domains: Mapping[str, Scalar]) -> Scalar | Kind:
+def _find_parameter_domain(
+    function: Function, parameter: inspect.Parameter, domains: Mapping[str, Scalar]
+) -> Scalar | Kind:
     annotation = parameter.annotation
-    domain = _named(annotation, function, domains) if isinstance(annotation, str) else annotation
+    domain = _resolve_annotation(annotation, function, domains) if isinstance(annotation, str) else annotation
     message_kinds = is_struct(domain) and vars(domain)["__kinds__"]
     domain = message_kinds[0] if message_kinds else as_domain(domain)
     if isinstance(domain, Scalar | Kind):
@@ -132,15 +140,15 @@ def _domain(function: Function, parameter: inspect.Parameter, domains: Mapping[s
     )
 
 
-def _named(name: str, function: Function, domains: Mapping[str, Scalar]) -> object:
+def _resolve_annotation(name: str, function: Function, domains: Mapping[str, Scalar]) -> object:
     """Evaluate an annotation that is a string, such as `Node`, `Set(Node)` or `Net.vote`. Return None if that fails."""
     if name in domains:
         return domains[name]
     if match := re.fullmatch(r"Set\((\w+)\)", name):
-        element = as_domain(_named(match[1], function, domains))
+        element = as_domain(_resolve_annotation(match[1], function, domains))
         return Set(element) if isinstance(element, Scalar) else None
     if match := re.fullmatch(r"(\w+)\.(\w+)", name):
-        messages = _named(match[1], function, domains)
+        messages = _resolve_annotation(match[1], function, domains)
         return messages._kinds.get(match[2]) if isinstance(messages, Messages) else None
     for candidate in (function, inspect.unwrap(function)):  # a wrapper copies the annotations
         for scope in (inspect.getclosurevars(candidate).nonlocals, candidate.__globals__):

@@ -41,20 +41,20 @@ class _FixedSet(SetValue):
         return sum(flag is ex.TRUE for _, flag in self._flags())
 
 
-def _subset(domain: Subsets, code: int) -> SetValue:
+def _decode_subset(domain: Subsets, code: int) -> SetValue:
     members = domain.members_of(code)
     flags = tuple(ex.truth(member_code in members) for member_code in domain.element.codes())
     return _FixedSet(Set(domain.element), Computed(flags), 0)
 
 
 # `Subsets` cannot import symbolic values, so it makes its members through this hook.
-Subsets._member = _subset
+Subsets._member = _decode_subset
 
 
 def is_argument(value: object, domain: Scalar, code: int) -> ex.Expr:
     """Return the condition that a symbolic value equals the argument with this code."""
     if isinstance(domain, Subsets):
-        return as_truth(_subset(domain, code) == value).expr
+        return as_truth(_decode_subset(domain, code) == value).expr
     return ex.equal(lift(value, domain), ex.constant(code, domain.sort))
 
 
@@ -82,7 +82,7 @@ def without_keys(action: Action, given: dict[str, Any]) -> dict[str, Any]:
     return {name: value for name, value in given.items() if name not in keys}
 
 
-def individuals_of(protocol: Protocol, step: Step) -> list[str]:
+def list_named_participants(protocol: Protocol, step: Step) -> list[str]:
     """List the participants that a step's arguments name, apart from those in its messages."""
     action = protocol.action_named[step.action]
     participants = []

@@ -114,13 +114,13 @@ class Composite(StrictMethods):
         if not isinstance(domain, Scalar):
             source = self._source._part()
             targets = source._addresses(self._base + offset)
-            if isinstance(domain, Set) and getattr(value, "_is_updated", False) and targets == _addresses(value):
-                draft_of("a set")._stored_back()
+            if isinstance(domain, Set) and getattr(value, "_is_updated", False) and targets == _find_addresses(value):
+                draft_of("a set")._note_stored_back()
                 return  # the second half of `m[k] |= other`
             replaced_where = dict(targets)
             following = []
-            for condition, origin in _origins(value):
-                addresses = _addresses(origin)
+            for condition, origin in _list_origins(value):
+                addresses = _find_addresses(origin)
                 for cell in addresses.keys() & targets.keys():
                     is_same_cell = ex.TRUE if addresses[cell] is targets[cell] else addresses[cell]
                     replaced_where[cell] = ex.conjunction(
@@ -150,7 +150,7 @@ class Composite(StrictMethods):
 _set_base, _set_domain, _set_source = (vars(Composite)[name].__set__ for name in Composite.__slots__)
 
 
-class Either(Computed):
+class ChoiceOfContainers(Computed):
     """The leaves of `where(test, then, otherwise)` on containers.
 
     It remembers each container of the state that it may be, with the condition and the leaves that the container had.
@@ -161,15 +161,15 @@ class Either(Computed):
         self.origins = [
             (ex.conjunction((is_taken, condition)), origin, load(origin))
             for is_taken, branch in ((test, then), (ex.negate(test), otherwise))
-            for condition, origin in _origins(branch)
+            for condition, origin in _list_origins(branch)
         ]
 
 
-def _origins(value: object) -> list[tuple[Expr, Composite]]:
+def _list_origins(value: object) -> list[tuple[Expr, Composite]]:
     """List the containers of the state that a value may be, each with its condition."""
     if not isinstance(value, Composite):
         return []
-    if type(value._source) is not Either:
+    if type(value._source) is not ChoiceOfContainers:
         if isinstance(value._source, Computed):
             return []
         return [(ex.TRUE, value)]
@@ -180,7 +180,7 @@ def _origins(value: object) -> list[tuple[Expr, Composite]]:
     ]
 
 
-def _addresses(value: object) -> dict[int, Expr]:
+def _find_addresses(value: object) -> dict[int, Expr]:
     """Map each cell of the state at which the value may begin to the condition under which it does."""
     return value._source._addresses(value._base) if isinstance(value, Composite) else {}
 
@@ -225,7 +225,11 @@ def converted(value: object, domain: Domain) -> Leaves:
         first_flag, *other_flags = load(value)
         return [(first_flag, clashes), *((flag, []) for flag in other_flags)]
     if isinstance(value, Composite):
-        return [(expr, []) for expr in load(value)] if value._domain == domain else list(_recoded(value, domain))
+        return (
+            [(expr, []) for expr in load(value)]
+            if value._domain == domain
+            else list(_convert_between_domains(value, domain))
+        )
     match domain:
         case Record(fields=fields) if isinstance(value, Mapping):
             return _lift_record(value, fields)
@@ -234,11 +238,11 @@ def converted(value: object, domain: Domain) -> Leaves:
         case Sequence(capacity=capacity) if isinstance(value, list | tuple) and len(value) <= capacity:
             return _lift_list(value, domain)
         case _:
-            instead = _INSTEAD[type(domain)]
+            instead = _ADVICE_BY_DOMAIN[type(domain)]
             raise ModelError(f"{value!r} is not a value of {describe(domain)}", where=here(), instead=instead)
 
 
-_INSTEAD: dict[type[Domain], str] = {
+_ADVICE_BY_DOMAIN: dict[type[Domain], str] = {
     Record: "Write record(name=value, ...)",
     Map: "Assign to its entries one by one. The explicit dialect also has m.mapped(lambda key, value: ...)",
     Set: "Write empty_set(domain), full_set(domain) or another set, with including(x) and without(x)",
@@ -246,7 +250,7 @@ _INSTEAD: dict[type[Domain], str] = {
 }
 
 
-def _recoded(value: Composite, domain: Domain) -> Iterator[tuple[Expr, list[Clash]]]:
+def _convert_between_domains(value: Composite, domain: Domain) -> Iterator[tuple[Expr, list[Clash]]]:
     """Convert a value to another domain of the same shape.
 
     Unused slots of a sequence hold the lowest value of their domain, which may differ between the two domains.
@@ -263,7 +267,7 @@ def _recoded(value: Composite, domain: Domain) -> Iterator[tuple[Expr, list[Clas
             length_leaf, index, element_domain = new_slot
             is_used = ex.less(ex.constant(index), exprs[length_leaf])
             if old_slot[2] != element_domain:
-                clashes += _unnamed(expr, element_domain)
+                clashes += _list_none_clashes(expr, element_domain)
             clashes = [clash.under(is_used) for clash in clashes]
             expr = (
                 expr
@@ -273,7 +277,7 @@ def _recoded(value: Composite, domain: Domain) -> Iterator[tuple[Expr, list[Clas
         yield expr, clashes
 
 
-def _unnamed(expr: Expr, element_domain: Scalar) -> list[Clash]:
+def _list_none_clashes(expr: Expr, element_domain: Scalar) -> list[Clash]:
     """Forbid none (code -1) as an element of a sequence of scalarset members, where it marks the unused slots."""
     if isinstance(element_domain, Scalarset):
         return [Clash(expr, -1, "assigns none to")]
@@ -284,7 +288,7 @@ def _lift_list(items: list[Any] | tuple[Any, ...], domain: Sequence) -> Leaves:
     leaves: Leaves = [(ex.constant(len(items)), [])]
     for item in items:
         pairs = zip(converted(item, domain.element), leaves_of(domain.element), strict=True)
-        leaves += [(expr, clashes + _unnamed(expr, leaf.domain)) for (expr, clashes), leaf in pairs]
+        leaves += [(expr, clashes + _list_none_clashes(expr, leaf.domain)) for (expr, clashes), leaf in pairs]
     return leaves + [(lowest(leaf.domain), []) for leaf in leaves_of(domain)[len(leaves) :]]
 
 

@@ -85,23 +85,23 @@ def unguarded(state: Any) -> Iterator[None]:
 def unless_it_needs_its_guard() -> Iterator[None]:
     """Inside `unguarded`, undo the block if it goes past a false guard and also reads or assigns out of range."""
     draft = draft_of("unguarded")
-    saved_draft = _copied(vars(draft))
-    saved_faults = _copied(vars(draft._faults))
+    saved_draft = _copy_containers(vars(draft))
+    saved_faults = _copy_containers(vars(draft._faults))
     ignored_before = draft._guards_ignored
-    errors_before = _errors(draft)
+    errors_before = _count_possible_errors(draft)
     try:
         yield
     except ModelError:
         if draft._guards_ignored == ignored_before:
             raise
     else:
-        if draft._guards_ignored == ignored_before or _errors(draft) == errors_before:
+        if draft._guards_ignored == ignored_before or _count_possible_errors(draft) == errors_before:
             return
     vars(draft).update(saved_draft)
     vars(draft._faults).update(saved_faults)
 
 
-def _errors(draft: Draft) -> int:
+def _count_possible_errors(draft: Draft) -> int:
     faults = draft._faults
     error_lists = (*faults.reported.values(), *faults.unread.values(), *faults._outside.values())
     out_of_range_count = sum(
@@ -111,8 +111,8 @@ def _errors(draft: Draft) -> int:
     return out_of_range_count + unmet_count + len(draft.reads) + len(faults.overflows) + sum(map(len, error_lists))
 
 
-def _copied(value: Any) -> Any:
+def _copy_containers(value: Any) -> Any:
     """Copy nested dicts, and the lists and sets in them. All other objects are shared."""
     if isinstance(value, dict):
-        return {key: _copied(entry) for key, entry in value.items()}
+        return {key: _copy_containers(entry) for key, entry in value.items()}
     return value.copy() if isinstance(value, list | set) else value

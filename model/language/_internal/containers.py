@@ -35,7 +35,7 @@ from tidegauge.model.language._internal.sources import (
     Candidate,
     Chosen,
     Computed,
-    Default,
+    DefaultLeaves,
     Elements,
     Source,
     refuse_element,
@@ -71,7 +71,7 @@ class RecordValue(Composite):
         if name.startswith("__"):
             raise AttributeError(name)
         layout = self._domain.places.get(name)
-        return _part(layout[0], self._source, self._base + layout[1]) if layout else self._undeclared(name)
+        return _view_part(layout[0], self._source, self._base + layout[1]) if layout else self._undeclared(name)
 
     def __setattr__(self, name: str, value: object) -> None:
         if layout := self._domain.places.get(name):
@@ -82,16 +82,16 @@ class RecordValue(Composite):
     def _undeclared(self, name: str, *_assigned: object) -> Value:
         return self._field(name)  # raises; the compatibility code may derive the field instead
 
-    def _field(self, wanted: str) -> tuple[Domain, int]:
+    def _field(self, name: str) -> tuple[Domain, int]:
         """Return a field's domain and the offset of its first leaf."""
-        layout = self._domain.places.get(wanted)
+        layout = self._domain.places.get(name)
         if layout is None:
-            problem = f"there is no variable or field {wanted!r}"
-            raise ModelError(problem, where=here(), instead=nearest(wanted, self._domain.fields))
+            problem = f"there is no variable or field {name!r}"
+            raise ModelError(problem, where=here(), instead=nearest(name, self._domain.fields))
         return layout
 
 
-class _Current(list[Any]):
+class _LiveEntries(list[Any]):
     """The list that `values()` and `items()` return.
 
     Like a dict's view, it gives each entry as it is when the iteration reaches it. Once the list itself has been
@@ -101,10 +101,10 @@ class _Current(list[Any]):
     def __init__(self, entries: Callable[[], Iterator[Any]]) -> None:
         super().__init__(entries())
         self._entries = entries
-        self._first = self[:]
+        self._original_items = self[:]
 
     def __iter__(self) -> Iterator[Any]:
-        is_unchanged = len(self) == len(self._first) and all(map(is_, self[:], self._first))
+        is_unchanged = len(self) == len(self._original_items) and all(map(is_, self[:], self._original_items))
         return self._entries() if is_unchanged else super().__iter__()
 
 
@@ -121,40 +121,41 @@ class MapValue(Composite):
         return list(self)
 
     def values(self) -> list[Value]:
-        return _Current(lambda: (self[key] for key in self))
+        return _LiveEntries(lambda: (self[key] for key in self))
 
     def items(self) -> list[tuple[Value, Value]]:
-        return _Current(lambda: ((key, self[key]) for key in self))
+        return _LiveEntries(lambda: ((key, self[key]) for key in self))
 
     def __getitem__(self, key: object) -> Value:
         """The entry of a key that the map has: conditions must rule out every other."""
-        return _part(self._domain.value, *self._entry(key))
+        return _view_part(self._domain.value, *self._locate_entry(key))
 
     def get(self, key: object, default: object) -> Value:
         """The entry, or `default` where the map does not have the key."""
         entry_domain = self._domain.value
         # If the conversion could confuse none with a number, a `Choice` keeps the two cases apart.
         if isinstance(entry_domain, Scalar) and clashes_of(default, entry_domain):
-            stored_value = view(entry_domain, *self._entry(key, lambda _: lowest(entry_domain)))
+            stored_value = view(entry_domain, *self._locate_entry(key, lambda _: lowest(entry_domain)))
             has_key = full_set(self._domain.key).has(key).expr
             option = entry_domain if isinstance(entry_domain, Option) else cast(Choice, default).domain
             result_expr = ex.choose(has_key, stored_value.expr, lift(default, option))
             return Choice(result_expr, cast(Option, option), (has_key, stored_value, default))
         default_leaves = lift_composite(default, self._domain.value)
         always_has_key = self._domain.key.covers(*span(lift_key(key, self._domain.key), known_so_far()))
-        return _part(
-            entry_domain, *self._entry(key, default_leaves.__getitem__ if always_has_key else Default(default_leaves))
+        return _view_part(
+            entry_domain,
+            *self._locate_entry(key, default_leaves.__getitem__ if always_has_key else DefaultLeaves(default_leaves)),
         )
 
     def __setitem__(self, key: object, value: object) -> None:
-        Composite(self._domain.value, *self._entry(key))._replace(self._domain.value, 0, value)
+        Composite(self._domain.value, *self._locate_entry(key))._replace(self._domain.value, 0, value)
 
     def mapped(self, entry: Callable[[Value, Value], object]) -> MapValue:
         """A map with other values: `entry(key, value)` for each key."""
         exprs = (expr for key in self for expr in lift_composite(entry(key, self[key]), self._domain.value))
         return MapValue(self._domain, Computed(tuple(exprs)), 0)
 
-    def _entry(self, key: object, otherwise: Callable[[int], Expr] | None = None) -> tuple[Source, int]:
+    def _locate_entry(self, key: object, otherwise: Callable[[int], Expr] | None = None) -> tuple[Source, int]:
         """Return the source and the first leaf of a key's entry. `otherwise` gives the leaves for a missing key."""
         domain = self._domain
         entry_width = width(self._domain.value)
@@ -166,8 +167,8 @@ class MapValue(Composite):
             for position, code in enumerate(domain.key.codes())
         )
         if otherwise is None:
-            otherwise = _nothing(domain.value, index, domain.key, "the key of this read", _GIVE_A_DEFAULT)
-        return _one_of(self._source, candidates, otherwise, (index, domain.key))
+            otherwise = _make_missing_reader(domain.value, index, domain.key, "the key of this read", _GIVE_A_DEFAULT)
+        return _select_location(self._source, candidates, otherwise, (index, domain.key))
 
 
 class SequenceValue(Composite, Generic[Element]):
@@ -208,7 +209,7 @@ class SequenceValue(Composite, Generic[Element]):
         if isinstance(offset, slice):
             instead = "Write s.take(n) for s[:n], s.drop(n) for s[n:], or s.pop(0) to remove the first element"
             raise ModelError("a sequence cannot be sliced", where=here(), instead=instead)
-        source, base = self._slot(offset)
+        source, base = self._locate_slot(offset)
         length = self.length.expr  # reading an element counts as reading the length, with its errors
         if has_overflowed():
             index = lift(offset, length_domain(self._domain))
@@ -238,7 +239,7 @@ class SequenceValue(Composite, Generic[Element]):
     def append(self, element: object) -> None:
         """Add one element at the end. On a full sequence this is a model error: require `~is_full` first."""
         length = self.length
-        source, base = self._slot(length)
+        source, base = self._locate_slot(length)
         if length.expr.is_constant and length.expr.value < self.capacity:
             load(self)  # after clear(), the slot is overwritten on purpose
         slot_leaves = leaves_of(self._domain.slot)
@@ -264,7 +265,7 @@ class SequenceValue(Composite, Generic[Element]):
             self._base, Clash(has_element, 0, "pops an element that is not below", _effect=Effect.STOPS)
         )
         self._source.forbid(self._base, Clash(is_overfull, 1, _OVERFLOW, _effect=Effect.STOPS))
-        old_leaves = self._places()
+        old_leaves = self._load_padded_slots()
         slot_width = width(self._domain.slot)
         for leaf in range(self.capacity * slot_width):
             stays = ex.less(ex.constant(leaf // slot_width), index.expr)
@@ -281,8 +282,8 @@ class SequenceValue(Composite, Generic[Element]):
 
     def take(self, count: object) -> SequenceValue[Element]:
         """Python's `s[:count]`."""
-        kept_count = self._clamped(count)
-        old_leaves = self._places()
+        kept_count = self._clamp_slice_bound(count)
+        old_leaves = self._load_padded_slots()
         slot_width = width(self._domain.slot)
         leaves = range(self.capacity * slot_width)
         new_leaves = (
@@ -297,10 +298,10 @@ class SequenceValue(Composite, Generic[Element]):
 
     def drop(self, count: object) -> SequenceValue[Element]:
         """Python's `s[count:]`."""
-        dropped_count = self._clamped(count)
-        new_leaves = self._places()
+        dropped_count = self._clamp_slice_bound(count)
+        new_leaves = self._load_padded_slots()
         slot_width = width(self._domain.slot)
-        self._need_all(ex.less(ex.constant(0), dropped_count), ex.less(dropped_count, self.length.expr))
+        self._note_all_elements_read(ex.less(ex.constant(0), dropped_count), ex.less(dropped_count, self.length.expr))
         # The count is symbolic, so shift by one slot at a time, in the states where more remain to be dropped.
         for shifts_done in self.offsets:
             moves = ex.less(ex.constant(shifts_done), dropped_count)
@@ -312,7 +313,7 @@ class SequenceValue(Composite, Generic[Element]):
             self._domain, Computed((ex.subtract(self.length.expr, dropped_count), *new_leaves[:-slot_width])), 0
         )
 
-    def _clamped(self, count: object) -> Expr:
+    def _clamp_slice_bound(self, count: object) -> Expr:
         """Turn a bound of a slice into an offset from 0 to the length. A negative bound counts from the end."""
         bound = lift(count, self.length.domain)
         length = self.length.expr
@@ -324,12 +325,12 @@ class SequenceValue(Composite, Generic[Element]):
                 bound = ex.choose(is_negative, from_end, bound)
         return ex.minimum_of(ex.maximum_of(bound, ex.constant(0)), length)
 
-    def _need_all(self, *conditions: Expr) -> None:
+    def _note_all_elements_read(self, *conditions: Expr) -> None:
         """Where the conditions hold, the result depends on every element, even one that exceeded the capacity."""
         if has_overflowed():
             read_overflow(ex.conjunction(((self.length > self.capacity).expr, *conditions)))
 
-    def _places(self) -> list[Expr]:
+    def _load_padded_slots(self) -> list[Expr]:
         """Return the leaves of every slot, followed by those of one unused slot."""
         return [*load(self)[1:], *(lowest(leaf.domain) for leaf in leaves_of(self._domain.slot))]
 
@@ -338,13 +339,13 @@ class SequenceValue(Composite, Generic[Element]):
 
     def any(self, holds: Callable[[Element], Any]) -> Truth:
         """Whether some element satisfies `holds`."""
-        self._need_all()
+        self._note_all_elements_read()
         parts = tuple((self.has(offset) & holds(self[offset])).formula for offset in self.offsets)
         return Truth(Formula(Shape.ANY, ex.disjunction(part.expr for part in parts), parts, place=here()))
 
     def all(self, holds: Callable[[Element], Any]) -> Truth:
         """Whether every element satisfies `holds`."""
-        self._need_all()
+        self._note_all_elements_read()
         parts = tuple((~self.has(offset) | holds(self[offset])).formula for offset in self.offsets)
         return Truth(Formula(Shape.ALL, ex.conjunction(part.expr for part in parts), parts, place=here()))
 
@@ -364,7 +365,7 @@ class SequenceValue(Composite, Generic[Element]):
     def _slot_base(self, offset: int) -> int:
         return self._base + 1 + offset * width(self._domain.slot)
 
-    def _slot(self, offset: object) -> tuple[Source, int]:
+    def _locate_slot(self, offset: object) -> tuple[Source, int]:
         index = lift(offset, length_domain(self._domain))
         if index.is_constant and 0 <= index.value < self.capacity:
             return self._source, self._slot_base(index.value)
@@ -374,15 +375,19 @@ class SequenceValue(Composite, Generic[Element]):
         is_never_there = self.capacity > 0 and all(condition is ex.FALSE for condition, _ in candidates)
         # An offset that exists in some state may be read in any state.
         offsets = Range(0, self.capacity - 1) if is_never_there else number(index).domain
-        otherwise = _nothing(self._domain.slot, index, offsets, "the offset of this read", "Rule that out first")
-        return _one_of(self._source, candidates, otherwise)
+        otherwise = _make_missing_reader(
+            self._domain.slot, index, offsets, "the offset of this read", "Rule that out first"
+        )
+        return _select_location(self._source, candidates, otherwise)
 
 
 _OVERFLOW: Final = "appends beyond the limit of"
 _GIVE_A_DEFAULT: Final = "Rule that out first, or give a default: .get(key, default)"
 
 
-def _nothing(domain: Domain, key: Expr, keys: Scalar, description: str, instead: str) -> Callable[[int], Expr]:
+def _make_missing_reader(
+    domain: Domain, key: Expr, keys: Scalar, description: str, instead: str
+) -> Callable[[int], Expr]:
     """Return a function that gives the leaves of a missing entry or element, which are the lowest values.
 
     If `key` may be outside `keys`, each read is also recorded, so that staging can check that nothing depends on it.
@@ -394,7 +399,7 @@ def _nothing(domain: Domain, key: Expr, keys: Scalar, description: str, instead:
     return lambda leaf: read_nothing(obligation, leaf_domains[leaf])
 
 
-def _one_of(
+def _select_location(
     source: Source,
     candidates: tuple[Candidate, ...],
     otherwise: Callable[[int], Expr],
@@ -409,14 +414,14 @@ def _one_of(
 
 
 #: The classes of values whose domains derive from `Record`.
-RECORDS: Final[dict[type, type[RecordValue]]] = {}
+RECORD_VALUE_CLASSES: Final[dict[type, type[RecordValue]]] = {}
 
 
 def view(domain: Domain, source: Source, base: int) -> Value:
     """The value of `domain` that the leaves from `base` on hold."""
     match domain:
         case Record():
-            return RECORDS.get(type(domain), RecordValue)(domain, source, base)
+            return RECORD_VALUE_CLASSES.get(type(domain), RecordValue)(domain, source, base)
         case Map():
             return MapValue(domain, source, base)
         case Set():
@@ -427,7 +432,7 @@ def view(domain: Domain, source: Source, base: int) -> Value:
             return wrap(source.load(base), domain)
 
 
-def _part(domain: Domain, source: Source, base: int) -> Value:
+def _view_part(domain: Domain, source: Source, base: int) -> Value:
     """Return a field or an entry. A container gets a source of its own, which notices if it is later replaced."""
     return wrap(source.load(base), domain) if isinstance(domain, Scalar) else view(domain, source._part(), base)
 
@@ -437,7 +442,7 @@ def copy_of(value: Value) -> Value:
     """The value as it is now. A record, map, set or sequence read from the state changes when it is changed there."""
     if type(value) is dict:
         return {name: copy_of(part) for name, part in value.items()}
-    if type(value) in (list, tuple, _Current):
+    if type(value) in (list, tuple, _LiveEntries):
         return (tuple if isinstance(value, tuple) else list)(map(copy_of, value))
     if hasattr(type(value), "_copy_of"):  # what stands for a list in `_symbolic`
         return value._copy_of()

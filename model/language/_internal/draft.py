@@ -23,10 +23,10 @@ from tidegauge.model.errors import ModelError, SourceLocation
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language._internal.aliases import Alias, Followed, Replacement
 from tidegauge.model.language._internal.clashes import MAY_STRAY, Clash, Raised
-from tidegauge.model.language._internal.faults import Faults
 from tidegauge.model.language._internal.feasibility import may_be_satisfied
 from tidegauge.model.language._internal.source_location import definition, here, instruction, raised_at
 from tidegauge.model.language._internal.sources import Source
+from tidegauge.model.language._internal.step_errors import Faults
 from tidegauge.model.language._plain.files import want_loaded
 from tidegauge.model.language.domains import Record, Scalar
 from tidegauge.model.language.expr import Expr
@@ -104,16 +104,16 @@ class Draft(Source):
 
     def load(self, leaf: int) -> Expr:
         if self._watches or not self._open:
-            self._want_open()
-            self._notify(leaf)
+            self._require_open()
+            self._notify_watches(leaf)
         self._unread.discard(leaf)
         if leaf in self._faults.unread:
             self._faults.read(leaf)
         return self.cells[leaf]
 
     def store(self, leaf: int, value: Expr, when: tuple[Expr, ...] = ()) -> None:  # noqa: ARG002  # a source's signature
-        self._want_open()
-        self._notify(None)
+        self._require_open()
+        self._notify_watches(None)
         if leaf in self._unread:
             raise ModelError(
                 "this is assigned a second time, and the first value was never read",
@@ -128,11 +128,11 @@ class Draft(Source):
         self._unread.add(leaf)
         self._augmented.discard(leaf)
 
-    def _notify(self, read: int | None) -> None:
+    def _notify_watches(self, cell_read: int | None) -> None:
         for watch in self._watches:
-            watch(read)
+            watch(cell_read)
 
-    def _stored_back(self) -> None:
+    def _note_stored_back(self) -> None:
         """Note that a set changed by `|=` was assigned to its own location, as in `state.a |= b`, which needs no
         warning.
         """
@@ -185,8 +185,8 @@ class Draft(Source):
         """Add a condition to the guard. It must not hide an earlier error, so record where the step has already
         failed.
         """
-        self._want_open()
-        self._notify(None)
+        self._require_open()
+        self._notify_watches(None)
         self._guards_ignored += self.ignores_guards and condition.expr is not ex.TRUE
         if self.ignores_guards or condition.expr is ex.TRUE:
             return
@@ -204,7 +204,7 @@ class Draft(Source):
     def close(self) -> None:
         self._open = False
 
-    def _want_open(self) -> None:
+    def _require_open(self) -> None:
         if not self._open:
             raise ModelError(
                 "this symbolic state belongs to an action that has been staged already",
@@ -239,14 +239,14 @@ def or_symbolic(function: _Function) -> _Function:
     return cast(_Function, dispatch)
 
 
-def _members(domain: Scalar, frame: FrameType) -> Iterator[Any]:
+def _iterate_members(domain: Scalar, frame: FrameType) -> Iterator[Any]:
     draft = symbolic_draft()
     members: Iterator[Any] = draft.members(domain, frame) if draft else map(domain._member, domain.codes())
     return members
 
 
 # `domains` cannot import this module, so `for node in Node` gets its members through this hook.
-Scalar._members = _members
+Scalar._members = _iterate_members
 
 
 def require(*conditions: Any) -> None:
@@ -315,18 +315,18 @@ def being_staged(draft: Draft) -> Iterator[None]:
     try:
         yield
     except Impossible:
-        _want_finished(draft)
+        _require_blocks_finished(draft)
         raise
     else:
-        _want_finished(draft)
+        _require_blocks_finished(draft)
     finally:
         drafts.pop()
         draft.close()
 
 
-def _want_finished(draft: Draft) -> None:
+def _require_blocks_finished(draft: Draft) -> None:
     if not draft.is_symbolic:
-        draft._notify(None)
+        draft._notify_watches(None)
         if draft._unfinished:
             raise draft._unfinished[-1]
 

@@ -16,30 +16,30 @@ from tidegauge.model.language import expr as ex
 from tidegauge.model.language.expr import Expr, Op
 from tidegauge.model.language.ranges import Interval, Known
 
-_MOST_EVALUATIONS: Final = 300_000
+_MAX_EVALUATIONS: Final = 300_000
 
 
 def may_be_satisfied(condition: Expr) -> bool:
     """Return False only if no state satisfies the condition. If the budget runs out, the answer is True."""
     nodes = list(ex.walk([condition]))
     boxes: list[Known] = [{}]
-    for _ in range(_MOST_EVALUATIONS // len(nodes)):
+    for _ in range(_MAX_EVALUATIONS // len(nodes)):
         if not boxes:
             break
         box = boxes.pop()
         intervals = Known()
         for node in nodes:
-            intervals[node] = box.get(node) or _span(node, [intervals[operand] for operand in node.args])
+            intervals[node] = box.get(node) or _evaluate_interval(node, [intervals[operand] for operand in node.args])
         if intervals[condition] == (1, 1):
             return True
         if intervals[condition] == (0, 1):
-            cell = _open_cell(condition, intervals)
+            cell = _pick_cell_to_split(condition, intervals)
             low, high = intervals[cell]
             boxes += [box | {cell: (low + 1, high)}, box | {cell: (low, low)}]
     return bool(boxes)
 
 
-def _open_cell(node: Expr, intervals: Known) -> Expr:
+def _pick_cell_to_split(node: Expr, intervals: Known) -> Expr:
     """Follow undecided operands down to a cell. An `if` offers its test first, and other nodes their last operand."""
     while node.args:
         if node.op is Op.IF:
@@ -51,10 +51,10 @@ def _open_cell(node: Expr, intervals: Known) -> Expr:
     return node
 
 
-def _span(node: Expr, parts: list[Interval]) -> Interval:
+def _evaluate_interval(node: Expr, operands: list[Interval]) -> Interval:
     """Return a node's interval, given those of its operands. For a condition, it is (must hold, may hold)."""
-    lows = [low for low, _ in parts]
-    highs = [high for _, high in parts]
+    lows = [low for low, _ in operands]
+    highs = [high for _, high in operands]
     match node.op:
         case Op.CONSTANT | Op.READ:
             return node.low, node.high
@@ -73,11 +73,11 @@ def _span(node: Expr, parts: list[Interval]) -> Interval:
         case Op.SUBTRACT:
             return lows[0] - highs[1], highs[0] - lows[1]
         case Op.MULTIPLY:
-            corners = [factor * other_factor for factor in parts[0] for other_factor in parts[1]]
+            corners = [factor * other_factor for factor in operands[0] for other_factor in operands[1]]
             return min(corners), max(corners)
         case Op.IF:
             if lows[0] == highs[0]:  # the test is decided
-                return parts[1] if lows[0] else parts[2]
+                return operands[1] if lows[0] else operands[2]
             return min(lows[1:]), max(highs[1:])
         case _:
             assert_never(node.op)

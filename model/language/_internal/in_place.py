@@ -18,7 +18,7 @@ IN_PLACE: Final = (
 
 
 @lru_cache(maxsize=256)
-def within_statement(code: CodeType, offset: int) -> frozenset[int]:
+def find_statement_offsets(code: CodeType, offset: int) -> frozenset[int]:
     """Return the bytecode offsets whose source text lies within the augmented assignment at this offset."""
     spans = [
         ((line or 0, column or 0), (end_line or 0, end_column or 0))

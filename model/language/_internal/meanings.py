@@ -16,7 +16,7 @@ def checked_meanings(variables: Mapping[str, Domain], meanings: Mapping[str, str
     """Return a copy of the descriptions. Raise `ModelError` for an unknown name, or a description that is not a
     string.
     """
-    valid_names = list(_names(variables))
+    valid_names = list(_list_dotted_names(variables))
     for name, meaning in meanings.items():
         if name not in valid_names:
             raise ModelError(
@@ -27,13 +27,13 @@ def checked_meanings(variables: Mapping[str, Domain], meanings: Mapping[str, str
     return dict(meanings)
 
 
-def _names(fields: Mapping[str, Domain]) -> Iterator[str]:
+def _list_dotted_names(fields: Mapping[str, Domain]) -> Iterator[str]:
     for name, domain in fields.items():
         yield name
         while isinstance(domain, Map):
             domain = domain.value
         if isinstance(domain, Record):
-            yield from (f"{name}.{field_name}" for field_name in _names(domain.fields))
+            yield from (f"{name}.{field_name}" for field_name in _list_dotted_names(domain.fields))
 
 
 #: The title of the initial states, among those of actions and properties.

@@ -24,9 +24,16 @@ from tidegauge.model.language._internal import pairs
 from tidegauge.model.language._internal.clashes import Clash, Effect, Misuse
 from tidegauge.model.language._internal.composites import Composite, Value, load
 from tidegauge.model.language._internal.conditional import only_if
-from tidegauge.model.language._internal.containers import RECORDS, RecordValue, copy_of
+from tidegauge.model.language._internal.containers import RECORD_VALUE_CLASSES, RecordValue, copy_of
 from tidegauge.model.language._internal.draft import Reliance, draft_of, require
-from tidegauge.model.language._internal.messages import COPIES, RECEIVER, Kind, Messages, holder_of, networks
+from tidegauge.model.language._internal.messages import (
+    COPIES,
+    RECEIVER,
+    Kind,
+    Messages,
+    find_network_variable,
+    networks,
+)
 from tidegauge.model.language._internal.methods import StrictMethods
 from tidegauge.model.language._internal.source_location import here
 from tidegauge.model.language.domains import Domain, Map, Record, Scalar, Scalarset
@@ -40,7 +47,7 @@ from tidegauge.model.language.shapes import leaves_of
 
 Fields = Mapping[str, Value]
 Keys = tuple[Value, ...]
-Test = Callable[["MessageValue"], Any]
+MessagePredicate = Callable[["MessageValue"], Any]
 
 
 class MessageValue:
@@ -60,7 +67,7 @@ class MessageValue:
     def __getattr__(self, name: str) -> Value:
         if name.startswith("_"):
             raise AttributeError(name)
-        _want_known(self._kind, [name])
+        _require_known_fields(self._kind, [name])
         return self._fields[name]
 
     def __eq__(self, other: object) -> Truth:  # type: ignore[override]  # symbolic
@@ -85,7 +92,7 @@ class KindValue(StrictMethods):
         """Add a message. A set that has it is unchanged. It is a model error if its key has another payload, or if a
         bag is full. Under `per_pair` it is always added, and a full pair loses its oldest."""
         kind = self._kind
-        _want_known(kind, fields)
+        _require_known_fields(kind, fields)
         if missing := [name for name in kind.record.fields if name not in fields]:
             raise ModelError(f"{kind.name} lacks {', '.join(missing)}", where=here(), instead="Give each field a value")
         self._add(tuple(fields[name] for name in kind.address), {name: fields[name] for name in kind.payload})
@@ -104,23 +111,26 @@ class KindValue(StrictMethods):
 
     def discard(self, message: Any = ..., /, **fields: Value) -> None:
         """Remove one copy of the message, or of each message that the keywords select."""
-        _want_known(self._kind, fields)
+        _require_known_fields(self._kind, fields)
         self._remove({**({} if message is ... else _fields_of(message, self._kind)), **fields})
 
-    def any(self, holds: Test = lambda _: True, /, **fields: Value) -> Truth:
+    def any(self, holds: MessagePredicate = lambda _: True, /, **fields: Value) -> Truth:
         """Whether some message satisfies `holds`."""
-        return self._quantified(False, fields, lambda keys: self._is_such(keys, fields, holds))
+        return self._quantify(False, fields, lambda keys: self._has_passing_message(keys, fields, holds))
 
-    def all(self, holds: Test, /, **fields: Value) -> Truth:
+    def all(self, holds: MessagePredicate, /, **fields: Value) -> Truth:
         """Whether every message satisfies `holds`."""
-        return self._quantified(True, fields, lambda keys: implies(self._has(keys, fields), self._passes(keys, holds)))
+        return self._quantify(
+            True, fields, lambda keys: implies(self._has_message(keys, fields), self._apply_predicate(keys, holds))
+        )
 
-    def count(self, holds: Test = lambda _: True, /, **fields: Value) -> Number:
+    def count(self, holds: MessagePredicate = lambda _: True, /, **fields: Value) -> Number:
         """How many messages satisfy `holds`. In a bag, each copy counts."""
 
         def has_copies(min_copies: int) -> Callable[[Keys], Any]:
             return lambda keys: (
-                self._is_such(keys, fields, holds) & (min_copies == 1 or self._slot(keys).copies >= min_copies)
+                self._has_passing_message(keys, fields, holds)
+                & (min_copies == 1 or self._slot(keys).copies >= min_copies)
             )
 
         return reduce(
@@ -139,19 +149,21 @@ class KindValue(StrictMethods):
         self._put(keys, payload)
         new_slot = self._slot(keys)
         for name in kind.payload:
-            self._want_named(keys, new_slot, name)
+            self._forbid_none_field(keys, new_slot, name)
             instead = f"Move {name} from the payload of {kind.name} into its key, or discard the old message first"
             if not kind.lacking_ends:
                 instead = f'To keep both, write .per_pair(2, "{kind.name}") after Messages(…)'
             advice = Misuse(f"sends a message with another {name} under the occupied key", instead)
-            self._fail(keys, is_held(kind, old_slot) & (getattr(old_slot, name) != getattr(new_slot, name)), advice)
+            self._fail_if(
+                keys, is_occupied(kind, old_slot) & (getattr(old_slot, name) != getattr(new_slot, name)), advice
+            )
         if kind.bound:
             instead = "Raise the bound in bag(...), or send under `if` or `with when(...):` while count(...) is less"
-            self._fail(keys, old_slot.copies >= kind.bound, Misuse(f"sends copy {kind.bound + 1} of", instead))
+            self._fail_if(keys, old_slot.copies >= kind.bound, Misuse(f"sends copy {kind.bound + 1} of", instead))
 
-    def _want_named(self, keys: Keys, new_slot: Value, name: str) -> None:
+    def _forbid_none_field(self, keys: Keys, new_slot: Value, name: str) -> None:
         advice = Misuse(f"sends none as the {name} of", "Require that it is not none, or declare an Option")
-        self._fail(keys, ~_is_named(getattr(new_slot, name), self._kind.payload[name]), advice)
+        self._fail_if(keys, ~_has_all_individuals(getattr(new_slot, name), self._kind.payload[name]), advice)
 
     def _copy_of(self) -> KindValue:
         return type(self)(self._kind, copy(self._net))
@@ -159,25 +171,25 @@ class KindValue(StrictMethods):
     def _slot(self, keys: Keys) -> Value:
         return reduce(lambda table, key: table[key], keys, self._net._table(self._kind.name))
 
-    def _message(self, keys: Keys) -> MessageValue:
+    def _read_message(self, keys: Keys) -> MessageValue:
         slot = self._slot(keys)
         kind = self._kind
         payload = {name: copy_of(getattr(slot, name)) for name in kind.payload}
         slot_copy = copy_of(slot) if kind.per_pair else None
         return MessageValue(kind, dict(zip(kind.address, keys, strict=False)) | payload, keys, slot_copy)
 
-    def _has(self, keys: Keys, fields: Fields) -> Truth:
-        return is_held(self._kind, self._slot(keys)) & self._carries(keys, fields)
+    def _has_message(self, keys: Keys, fields: Fields) -> Truth:
+        return is_occupied(self._kind, self._slot(keys)) & self._payload_matches(keys, fields)
 
-    def _carries(self, keys: Keys, fields: Fields) -> Truth:
+    def _payload_matches(self, keys: Keys, fields: Fields) -> Truth:
         return all_of(
             [getattr(self._slot(keys), name) == fields[name] for name in self._kind.payload if name in fields]
         )
 
-    def _is_such(self, keys: Keys, fields: Fields, holds: Test) -> Truth:
-        return self._has(keys, fields) & self._passes(keys, holds)
+    def _has_passing_message(self, keys: Keys, fields: Fields, holds: MessagePredicate) -> Truth:
+        return self._has_message(keys, fields) & self._apply_predicate(keys, holds)
 
-    def _passes(self, keys: Keys, holds: Test) -> Truth:
+    def _apply_predicate(self, keys: Keys, holds: MessagePredicate) -> Truth:
         """Run a user's predicate on a slot's message. It runs for empty slots too, so it must not assign or require."""
         draft = draft_of("a test of messages")
 
@@ -186,7 +198,7 @@ class KindValue(StrictMethods):
 
         effects_before = effects()
         try:
-            return as_truth(holds(self._message(keys)))
+            return as_truth(holds(self._read_message(keys)))
         finally:
             if effects() != effects_before:
                 instead = "Take the message as a parameter, or test ….any(field=…) for each key, in `if` or `when`"
@@ -194,9 +206,9 @@ class KindValue(StrictMethods):
 
     # The methods that work on single cells
 
-    def _selected(self, fields: Fields, domains: Mapping[str, Scalar]) -> Iterator[tuple[Keys, Truth]]:
+    def _select_keys(self, fields: Fields, domains: Mapping[str, Scalar]) -> Iterator[tuple[Keys, Truth]]:
         """Yield each combination of keys that may match the fields, with the condition that it does."""
-        _want_known(self._kind, fields)
+        _require_known_fields(self._kind, fields)
         choices = []
         for name, domain in domains.items():
             cases = [(key, as_truth(name not in fields or key == fields[name])) for key in domain]
@@ -204,15 +216,15 @@ class KindValue(StrictMethods):
         for combination in product(*choices):
             yield tuple(key for key, _ in combination), all_of([keys_match for _, keys_match in combination])
 
-    def _quantified(self, is_all: bool, fields: Fields, body: Callable[[Keys], Any]) -> Truth:
+    def _quantify(self, is_all: bool, fields: Fields, body: Callable[[Keys], Any]) -> Truth:
         parts = []
-        for keys, keys_match in self._selected(fields, self._kind.keys):
+        for keys, keys_match in self._select_keys(fields, self._kind.keys):
             formula = (implies(keys_match, body(keys)) if is_all else keys_match & body(keys)).formula
             parts.append(Truth(replace(formula, bindings=tuple(map(Binding, self._kind.address, map(repr, keys))))))
         return all_of(parts) if is_all else any_of(parts)
 
     def _count(self, fields: Fields, body: Callable[[Keys], Any]) -> Number:
-        return count([keys_match & body(keys) for keys, keys_match in self._selected(fields, self._kind.keys)])
+        return count([keys_match & body(keys) for keys, keys_match in self._select_keys(fields, self._kind.keys)])
 
     def _put(self, keys: Keys, payload: Fields, copies: int | None = None) -> None:
         """Write a message to its slot, and oblige staging to show that its keys are in their domains."""
@@ -224,15 +236,15 @@ class KindValue(StrictMethods):
             )
         slot = self._slot(keys)
         load(slot)  # it is overwritten on purpose
-        slot._assign(slot._domain, 0, {COPIES: copies or after_sending(self._kind, slot), **payload})
+        slot._assign(slot._domain, 0, {COPIES: copies or count_copies_after_send(self._kind, slot), **payload})
 
     def _remove(self, fields: Fields) -> None:
         """Remove one copy from each matching slot. The first cell counts the copies, and the last copy clears the
         slot.
         """
-        for keys, keys_match in self._selected(fields, self._kind.keys):
+        for keys, keys_match in self._select_keys(fields, self._kind.keys):
             slot = self._slot(keys)
-            is_selected = (keys_match & self._carries(keys, fields)).expr
+            is_selected = (keys_match & self._payload_matches(keys, fields)).expr
             old_cells = load(slot)
             is_last_copy = ex.less(old_cells[0], ex.constant(2))
             for offset, (old_cell, empty_code) in enumerate(zip(old_cells, self._kind.empty, strict=True)):
@@ -243,7 +255,7 @@ class KindValue(StrictMethods):
                 )
                 slot._source.store(slot._base + offset, ex.choose(is_selected, new_cell, old_cell))
 
-    def _fail(self, keys: Keys, condition: Truth, what: Misuse) -> None:
+    def _fail_if(self, keys: Keys, condition: Truth, what: Misuse) -> None:
         """Make the step a model error in the states where the condition holds."""
         slot = self._slot(keys)
         slot._source.forbid(slot._base, Clash(condition.expr, 1, what, _effect=Effect.STOPS))
@@ -260,15 +272,15 @@ class PairsValue(KindValue):
         if message is ... or fields:
             super().discard(message, **fields)
         else:
-            self._drop(_fields_of(message, self._kind), lambda pair: self._where_is(message, pair))
+            self._drop(_fields_of(message, self._kind), lambda pair: self._locate_message(message, pair))
 
-    def _where_is(self, message: MessageValue, pair: Keys) -> list[Truth]:
+    def _locate_message(self, message: MessageValue, pair: Keys) -> list[Truth]:
         """Return, for each slot, the condition that it has the message.
 
         If the step has moved the message since it was read, the oldest equal message stands for it.
         """
         has_stayed = self._slot(message._keys) == message._as_read
-        is_equal = [self._slot(keys) == message._as_read for keys in self._keys_of(pair)]
+        is_equal = [self._slot(keys) == message._as_read for keys in self._list_slot_keys(pair)]
         conditions = []
         for index, slot_is_equal in enumerate(is_equal):
             is_oldest = slot_is_equal & ~any_of(is_equal[:index])
@@ -278,36 +290,37 @@ class PairsValue(KindValue):
     def _add(self, keys: Keys, payload: Fields) -> None:
         new_slot = self._append(keys, payload)
         for name in payload:
-            self._want_named(self._keys_of(keys)[-1], new_slot, name)
+            self._forbid_none_field(self._list_slot_keys(keys)[-1], new_slot, name)
 
     def _remove(self, fields: Fields) -> None:
-        self._drop(fields, lambda pair: [self._carries(keys, fields) for keys in self._keys_of(pair)])
+        self._drop(fields, lambda pair: [self._payload_matches(keys, fields) for keys in self._list_slot_keys(pair)])
 
-    def _keys_of(self, pair: Keys) -> list[Keys]:
+    def _list_slot_keys(self, pair: Keys) -> list[Keys]:
         return [(*pair, index) for index in range(self._kind.per_pair)]
 
     # The methods that work on single cells
 
     def _append(self, pair: Keys, payload: Fields) -> Value:
         """Add a message, and return a slot that has it."""
-        old_slots = self._cells(pair)
-        last_keys = self._keys_of(pair)[-1]
+        old_slots = self._load_slots(pair)
+        last_keys = self._list_slot_keys(pair)[-1]
         self._put(last_keys, payload)  # an assignment converts and checks the fields
         new_slot = copy_of(self._slot(last_keys))
         self._store(
-            pair, pairs.appended(old_slots, [*map(pairs.has_message, old_slots)], load(new_slot), pairs.choose_cells)
+            pair,
+            pairs.append_message(old_slots, [*map(pairs.has_message, old_slots)], load(new_slot), pairs.choose_cells),
         )
         return new_slot
 
     def _drop(self, fields: Fields, chosen: Callable[[Keys], list[Truth]]) -> None:
         """Remove the chosen messages of each pair that the fields select."""
         empty = [lowest(leaf.domain) for leaf in leaves_of(self._kind.slot)]
-        for pair, keys_match in self._selected(fields, self._kind.address):
+        for pair, keys_match in self._select_keys(fields, self._kind.address):
             tests = [(keys_match & is_chosen).expr for is_chosen in chosen(pair)]
-            self._store(pair, pairs.without(self._cells(pair), tests, empty, pairs.choose_cells))
+            self._store(pair, pairs.remove_messages(self._load_slots(pair), tests, empty, pairs.choose_cells))
 
-    def _cells(self, pair: Keys) -> list[Sequence[ex.Expr]]:
-        return [load(self._slot(keys)) for keys in self._keys_of(pair)]
+    def _load_slots(self, pair: Keys) -> list[Sequence[ex.Expr]]:
+        return [load(self._slot(keys)) for keys in self._list_slot_keys(pair)]
 
     def _store(self, pair: Keys, slots: Sequence[Sequence[ex.Expr]]) -> None:
         row = self._slot(pair)
@@ -335,18 +348,20 @@ class MessagesValue(RecordValue):
         return super().__getattr__(name)
 
 
-RECORDS[Messages] = MessagesValue
+RECORD_VALUE_CLASSES[Messages] = MessagesValue
 
 
-def is_held(kind: Kind, slot: Value) -> Truth:
+def is_occupied(kind: Kind, slot: Value) -> Truth:
     """Return the condition that a slot has a message.
 
     An occupied slot never has none for an individual. The condition says so, since interval analysis would not know.
     """
-    return all_of([slot.copies > 0, *(_is_named(getattr(slot, name), domain) for name, domain in kind.payload.items())])
+    return all_of(
+        [slot.copies > 0, *(_has_all_individuals(getattr(slot, name), domain) for name, domain in kind.payload.items())]
+    )
 
 
-def after_sending(kind: Kind, slot: Value) -> Value:
+def count_copies_after_send(kind: Kind, slot: Value) -> Value:
     """Return a slot's new number of copies. A bag counts every send, and a set keeps a duplicate that the network
     made.
     """
@@ -355,19 +370,19 @@ def after_sending(kind: Kind, slot: Value) -> Value:
     return maximum(slot.copies, 1) if kind.is_duplicating else 1
 
 
-def _is_named(value: Value, domain: Domain) -> Truth:
+def _has_all_individuals(value: Value, domain: Domain) -> Truth:
     """Return the condition that no part that is declared as a scalarset member is none, as it is in an empty slot."""
     match domain:
         case Record(fields=fields):
-            return all_of([_is_named(getattr(value, name), part) for name, part in fields.items()])
+            return all_of([_has_all_individuals(getattr(value, name), part) for name, part in fields.items()])
         case Map(value=part):
-            return all_of(_is_named(value[key], part) for key in value)
+            return all_of(_has_all_individuals(value[key], part) for key in value)
         case Scalarset():
             return all_of([value != none])
     return all_of([])
 
 
-def _want_known(kind: Kind, names: Any) -> None:
+def _require_known_fields(kind: Kind, names: Any) -> None:
     for name in (name for name in names if name not in kind.record.fields):
         instead = nearest(name, kind.record.fields)
         if name in kind.ends:
@@ -381,14 +396,14 @@ def _fields_of(message: object, kind: Kind) -> Fields:
     return message._fields
 
 
-def received(state: Value, kind: Kind, keys: Keys, is_required: bool) -> MessageValue:
+def read_message_argument(state: Value, kind: Kind, keys: Keys, is_required: bool) -> MessageValue:
     """Return the message that an action's parameter stands for. If it `is_required`, guard the step by its presence."""
-    messages: KindValue = getattr(getattr(state, holder_of(kind, state._domain.fields)), kind.name)
-    _require(messages._has(keys, {}) | (not is_required))
-    return messages._message(keys)
+    messages: KindValue = getattr(getattr(state, find_network_variable(kind, state._domain.fields)), kind.name)
+    _require_implicitly(messages._has_message(keys, {}) | (not is_required))
+    return messages._read_message(keys)
 
 
-def _require(condition: Truth) -> None:
+def _require_implicitly(condition: Truth) -> None:
     """Add a guard that has no line in the user's file."""
     draft = draft_of("a message")
     guard_count = len(draft.guard)
@@ -402,16 +417,18 @@ def _require(condition: Truth) -> None:
 def network_actions(variables: Mapping[str, Domain]) -> Iterator[ActionFunction]:
     """Yield the actions `lose_KIND` and `duplicate_KIND` for the kinds that are lossy or duplicating."""
     for variable, domain in networks(variables).items():
-        yield from (_network_action(variable, kind, verb) for kind in domain._kinds.values() for verb in kind.faults)
+        yield from (
+            _make_network_action(variable, kind, verb) for kind in domain._kinds.values() for verb in kind.faults
+        )
 
 
-def _network_action(variable: str, kind: Kind, verb: str) -> ActionFunction:
+def _make_network_action(variable: str, kind: Kind, verb: str) -> ActionFunction:
     def act(state: Value, m: MessageValue) -> None:
         messages = getattr(getattr(state, variable), kind.name)
         if verb == "lose":
             messages.discard(m)
         else:  # two copies are enough for any number of deliveries, and leave the rest of a bag to senders
-            _require(messages._slot(m._keys).copies == 1)
+            _require_implicitly(messages._slot(m._keys).copies == 1)
             messages._put(m._keys, {name: m._fields[name] for name in kind.payload}, copies=2)
 
     act.__name__ = f"{verb}_{kind.name}"

@@ -31,7 +31,7 @@ OVERTAKES: Final = "overtakes"
 _EXAMPLE: Final = "Write Messages(vote=Record(sender=Node, payload=Record(term=Term)))"
 
 
-class Held(NamedTuple):
+class SlotContents(NamedTuple):
     """One slot in a concrete state. `cells` are its cells' numbers, and `codes` encode a value of `Kind.record`."""
 
     cells: range
@@ -113,13 +113,13 @@ class Kind:
     def every_key(self) -> Iterator[tuple[int, ...]]:
         return product(*(domain.codes() for domain in self.keys.values()))
 
-    def slots(self, codes: Iterator[int], start: int = 0) -> Iterator[Held]:
+    def slots(self, codes: Iterator[int], start: int = 0) -> Iterator[SlotContents]:
         """Decode the slots of a table from its codes. `start` is the number of the table's first cell."""
         slot_width = len(self.empty)
         for index, key in enumerate(self.every_key()):
             copies, *payload = (next(codes) for _ in range(slot_width))
             cells = range(start + index * slot_width, start + (index + 1) * slot_width)
-            yield Held(cells, (*key[: len(self.address)], *payload), copies, key)
+            yield SlotContents(cells, (*key[: len(self.address)], *payload), copies, key)
 
     def unpacked(self, codes: Iterator[int]) -> list[tuple[int, ...]]:
         """List the messages of a table, each as often as it has copies."""
@@ -152,11 +152,11 @@ class Messages(Record):
     def __init__(self, /, **kinds: Record | type[Struct]) -> None:
         for name in filter({*dir(Messages), *Record.__dataclass_fields__}.__contains__, kinds):
             raise ModelError(f"a kind of message cannot be named {name!r}", where=here(), instead="Rename it")
-        self._hold({name: _kind(name, declaration) for name, declaration in kinds.items()}, here())
+        self._set_kinds({name: _parse_kind(name, declaration) for name, declaration in kinds.items()}, here())
 
-    def _hold(self, kinds: Mapping[str, Kind], place: SourceLocation | None) -> Messages:
+    def _set_kinds(self, kinds: Mapping[str, Kind], location: SourceLocation | None) -> Messages:
         Record.__init__(self, **{name: kind.table for name, kind in kinds.items()})
-        vars(self).update(kinds, _kinds=kinds, _place=place)
+        vars(self).update(kinds, _kinds=kinds, _place=location)
         return self
 
     def __getstate__(self) -> dict[str, object]:
@@ -166,7 +166,7 @@ class Messages(Record):
         """The same domain, in which these kinds, by default all, count up to `copies` equal messages."""
         if isinstance(copies, str) or operator.index(copies) < 1:
             raise ModelError(f"a bag cannot hold {copies!r} copies", where=here(), instead='Write bag(2, "kind", …)')
-        return self._changed(kinds, partial(replace, bound=operator.index(copies)))
+        return self._copy_with_change(kinds, partial(replace, bound=operator.index(copies)))
 
     def per_pair(self, most: Any, *kinds: str) -> Messages:
         """The same domain, in which these kinds, by default all, keep up to `most` messages for each sender and
@@ -174,17 +174,17 @@ class Messages(Record):
         if isinstance(most, str) or operator.index(most) < 1:
             instead = 'Write per_pair(2), or per_pair(2, "kind", …)'
             raise ModelError(f"a pair cannot hold {most!r} messages", where=here(), instead=instead)
-        return self._changed(kinds, partial(_in_pairs, most=operator.index(most)))
+        return self._copy_with_change(kinds, partial(_make_per_pair, most=operator.index(most)))
 
     def lossy(self, *kinds: str) -> Messages:
         """The same domain, with an action `lose_KIND` for these kinds, by default all."""
-        return self._changed(kinds, partial(replace, is_lossy=True))
+        return self._copy_with_change(kinds, partial(replace, is_lossy=True))
 
     def duplicating(self, *kinds: str) -> Messages:
         """The same domain, with an action `duplicate_KIND`, which doubles the only copy of a message."""
-        return self._changed(kinds, partial(replace, is_duplicating=True))
+        return self._copy_with_change(kinds, partial(replace, is_duplicating=True))
 
-    def _changed(self, names: Iterable[object], change: Callable[[Kind], Kind]) -> Messages:
+    def _copy_with_change(self, names: Iterable[object], change: Callable[[Kind], Kind]) -> Messages:
         """Return a copy in which the named kinds are changed. Refuse a user's call that throws the copy away."""
         if drops_result(sys._getframe(2)):
             instead = f"Write Net = Net.{sys._getframe(1).f_code.co_name}(...) before Net is given to a variable"
@@ -194,11 +194,11 @@ class Messages(Record):
             if not isinstance(name, str) or name not in kinds:
                 raise ModelError(f"there is no kind {name!r}", where=here(), instead=nearest(str(name), kinds))
             kinds[name] = change(kinds[name])
-            _want_consistent(kinds[name])
-        return Messages()._hold(kinds, self._place)
+            _require_consistent(kinds[name])
+        return Messages()._set_kinds(kinds, self._place)
 
 
-def _want_consistent(kind: Kind) -> None:
+def _require_consistent(kind: Kind) -> None:
     if kind.per_pair and (kind.bound or kind.is_duplicating):
         problem = f"{kind.name} is per_pair, and so can be neither a bag nor duplicating"
         raise ModelError(problem, where=here(), instead="For a second copy, send it again or do not discard it")
@@ -206,7 +206,7 @@ def _want_consistent(kind: Kind) -> None:
         raise ModelError(f"a bag of one {kind.name} has no room for a duplicate", where=here(), instead="Allow 2")
 
 
-def _in_pairs(kind: Kind, most: int) -> Kind:
+def _make_per_pair(kind: Kind, most: int) -> Kind:
     """Return the kind keyed by sender, receiver and position in their list, with all other fields as its payload."""
     for role in kind.lacking_ends:
         instead = f'Give it a field such as {role}: Replica, or a fixed name such as {role}: Literal["Controller"]'
@@ -221,15 +221,15 @@ def _in_pairs(kind: Kind, most: int) -> Kind:
     return replace(kind, keys={**keys, OVERTAKES: Range(0, most - 1)}, payload=payload, is_lossy=True, per_pair=most)
 
 
-def with_more_per_pair(domain: Messages, more: int) -> Messages:
+def with_more_per_pair(domain: Messages, extra_slots: int) -> Messages:
     """Raise the limit of each `per_pair` kind."""
     larger_kinds = {
-        name: _in_pairs(kind, kind.per_pair + more) for name, kind in domain._kinds.items() if kind.per_pair
+        name: _make_per_pair(kind, kind.per_pair + extra_slots) for name, kind in domain._kinds.items() if kind.per_pair
     }
-    return Messages()._hold({**domain._kinds, **larger_kinds}, domain._place)
+    return Messages()._set_kinds({**domain._kinds, **larger_kinds}, domain._place)
 
 
-def _kind(name: str, declaration: Any) -> Kind:
+def _parse_kind(name: str, declaration: Any) -> Kind:
     if is_struct(declaration):  # the class also annotates parameters, so it can stand for only one kind
         fields = dict(declaration.__record__.fields)
         if declaration.__kinds__ or PAYLOAD in fields:
@@ -242,7 +242,7 @@ def _kind(name: str, declaration: Any) -> Kind:
                 for field_name in dict.fromkeys((*declaration.__payload__, *composite_fields))
             }
         )
-        kind = _kind(name, Record(**fields, payload=payload_record))
+        kind = _parse_kind(name, Record(**fields, payload=payload_record))
         declaration.__kinds__.append(kind)
         return kind
     keys: dict[str, Any] = dict(declaration.fields) if isinstance(declaration, Record) else {PAYLOAD: None}
@@ -267,7 +267,7 @@ def networks(variables: Mapping[str, Domain]) -> dict[str, Messages]:
     return {name: domain for name, domain in variables.items() if isinstance(domain, Messages)}
 
 
-def holder_of(kind: Kind, variables: Mapping[str, Domain]) -> str:
+def find_network_variable(kind: Kind, variables: Mapping[str, Domain]) -> str:
     """Return the name of the variable that holds this kind of message."""
     candidates = networks(variables).items()
     names = [name for name, network in candidates if kind.origin in [other.origin for other in network._kinds.values()]]
@@ -277,13 +277,13 @@ def holder_of(kind: Kind, variables: Mapping[str, Domain]) -> str:
     return names[0]
 
 
-def as_held(kind: Kind, variables: Mapping[str, Domain]) -> Kind:
+def find_current_kind(kind: Kind, variables: Mapping[str, Domain]) -> Kind:
     """Find a kind in the variables. An annotation may name it as it was before `per_pair` changed its keys."""
     kinds = (other for network in networks(variables).values() for other in network._kinds.values())
     return next((other for other in kinds if other.origin is kind.origin), kind)
 
 
-def without_defaults(arguments: dict[str, str], messages: Mapping[str, Kind]) -> dict[str, str]:
+def omit_default_arguments(arguments: dict[str, str], messages: Mapping[str, Kind]) -> dict[str, str]:
     """Leave `m_overtakes=0` out of a step's arguments, so that a sender and receiver alone name their oldest
     message.
     """

@@ -15,13 +15,13 @@ from typing import Any, TypeVar, cast
 
 from tidegauge.model.errors import ModelError
 from tidegauge.model.language._internal.draft import drafts, note_ambiguity
-from tidegauge.model.language._internal.source_location import here, is_the_authors
+from tidegauge.model.language._internal.source_location import here, is_client_file
 from tidegauge.model.language.scalars import Nothing, Scalarlike
 
 _Function = TypeVar("_Function", bound=Callable[..., Any])
 
 
-class _Bound(partial[Any]):
+class _StrictCallable(partial[Any]):
     """The wrapper. It derives from `partial`, which adds no Python frame to a call."""
 
     def _refuse(self, _other: object = None) -> Any:
@@ -31,8 +31,8 @@ class _Bound(partial[Any]):
         # `drafts` is not empty while a model's function runs on symbolic values.
         if drafts and isinstance(other, int | float | Scalarlike | Nothing | StrictMethods):
             self._refuse()
-        is_same = self.func == (other.func if isinstance(other, _Bound) else other)
-        if not is_same and (not callable(other) or {type(self), type(other)} == {_Bound}):
+        is_same = self.func == (other.func if isinstance(other, _StrictCallable) else other)
+        if not is_same and (not callable(other) or {type(self), type(other)} == {_StrictCallable}):
             self._warn("compared")
         return is_same
 
@@ -42,7 +42,7 @@ class _Bound(partial[Any]):
 
     def _warn(self, use: str) -> None:
         """Warn of a comparison or a test, unless the language itself or the standard library has made it."""
-        if is_the_authors(sys._getframe(2).f_code.co_filename):
+        if is_client_file(sys._getframe(2).f_code.co_filename):
             note_ambiguity(
                 f"{self!r} is {use} without being called. Write {self.__name__}(...), or, to ask about the function "
                 "itself, use `is` or callable()."
@@ -60,7 +60,7 @@ class _Bound(partial[Any]):
         return f"the {type(self.func).__name__} {self.__name__}"
 
 
-class _Named(_Bound):
+class _StrictFunction(_StrictCallable):
     """A wrapper that, like a function, is pickled by name and becomes a method when it is put in a class."""
 
     def __reduce__(self) -> Any:
@@ -72,17 +72,17 @@ class _Named(_Bound):
 
 def strict(function: _Function) -> _Function:
     """Decorate a function so that a model gets an error for comparing it with a value, and a warning for testing it."""
-    return cast(_Function, update_wrapper(_Named(function), function))
+    return cast(_Function, update_wrapper(_StrictFunction(function), function))
 
 
-class _Method:
+class _StrictMethod:
     """A descriptor that wraps a method each time it is looked up on an instance."""
 
     def __init__(self, function: FunctionType) -> None:
         self._function = function
 
-    def __get__(self, value: object, owner: object = None) -> Any:
-        return self._function if value is None else _Bound(MethodType(self._function, value))
+    def __get__(self, instance: object, owner: object = None) -> Any:
+        return self._function if instance is None else _StrictCallable(MethodType(self._function, instance))
 
 
 class StrictMethods:
@@ -94,4 +94,4 @@ class StrictMethods:
         super().__init_subclass__()
         for name, member in list(vars(cls).items()):
             if isinstance(member, FunctionType) and not name.startswith("_"):
-                setattr(cls, name, _Method(member))
+                setattr(cls, name, _StrictMethod(member))

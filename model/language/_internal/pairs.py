@@ -19,7 +19,7 @@ _Slot = TypeVar("_Slot")
 _Test = TypeVar("_Test")
 
 
-def appended(
+def append_message(
     slots: Sequence[_Slot], is_occupied: Sequence[_Test], message: _Slot, choose: Callable[[_Test, _Slot, _Slot], _Slot]
 ) -> list[_Slot]:
     """Put a message in the first free slot. If there is none, the oldest message is lost."""
@@ -33,7 +33,7 @@ def appended(
     return new_slots
 
 
-def without(
+def remove_messages(
     slots: Sequence[_Slot], is_chosen: Sequence[_Test], empty: _Slot, choose: Callable[[_Test, _Slot, _Slot], _Slot]
 ) -> list[_Slot]:
     """Remove the chosen messages, and move the later ones up."""

@@ -78,12 +78,12 @@ class Recovery(LivenessProperty):
             yield from (conjunction((step.enabled, counts)) for step, counts in clause.benign)
 
 
-class _Staged(Protocol):
+class _StagedProtocol(Protocol):
     """Stands in for the language's `Protocol`, which cannot be imported because its module imports this one."""
 
     @property
     def progress(self) -> tuple[LivenessProperty, ...]: ...
 
 
-def recovery_of(protocol: _Staged) -> Recovery:
+def recovery_of(protocol: _StagedProtocol) -> Recovery:
     return next(liveness for liveness in protocol.progress if isinstance(liveness, Recovery))

@@ -23,7 +23,7 @@ class Restated(PredicateFunction):
     term: str = field(kw_only=True)
 
 
-def terms_among(lemmas: Iterable[Any]) -> dict[str, Function]:
+def collect_restated_terms(lemmas: Iterable[Any]) -> dict[str, Function]:
     definitions: dict[str, Function] = {}
     for restatement in (entry for entry in lemmas if isinstance(entry, Restated)):
         if definitions.setdefault(restatement.term, restatement.function) is not restatement.function:
@@ -33,5 +33,5 @@ def terms_among(lemmas: Iterable[Any]) -> dict[str, Function]:
     return definitions
 
 
-def terms_and_lemmas(entries: Sequence[Any]) -> tuple[dict[str, Function], list[Any]]:
-    return terms_among(entries), [entry for entry in entries if not isinstance(entry, Restated)]
+def split_terms_and_lemmas(entries: Sequence[Any]) -> tuple[dict[str, Function], list[Any]]:
+    return collect_restated_terms(entries), [entry for entry in entries if not isinstance(entry, Restated)]

@@ -18,7 +18,7 @@ from tidegauge.model.errors import ModelError
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language._internal.composites import Composite, Value, lift_composite, load, stray_members
 from tidegauge.model.language._internal.draft import Reliance, draft_of, or_symbolic, read_nothing
-from tidegauge.model.language._internal.in_place import within_statement
+from tidegauge.model.language._internal.in_place import find_statement_offsets
 from tidegauge.model.language._internal.methods import strict
 from tidegauge.model.language._internal.source_location import here
 from tidegauge.model.language._internal.sources import Computed
@@ -63,10 +63,10 @@ class SetValue(Composite):
         one that is always outside is an error."""
         element = self._domain.element
         index = lift_key(item, element)
-        if _never_in(index, element) and not stray_members(self) and not isinstance(item, Stray):
+        if _is_never_in(index, element) and not stray_members(self) and not isinstance(item, Stray):
             obligation = Reliance(index, element, "the argument of has()", here(), "Pass a value of the set's domain")
             return Truth(Formula(Shape.ATOM, read_nothing(obligation, Bool()), place=here()))
-        matches = (ex.conjunction((self._is(index, code), flag)) for code, flag in self._flags())
+        matches = (ex.conjunction((self._has_code(index, code), flag)) for code, flag in self._flags())
         if index.is_constant and type(item) is Member:  # as in most calls
             matches = (flag for code, flag in self._flags() if code == index.value)
         return Truth(Formula(Shape.ATOM, ex.disjunction(matches), place=here()))
@@ -77,29 +77,29 @@ class SetValue(Composite):
         flags = dict(self._including(index)._flags()) | stray_members(self)
         for code, flag in strays_of(index, self._domain.element).items():
             flags[code] = ex.disjunction((flags.get(code, ex.FALSE), flag))
-        return _computed(self._domain, flags)
+        return _make_set(self._domain, flags)
 
     def _including(self, index: Expr) -> SetValue:
-        return self._with(lambda code, flag: ex.disjunction((flag, self._is(index, code))))
+        return self._map_flags(lambda code, flag: ex.disjunction((flag, self._has_code(index, code))))
 
     def without(self, item: object) -> SetValue:
         index = self._element_of(item)
-        return self._with(lambda code, flag: ex.conjunction((flag, ex.negate(self._is(index, code)))))
+        return self._map_flags(lambda code, flag: ex.conjunction((flag, ex.negate(self._has_code(index, code)))))
 
     def union(self, other: object) -> SetValue:
         """Everything in this set or the other."""
-        return combined_sets(self._domain, self, other, lambda a, b: ex.disjunction((a, b)))
+        return combine_sets(self._domain, self, other, lambda a, b: ex.disjunction((a, b)))
 
     def minus(self, other: object) -> SetValue:
         """Everything in this set but not in the other."""
-        return combined_sets(self._domain, self, other, lambda a, b: ex.conjunction((a, ex.negate(b))))
+        return combine_sets(self._domain, self, other, lambda a, b: ex.conjunction((a, ex.negate(b))))
 
     def intersection(self, other: object) -> SetValue:
-        return combined_sets(self._domain, self, other, lambda a, b: ex.conjunction((a, b)))
+        return combine_sets(self._domain, self, other, lambda a, b: ex.conjunction((a, b)))
 
     def filter(self, holds: Callable[[Value], Truth | bool]) -> SetValue:
         """The members that satisfy `holds`."""
-        return self._with(lambda code, flag: ex.conjunction((flag, as_truth(holds(self._member(code))).expr)))
+        return self._map_flags(lambda code, flag: ex.conjunction((flag, as_truth(holds(self._member(code))).expr)))
 
     __or__ = __ror__ = union
     __and__ = __rand__ = intersection
@@ -128,7 +128,7 @@ class SetValue(Composite):
         # The line gets a warning, unless the same statement stores the set back into the state (see `in_place`).
         frame = sys._getframe(2)
         draft._in_place.append(here())
-        draft._awaited_store = within_statement(frame.f_code, frame.f_lasti)
+        draft._awaited_store = find_statement_offsets(frame.f_code, frame.f_lasti)
         return self
 
     def __le__(self, other: object) -> Truth:
@@ -180,13 +180,13 @@ class SetValue(Composite):
 
     def all(self, holds: Callable[[Value], Truth | bool]) -> Truth:
         """Whether every member satisfies `holds`."""
-        return self._quantified(Shape.ALL, holds)
+        return self._quantify(Shape.ALL, holds)
 
     def any(self, holds: Callable[[Value], Truth | bool]) -> Truth:
         """Whether some member satisfies `holds`."""
-        return self._quantified(Shape.ANY, holds)
+        return self._quantify(Shape.ANY, holds)
 
-    def _quantified(self, shape: Shape, holds: Callable[[Value], Truth | bool]) -> Truth:
+    def _quantify(self, shape: Shape, holds: Callable[[Value], Truth | bool]) -> Truth:
         """Build `all` or `any`, with one labelled part for each member, so that a report can name the member at
         fault.
         """
@@ -207,7 +207,7 @@ class SetValue(Composite):
         """Convert an item to an expression, and refuse an item that can never be in the domain."""
         index = lift_key(item, self._domain.element)
         element = self._domain.element
-        if _never_in(index, element) and not isinstance(item, Stray):
+        if _is_never_in(index, element) and not isinstance(item, Stray):
             raise ModelError(f"{shown_outside(element, index.low)} is never in {describe(self._domain)}", where=here())
         return index
 
@@ -220,24 +220,24 @@ class SetValue(Composite):
         element = self._domain.element
         return member(element, code) if code in element.codes() else stray(element, code)
 
-    def _is(self, index: Expr, code: int) -> Expr:
+    def _has_code(self, index: Expr, code: int) -> Expr:
         return ex.equal(index, ex.constant(code, index.sort))
 
-    def _with(self, flag_of: Callable[[int, Expr], Expr]) -> SetValue:
+    def _map_flags(self, flag_of: Callable[[int, Expr], Expr]) -> SetValue:
         flags = list(self._flags())  # all are read before `flag_of` runs
-        return _computed(self._domain, {code: flag_of(code, flag) for code, flag in flags})
+        return _make_set(self._domain, {code: flag_of(code, flag) for code, flag in flags})
 
 
-def _computed(domain: Set, flags: dict[int, Expr]) -> SetValue:
+def _make_set(domain: Set, flags: dict[int, Expr]) -> SetValue:
     """Build a set from flags by code. The flags of codes outside the domain become its strays."""
     domain_flags = tuple(flags.pop(code) for code in domain.element.codes())
     return SetValue(domain, Computed(domain_flags, flags), 0)
 
 
-def combined_sets(domain: Set, left: object, right: object, combine: Callable[[Expr, Expr], Expr]) -> SetValue:
+def combine_sets(domain: Set, left_set: object, right_set: object, combine: Callable[[Expr, Expr], Expr]) -> SetValue:
     """Combine two sets flag by flag, including their strays."""
     sides = []
-    for operand in (left, right):
+    for operand in (left_set, right_set):
         flags = (
             load(operand)
             if isinstance(operand, SetValue) and operand._domain == domain
@@ -245,7 +245,7 @@ def combined_sets(domain: Set, left: object, right: object, combine: Callable[[E
         )
         sides.append(dict(zip(domain.element.codes(), flags, strict=True)) | stray_members(operand))
     left_flags, right_flags = sides
-    return _computed(
+    return _make_set(
         domain,
         {
             code: combine(left_flags.get(code, ex.FALSE), right_flags.get(code, ex.FALSE))
@@ -254,7 +254,7 @@ def combined_sets(domain: Set, left: object, right: object, combine: Callable[[E
     )
 
 
-def _never_in(value: Expr, domain: Scalar) -> bool:
+def _is_never_in(value: Expr, domain: Scalar) -> bool:
     return value.high < domain.low or domain.high < value.low
 
 

@@ -52,7 +52,7 @@ def is_false(condition: Any) -> bool:
     return bool(condition._term is t.FALSE if is_symbolic(condition) else condition.expr is FALSE)
 
 
-def in_effect() -> Any:
+def current_path_condition() -> Any:
     """The condition of the `when` blocks around the code that is being staged."""
     draft = symbolic_draft()
     return wrap(draft._scope) if draft else Truth(Formula(Shape.ATOM, draft_of("a condition")._scope))
@@ -111,11 +111,11 @@ def for_each(make_item: Callable[[Any], Item], members: Any) -> list[Item]:
     return [make_item(member) for member in members]
 
 
-def others(rows: Any, name: Any) -> Any:
+def other_replicas_rows(rows: Any, replica: Any) -> Any:
     """Given tuples from `for_each` that begin with a replica, return the tuples of all replicas but this one."""
     if isinstance(rows, Span):
-        return Span(all_but(rows.over, term_of(name)), rows.item)
-    return [row for row in rows if not is_same(row[0], name)]
+        return Span(all_but(rows.over, term_of(replica)), rows.item)
+    return [row for row in rows if not is_same(row[0], replica)]
 
 
 def joined_pairs(rows: Any) -> list[Any]:

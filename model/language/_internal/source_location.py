@@ -25,39 +25,43 @@ _INSTALLED = tuple(f"{_STANDARD_LIBRARY}{folder}{os.sep}" for folder in sorted(_
 
 def here() -> SourceLocation | None:
     """The innermost line outside the language itself that is being executed."""
-    return _reached(sys._getframe(1))[0]
+    return _find_calling_instruction(sys._getframe(1))[0]
 
 
 def instruction() -> tuple[SourceLocation | None, int]:
     """Return the same line as `here`, with the bytecode offset, which tells two calls on one line apart."""
-    return _reached(sys._getframe(1))[:2]
+    return _find_calling_instruction(sys._getframe(1))[:2]
 
 
-def _reached(frame: FrameType | None) -> tuple[SourceLocation | None, int, object]:
+def _find_calling_instruction(frame: FrameType | None) -> tuple[SourceLocation | None, int, object]:
     while frame is not None:
         code = frame.f_code
         if not is_language(code.co_filename):
             key = id(code), frame.f_lasti
-            if (entry := _instructions.get(key)) is None:
-                if len(_instructions) > _MOST_INSTRUCTIONS:
-                    _instructions.clear()
-                entry = _instructions[key] = _line(code.co_filename, frame.f_lineno), frame.f_lasti, code
+            if (entry := _instruction_cache.get(key)) is None:
+                if len(_instruction_cache) > _MAX_CACHED_INSTRUCTIONS:
+                    _instruction_cache.clear()
+                entry = _instruction_cache[key] = (
+                    _intern_location(code.co_filename, frame.f_lineno),
+                    frame.f_lasti,
+                    code,
+                )
             return entry
         frame = frame.f_back
     return None, 0, None
 
 
 # Finding a frame's line is slow, so it is cached. An entry keeps its code object alive, so that the id is not reused.
-_instructions: dict[tuple[int, int], tuple[SourceLocation, int, object]] = {}
-_MOST_INSTRUCTIONS = 20_000
+_instruction_cache: dict[tuple[int, int], tuple[SourceLocation, int, object]] = {}
+_MAX_CACHED_INSTRUCTIONS = 20_000
 is_language = cache(lambda file: file.startswith(LANGUAGE))
-_line = cache(SourceLocation)  # thousands of conditions stand on the same line
+_intern_location = cache(SourceLocation)  # thousands of conditions stand on the same line
 
 
 def in_user_code(frame: FrameType | None) -> SourceLocation | None:
     """The line of the user's file that is being executed, or that has called the language; none if tidegauge itself or
     a library is running."""
-    while frame is not None and not is_the_authors(frame.f_code.co_filename):
+    while frame is not None and not is_client_file(frame.f_code.co_filename):
         frame = frame.f_back
     if frame is None or _PACKAGES.intersection(Path(frame.f_code.co_filename).parts):
         return None
@@ -79,7 +83,7 @@ def raised_at(traceback: TracebackType | None) -> SourceLocation | None:
     location = None
     while traceback is not None:
         filename = traceback.tb_frame.f_code.co_filename
-        if is_the_authors(filename):
+        if is_client_file(filename):
             location = SourceLocation(filename, traceback.tb_lineno)
         traceback = traceback.tb_next
     return location
@@ -116,7 +120,7 @@ def watched_by(observe: Callable[[FrameType, str, Any], None]) -> Iterator[None]
         sys.setprofile(previous_hook if callable(previous_hook) else None)  # a profiler in C cannot be put back
 
 
-def is_the_authors(filename: str) -> bool:
+def is_client_file(filename: str) -> bool:
     """Return whether a file is outside both the language and the standard library.
 
     Installed packages count as outside, although they may lie below the standard library's folder.

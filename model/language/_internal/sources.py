@@ -120,7 +120,7 @@ def refuse_element() -> NoReturn:
     )
 
 
-class Default(list[Expr]):
+class DefaultLeaves(list[Expr]):
     """The leaves that `m.get(key, default)` gives for a missing key. Changing that result changes them."""
 
     def __call__(self, leaf: int) -> Expr:
@@ -158,7 +158,7 @@ class Chosen(Source):
         for condition, base in self._places:
             old_value = self._source.load(base + leaf)
             self._source.store(base + leaf, ex.choose(condition, value, old_value), (*when, condition))
-        if isinstance(self._otherwise, Default):
+        if isinstance(self._otherwise, DefaultLeaves):
             self._otherwise[leaf] = value
 
     def rely_on(self, value: Expr, domain: Scalar, what: str) -> None:

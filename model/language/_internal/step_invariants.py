@@ -50,12 +50,12 @@ class StepInvariant(Predicate):
 
         @cache
         def holds(*values: Expr) -> Expr:
-            return substituted(self.relation.expr, dict(zip(read_after, values, strict=True)))
+            return substitute_cells(self.relation.expr, dict(zip(read_after, values, strict=True)))
 
         def violation(step: Step) -> Expr:
             after = unchanged | {cell_count + update.cell: update.value for update in step.updates}
             is_broken = ex.negate(holds(*(after[cell] for cell in read_after)))
-            return ex.conjunction((is_broken, step.enabled, *self._in_domains(step)))
+            return ex.conjunction((is_broken, step.enabled, *self._list_range_conditions(step)))
 
         return violation
 
@@ -63,7 +63,7 @@ class StepInvariant(Predicate):
         """Join two states as `relation` reads them. Cells that were added later, such as a mutant's, are left out."""
         return (*before[: len(self.cells)], *after[: len(self.cells)])
 
-    def _in_domains(self, step: Step) -> Iterator[Expr]:
+    def _list_range_conditions(self, step: Step) -> Iterator[Expr]:
         """Yield the conditions under which all of the step's new values lie in their domains."""
         for update in step.updates:
             if update.proved:
@@ -84,11 +84,11 @@ def over_steps(invariants: tuple[Predicate, ...], steps: tuple[Step, ...]) -> tu
     )
 
 
-def substituted(root: Expr, values: Mapping[int, Expr]) -> Expr:
-    return substitution([root], values)[root]
+def substitute_cells(root: Expr, values: Mapping[int, Expr]) -> Expr:
+    return substitute_in_all([root], values)[root]
 
 
-def substitution(roots: Iterable[Expr], values: Mapping[int, Expr], is_tight: bool = False) -> dict[Expr, Expr]:
+def substitute_in_all(roots: Iterable[Expr], values: Mapping[int, Expr], is_tight: bool = False) -> dict[Expr, Expr]:
     """Replace reads of cells by `values`, and map every node below the roots to its rewritten form.
 
     With `is_tight`, a minimum or maximum keeps its narrow range. That is not the default, as it would change content
@@ -107,13 +107,13 @@ def substitution(roots: Iterable[Expr], values: Mapping[int, Expr], is_tight: bo
                 for construct in (ex.minimum_of, ex.maximum_of)
                 if construct(node.args[2], node.args[1]) is node
             ]
-            rewritten[node] = constructors[0](args[2], args[1]) if constructors else rebuilt(node, args)
+            rewritten[node] = constructors[0](args[2], args[1]) if constructors else rebuild_node(node, args)
         else:
-            rewritten[node] = rebuilt(node, args)
+            rewritten[node] = rebuild_node(node, args)
     return rewritten
 
 
-def rebuilt(node: Expr, args: tuple[Expr, ...]) -> Expr:
+def rebuild_node(node: Expr, args: tuple[Expr, ...]) -> Expr:
     """Apply a node's operation to new operands, through the constructors that simplify."""
     match node.op:
         case Op.CONSTANT | Op.READ:

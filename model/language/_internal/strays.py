@@ -9,7 +9,7 @@ from __future__ import annotations
 
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language._internal.draft import drafts, known_so_far
-from tidegauge.model.language._internal.faults import may_hold
+from tidegauge.model.language._internal.step_errors import may_hold
 from tidegauge.model.language.domains import INT, Option, Record, Scalar, Scalarset
 from tidegauge.model.language.expr import Expr, Op
 from tidegauge.model.language.ranges import span
@@ -67,7 +67,7 @@ def _has_code(item: Expr, code: int) -> Expr:
     for node in (subexpr for subexpr in ex.walk([item]) if subexpr.sort == item.sort):
         if node.op is Op.IF:
             conditions[node] = ex.choose(node.args[0], conditions[node.args[1]], conditions[node.args[2]])
-        elif (is_unused := _is_unused(node, variables)) is not None:
+        elif (is_unused := _is_beyond_end(node, variables)) is not None:
             conditions[node] = is_unused
             reads_a_sequence = True
         else:
@@ -75,13 +75,13 @@ def _has_code(item: Expr, code: int) -> Expr:
     return conditions[item] if reads_a_sequence else direct_comparison
 
 
-def _is_unused(node: Expr, record: Record) -> Expr | None:
+def _is_beyond_end(node: Expr, variables: Record) -> Expr | None:
     """If the node reads a scalarset member in a sequence, return the condition that its slot is unused, else None."""
     if node.op is not Op.READ or node.value < 0:
         return None
-    leaves = leaves_of(record)
+    leaves = leaves_of(variables)
     leaf = node.value % len(leaves)  # a step invariant has a second state
-    slot = slots_of(record)[leaf]
+    slot = slots_of(variables)[leaf]
     if slot is None or not isinstance(slot[2], Scalarset):
         return None
     length_leaf, index, _ = slot

@@ -15,7 +15,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass, field
 
 from tidegauge.model.errors import ModelFault
-from tidegauge.model.language._internal.arguments import individuals_of, node_names
+from tidegauge.model.language._internal.arguments import list_named_participants, node_names
 from tidegauge.model.language._internal.messages import RECEIVER, SENDER, Kind, networks
 from tidegauge.model.language._internal.trees import shown_message
 from tidegauge.model.language.domains import Record, Scalar
@@ -61,7 +61,7 @@ class Traffic:
     fault: str
 
 
-def _slots(protocol: Protocol, state: State) -> Iterator[tuple[Letter, int]]:
+def _read_slots(protocol: Protocol, state: State) -> Iterator[tuple[Letter, int]]:
     """Yield the message in every slot with its number of copies, which is 0 for an empty slot."""
     layout = Record(**protocol.variables).places
     for variable, domain in networks(protocol.variables).items():
@@ -71,8 +71,8 @@ def _slots(protocol: Protocol, state: State) -> Iterator[tuple[Letter, int]]:
                 yield Letter(variable, kind, slot.cells, slot.codes, slot.key), slot.copies
 
 
-def contents(protocol: Protocol, state: State) -> dict[Letter, int]:
-    return Counter(message for message, copies in _slots(protocol, state) for _ in range(copies))
+def count_messages(protocol: Protocol, state: State) -> dict[Letter, int]:
+    return Counter(message for message, copies in _read_slots(protocol, state) for _ in range(copies))
 
 
 def parameters(protocol: Protocol, step: Step, before: State) -> dict[str, Letter]:
@@ -82,14 +82,14 @@ def parameters(protocol: Protocol, step: Step, before: State) -> dict[str, Lette
     arguments = dict(zip((parameter.name for parameter in action.parameters), step.arguments, strict=True))
     for name, kind in action._messages.items():
         key = tuple(arguments[f"{name}_{key_field}"] for key_field in kind.keys)
-        candidates = (message for message, _ in _slots(protocol, before) if message.kind.origin is kind.origin)
+        candidates = (message for message, _ in _read_slots(protocol, before) if message.kind.origin is kind.origin)
         messages[name] = next(message for message in candidates if message.key == key)
     return messages
 
 
 def traffic(protocol: Protocol, step: Step, before: State, after: State) -> Traffic:
-    counts_before = contents(protocol, before)
-    counts_after = contents(protocol, after)
+    counts_before = count_messages(protocol, before)
+    counts_after = count_messages(protocol, after)
     received = list(dict.fromkeys(parameters(protocol, step, before).values()))
     sent = [message for message, copies in counts_after.items() for _ in range(copies - counts_before.get(message, 0))]
     removed = [
@@ -98,10 +98,10 @@ def traffic(protocol: Protocol, step: Step, before: State, after: State) -> Traf
     state = before
     read: list[Letter] = []
     emptied_cells: set[int] = set()
-    others = [message for message, copies in _slots(protocol, before) if copies and message not in received]
+    others = [message for message, copies in _read_slots(protocol, before) if copies and message not in received]
     for message in reversed(others):  # keep only the messages that the step needs, such as one quorum
         state_without = (*state[: message.cells.start], *message.kind.empty, *state[message.cells.stop :])
-        if _has_effect(protocol, step, state_without, after, emptied_cells.union(message.region)):
+        if _has_same_effect(protocol, step, state_without, after, emptied_cells.union(message.region)):
             state = state_without
             emptied_cells.update(message.region)
         else:
@@ -112,7 +112,7 @@ def traffic(protocol: Protocol, step: Step, before: State, after: State) -> Traf
     return Traffic(received, read, sent, removed, next(faults, ""))
 
 
-def _has_effect(protocol: Protocol, step: Step, before: State, after: State, ignored_cells: set[int]) -> bool:
+def _has_same_effect(protocol: Protocol, step: Step, before: State, after: State, ignored_cells: set[int]) -> bool:
     try:
         successor = apply(protocol, step, before) if enabled(step, before) else None
     except ModelFault:
@@ -127,14 +127,14 @@ def actors(protocol: Protocol, step: Step, before: State, after: State) -> tuple
     """Name who takes a step: the receivers of its messages and the individuals in its arguments, or else the
     senders.
     """
-    names = [end_of(protocol, message, RECEIVER) for message in parameters(protocol, step, before).values()]
-    names += individuals_of(protocol, step)
+    names = [name_endpoint(protocol, message, RECEIVER) for message in parameters(protocol, step, before).values()]
+    names += list_named_participants(protocol, step)
     if not any(names) and networks(protocol.variables):
-        names = [end_of(protocol, message, SENDER) for message in traffic(protocol, step, before, after).sent]
+        names = [name_endpoint(protocol, message, SENDER) for message in traffic(protocol, step, before, after).sent]
     return tuple(dict.fromkeys(filter(None, names)))
 
 
-def end_of(protocol: Protocol, message: Letter, role: str) -> str:
+def name_endpoint(protocol: Protocol, message: Letter, role: str) -> str:
     """Return the participant that a message names in this role, "sender" or "receiver", or "" if it names none."""
     domain = message.kind.record.fields.get(role)
     if not isinstance(domain, Scalar):

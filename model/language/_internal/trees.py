@@ -18,7 +18,7 @@ from tidegauge.model.language.domains import Domain, Map, Record, Scalar, Sequen
 ScalarForm: TypeAlias = Callable[[Scalar, int], Any]
 
 
-class Mail(SimpleNamespace):
+class MessagesSnapshot(SimpleNamespace):
     """A variable of messages in a snapshot: a list for each kind."""
 
 
@@ -30,8 +30,8 @@ class Fields(dict[str, Any]):
     namespace: type[SimpleNamespace] = SimpleNamespace
 
 
-class _Kinds(Fields):
-    namespace = Mail
+class _MessagesByKind(Fields):
+    namespace = MessagesSnapshot
 
 
 def tree_of(domain: Domain, codes: Iterator[int], form: ScalarForm) -> Any:
@@ -39,7 +39,7 @@ def tree_of(domain: Domain, codes: Iterator[int], form: ScalarForm) -> Any:
     match domain:
         case Messages(_kinds=kinds):
             unpacked = ((name, kind, kind.unpacked(codes)) for name, kind in kinds.items())
-            return _Kinds(
+            return _MessagesByKind(
                 {
                     name: [tree_of(kind.record, iter(message), form) for message in messages]
                     for name, kind, messages in unpacked
@@ -69,33 +69,33 @@ def show_value(tree: Any, domain: Domain) -> str:
             return "[" + ", ".join(show_value(item, element) for item in tree) + "]"
         case Record(fields=fields):
             parts = {name: show_value(tree[name], part) for name, part in fields.items()}
-            return domain.form.format(**parts) if domain.form else _listed(parts)
+            return domain.form.format(**parts) if domain.form else _format_mapping(parts)
         case Map(value=value):
-            return _listed({key: show_value(item, value) for key, item in tree.items()})
+            return _format_mapping({key: show_value(item, value) for key, item in tree.items()})
         case Scalar():
             return str(tree)
 
 
-def _listed(parts: dict[str, str]) -> str:
+def _format_mapping(parts: dict[str, str]) -> str:
     return "{" + ", ".join(f"{name}: {text}" for name, text in parts.items()) + "}"
 
 
-class _Listing(str):
+class _MessageListText(str):
     """The text of the messages of one kind, such as `{(sender=A, term=1)}`. `parts` has each message, for `beside`."""
 
     parts: list[str]
 
 
-def listing(kind: Kind, messages: list[Any]) -> _Listing:
+def listing(kind: Kind, messages: list[Any]) -> _MessageListText:
     parts = [message_text(kind, message).removeprefix(kind.name) or "()" for message in messages]
-    text = _Listing("{" + ", ".join(parts) + "}")
+    text = _MessageListText("{" + ", ".join(parts) + "}")
     text.parts = parts
     return text
 
 
 def beside(text: str, other: str) -> str:
     """Shorten a list of messages for a diff, with "…" for those that `other` has too. Any other text is unchanged."""
-    if not (isinstance(text, _Listing) and isinstance(other, _Listing)):
+    if not (isinstance(text, _MessageListText) and isinstance(other, _MessageListText)):
         return text
     differing = list((Counter(text.parts) - Counter(other.parts)).elements())
     return "{" + ", ".join(["…", *differing] if len(differing) < len(text.parts) else differing) + "}"

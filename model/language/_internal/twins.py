@@ -11,12 +11,12 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import replace
 
-from tidegauge.model.language._internal.step_invariants import substitution
+from tidegauge.model.language._internal.step_invariants import substitute_in_all
 from tidegauge.model.language.expr import Expr, constant
 from tidegauge.model.language.protocol import Condition, Protocol, Step
 
 
-def moved(roots: Iterable[Expr], source: Protocol, target: Protocol) -> Callable[[Expr], Expr]:
+def translate_expressions(roots: Iterable[Expr], source: Protocol, target: Protocol) -> Callable[[Expr], Expr]:
     """Return a function that translates these expressions from the cells of `source` to those of `target`.
 
     A cell that `target` lacks is replaced by its initial value.
@@ -26,7 +26,7 @@ def moved(roots: Iterable[Expr], source: Protocol, target: Protocol) -> Callable
         cell.number: reads.get((cell.path, cell.domain), constant(initial, cell.domain.sort))
         for cell, initial in zip(source.cells, source.initial[0], strict=True)
     }
-    return substitution(roots, values, is_tight=True).__getitem__
+    return substitute_in_all(roots, values, is_tight=True).__getitem__
 
 
 class Twins:
@@ -38,12 +38,14 @@ class Twins:
 
     def __init__(self, design: Protocol, original: Protocol) -> None:
         self.original = original
-        self.moved = moved(original.expressions(), original, design)
+        self.moved = translate_expressions(original.expressions(), original, design)
         design_cells = {(cell.path, cell.domain): cell.number for cell in design.cells}
-        self._numbers = [design_cells.get((cell.path, cell.domain)) for cell in original.cells]
-        self._steps = {(step.action, step.arguments): self._on_design(step) for step in original.steps}
-        self._custom = {
-            (step.action, step.arguments) for step in design.steps if _meaning(step) != _meaning(self.twin(step))
+        self._design_cell_numbers = [design_cells.get((cell.path, cell.domain)) for cell in original.cells]
+        self._steps = {(step.action, step.arguments): self._translate_step(step) for step in original.steps}
+        self._edited_steps = {
+            (step.action, step.arguments)
+            for step in design.steps
+            if _guard_and_updates(step) != _guard_and_updates(self.twin(step))
         }
 
     def twin(self, step: Step) -> Step | None:
@@ -54,21 +56,21 @@ class Twins:
     def twins(self) -> Iterable[Step]:
         return self._steps.values()
 
-    def parties(self, _step: Step, /) -> Mapping[str, str]:
+    def participants(self, _step: Step, /) -> Mapping[str, str]:
         """Return the participants of a step, by name. Subclasses override this for designs that declare them."""
         return {}
 
     def is_custom(self, step: Step) -> bool:
-        return (step.action, step.arguments) in self._custom
+        return (step.action, step.arguments) in self._edited_steps
 
-    def _on_design(self, step: Step) -> Step:
+    def _translate_step(self, step: Step) -> Step:
         guard = tuple(Condition(self.moved(conjunct.expr), conjunct.place) for conjunct in step.guard)
-        targets = ((self._numbers[update.cell], update) for update in step.updates)
+        targets = ((self._design_cell_numbers[update.cell], update) for update in step.updates)
         updates = tuple(
             replace(update, cell=cell, value=self.moved(update.value)) for cell, update in targets if cell is not None
         )
         return replace(step, guard=guard, updates=updates)
 
 
-def _meaning(step: Step | None) -> object:
+def _guard_and_updates(step: Step | None) -> object:
     return step and (step.enabled, {update.cell: update.value for update in step.updates})

@@ -26,14 +26,14 @@ from tidegauge.model.language.domains import Bool, Enum, Map, Option, Range, Rec
 _T = TypeVar("_T")
 _V = TypeVar("_V")
 _DOMAINS: Final = (Scalar, Map, Record, Sequence, Set)
-_FORMS: Final = {
+_SUGGESTED_ANNOTATIONS: Final = {
     int: "Annotated[int, Range(0, 3)]",
     list: "Annotated[BoundedList[Entry], Range(0, 3)]",
     str: 'Annotated[str, Enum("Phase", ("idle", "busy"))]',
 }
 
 
-class _Individuals(type):
+class _IndividualMeta(type):
     """Makes the `class` statement of a subclass of `Individual` produce a `Scalarset` in place of a class."""
 
     def __new__(cls, name: str, bases: tuple[type, ...], body: dict[str, Any], count: Any = None) -> Any:
@@ -48,7 +48,7 @@ class _Individuals(type):
         def __iter__(cls: type[_T]) -> Iterator[_T]: ...
 
 
-class Individual(metaclass=_Individuals):
+class Individual(metaclass=_IndividualMeta):
     """`class Node(Individual, count=3): ...` declares three interchangeable nodes, as a `Scalarset` does."""
 
     if TYPE_CHECKING:
@@ -144,7 +144,7 @@ def domain_of(hint: Any) -> Any:
             return Map(domain_of(key), Option(value_domain), _is_sparse=True)
     python_type = (get_origin(base) or base) if origin is Annotated else origin or hint
     python_type = {BoundedList: list, typing.Literal: str}.get(python_type, python_type)
-    suggestion = _FORMS.get(
-        python_type, f"bool, set[X], dict[K, V], FullDict[K, V], X | None, a Struct or {_FORMS[int]}"
+    suggestion = _SUGGESTED_ANNOTATIONS.get(
+        python_type, f"bool, set[X], dict[K, V], FullDict[K, V], X | None, a Struct or {_SUGGESTED_ANNOTATIONS[int]}"
     )
     raise ModelError(f"{inspect.formatannotation(hint)} has no finite domain", instead=f"Write {suggestion}")

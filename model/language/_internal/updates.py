@@ -17,7 +17,7 @@ from tidegauge.model.errors import ModelError
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language._internal.clashes import NO_CELL, Clash, error_text
 from tidegauge.model.language._internal.draft import Draft, Reliance
-from tidegauge.model.language._internal.faults import may_hold
+from tidegauge.model.language._internal.step_errors import may_hold
 from tidegauge.model.language.domains import BOOL, INT, Leaf, Record, shown_outside
 from tidegauge.model.language.expr import Expr
 from tidegauge.model.language.gaps import gap_below
@@ -33,13 +33,15 @@ def step_of(record: Record, draft: Draft, name: str, arguments: tuple[int, ...])
     known_ranges = facts(condition.expr for condition in draft.guard)
     check_reliances(draft, known_ranges)
     leaves = leaves_of(record)
-    errors = _by_carrier(possible_errors(draft, leaves, known_ranges), leaves)
-    changed_cells = sorted({*errors, *(index for index in draft.assigned if not _unchanged(draft.cells[index], index))})
+    errors = _group_by_signalling_cell(possible_errors(draft, leaves, known_ranges), leaves)
+    changed_cells = sorted(
+        {*errors, *(index for index in draft.assigned if not _is_unchanged(draft.cells[index], index))}
+    )
     known_ranges = draft._faults.trusted(known_ranges)
     updates = tuple(
-        _failing(draft, cell, leaves[cell], errors[cell])
+        _make_signalling_update(draft, cell, leaves[cell], errors[cell])
         if cell in errors
-        else _update(draft, cell, leaves[cell], known_ranges)
+        else _make_update(draft, cell, leaves[cell], known_ranges)
         for cell in changed_cells
     )
     # A `require` must not disable the step in a state where an error has already occurred.
@@ -61,7 +63,9 @@ def possible_errors(draft: Draft, leaves: tuple[Leaf, ...], known: Known) -> lis
     return errors
 
 
-def _by_carrier(errors: list[tuple[int, Clash]], leaves: tuple[Leaf, ...]) -> dict[int, list[tuple[int, Clash]]]:
+def _group_by_signalling_cell(
+    errors: list[tuple[int, Clash]], leaves: tuple[Leaf, ...]
+) -> dict[int, list[tuple[int, Clash]]]:
     """Group the errors by the cell that will signal them.
 
     A Boolean has no value outside its domain, and some errors have no cell. The cells that such an error depends on
@@ -83,25 +87,25 @@ def _by_carrier(errors: list[tuple[int, Clash]], leaves: tuple[Leaf, ...]) -> di
     return errors_by_cell
 
 
-def _failing(draft: Draft, number: int, leaf: Leaf, errors: list[tuple[int, Clash]]) -> Update:
+def _make_signalling_update(draft: Draft, cell: int, leaf: Leaf, errors: list[tuple[int, Clash]]) -> Update:
     invalid_value = ex.constant(leaf.domain.low - 1, leaf.domain.sort)
-    value = ex.choose(ex.disjunction(clash.occurs for _, clash in errors), invalid_value, draft.cells[number])
+    value = ex.choose(ex.disjunction(clash.occurs for _, clash in errors), invalid_value, draft.cells[cell])
     texts = tuple((clash.occurs, clash.what) for _, clash in errors)
     sites = tuple((error_cell, clash._place) for error_cell, clash in errors)
-    return Update(number, value, draft.assigned.get(number, sites[0][1]), proved=False, errors=texts, _sites=sites)
+    return Update(cell, value, draft.assigned.get(cell, sites[0][1]), proved=False, errors=texts, _sites=sites)
 
 
-def _update(draft: Draft, number: int, leaf: Leaf, known: Known) -> Update:
+def _make_update(draft: Draft, cell: int, leaf: Leaf, known_ranges: Known) -> Update:
     """Build an ordinary update. Raise `ModelError` if its value is always out of range."""
-    value = draft.cells[number]
-    location = draft.assigned[number]
+    value = draft.cells[cell]
+    location = draft.assigned[cell]
     if leaf.domain.covers(value.low, value.high):
-        return Update(number, value, location, proved=True)
-    low, high = span(value, known)
+        return Update(cell, value, location, proved=True)
+    low, high = span(value, known_ranges)
     if low <= high and (high < leaf.domain.low or leaf.domain.high < low):
         value_text = shown_outside(leaf.domain, low) if low == high else f"{low}..{high}"
         raise ModelError(f"{value_text} is assigned to {leaf.path}, which ranges over {leaf.domain}", where=location)
-    return Update(number, value, location, leaf.domain.covers(low, high))
+    return Update(cell, value, location, leaf.domain.covers(low, high))
 
 
 def check_reliances(draft: Draft, known: Known) -> None:
@@ -109,13 +113,13 @@ def check_reliances(draft: Draft, known: Known) -> None:
     for use in draft._followed:
         use.want_unambiguous()
     for reliance in draft.reliances:
-        _want_inside(reliance, known)
+        _require_in_range(reliance, known)
 
 
-def _want_inside(reliance: Reliance, known: Known) -> None:
-    if reliance.is_met(known):
+def _require_in_range(reliance: Reliance, known_ranges: Known) -> None:
+    if reliance.is_met(known_ranges):
         return
-    low, high = span(reliance.value, known)
+    low, high = span(reliance.value, known_ranges)
     invalid_code = low if low < reliance.domain.low else high
     verb = "is" if reliance.value.is_constant else "may be"
     suggested_test = "it is in range" if reliance.domain.sort == INT else "it is not none"
@@ -130,8 +134,8 @@ def _want_inside(reliance: Reliance, known: Known) -> None:
 def want_no_gap(draft: Draft, values: Iterable[Expr], known: Known) -> None:
     """Raise `ModelError` if a value may depend on a gap, the unknown that stands for a read of a missing entry."""
 
-    def is_ruled_out(number: int, local_ranges: Known) -> bool:
-        read = draft.reads[number - 1]
+    def is_ruled_out(gap_number: int, local_ranges: Known) -> bool:
+        read = draft.reads[gap_number - 1]
         if read.value.is_constant:  # such as the none of a computed set, which `s.has(x)` rules out in every case
             true_disjunctions = (
                 condition for condition, (low, _) in local_ranges.items() if condition.op is ex.Op.OR and low == 1
@@ -143,8 +147,8 @@ def want_no_gap(draft: Draft, values: Iterable[Expr], known: Known) -> None:
     reachable_gap = gap_below(values, known, is_ruled_out)
     if reachable_gap is not None:
         gap_number, ranges_at_gap = reachable_gap
-        _want_inside(draft.reads[gap_number - 1], ranges_at_gap)
+        _require_in_range(draft.reads[gap_number - 1], ranges_at_gap)
 
 
-def _unchanged(value: Expr, number: int) -> bool:
-    return value.op is ex.Op.READ and value.value == number
+def _is_unchanged(value: Expr, cell: int) -> bool:
+    return value.op is ex.Op.READ and value.value == cell

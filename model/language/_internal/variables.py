@@ -36,7 +36,7 @@ from tidegauge.model.language.domains import Domain, leaf_count
 _MANY_KEYS: Final = 200
 
 
-def variables_of(declared: Mapping[str, Domain] | type[Struct]) -> Mapping[str, Domain]:
+def resolve_variables(declared: Mapping[str, Domain] | type[Struct]) -> Mapping[str, Domain]:
     """Return each variable's domain. The checker sets `MORE_PER_PAIR` to try a model with more messages in flight."""
     variables: Mapping[str, Domain] = domain_of(declared).fields if isinstance(declared, type) else declared
     if extra_slots := MORE_PER_PAIR.get():
@@ -50,7 +50,7 @@ def variables_of(declared: Mapping[str, Domain] | type[Struct]) -> Mapping[str, 
 def listable(declared: Mapping[str, Domain] | type[Struct], most: int) -> Mapping[str, Domain]:
     """Resolve the variables, and refuse any with more than `most` scalars before anything of that size is built."""
     caller = here()
-    variables = variables_of(declared)
+    variables = resolve_variables(declared)
     for name, domain in variables.items():
         want_outermost(domain)
         if (count := leaf_count(domain)) > most:
@@ -66,21 +66,21 @@ def listable(declared: Mapping[str, Domain] | type[Struct], most: int) -> Mappin
     return variables
 
 
-def wide_kinds(variables: Mapping[str, Domain]) -> Iterator[Caution]:
+def warn_of_large_kinds(variables: Mapping[str, Domain]) -> Iterator[Caution]:
     """Yield a warning for each network's largest kind of message, if it has hundreds of keys and could do with
     fewer.
     """
     for domain in networks(variables).values():
         kinds = [candidate for candidate in domain._kinds.values() if candidate.address.keys() - {SENDER, RECEIVER}]
-        kind = max(kinds, key=_key_count, default=None)
-        if kind is None or _key_count(kind) < _MANY_KEYS or domain._place is None or domain._place.is_ours:
+        kind = max(kinds, key=_count_keys, default=None)
+        if kind is None or _count_keys(kind) < _MANY_KEYS or domain._place is None or domain._place.is_ours:
             continue
-        problem = f"{kind.name} has a slot for each of its {_key_count(kind):,} keys, which makes a check slow."
+        problem = f"{kind.name} has a slot for each of its {_count_keys(kind):,} keys, which makes a check slow."
         instead = f'To keep two messages for each pair, write .per_pair(2, "{kind.name}") after Messages(…).'
         if kind.lacking_ends:
             instead = "Move fields into its payload. Or give it a sender and a receiver, and write .per_pair(2)."
         yield Caution(domain._place, f"{problem} {instead}")
 
 
-def _key_count(kind: Kind) -> int:
+def _count_keys(kind: Kind) -> int:
     return math.prod(domain.size for domain in kind.keys.values())

@@ -20,13 +20,13 @@ from typing import Any
 from tidegauge.model.errors import ModelError
 from tidegauge.model.language._internal.conditional import only_if
 from tidegauge.model.language._internal.draft import Impossible, draft_of
-from tidegauge.model.language._internal.memory import Memory, seen_by
+from tidegauge.model.language._internal.heap_snapshot import HeapSnapshot, make_root_reader
 from tidegauge.model.language._internal.sizeless import is_false
 from tidegauge.model.language._internal.source_location import here
-from tidegauge.model.language._syntax.blocks import block_at
+from tidegauge.model.language._syntax.blocks import find_entered_block
 from tidegauge.model.language.scalars import as_truth
 
-_ALONE = "Write `with when(condition):` in a function that does not yield"
+_USAGE_ADVICE = "Write `with when(condition):` in a function that does not yield"
 
 
 def when(condition: Any) -> _When:
@@ -44,31 +44,31 @@ class _When:
         self._draft = draft_of("when()")
         self._condition = as_truth(condition)
         self._place = here()
-        self._unfinished: list[ModelError] = []
+        self._pending_errors: list[ModelError] = []
         if not self._draft.is_symbolic:
-            self._unfinished = self._draft._unfinished
-        self._error = ModelError("when() needs exactly one block", where=self._place, instead=_ALONE)
-        self._unfinished.append(self._error)
+            self._pending_errors = self._draft._unfinished
+        self._usage_error = ModelError("when() needs exactly one block", where=self._place, instead=_USAGE_ADVICE)
+        self._pending_errors.append(self._usage_error)
 
-    def _refuse(self, problem: str, instead: str) -> ModelError:
+    def _record_error(self, problem: str, instead: str) -> ModelError:
         """Return an error, which is raised again when the model's function ends, in case the function catches it."""
         why = "The block is staged once, for the states where the condition holds and for the others"
-        self._unfinished.append(ModelError(problem, where=self._place, why=why, instead=instead))
-        return self._unfinished[-1]
+        self._pending_errors.append(ModelError(problem, where=self._place, why=why, instead=instead))
+        return self._pending_errors[-1]
 
     def __enter__(self) -> None:
         frame = sys._getframe(1)
-        block = block_at(frame)
-        is_reused = self._error not in self._unfinished
+        block = find_entered_block(frame)
+        is_reused = self._usage_error not in self._pending_errors
         if is_reused or block is None or frame.f_code.co_flags & inspect.CO_GENERATOR:
-            raise self._error
+            raise self._usage_error
         self._block = block
         self._locals = dict(frame.f_locals)
-        self._memory = Memory(seen_by(frame))
-        self._may_advance = self._memory.has_iterator() and self._uses_iterator(frame)
-        self._caches: list[_Cache] = []
+        self._heap_before = HeapSnapshot(make_root_reader(frame))
+        self._may_advance_iterator = self._heap_before.has_iterator() and self._uses_iterator(frame)
+        self._caches: list[_CacheWatcher] = []
         if not self._draft.is_symbolic:
-            self._caches = [_Cache(function, self) for function in self._memory.cached_functions()]
+            self._caches = [_CacheWatcher(function, self) for function in self._heap_before.cached_functions()]
         self._was_ruled_out = self._draft.is_ruled_out
         self._draft.allow_overwriting()
         self._scope = only_if(self._condition)
@@ -79,11 +79,11 @@ class _When:
             watcher.leave()
         never_runs = is_false(self._condition)  # so Python would not have met an error in the block
         if error is not None and not isinstance(error, Exception if never_runs else Impossible):
-            self._refuse("an exception leaves this block and is caught", "Catch it inside the block")
+            self._record_error("an exception leaves this block and is caught", "Catch it inside the block")
             return False
-        self._want_no_other_effect(sys._getframe(1), is_at_end=error is not None)
-        error_index = self._unfinished.index(self._error)
-        del self._unfinished[error_index : None if never_runs else error_index + 1]
+        self._require_no_python_effect(sys._getframe(1), is_at_end=error is not None)
+        error_index = self._pending_errors.index(self._usage_error)
+        del self._pending_errors[error_index : None if never_runs else error_index + 1]
         if error is not None or never_runs or self._draft.is_ruled_out:
             # `Impossible` makes `only_if` undo the block, and require that the condition is false.
             self._draft.allow_overwriting()
@@ -95,28 +95,28 @@ class _When:
 
     def _uses_iterator(self, frame: FrameType) -> bool:
         variables = (frame.f_globals | self._locals).items()
-        return Memory(lambda: [value for name, value in variables if self._block.reads(name)]).has_iterator()
+        return HeapSnapshot(lambda: [value for name, value in variables if self._block.reads(name)]).has_iterator()
 
     def _is_read_later(self, name: str, frame: FrameType) -> bool:
         """Return whether a local is live after the block, perhaps through a format string such as `"{name}"`."""
-        texts = (text for text in (*frame.f_code.co_consts, *self._memory._before) if isinstance(text, str))
+        texts = (text for text in (*frame.f_code.co_consts, *self._heap_before._before) if isinstance(text, str))
         return self._block.reads_later(name, any(re.search(rf"[{{(]{name}\b", text) for text in texts))
 
-    def _want_no_other_effect(self, frame: FrameType, is_at_end: bool) -> None:
+    def _require_no_python_effect(self, frame: FrameType, is_at_end: bool) -> None:
         if not is_at_end and self._block.is_left_early(frame.f_lasti):
             instead = "Put what it would skip under `with when(~condition):`, or compute the result with where(...)"
-            raise self._refuse("return, break or continue leaves this block", instead)
+            raise self._record_error("return, break or continue leaves this block", instead)
         locals_after = dict(frame.f_locals)
         for name in self._locals | locals_after:
             if locals_after.get(name, self) is not self._locals.get(name, self) and self._is_read_later(name, frame):
                 instead = f"Write {name} = where(condition, new, old) outside the block"
-                raise self._refuse(f"this block assigns the local name {name}, which is read later", instead)
-        if self._may_advance or self._memory.has_changed():
+                raise self._record_error(f"this block assigns the local name {name}, which is read later", instead)
+        if self._may_advance_iterator or self._heap_before.has_changed():
             instead = "Change only the state in it. Give it lists in place of iterators"
-            raise self._refuse("this block may change a Python object", instead)
+            raise self._record_error("this block may change a Python object", instead)
 
 
-class _Cache:
+class _CacheWatcher:
     """Watches a function with `functools.cache` that the block can reach.
 
     A cache that the block fills is also filled for the states in which Python would skip the block. A later hit is
@@ -133,14 +133,14 @@ class _Cache:
 
     def leave(self) -> None:
         statistics = self._function.cache_info()
-        inner_functions = Memory(lambda: [self._function]).cached_functions()
+        inner_functions = HeapSnapshot(lambda: [self._function]).cached_functions()
         self._hits = statistics.hits
         if statistics.misses != self._before.misses:  # it may have its result from another cache
             self._uses = [
                 use for watcher in self._block._caches if watcher._function in inner_functions for use in watcher._uses
             ]
 
-    def _watch(self, read: int | None) -> None:
+    def _watch(self, cell_read: int | None) -> None:
         """Note a read of a cell, or an effect (None), inside the block. After the block, refuse a stale cache hit."""
         statistics = self._function.cache_info()
         cells = self._block._draft.cells
@@ -148,12 +148,12 @@ class _Cache:
             if (
                 statistics.misses - statistics.currsize != self._before.misses - self._before.currsize
             ):  # a call is running
-                self._uses.append((read, None if read is None else cells[read]))
+                self._uses.append((cell_read, None if cell_read is None else cells[cell_read]))
             return
         is_hit = statistics.hits > self._hits
         may_be_hit = is_hit or not statistics.misses  # `cache_clear` also resets the counts
         if any(may_be_hit if cell is None else is_hit and cells[cell] is not value for cell, value in self._uses):
-            raise self._block._refuse(
+            raise self._block._record_error(
                 "this block calls a cached function that is called again later", "Remove the cache"
             )
         self._hits = statistics.hits

@@ -19,7 +19,7 @@ from typing import Any, Final, Literal, TypeAlias
 from zlib import crc32
 
 from tidegauge.model.errors import SourceLocation
-from tidegauge.model.language._internal.source_location import LANGUAGE, is_the_authors
+from tidegauge.model.language._internal.source_location import LANGUAGE, is_client_file
 from tidegauge.model.language.domains import INT
 from tidegauge.model.language.expr import Expr
 from tidegauge.model.language.ranges import Known, facts, span
@@ -27,17 +27,17 @@ from tidegauge.model.language.ranges import Known, facts, span
 #: The operand of a minimum or maximum, and the file, line and instruction of each frame, the innermost first.
 Site: TypeAlias = tuple[int, tuple[tuple[str, int, int], ...]]
 #: `<>` picks one of two numbers, so a tie goes neither way. `//` asks whether a number reaches its divisor.
-How: TypeAlias = Literal["<", "==", "<>", "//"]
+ComparisonKind: TypeAlias = Literal["<", "==", "<>", "//"]
 #: Each time that a site was staged: its sides and, if one is a constant, what the action had required by then.
-Uses: TypeAlias = dict[tuple[Expr, How, Expr, tuple[Expr, ...]], None]
+Uses: TypeAlias = dict[tuple[Expr, ComparisonKind, Expr, tuple[Expr, ...]], None]
 Margins: TypeAlias = dict[Site, Uses]
 #: Margins are kept by the name of a property, and under this one for all actions.
 ACTIONS: Final = ""
 
-_PLAIN: Final = f"{LANGUAGE}_plain"
+_PLAIN_PACKAGE: Final = f"{LANGUAGE}_plain"
 _recording: list[tuple[Margins, FrameType, Sequence[Any]]] = []
-_is_outside = cache(is_the_authors)
-_is_users = cache(lambda file: is_the_authors(file) and not SourceLocation(file, 0).is_ours)
+_is_outside_language = cache(is_client_file)
+_is_user_file = cache(lambda file: is_client_file(file) and not SourceLocation(file, 0).is_ours)
 
 
 @contextmanager
@@ -52,9 +52,9 @@ def recorded(margins: dict[str, Margins], name: str, drafts: Sequence[Any]) -> I
         _recording.pop()
 
 
-def compared(left: Expr, how: How, right: Expr, operand: int = 0) -> tuple[Expr, Expr]:
+def compared(left: Expr, how: ComparisonKind, right: Expr, operand: int = 0) -> tuple[Expr, Expr]:
     """Record a comparison of integers, and return its two sides unchanged."""
-    if _recording and left.sort == INT and (calls := _calls(_recording[-1][1])):
+    if _recording and left.sort == INT and (calls := _list_user_calls(_recording[-1][1])):
         margins, _, drafts = _recording[-1]
         guard = tuple(
             conjunct.expr for draft in drafts[-1:] if left.is_constant or right.is_constant for conjunct in draft.guard
@@ -63,7 +63,7 @@ def compared(left: Expr, how: How, right: Expr, operand: int = 0) -> tuple[Expr,
     return left, right
 
 
-def margin(uses: Uses, option_ranges: Known) -> float:
+def measure_margin(uses: Uses, option_ranges: Known) -> float:
     """Return a site's distance from the result that it cannot have, or 0 if both results are within reach.
 
     `option_ranges` has the ranges of the state's optional numbers, without the code for none.
@@ -89,29 +89,29 @@ def margin(uses: Uses, option_ranges: Known) -> float:
                 distance_to_false = min(distance_to_false, (kind == "<>") - max_difference)
         if (
             max(distance_to_true, distance_to_false) <= 0
-            or _meets_none(lhs, rhs, option_ranges)
-            or _meets_none(rhs, lhs, option_ranges)
+            or _is_test_for_none(lhs, rhs, option_ranges)
+            or _is_test_for_none(rhs, lhs, option_ranges)
         ):
             return 0
     return max(distance_to_true, distance_to_false)
 
 
-def _meets_none(option: Expr, other: Expr, option_ranges: Known) -> bool:
+def _is_test_for_none(option: Expr, other: Expr, option_ranges: Known) -> bool:
     return option in option_ranges and other.is_constant and other.value == option.low
 
 
-def _calls(outermost: FrameType) -> tuple[tuple[str, int, int], ...]:
+def _list_user_calls(outermost: FrameType) -> tuple[tuple[str, int, int], ...]:
     """List the user's frames that lead to the comparison. The result is empty for a comparison in the shipped model."""
     calls = []
     runtime_lines = b""
     frame: FrameType | None = sys._getframe(3)
     while frame and frame is not outermost:
-        if _is_users(file := frame.f_code.co_filename):
+        if _is_user_file(file := frame.f_code.co_filename):
             # The table tells the lambdas of one line apart.
             calls.append((file, frame.f_lineno, crc32(frame.f_code.co_linetable + runtime_lines, frame.f_lasti)))
-        elif not calls and file.startswith(_PLAIN):  # one operation of plain Python may compare several times
+        elif not calls and file.startswith(_PLAIN_PACKAGE):  # one operation of plain Python may compare several times
             runtime_lines += b"%d," % frame.f_lineno
-        elif not calls and _is_outside(file):
+        elif not calls and _is_outside_language(file):
             break
         frame = frame.f_back
     return tuple(calls)

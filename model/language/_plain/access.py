@@ -24,35 +24,43 @@ from tidegauge.model.language._internal.sets import SetValue
 from tidegauge.model.language._internal.sizeless import is_symbolic
 from tidegauge.model.language._plain.files import VALUE_CLASSES
 from tidegauge.model.language._plain.functions import first_item
-from tidegauge.model.language._plain.items import Item, Items, Keys, backwards, entries_of, items_of, source_of
+from tidegauge.model.language._plain.items import (
+    Item,
+    Items,
+    Keys,
+    entries_of,
+    items_of,
+    reverse_items,
+    start_iteration,
+)
 from tidegauge.model.language._plain.operators import binary, contains, equal
 from tidegauge.model.language._plain.paths import (
     both,
-    decided,
     either,
     fail_if,
+    fingerprint_state,
+    fold_condition,
     is_possible,
     negated,
     refuse,
-    state_now,
-    under,
+    run_if,
 )
 from tidegauge.model.language._plain.thresholds import note_edges, note_threshold
 from tidegauge.model.language._plain.values import (
     Either,
     Opaque,
-    as_it_is,
     choose,
+    collapse_for_reading,
     concrete,
-    for_the_state,
+    convert_for_storing,
     in_each_case,
     is_concrete,
     is_none,
     is_reference,
-    merged,
-    present,
-    split,
-    stored,
+    merge_branches,
+    split_none,
+    to_language_value,
+    unwrap_optional,
 )
 from tidegauge.model.language._symbolic import terms as t
 from tidegauge.model.language._symbolic.scalars import term_of, wrap
@@ -90,11 +98,11 @@ def refuse_change() -> NoReturn:
 
 
 def field(owner: Any, name: str) -> Any:
-    return getattr(owner, name) if isinstance(owner, RecordValue) else _field(present(owner), name)
+    return getattr(owner, name) if isinstance(owner, RecordValue) else _read_field(unwrap_optional(owner), name)
 
 
 @in_each_case
-def _field(owner: Any, name: str) -> Any:
+def _read_field(owner: Any, name: str) -> Any:
     for kind, methods in _METHODS.items():
         if isinstance(owner, kind) and name in methods:
             return Method(methods[name], owner)
@@ -112,25 +120,25 @@ def _field(owner: Any, name: str) -> Any:
 
 
 def entry(owner: Any, key: Any) -> Any:
-    return _entry(present(owner), key)
+    return _read_entry(unwrap_optional(owner), key)
 
 
 @in_each_case
-def _entry(owner: Any, key: Any) -> Any:
+def _read_entry(owner: Any, key: Any) -> Any:
     if isinstance(key, slice):
-        return _slice(owner, key)
+        return _read_slice(owner, key)
     if isinstance(owner, MapValue):
         if not owner._domain._is_sparse:
-            return owner[_key(owner, key)]
+            return owner[_check_key(owner, key)]
         fail_if(negated(contains(key, owner)), *_NO_KEY)
-        value = owner.get(present(key), none)
+        value = owner.get(unwrap_optional(key), none)
         return value + 0 if owner._domain.value.sort == INT else value  # type: ignore[union-attr]  # an option
     if isinstance(owner, SequenceValue):
-        return owner[_index(owner, key)]
+        return owner[_resolve_index(owner, key)]
     if isinstance(owner, Items):
         if owner.kind != "list" or type(key) is not int or key not in (0, -1):
             owner._refuse()
-        return first_item(backwards(items_of(owner)) if key else items_of(owner))
+        return first_item(reverse_items(items_of(owner)) if key else items_of(owner))
     if hasattr(type(owner), "__missing__"):
         refuse_change()
     if is_concrete(key) or not isinstance(owner, dict | list | tuple):
@@ -138,35 +146,35 @@ def _entry(owner: Any, key: Any) -> Any:
     # A Python container with a symbolic key: choose among all of its entries.
     keys = owner if isinstance(owner, dict) else range(-len(owner), len(owner))
     note_edges(key, keys)
-    return first_item([Item(owner[candidate], decided(equal(key, candidate))) for candidate in keys])
+    return first_item([Item(owner[candidate], fold_condition(equal(key, candidate))) for candidate in keys])
 
 
-def _key(table: MapValue, key: Any) -> Any:
+def _check_key(table: MapValue, key: Any) -> Any:
     keys = table._domain.key
-    key = present(key)
+    key = unwrap_optional(key)
     fail_if(either(key < keys.low, key > keys.high) if keys.sort == INT else is_none(key), *_NO_KEY)
     return key
 
 
-def _index(items: SequenceValue[Any], index: Any) -> Any:
+def _resolve_index(items: SequenceValue[Any], index: Any) -> Any:
     """Return an index counted from the start. It is a model error where the index is out of range."""
     index = binary("Add", index, 0)
     if is_possible(index < 0):
-        index = merged(index < 0, index + items.length, index)
+        index = merge_branches(index < 0, index + items.length, index)
         fail_if(index < 0, *_NO_INDEX)
     fail_if(negated(index < items.length), *_NO_INDEX)
     return index
 
 
-def _limit(items: SequenceValue[Any], limit: Any, default: Any) -> Any:
+def _resolve_slice_limit(items: SequenceValue[Any], limit: Any, default: Any) -> Any:
     """Return a limit of a slice as a count from the start."""
-    is_missing, number = split(limit)
-    number = binary("Add", merged(is_missing, default, number), 0)
+    is_missing, number = split_none(limit)
+    number = binary("Add", merge_branches(is_missing, default, number), 0)
     note_threshold(number, "<", items.length)
-    return merged(number < 0, maximum(number + items.length, 0), number) if is_possible(number < 0) else number
+    return merge_branches(number < 0, maximum(number + items.length, 0), number) if is_possible(number < 0) else number
 
 
-def _slice(owner: Any, limits: slice) -> Any:
+def _read_slice(owner: Any, limits: slice) -> Any:
     if not isinstance(owner, SequenceValue | Items):
         return owner[slice(*concrete((limits.start, limits.stop, limits.step)))]
     if isinstance(owner, Items) or limits.step is not None:
@@ -174,7 +182,7 @@ def _slice(owner: Any, limits: slice) -> Any:
     sliced = copy_of(owner)
     for op, limit, default in ((t.Op.TAKE, limits.stop, owner.length), (t.Op.DROP, limits.start, 0)):
         if limit is not None:
-            count = _limit(owner, limit, default)
+            count = _resolve_slice_limit(owner, limit, default)
             cut = sliced.take if op is t.Op.TAKE else sliced.drop
             sliced = wrap(sliced._changed(op, term_of(count))) if is_symbolic(sliced) else cut(count)
     return sliced
@@ -187,17 +195,17 @@ class Target:
     """`owner.name = value` runs as `Target(owner, True)["name"] = value`."""
 
     def __init__(self, owner: Any, is_field: bool) -> None:
-        self.owner = present(owner)
+        self.owner = unwrap_optional(owner)
         self.is_field = is_field
 
     def __setitem__(self, key: Any, value: Any) -> None:
-        _store(self.owner, self.is_field, key, as_it_is(value))
+        _store(self.owner, self.is_field, key, collapse_for_reading(value))
 
     def __delitem__(self, key: Any) -> None:
         _delete(self.owner, key)
 
 
-def _changed(owner: Any) -> Any:
+def _prepare_change(owner: Any) -> Any:
     """Return a container that is about to change, and refuse one that is not part of the state."""
     if not is_reference(owner):
         refuse_change()
@@ -212,37 +220,37 @@ def _store(owner: Any, is_field: bool, key: Any, value: Any) -> None:
             value.test, *(partial(_store, owner, is_field, key, alternative) for alternative in (None, value.otherwise))
         )
     elif is_field:
-        setattr(_changed(owner), key, stored(value, getattr(owner._domain, "fields", {}).get(key)))
-    elif isinstance(_changed(owner), MapValue):
+        setattr(_prepare_change(owner), key, convert_for_storing(value, getattr(owner._domain, "fields", {}).get(key)))
+    elif isinstance(_prepare_change(owner), MapValue):
         if owner._domain._is_sparse:
             fail_if(is_none(value), "stores None in a Dict", "Remove the key with del or pop")
-        owner[_key(owner, key)] = stored(value, owner._domain.value)
+        owner[_check_key(owner, key)] = convert_for_storing(value, owner._domain.value)
     else:
         owner[key] = value  # this raises an error that explains why it is not allowed
 
 
 @in_each_case
 def _delete(owner: Any, key: Any) -> None:
-    if not isinstance(_changed(owner), SequenceValue):
+    if not isinstance(_prepare_change(owner), SequenceValue):
         _pop(owner, key)
     elif isinstance(key, slice) and key.stop is key.step is None:
-        owner.truncate(_limit(owner, key.start, 0))
+        owner.truncate(_resolve_slice_limit(owner, key.start, 0))
     else:
         refuse("del on a sequence takes only [n:]", "Write pop(index), or assign the slice that remains")
 
 
-def augmented(name: str, old_value: Any, operand: Any) -> Any:
+def augmented(operator_name: str, old_value: Any, operand: Any) -> Any:
     """Run an augmented assignment such as `x += y`, and return the new value. A set of the state changes in place."""
-    return _augmented(name, present(old_value), as_it_is(present(operand)))
+    return _apply_in_place(operator_name, unwrap_optional(old_value), collapse_for_reading(unwrap_optional(operand)))
 
 
 @in_each_case
-def _augmented(name: str, old_value: Any, operand: Any) -> Any:
+def _apply_in_place(operator_name: str, old_value: Any, operand: Any) -> Any:
     if isinstance(old_value, Scalarlike | int | str | tuple):
-        return binary(name, old_value, operand)
-    if not isinstance(_changed(old_value), SetValue):
+        return binary(operator_name, old_value, operand)
+    if not isinstance(_prepare_change(old_value), SetValue):
         refuse("this operator cannot change a sequence or a map", "Use append, or assign to an entry")
-    new_value = binary(name, old_value, operand)
+    new_value = binary(operator_name, old_value, operand)
     if is_symbolic(old_value):
         old_value._become(new_value)
     else:
@@ -250,14 +258,14 @@ def _augmented(name: str, old_value: Any, operand: Any) -> Any:
     return old_value
 
 
-def update(target: Target, key: Any, name: str, operand: Callable[[], Any]) -> None:
+def update(target: Target, key: Any, operator_name: str, operand: Callable[[], Any]) -> None:
     """Run an augmented assignment to a field or an entry, such as `a.b += y`."""
     old_value = field(target.owner, key) if target.is_field else entry(target.owner, key)
-    state_before = state_now()
+    state_before = fingerprint_state()
     value = operand()
-    if state_now() != state_before:
+    if fingerprint_state() != state_before:
         refuse("the right side of this assignment changes the state", "Assign it to a local name first")
-    new_value = as_it_is(augmented(name, old_value, value))
+    new_value = collapse_for_reading(augmented(operator_name, old_value, value))
     if not isinstance(new_value, SetValue):  # a set has already changed in place
         target[key] = new_value
 
@@ -274,35 +282,35 @@ def _pop(table: Any, key: Any, /, *default: Any) -> Any:
         refuse("only a Dict or a sequence can lose an entry", "Assign None, or another value")
     value = _get(table, key, *default) if default else entry(table, key)
     keys = table._domain.key
-    is_missing, key = split(key)
+    is_missing, key = split_none(key)
     if key is not None:
         is_inside = both(key >= keys.low, key <= keys.high) if keys.sort == INT else negated(is_none(key))
-        under(both(negated(is_missing), is_inside), lambda: _changed(table).__setitem__(key, none))
+        run_if(both(negated(is_missing), is_inside), lambda: _prepare_change(table).__setitem__(key, none))
     return value
 
 
 def _pop_element(items: SequenceValue[Any], index: Any = -1, /) -> Any:
-    position = _index(items, index)
-    return _changed(items).pop(-1 if type(index) is int and index == -1 else position)
+    position = _resolve_index(items, index)
+    return _prepare_change(items).pop(-1 if type(index) is int and index == -1 else position)
 
 
 @in_each_case
 def _add(items: Any, item: Any, /) -> None:
-    add = items.add if isinstance(_changed(items), SetValue) else items.append
-    add(stored(item, items._domain.element))
+    add = items.add if isinstance(_prepare_change(items), SetValue) else items.append
+    add(convert_for_storing(item, items._domain.element))
 
 
 def _truncate(items: SequenceValue[Any], to: Any) -> None:
     to = binary("Add", to, 0)
     note_threshold(to, "<", items.length)
-    _changed(items).truncate(to)
+    _prepare_change(items).truncate(to)
 
 
 def _discard(members: SetValue, item: Any, /) -> None:
-    if isinstance(item, Member) and decided(is_none(item)) is not True:
-        _changed(members).remove(item)
+    if isinstance(item, Member) and fold_condition(is_none(item)) is not True:
+        _prepare_change(members).remove(item)
     else:
-        under(contains(item, members), lambda: _changed(members).remove(for_the_state(item)))
+        run_if(contains(item, members), lambda: _prepare_change(members).remove(to_language_value(item)))
 
 
 def _remove(members: SetValue, item: Any, /) -> None:
@@ -310,12 +318,12 @@ def _remove(members: SetValue, item: Any, /) -> None:
     _discard(members, item)
 
 
-def _view(pick: Callable[[Any, Any], Any]) -> Callable[[Any], Items]:
+def _make_view_method(pick: Callable[[Any, Any], Any]) -> Callable[[Any], Items]:
     """Return the method `keys`, `values` or `items`, whose view has `pick(key, value)` for each entry."""
 
     def view(table: Any) -> Items:
         if isinstance(table, dict):
-            return Items("view", source_of([pick(*pair) for pair in table.items()]))
+            return Items("view", start_iteration([pick(*pair) for pair in table.items()]))
         return Items("view", partial(entries_of, table, pick))
 
     return view
@@ -323,12 +331,12 @@ def _view(pick: Callable[[Any, Any], Any]) -> Callable[[Any], Items]:
 
 _METHODS: Final[dict[Any, dict[str, Callable[..., Any]]]] = {
     MapValue | dict: {
-        "values": _view(lambda _, value: value),
-        "items": _view(lambda key, value: (key, value)),
+        "values": _make_view_method(lambda _, value: value),
+        "items": _make_view_method(lambda key, value: (key, value)),
         "get": _get,
     },
     MapValue: {"keys": Keys, "pop": _pop},
-    dict: {"keys": _view(lambda key, _: key)},
+    dict: {"keys": _make_view_method(lambda key, _: key)},
     SequenceValue: {"append": _add, "pop": _pop_element, "truncate": _truncate, "copy": copy_of},
     SetValue: {"add": _add, "discard": _discard, "remove": _remove, "copy": copy_of},
 }

@@ -23,42 +23,42 @@ from tidegauge.model.language._internal.containers import MapValue
 from tidegauge.model.language._internal.draft import drafts, require
 from tidegauge.model.language._internal.message_values import KindValue
 from tidegauge.model.language._internal.methods import StrictMethods
-from tidegauge.model.language._internal.sizeless import in_effect
+from tidegauge.model.language._internal.sizeless import current_path_condition
 from tidegauge.model.language._internal.source_location import here
 from tidegauge.model.language._internal.typed import is_struct
 from tidegauge.model.language._plain.access import Method, refuse_change
 from tidegauge.model.language._plain.files import PLAIN, VALUE_CLASSES, is_rewritten
 from tidegauge.model.language._plain.functions import BUILT_IN
-from tidegauge.model.language._plain.items import MOST_ITEMS, Item, Items, fixed, source_of
+from tidegauge.model.language._plain.items import MAX_ITEMS, Item, Items, fixed, start_iteration
 from tidegauge.model.language._plain.operators import truth
-from tidegauge.model.language._plain.paths import decided, demand, refuse
+from tidegauge.model.language._plain.paths import fold_condition, refuse, require_condition
 from tidegauge.model.language._plain.values import (
     SEE_VALUES,
     Either,
-    as_it_is,
+    collapse_for_reading,
     concrete,
-    for_the_state,
+    convert_for_storing,
     in_each_case,
     is_concrete,
     parts_of,
-    present,
-    stored,
+    to_language_value,
+    unwrap_optional,
     with_parts,
 )
 from tidegauge.model.language.quantifiers import all_of
 
 #: These rearrange items without looking at them, so the items may be symbolic.
-_COMBINING: Final = (itertools.combinations, itertools.permutations, itertools.product)
-_ON_CONSTANTS: Final = (divmod, float, pow, round, str)
+_COMBINATORIC_FUNCTIONS: Final = (itertools.combinations, itertools.permutations, itertools.product)
+_CONSTANT_ONLY_BUILT_INS: Final = (divmod, float, pow, round, str)
 
 #: Holds the rewritten function that is about to be called. It tells that function not to convert its result.
-entering: list[object] = []
-_is_ours = cache(lambda file: SourceLocation(file, 0).is_ours)
+pending_plain_calls: list[object] = []
+_is_tidegauge_file = cache(lambda file: SourceLocation(file, 0).is_ours)
 
 
 def call(function: Any, /, *args: Any, **kwargs: Any) -> Any:
     if isinstance(function, Either):
-        return in_each_case(lambda alternative: call(alternative, *args, **kwargs))(present(function))
+        return in_each_case(lambda alternative: call(alternative, *args, **kwargs))(unwrap_optional(function))
     if function is print and (location := here()):
         warn([Caution(location, f"print runs while the model is staged, and not in each state. {SEE_VALUES}.")])
     if isinstance(function, Method) or any(function is harmless for harmless in (print, partial)):
@@ -72,28 +72,28 @@ def call(function: Any, /, *args: Any, **kwargs: Any) -> Any:
     return _call_built_in(function, args, kwargs)
 
 
-def _call_python(function: Any, given: tuple[Any, ...], kwargs: dict[str, Any]) -> Any:
+def _call_python(function: Any, args: tuple[Any, ...], kwargs: dict[str, Any]) -> Any:
     if is_rewritten(function):
-        entering.append(function)
+        pending_plain_calls.append(function)
         try:
-            result = function(*given, **kwargs)
+            result = function(*args, **kwargs)
             # start it, so that `yield` is refused
             return next(result) if isgeneratorfunction(function) else result
         finally:
-            entering.clear()
+            pending_plain_calls.clear()
     if function is require and not kwargs:
-        for condition in [*map(truth, given)]:
-            demand(condition)
+        for condition in [*map(truth, args)]:
+            require_condition(condition)
         return None
     if function is vars(record)["__wrapped__"] or function.__code__ is Item._replace.__code__:  # of any named tuple
-        return function(*given, **kwargs)
+        return function(*args, **kwargs)
     # A function of a user's file that is not plain, such as a wrapped rule, may run only outside any symbolic branch.
-    is_safe_user_function = "__syntax__" in function.__globals__ and decided(in_effect()) is True
-    if not (_is_ours(function.__code__.co_filename) or is_safe_user_function):
+    is_safe_user_function = "__syntax__" in function.__globals__ and fold_condition(current_path_condition()) is True
+    if not (_is_tidegauge_file(function.__code__.co_filename) or is_safe_user_function):
         refuse(f"{function.__name__} is not plain Python", f"Define it in a file that imports from {PLAIN}")
-    if function.__module__ == all_of.__module__ and any(isinstance(argument, MapValue) for argument in given):
+    if function.__module__ == all_of.__module__ and any(isinstance(argument, MapValue) for argument in args):
         refuse(f"{function.__name__} does not know which keys a dict has", "Write `if`, min, max, any or all")
-    return call_language(function, *given, **kwargs)
+    return call_language(function, *args, **kwargs)
 
 
 def call_language(function: Any, /, *args: Any, **kwargs: Any) -> Any:
@@ -101,10 +101,10 @@ def call_language(function: Any, /, *args: Any, **kwargs: Any) -> Any:
     owner = getattr(function, "__self__", None)
     if isinstance(owner, KindValue):
         kwargs = {
-            name: stored(argument, owner._kind.record.fields.get(name), is_part=True)
+            name: convert_for_storing(argument, owner._kind.record.fields.get(name), is_part=True)
             for name, argument in kwargs.items()
         }
-    convert = for_the_state if isinstance(owner, StrictMethods) else exported
+    convert = to_language_value if isinstance(owner, StrictMethods) else export_value
 
     @in_each_case
     def run(*values: Any) -> Any:
@@ -115,36 +115,36 @@ def call_language(function: Any, /, *args: Any, **kwargs: Any) -> Any:
     return run(*args, *kwargs.values())
 
 
-def _call_built_in(function: Any, given: tuple[Any, ...], kwargs: dict[str, Any]) -> Any:
+def _call_built_in(function: Any, args: tuple[Any, ...], kwargs: dict[str, Any]) -> Any:
     owner = getattr(function, "__self__", None)
     module = function.__module__ or ""
     if function in BUILT_IN:
         if kwargs.get("key") is not None:
             kwargs["key"] = partial(call, kwargs["key"])
-        return BUILT_IN[function](*given, **kwargs)
+        return BUILT_IN[function](*args, **kwargs)
     is_named_tuple = hasattr(function, "_fields") and issubclass(function, tuple)
     if function in VALUE_CLASSES or is_named_tuple or is_struct(function):
-        return function(*given, **kwargs)
+        return function(*args, **kwargs)
     if module.startswith("tidegauge."):
-        return call_language(function, *given, **kwargs)
-    if function in _COMBINING:
-        tuples = function(*(argument if type(argument) is int else fixed(argument) for argument in given), **kwargs)
-        return Items("iterator", source_of([*itertools.islice(tuples, MOST_ITEMS + 1)]))
+        return call_language(function, *args, **kwargs)
+    if function in _COMBINATORIC_FUNCTIONS:
+        tuples = function(*(argument if type(argument) is int else fixed(argument) for argument in args), **kwargs)
+        return Items("iterator", start_iteration([*itertools.islice(tuples, MAX_ITEMS + 1)]))
     if isinstance(owner, list | dict | set) and function.__name__ not in ("copy", "count", "index"):
         refuse_change()
-    if module != "math" and function not in _ON_CONSTANTS:
+    if module != "math" and function not in _CONSTANT_ONLY_BUILT_INS:
         is_for_debugging = function.__name__ in ("breakpoint", "format", "repr", "vars")
         instead = SEE_VALUES if is_for_debugging else "Write a list comprehension, or loop over range(len(...))"
         refuse(f"{function.__name__} cannot be called here", instead)
-    return function(*(concrete(given, SEE_VALUES) if function is str else concrete(given)), **concrete(kwargs))
+    return function(*(concrete(args, SEE_VALUES) if function is str else concrete(args)), **concrete(kwargs))
 
 
-def exported(value: Any) -> Any:
+def export_value(value: Any) -> Any:
     """Convert a value for code that has not been rewritten, which knows neither `Either` nor `Items`."""
-    if isinstance(value, Either) and isinstance(value := as_it_is(present(value)), Either):
+    if isinstance(value, Either) and isinstance(value := collapse_for_reading(unwrap_optional(value)), Either):
         instead = "Give one type on every path; for a condition, write bool(...)"
         refuse("the type of this value depends on the state", instead)
     if isinstance(value, Items):
         value = fixed(value)
     parts = None if is_concrete(value) else parts_of(value)
-    return value if parts is None else with_parts(value, [*map(exported, parts)])
+    return value if parts is None else with_parts(value, [*map(export_value, parts)])

@@ -20,12 +20,12 @@ def compiled(tree: ast.Module, file: str, namespace: dict[str, Any]) -> CodeType
         from tidegauge.model.language._plain import rewriting, runtime
 
         if flat.is_flat(tree):
-            factories, body = flat.split(tree, file)
-            body_code = compile(rewriting.rewritten(body, file), file, "exec", dont_inherit=True)
-            namespace[flat.RUN] = partial(flat.run, body_code, {**namespace, RUNTIME: runtime})
+            factories, body = flat.split_off_factories(tree, file)
+            body_code = compile(rewriting.rewrite_module(body, file), file, "exec", dont_inherit=True)
+            namespace[flat.RUN] = partial(flat.run_body, body_code, {**namespace, RUNTIME: runtime})
             return compile(factories, file, "exec", dont_inherit=True)
-        tree = rewriting.rewritten(tree, file)
+        tree = rewriting.rewrite_module(tree, file)
         namespace[RUNTIME] = runtime
     else:
-        tree = identity.with_checked_identity(tree, namespace)
+        tree = identity.instrument_identity_tests(tree, namespace)
     return compile(tree, file, "exec", dont_inherit=True)

@@ -20,7 +20,9 @@ from tidegauge.model.language._plain.files import PLAIN
 _T = TypeVar("_T")
 # The global name under which a factory finds `run_body`, with the file's code already bound.
 RUN: Final = "__run__"
-_FORM: Final = "Import it by name, and write name = parameter(3) with a constant, once, at the top level of the file"
+_USAGE_ADVICE: Final = (
+    "Import it by name, and write name = parameter(3) with a constant, once, at the top level of the file"
+)
 
 
 @overload
@@ -29,7 +31,7 @@ def parameter() -> Any: ...
 def parameter(default: _T, /) -> _T: ...
 def parameter(*_: Any, **__: Any) -> Any:
     """Declare a bound or a switch of a flat file, whose value the checker supplies."""
-    raise ModelError("parameter() is not supported here, or tidegauge did not load the file", instead=_FORM)
+    raise ModelError("parameter() is not supported here, or tidegauge did not load the file", instead=_USAGE_ADVICE)
 
 
 def is_flat(tree: ast.Module) -> bool:
@@ -39,7 +41,7 @@ def is_flat(tree: ast.Module) -> bool:
     return any(alias.name == parameter.__name__ for statement in imports for alias in statement.names)
 
 
-def _call(node: ast.stmt, function: str) -> tuple[str, ast.Call] | None:
+def _match_assigned_call(node: ast.stmt, function: str) -> tuple[str, ast.Call] | None:
     """Return the name and the call if the statement has the form `name = function(...)`."""
     match node:
         case ast.Assign([ast.Name(name)], ast.Call() as call) | ast.AnnAssign(ast.Name(name), _, ast.Call() as call):
@@ -47,12 +49,12 @@ def _call(node: ast.stmt, function: str) -> tuple[str, ast.Call] | None:
     return None
 
 
-def split(tree: ast.Module, file: str) -> tuple[ast.Module, ast.Module]:
+def split_off_factories(tree: ast.Module, file: str) -> tuple[ast.Module, ast.Module]:
     """Return a module with a factory for each protocol, and the file's body without its `parameter` lines."""
     parameters: dict[str, str] = {}
     body = []
     for node in tree.body:
-        match _call(node, parameter.__name__):
+        match _match_assigned_call(node, parameter.__name__):
             case None if parameters.keys().isdisjoint(
                 getattr(target, "id", "") for target in getattr(node, "targets", ())
             ):
@@ -61,10 +63,12 @@ def split(tree: ast.Module, file: str) -> tuple[ast.Module, ast.Module]:
                 parameters[name] = "=".join((name, *map(ast.unparse, default)))
             case _:
                 location = SourceLocation(file, node.lineno)
-                raise ModelError("a parameter cannot be declared or assigned here", where=location, instead=_FORM)
+                raise ModelError(
+                    "a parameter cannot be declared or assigned here", where=location, instead=_USAGE_ADVICE
+                )
     factories = ast.Module([], [])
     signature = ", ".join(("*", *parameters.values())) if parameters else ""
-    for name, call in filter(None, (_call(statement, "protocol") for statement in body)):
+    for name, call in filter(None, (_match_assigned_call(statement, "protocol") for statement in body)):
         function = ast.parse(f"def {name}({signature}): return {RUN}(locals())[{name!r}]")
         factories.body += ast.increment_lineno(function, call.lineno - 1).body
     if not factories.body:
@@ -74,9 +78,9 @@ def split(tree: ast.Module, file: str) -> tuple[ast.Module, ast.Module]:
     return factories, ast.Module(body, [])
 
 
-def run(code: CodeType, namespace: dict[str, Any], given: dict[str, Any]) -> dict[str, Any]:
-    file_globals = {**namespace, **given}
+def run_body(code: CodeType, namespace: dict[str, Any], arguments: dict[str, Any]) -> dict[str, Any]:
+    file_globals = {**namespace, **arguments}
     exec(code, file_globals)
-    for name in (name for name, value in given.items() if file_globals.get(name) is not value):
+    for name in (name for name, value in arguments.items() if file_globals.get(name) is not value):
         raise ModelError(f"the file assigns its parameter {name}", instead="Give that value another name")
     return file_globals

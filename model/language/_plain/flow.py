@@ -21,54 +21,54 @@ from typing import Any, Final, NamedTuple, TypeAlias
 
 from tidegauge.model.language._internal.draft import symbolic_draft
 from tidegauge.model.language._internal.source_location import raised_at
-from tidegauge.model.language._plain.calls import entering, exported
+from tidegauge.model.language._plain.calls import export_value, pending_plain_calls
 from tidegauge.model.language._plain.items import (
-    MOST_ITEMS,
+    MAX_ITEMS,
     USE_A_LIST,
     Item,
     check_each_turn,
     first_of,
     first_turn,
     has_any,
-    is_as_present,
+    has_same_presence,
     is_generator,
-    only_loop,
-    source_of,
-    substituted,
+    require_single_loop,
+    start_iteration,
+    substitute_variables,
 )
 from tidegauge.model.language._plain.paths import (
     DISABLED,
     both,
-    decided,
-    demand,
-    effects,
     either,
     fail_if,
+    fingerprint_effects,
+    fingerprint_state,
+    fold_condition,
     negated,
     refuse,
-    state_now,
-    under,
+    require_condition,
+    run_if,
 )
-from tidegauge.model.language._plain.values import Either, merged
+from tidegauge.model.language._plain.values import Either, merge_branches
 from tidegauge.model.language._symbolic import terms as t
+from tidegauge.model.language._symbolic.loop_summary import run_turns
 from tidegauge.model.language._symbolic.scalars import Refused, term_of, wrap
-from tidegauge.model.language._symbolic.turns import run_turns
 
 _NEXT = "Next"
 _RETURN = "Return"
 _RESULT = "<result>"  # the return value is merged like a local of this name
-_REDUCE: Final = "Write min, max, sum, any, all or next of a generator"
+_USE_AN_AGGREGATE: Final = "Write min, max, sum, any, all or next of a generator"
 
 
-class End(NamedTuple):
+class BlockExit(NamedTuple):
     """One way out of a block: the condition that tells it from the other exits, and the values of the locals there."""
 
     condition: Any
     values: dict[str, Any]
 
 
-Ends: TypeAlias = dict[str, End]
-Steps: TypeAlias = Iterable[Callable[[], Ends]]
+Exits: TypeAlias = dict[str, BlockExit]
+Steps: TypeAlias = Iterable[Callable[[], Exits]]
 
 
 @dataclass(frozen=True, eq=False)
@@ -84,14 +84,16 @@ class _Unbound:
 
 
 _UNSET: Final = _Unbound("is not assigned on every path to here", "Give it a value before the `if` or the loop")
-_CARRIED: Final = _Unbound("is carried from turn to turn of a loop whose length depends on the bounds", _REDUCE)
+_CARRIED: Final = _Unbound(
+    "is carried from turn to turn of a loop whose length depends on the bounds", _USE_AN_AGGREGATE
+)
 
 
 class Flow:
     """The control flow of one call. `names` is a closure over all locals, through which they are saved and restored."""
 
     def __init__(self, names: Any = None) -> None:
-        self._has_plain_caller = bool(entering and entering.pop())
+        self._has_plain_caller = bool(pending_plain_calls and pending_plain_calls.pop())
         self._cells = dict(zip(names.__code__.co_freevars, names.__closure__ or (), strict=True)) if names else {}
         self._unbound: dict[str, _Unbound] = {}
         self._is_searching = False
@@ -106,22 +108,22 @@ class Flow:
         if isinstance(value, Either) and value.then is None:
             fail_if(value.test, "gets None from this function", "Let every path return a value")
             value = value.otherwise
-        return exported(value)
+        return export_value(value)
 
     def run(self, steps: Steps) -> Any:
         """Run the function's body, and return its merged result. If every path fails a `require`, so does the call."""
         try:
-            exits = self._block(steps)
+            exits = self._run_block(steps)
         except NameError as error:
             if (local := self._unbound.get(error.name or "")) is None:
                 raise
             refuse(f"{error.name} {local.why}", local.instead, raised_at(error.__traceback__))
         if not exits:
-            demand(False)
+            require_condition(False)
         self._restore(exits[_RETURN].values)  # for a closure that outlives the call
         return self.result(exits[_RETURN].values[_RESULT])
 
-    def end(self, kind: str = _NEXT, result: Any = None) -> Ends:
+    def end(self, kind: str = _NEXT, result: Any = None) -> Exits:
         """Leave the current step by this kind of exit, with a snapshot of the locals."""
         values = {_RESULT: result}
         for name, cell in self._cells.items():
@@ -129,9 +131,9 @@ class Flow:
                 values[name] = cell.cell_contents
             except ValueError:
                 values[name] = self._unbound.get(name, _UNSET)
-        return {kind: End(True, values)}
+        return {kind: BlockExit(True, values)}
 
-    def returning(self, step: Callable[[], Ends]) -> Callable[[], Ends]:
+    def returning(self, step: Callable[[], Exits]) -> Callable[[], Exits]:
         """Wrap a step that ends in `return`, so that it is skipped while a loop only looks for the turn that exits."""
         return lambda: self.end(_RETURN) if self._is_searching else step()
 
@@ -142,7 +144,7 @@ class Flow:
                 self._unbound[name] = values[name]
                 del cell.cell_contents
 
-    def _block(self, steps: Steps) -> Ends:
+    def _run_block(self, steps: Steps) -> Exits:
         """Run each step under the condition that no earlier step has jumped out of the block."""
         exits = self.end()
         is_reached = True
@@ -155,54 +157,58 @@ class Flow:
             if exits:
                 earlier_jumps.append((goes_on, exits))
                 is_reached = both(is_reached, goes_on)
-            exits = _under(is_reached, step)
+            exits = _run_step_if(is_reached, step)
         for goes_on, jumps in reversed(earlier_jumps):
-            exits = _joined(goes_on, exits, jumps)
+            exits = _merge_exits(goes_on, exits, jumps)
         return exits
 
-    def branch(self, test: Any, then: Steps, otherwise: Steps) -> Ends:
+    def branch(self, test: Any, then: Steps, otherwise: Steps) -> Exits:
         before = self.end()[_NEXT].values
-        then_exits = _under(test, partial(self._block, then))
+        then_exits = _run_step_if(test, partial(self._run_block, then))
         self._restore(before)
-        return _joined(test, then_exits, _under(negated(test), partial(self._block, otherwise)))
+        return _merge_exits(test, then_exits, _run_step_if(negated(test), partial(self._run_block, otherwise)))
 
-    def loop(self, iterable: Any, bind: Any, body: Steps, otherwise: Steps, assigned: tuple[str, ...]) -> Ends:
+    def loop(self, iterable: Any, bind: Any, body: Steps, otherwise: Steps, assigned: tuple[str, ...]) -> Exits:
         """Run a `for` statement. `bind` assigns an item to the target, and `assigned` names the locals that change."""
         if is_generator(iterable):
             refuse("a `for` statement cannot run over a generator", "Write a list comprehension, with [ ]")
-        source = source_of(iterable)
-        state_before = state_now()
+        source = start_iteration(iterable)
+        state_before = fingerprint_state()
         items = source(None)
         self._turns += len(items)
-        if self._turns > MOST_ITEMS:
-            refuse(f"the loops of this function have more than {MOST_ITEMS:,} turns", "Use smaller ranges")
+        if self._turns > MAX_ITEMS:
+            refuse(f"the loops of this function have more than {MAX_ITEMS:,} turns", "Use smaller ranges")
 
         def reread_items() -> list[Item]:
             """As in Python, a loop over the values of a map sees their changes."""
-            current_items = items if state_now() == state_before else source(None)
+            current_items = items if fingerprint_state() == state_before else source(None)
             pairs = zip(current_items, items, strict=True)  # for an unknown length, `run_turns` notices a change
-            if len(current_items) != len(items) or not all(new.loops or is_as_present(new, old) for new, old in pairs):
+            if len(current_items) != len(items) or not all(
+                new.loops or has_same_presence(new, old) for new, old in pairs
+            ):
                 refuse("this loop may change which items it runs over", USE_A_LIST)
             return current_items
 
-        def run_turn(at: int, key: Any = None) -> Ends:
+        def run_turn(at: int, key: Any = None) -> Exits:
             item = reread_items()[at]
-            value, is_there = substituted(item[:2], {item.loops[0].variable: term_of(key)}) if item.loops else item[:2]
-            return _resumed(self.branch(is_there, [partial(bind, value), *body], []), "Continue")
+            value, is_there = (
+                substitute_variables(item[:2], {item.loops[0].variable: term_of(key)}) if item.loops else item[:2]
+            )
+            return _resume_after_jump(self.branch(is_there, [partial(bind, value), *body], []), "Continue")
 
-        def run_item(at: int) -> Ends:
+        def run_item(at: int) -> Exits:
             if not items[at].loops:
                 return run_turn(at)
-            only_loop(items[at], items)
-            return self._for_all_sizes(items[at], partial(run_turn, at), assigned)
+            require_single_loop(items[at], items)
+            return self._run_unbounded_loop(items[at], partial(run_turn, at), assigned)
 
-        exits = self._block(partial(run_item, index) for index in range(len(items)))
+        exits = self._run_block(partial(run_item, index) for index in range(len(items)))
         reread_items()
         if "Break" in exits:  # set it aside, since a `break` in the `else` belongs to an outer loop
             exits["Left"] = exits.pop("Break")
-        return _resumed(self._block([lambda: exits, *otherwise]), "Left")
+        return _resume_after_jump(self._run_block([lambda: exits, *otherwise]), "Left")
 
-    def _for_all_sizes(self, item: Item, turn: Callable[[Any], Ends], assigned: tuple[str, ...]) -> Ends:
+    def _run_unbounded_loop(self, item: Item, run_turn: Callable[[Any], Exits], assigned: tuple[str, ...]) -> Exits:
         """Run a loop of unknown length. One turn stands for all, so it may read no local that another turn assigns.
 
         A trial turn shows which of two forms the loop has. If it affects the state, it must not jump out, and
@@ -212,19 +218,19 @@ class Flow:
         (loop,) = item.loops
         locals_before = self.end()[_NEXT].values
         undo = draft._saved()
-        effects_before = effects()
+        effects_before = fingerprint_effects()
         write_count = len(draft.writes)
         check_count = len(draft.checks)
 
         def run_any_turn(key: Any) -> Any:
             self._restore(locals_before | dict.fromkeys(assigned, replace(_CARRIED, assigned=(False, None))))
-            return turn(key)
+            return run_turn(key)
 
         was_searching = self._is_searching
         self._is_searching = True
         exits = run_any_turn(wrap(loop.variable))
         self._is_searching = was_searching
-        if effects() != effects_before:
+        if fingerprint_effects() != effects_before:
             # In a loop over an unknown number of replicas, a turn may replace containers of its own replica.
             replica_key = loop.variable if loop.variable.domain._is_crowd else None
             replaces = any(
@@ -234,57 +240,57 @@ class Flow:
             undo()
             if not (is_simple and run_turns(draft, loop.over, run_any_turn)):
                 refuse("the turns of this loop depend on each other", "Let each turn assign only its own entry")
-            return {_NEXT: End(True, locals_before | dict.fromkeys(assigned, _CARRIED))}
-        goes_on, locals_after = exits.pop(_NEXT, End(False, locals_before))
-        exiting_turns = item._replace(is_there=decided(negated(goes_on)) if exits else False)
-        exits_early = decided(has_any([exiting_turns]))
+            return {_NEXT: BlockExit(True, locals_before | dict.fromkeys(assigned, _CARRIED))}
+        goes_on, locals_after = exits.pop(_NEXT, BlockExit(False, locals_before))
+        exiting_turns = item._replace(is_there=fold_condition(negated(goes_on)) if exits else False)
+        exits_early = fold_condition(has_any([exiting_turns]))
         exit_key = wrap(first_turn(exiting_turns))
         key = wrap(loop.variable)
-        is_earlier = decided(
+        is_earlier = fold_condition(
             either(negated(exits_early), _precedes(exit_key, key) if item.is_reversed else _precedes(key, exit_key))
         )
         check_each_turn(check_count, item.loops, term_of(is_earlier, t.BOOLEAN))
         earlier_turns = item._replace(is_there=is_earlier, is_reversed=not item.is_reversed)
         self._restore(
             locals_before
-            | {name: _last_assigned(earlier_turns, locals_after[name], locals_before[name]) for name in assigned}
+            | {name: _find_last_assigned(earlier_turns, locals_after[name], locals_before[name]) for name in assigned}
         )
         return self.branch(
-            exits_early, [lambda: {kind: end for kind, end in turn(exit_key).items() if kind != _NEXT}], []
+            exits_early, [lambda: {kind: end for kind, end in run_turn(exit_key).items() if kind != _NEXT}], []
         )
 
 
-def _precedes(key: Any, other: Any) -> Any:
+def _precedes(key: Any, other_key: Any) -> Any:
     """Compare two keys of a loop. Replicas have no `<`, and are ordered only as a loop's turns."""
-    terms = term_of(key), term_of(other)
-    return wrap(t.compare(t.Op.LESS, *terms)) if any(term.domain._is_crowd for term in terms) else key < other
+    terms = term_of(key), term_of(other_key)
+    return wrap(t.compare(t.Op.LESS, *terms)) if any(term.domain._is_crowd for term in terms) else key < other_key
 
 
-def _last_assigned(turns: Item, after: Any, before: Any) -> Any:
+def _find_last_assigned(turns: Item, after: Any, before: Any) -> Any:
     """Return a local's value after these turns, which are listed last first."""
-    if (assigned := _assignment(after)) is None:
+    if (assigned := _get_assignment(after)) is None:
         return after
     draft = symbolic_draft()
     is_assigned, new_value = assigned
     item = turns._replace(value=new_value, is_there=both(turns.is_there, is_assigned))
     refusal = draft.refusal
     try:
-        return _merged_local(has_any([item]), first_of([item]), before)
+        return _merge_local(has_any([item]), first_of([item]), before)
     except Refused:  # this matters only if the local is read later
         draft.refusal = refusal
         return _CARRIED
 
 
-def _assignment(local: Any) -> tuple[Any, Any] | None:
+def _get_assignment(local: Any) -> tuple[Any, Any] | None:
     return local.assigned if isinstance(local, _Unbound) else (True, local)
 
 
-def _merged_local(test: Any, then: Any, other: Any) -> Any:
-    unbound = [local for local in (then, other) if isinstance(local, _Unbound)]
-    if then is other or not unbound or isinstance(decided(test), bool):
-        return merged(test, then, other)
-    then_assignment = _assignment(then)
-    else_assignment = _assignment(other)
+def _merge_local(test: Any, then: Any, otherwise: Any) -> Any:
+    unbound = [local for local in (then, otherwise) if isinstance(local, _Unbound)]
+    if then is otherwise or not unbound or isinstance(fold_condition(test), bool):
+        return merge_branches(test, then, otherwise)
+    then_assignment = _get_assignment(then)
+    else_assignment = _get_assignment(otherwise)
     if then_assignment is None or else_assignment is None:
         return replace(unbound[0], assigned=None)
     then_assigns, then_value = then_assignment
@@ -294,39 +300,39 @@ def _merged_local(test: Any, then: Any, other: Any) -> Any:
     elif then_assigns is False:
         value = else_value
     else:
-        value = merged(test, then_value, else_value)
-    return replace(unbound[0], assigned=(merged(test, then_assigns, else_assigns), value))
+        value = merge_branches(test, then_value, else_value)
+    return replace(unbound[0], assigned=(merge_branches(test, then_assigns, else_assigns), value))
 
 
-def _merged_locals(test: Any, then: End, other: End) -> dict[str, Any]:
-    return {name: _merged_local(test, value, other.values[name]) for name, value in then.values.items()}
+def _merge_locals(test: Any, then: BlockExit, otherwise: BlockExit) -> dict[str, Any]:
+    return {name: _merge_local(test, value, otherwise.values[name]) for name, value in then.values.items()}
 
 
-def _under(test: Any, step: Callable[[], Ends]) -> Ends:
-    exits: Ends = under(test, step)
+def _run_step_if(test: Any, step: Callable[[], Exits]) -> Exits:
+    exits: Exits = run_if(test, step)
     return {} if exits is DISABLED else exits
 
 
-def _joined(test: Any, then: Ends, other: Ends) -> Ends:
+def _merge_exits(test: Any, then: Exits, otherwise: Exits) -> Exits:
     """Merge the exits of two branches, kind by kind. A branch without exits never runs to its end."""
-    if not then or not other:
-        return then or other
+    if not then or not otherwise:
+        return then or otherwise
     exits = {}
-    for kind, end in (then | other).items():
+    for kind, end in (then | otherwise).items():
         then_condition, else_condition = (
-            kind in branch and (len(branch) == 1 or branch[kind].condition) for branch in (then, other)
+            kind in branch and (len(branch) == 1 or branch[kind].condition) for branch in (then, otherwise)
         )
-        values = _merged_locals(test, then[kind], other[kind]) if kind in then and kind in other else end.values
-        exits[kind] = End(merged(test, then_condition, else_condition), values)
+        values = _merge_locals(test, then[kind], otherwise[kind]) if kind in then and kind in otherwise else end.values
+        exits[kind] = BlockExit(merge_branches(test, then_condition, else_condition), values)
     return exits
 
 
-def _resumed(ends: Ends, kind: str) -> Ends:
+def _resume_after_jump(exits: Exits, kind: str) -> Exits:
     """Let the paths that took this kind of jump go on from here, together with those that fell through."""
-    if jump := ends.pop(kind, None):
-        if fall_through := ends.get(_NEXT):
-            jump = End(
-                either(jump.condition, fall_through.condition), _merged_locals(jump.condition, jump, fall_through)
+    if jump := exits.pop(kind, None):
+        if fall_through := exits.get(_NEXT):
+            jump = BlockExit(
+                either(jump.condition, fall_through.condition), _merge_locals(jump.condition, jump, fall_through)
             )
-        ends[_NEXT] = jump
-    return ends
+        exits[_NEXT] = jump
+    return exits

@@ -28,30 +28,30 @@ from tidegauge.model.language._plain.items import (
     Item,
     Items,
     as_list,
-    backwards,
-    each_of,
     first_of,
     fixed,
     has_any,
     is_fixed,
     is_generator,
     items_of,
-    mapped,
+    list_range_items,
+    map_items,
     quantify,
-    source_of,
-    variables,
+    reverse_items,
+    select_items,
+    start_iteration,
 )
 from tidegauge.model.language._plain.operators import binary, equal, truth
 from tidegauge.model.language._plain.paths import both, fail_if, negated, refuse
 from tidegauge.model.language._plain.thresholds import note_reach
 from tidegauge.model.language._plain.values import (
-    as_it_is,
     as_number,
+    collapse_for_reading,
     concrete,
     is_concrete,
-    merged,
-    present,
-    split,
+    merge_branches,
+    split_none,
+    unwrap_optional,
 )
 from tidegauge.model.language._symbolic import terms as t
 from tidegauge.model.language._symbolic.scalars import COMPUTED, term_of, wrap
@@ -59,7 +59,9 @@ from tidegauge.model.language.domains import Scalar, Set
 from tidegauge.model.language.quantifiers import maximum, minimum
 from tidegauge.model.language.scalars import Member, Number, Truth, lift
 
-_RANK: Final = "Give min or max a key= that is one number, such as 10 * a + b. A set's lowest is list(members)[0]"
+_RANKING_ADVICE: Final = (
+    "Give min or max a key= that is one number, such as 10 * a + b. A set's lowest is list(members)[0]"
+)
 
 
 def list_of(values: Any = (), /) -> Any:
@@ -79,7 +81,7 @@ def set_of(values: Any = (), /) -> Any:
     union = empty = empty_set(sample._term.domain if is_symbolic(sample) else sample.domain.without_none)
     for value, is_there, loops, *_ in items:
         if not loops:
-            part = merged(is_there, empty.including(value), empty)
+            part = merge_branches(is_there, empty.including(value), empty)
         elif [loop.variable for loop in loops] == [term_of(value)]:
             part = wrap(loops[0].closed(t.Op.FILTER, empty._domain, term_of(is_there, t.BOOLEAN)))
         else:
@@ -97,13 +99,13 @@ def _length(value: Any, /) -> Any:
         return value.size if isinstance(value, SetValue) else value.length
     if (isinstance(value, Items) and value.is_iterator) or type(value) in VALUE_CLASSES:
         refuse("this has no length", f"{USE_A_LIST}, or of its fields, with [ ]")
-    return _total([item._replace(value=1) for item in items_of(value)])
+    return _sum_items([item._replace(value=1) for item in items_of(value)])
 
 
-def _total(items: list[Item], total: Any = 0) -> Any:
-    for value, is_there, loops, *_ in mapped(items, present):
+def _sum_items(items: list[Item], total: Any = 0) -> Any:
+    for value, is_there, loops, *_ in map_items(items, unwrap_optional):
         if not loops:
-            part = merged(is_there, as_number(value), 0)
+            part = merge_branches(is_there, as_number(value), 0)
         elif len(loops) == 1 and (isinstance(value, Truth | bool) or (type(value) is int and value == 1)):
             is_counted = term_of(both(is_there, truth(value)), t.BOOLEAN)
             members = loops[0].closed(t.Op.FILTER, Set(loops[0].over.domain.element), is_counted)
@@ -130,10 +132,10 @@ def _next(values: Any, default: Any = MISSING, /) -> Any:
     return first_item(items_of(values), default)
 
 
-def _ascends(items: list[Item]) -> bool:
+def _is_ascending(items: list[Item]) -> bool:
     """Return whether the items are known to be ascending numbers, or tuples that begin with such numbers."""
     keys = [item.value[0] if isinstance(item.value, tuple) and item.value else item.value for item in items]
-    if not all(isinstance(key, Number | int) and split(key)[0] is False for key in keys):
+    if not all(isinstance(key, Number | int) and split_none(key)[0] is False for key in keys):
         return False
     if any(item.loops for item in items):
         is_variable = is_symbolic(keys[0]) and [loop.variable for loop in items[0].loops] == [term_of(keys[0])]
@@ -149,36 +151,38 @@ def _is_constant(number: Any) -> bool:
     )
 
 
-def _extreme(is_max: bool, /, *values: Any, default: Any = MISSING, key: Any = None) -> Any:
+def _min_or_max(is_max: bool, /, *values: Any, default: Any = MISSING, key: Any = None) -> Any:
     if len(values) != 1 and default is not MISSING:
         refuse("min() and max() take a default only with one collection", "Leave it out")
     items = items_of(values[0] if len(values) == 1 else values)
     # As in Python, the result is the first item that has the best key.
     if key:
-        pairs = as_list(mapped(items, lambda item: (present(key(item)), item)))
-        best = _extreme(is_max, as_list(mapped(items_of(pairs), itemgetter(0))), default=0)
-        return first_item(each_of(items_of(pairs), lambda pair: equal(pair[0], best), itemgetter(1)), default)
-    if not values[1:] and _ascends(items):
-        return first_item(backwards(items) if is_max else items, default)
-    items = mapped(items, present)
+        pairs = as_list(map_items(items, lambda item: (unwrap_optional(key(item)), item)))
+        best = _min_or_max(is_max, as_list(map_items(items_of(pairs), itemgetter(0))), default=0)
+        return first_item(select_items(items_of(pairs), lambda pair: equal(pair[0], best), itemgetter(1)), default)
+    if not values[1:] and _is_ascending(items):
+        return first_item(reverse_items(items) if is_max else items, default)
+    items = map_items(items, unwrap_optional)
     numbers = []
     # An absent item is replaced by one that is there, which cannot change the result.
     filler = first_item(items) if default is MISSING else first_of(items)
     for value, is_there, loops, *_ in items:
         if not isinstance(value, Number) and type(value) is not int:
-            instead = "Use default=None, or keep the best in a `for` loop" if isinstance(value, float) else _RANK
+            instead = (
+                "Use default=None, or keep the best in a `for` loop" if isinstance(value, float) else _RANKING_ADVICE
+            )
             refuse("min() and max() compare only whole numbers", instead)
-        numbers.append(merged(is_there, value, filler))
+        numbers.append(merge_branches(is_there, value, filler))
         for loop in reversed(loops):
             numbers[-1] = wrap(loop.closed(t.Op.LARGEST if is_max else t.Op.SMALLEST, t.INTEGER, term_of(numbers[-1])))
     best = (maximum if is_max else minimum)(*(numbers if values[1:] else [numbers]))
-    return best if default is MISSING else merged(has_any(items), best, default)
+    return best if default is MISSING else merge_branches(has_any(items), best, default)
 
 
 def _sorted(values: Any, /, *, reverse: Any = False, key: Any = None) -> Any:
-    if key or not _ascends(items := items_of(values)):
-        refuse("sorted() takes only a dict's keys or items, or a set of numbers, and no key=", _RANK)
-    return as_list(backwards(items) if concrete(reverse) else items)
+    if key or not _is_ascending(items := items_of(values)):
+        refuse("sorted() takes only a dict's keys or items, or a set of numbers, and no key=", _RANKING_ADVICE)
+    return as_list(reverse_items(items) if concrete(reverse) else items)
 
 
 def _range(*arguments: Any) -> Any:
@@ -203,32 +207,32 @@ def _range(*arguments: Any) -> Any:
     def list_items(_: object) -> list[Item]:
         if symbolic_draft():  # pad the range, since a maximum over it needs at least one member
             range_term = t.node(t.Op.RANGE, Set(t.INTEGER), term_of(low), term_of(maximum(end, low + 1)))
-            items = each_of(variables(range_term, None), lambda number: number < end)
+            items = select_items(list_range_items(range_term, None), lambda number: number < end)
         else:
             # The comparison is recorded, since small bounds may keep the range empty.
             low_expr, end_expr = compared(lift(low, t.INTEGER), "<", lift(end, t.INTEGER))
-            items = each_of(
+            items = select_items(
                 items_of(range(low_expr.low, end_expr.high)), lambda number: both(low <= number, number < end)
             )
-        return items if step == 1 else backwards(items)
+        return items if step == 1 else reverse_items(items)
 
     return Items("view", list_items, (low, end))
 
 
-def _iterator(values: Any, transform: Callable[[list[Item]], list[Item]]) -> Items:
-    source = source_of(values)
+def _make_iterator(values: Any, transform: Callable[[list[Item]], list[Item]]) -> Items:
+    source = start_iteration(values)
     return Items("generator" if is_generator(values) else "iterator", lambda site: transform(source(site)))
 
 
 def _reversed(values: Any, /) -> Items:
-    collection = as_it_is(present(values))
+    collection = collapse_for_reading(unwrap_optional(values))
     if (
         collection.is_iterator
         if isinstance(collection, Items)
         else not isinstance(collection, Reversible | SequenceValue | MapValue)
     ):
         refuse("this cannot be reversed", f"{USE_A_LIST}, or of its fields, with [ ]")
-    return _iterator(values, backwards)
+    return _make_iterator(values, reverse_items)
 
 
 def _enumerate(values: Any, /, start: Any = 0) -> Items:
@@ -243,7 +247,7 @@ def _enumerate(values: Any, /, start: Any = 0) -> Items:
             next_index = binary("Add", next_index, isinstance(values, SequenceValue) or item.is_there)
         return pairs
 
-    return _iterator(values, number_items)
+    return _make_iterator(values, number_items)
 
 
 BUILT_IN: Final[dict[Any, Callable[..., Any]]] = {
@@ -253,16 +257,16 @@ BUILT_IN: Final[dict[Any, Callable[..., Any]]] = {
     bool: lambda value=False: truth(value),
     enumerate: _enumerate,
     int: lambda value=0: int(value) if is_concrete(value) else binary("Add", value, 0),
-    iter: lambda values: _iterator(values, list),
+    iter: lambda values: _make_iterator(values, list),
     len: _length,
     list: list_of,
-    max: partial(_extreme, True),
-    min: partial(_extreme, False),
+    max: partial(_min_or_max, True),
+    min: partial(_min_or_max, False),
     next: _next,
     range: _range,
     reversed: _reversed,
     set: set_of,
     sorted: _sorted,
-    sum: lambda values, start=0: _total(items_of(values), start),
+    sum: lambda values, start=0: _sum_items(items_of(values), start),
     tuple: lambda values=(): tuple(fixed(values)),
 }

@@ -37,7 +37,7 @@ RELATIONS: Final[dict[str, Callable[[Any, Any], Any]]] = {
     "In": lambda item, items: item in items,
     "NotIn": lambda item, items: item not in items,
 }
-_INSTEAD: Final = "Write == and !=, with none for nothing, or .is_none and .is_some"
+_USE_EQUALITY: Final = "Write == and !=, with none for nothing, or .is_none and .is_some"
 _NEVER_SAME: Final = (
     "a value of the state is never the Python object None, True or False. To compare values, write ==. To mark a "
     "missing value, use an object of your own."
@@ -46,7 +46,7 @@ _SCOPES: Final = (ast.FunctionDef, ast.Lambda, ast.ClassDef, ast.GeneratorExp, a
 
 
 @dataclass
-class _Local:
+class _LocalHistory:
     """A local variable, over all calls of its function."""
 
     has_held_none: bool = False
@@ -55,19 +55,21 @@ class _Local:
         self.has_held_none |= value is None
 
 
-def _check(lhs: _Operand, other: _Operand) -> None:
+def _check_identity_test(lhs: _Operand, rhs: _Operand) -> None:
     """Refuse two objects that may stand for the same value.
 
     A run with unknown bounds is not checked, since a run with known bounds comes first and knows the exact domains.
     """
-    if lhs.value is other.value or symbolic_draft():
+    if lhs.value is rhs.value or symbolic_draft():
         return
-    has_sentinel = lhs.has_sentinel or other.has_sentinel
-    for value, local, counterpart in ((lhs.value, lhs.local, other.value), (other.value, other.local, lhs.value)):
+    has_sentinel = lhs.has_sentinel or rhs.has_sentinel
+    for value, local, counterpart in ((lhs.value, lhs.local, rhs.value), (rhs.value, rhs.local, lhs.value)):
         means_unset = counterpart is None and local is not None and local.has_held_none  # for "no value yet"
         if _may_equal(value, none if counterpart is None else counterpart):
             if not (means_unset or (has_sentinel and isinstance(counterpart, bool | None))):
-                raise ModelError("`is` compares Python objects, not symbolic values", where=here(), instead=_INSTEAD)
+                raise ModelError(
+                    "`is` compares Python objects, not symbolic values", where=here(), instead=_USE_EQUALITY
+                )
             note_ambiguity(_NEVER_SAME, only_warns=means_unset)
         elif (
             isinstance(value, Number)
@@ -77,12 +79,14 @@ def _check(lhs: _Operand, other: _Operand) -> None:
             note_ambiguity(_NEVER_SAME, only_warns=means_unset)  # it may have been computed from an option
 
 
-def _may_equal(value: Any, mark: Any) -> bool:
-    if isinstance(value, Composite) and isinstance(mark, Composite) and value._domain == mark._domain:
-        return bool(value._source._addresses(value._base).keys() & mark._source._addresses(mark._base).keys())
+def _may_equal(value: Any, counterpart: Any) -> bool:
+    if isinstance(value, Composite) and isinstance(counterpart, Composite) and value._domain == counterpart._domain:
+        return bool(
+            value._source._addresses(value._base).keys() & counterpart._source._addresses(counterpart._base).keys()
+        )
     with suppress(ModelError):  # raised for values of different types
-        return isinstance(value, Scalarlike) and (value == mark).expr.high > 0
-    return all(isinstance(operand, Number) and isinstance(operand.domain, Option) for operand in (value, mark))
+        return isinstance(value, Scalarlike) and (value == counterpart).expr.high > 0
+    return all(isinstance(operand, Number) and isinstance(operand.domain, Option) for operand in (value, counterpart))
 
 
 class _Operand:
@@ -90,7 +94,9 @@ class _Operand:
 
     __hash__: Any = None
 
-    def __init__(self, value: object, relation: str, has_sentinel: bool = False, local: _Local | None = None) -> None:
+    def __init__(
+        self, value: object, relation: str, has_sentinel: bool = False, local: _LocalHistory | None = None
+    ) -> None:
         self.value = value
         self.relation = relation
         self.has_sentinel = has_sentinel
@@ -100,31 +106,31 @@ class _Operand:
 
     def __eq__(self, right: Any) -> Any:
         if right.relation in ("Is", "IsNot"):
-            _check(self, right)
+            _check_identity_test(self, right)
         return RELATIONS[right.relation](self.value, right.value)
 
 
-class _Singleton(type):
+class _SingletonPattern(type):
     """A metaclass that lets `case None` run as a class pattern, whose `isinstance` test sees the subject."""
 
     value: object
-    subject: tuple[bool, _Local | None]
+    subject: tuple[bool, _LocalHistory | None]
 
     def __instancecheck__(cls, value: object) -> bool:
         return bool(_Operand(value, "", *cls.subject) == _Operand(cls.value, "Is"))
 
 
-def _checked(function: object) -> object:
+def _wrap_identity_operator(function: object) -> object:
     """Return a checking version of `operator.is_` or `operator.is_not`, and any other object unchanged."""
     relation = next((name for name in ("Is", "IsNot") if RELATIONS[name] is function), "")
     return (lambda lhs, rhs: _Operand(lhs, "") == _Operand(rhs, relation)) if relation else function
 
 
-def _is_read(node: Any, names: set[str]) -> bool:
+def _reads_any_name(node: Any, names: set[str]) -> bool:
     return getattr(node, "attr", getattr(node, "id", "")) in names and isinstance(node.ctx, ast.Load)
 
 
-def with_checked_identity(tree: ast.Module, namespace: dict[str, Any]) -> ast.Module:
+def instrument_identity_tests(tree: ast.Module, namespace: dict[str, Any]) -> ast.Module:
     """Return an instrumented copy of the tree, and add the helpers that it calls to the namespace.
 
     The copy is made without recursion, since a generated condition may be thousands of levels deep.
@@ -137,13 +143,13 @@ def with_checked_identity(tree: ast.Module, namespace: dict[str, Any]) -> ast.Mo
         if isinstance(candidate, ast.alias) and candidate.asname and candidate.name in operator_names
     }
     if not any(
-        isinstance(candidate, ast.Is | ast.IsNot | ast.MatchSingleton) or _is_read(candidate, operator_names)
+        isinstance(candidate, ast.Is | ast.IsNot | ast.MatchSingleton) or _reads_any_name(candidate, operator_names)
         for candidate in nodes
     ):
         return tree
     scopes: dict[ast.AST, _Scope] = {tree: _Scope(namespace, operator_names, {})}
     for node in nodes:
-        scopes |= dict.fromkeys(ast.iter_child_nodes(node), scopes[node].inside(node))
+        scopes |= dict.fromkeys(ast.iter_child_nodes(node), scopes[node].enter(node))
     copies: dict[Any, Any] = {}
     for node in reversed(nodes):
         new_node = copy(node)
@@ -153,11 +159,11 @@ def with_checked_identity(tree: ast.Module, namespace: dict[str, Any]) -> ast.Mo
                 name,
                 [copies.get(child, child) for child in part] if isinstance(part, list) else copies.get(part, part),
             )
-        copies[node] = scopes[node].rewritten(new_node)
+        copies[node] = scopes[node].instrument(new_node)
     return ast.fix_missing_locations(copies[tree])  # type: ignore[no-any-return]  # a module
 
 
-def _assigned(node: ast.AST) -> Iterator[str]:
+def _list_bound_names(node: ast.AST) -> Iterator[str]:
     """The names that a node binds in its own scope."""
     descendants = list(ast.iter_child_nodes(node))
     outer_names: set[str] = set()
@@ -176,17 +182,17 @@ class _Scope:
 
     namespace: dict[str, Any]
     operators: set[str]  # the names that `operator.is_` and `is_not` may have
-    variables: dict[str, _Local | None]  # None for a parameter
+    variables: dict[str, _LocalHistory | None]  # None for a parameter
     with_sentinel: frozenset[str] = frozenset()  # names that a default or `=` sets to None or a bool
     # The variable that the enclosing `match` tests.
     subject: str = ""
 
-    def inside(self, node: Any) -> _Scope:
+    def enter(self, node: Any) -> _Scope:
         if isinstance(node, ast.Match):
-            return replace(self, subject=_variable(node.subject))
+            return replace(self, subject=_get_variable_name(node.subject))
         if not isinstance(node, _SCOPES):
             return self
-        variables = self.variables | {name: _Local() for name in _assigned(node)}
+        variables = self.variables | {name: _LocalHistory() for name in _list_bound_names(node)}
         if not isinstance(node, ast.FunctionDef | ast.Lambda):
             return replace(self, variables=variables)
         parameters = node.args
@@ -206,38 +212,42 @@ class _Scope:
             with_sentinel=self.with_sentinel - {*parameter_names} | sentinel_names,
         )
 
-    def rewritten(self, node: ast.AST) -> ast.AST:
+    def instrument(self, node: ast.AST) -> ast.AST:
         match node:
             case ast.Compare(ops=ops) if any(isinstance(op, ast.Is | ast.IsNot) for op in ops):
-                node.left, *node.comparators = map(self._operand, (node.left, *node.comparators), (None, *ops))
+                node.left, *node.comparators = map(self._wrap_operand, (node.left, *node.comparators), (None, *ops))
                 node.ops = [ast.Eq() for _ in ops]
             case ast.MatchSingleton(value=value):
-                pattern_class = _Singleton("", (), {"value": value, "subject": self._history(self.subject)})
-                return ast.copy_location(ast.MatchClass(self._named(pattern_class), [], [], []), node)
+                pattern_class = _SingletonPattern("", (), {"value": value, "subject": self._get_history(self.subject)})
+                return ast.copy_location(ast.MatchClass(self._inject_global(pattern_class), [], [], []), node)
             case ast.Assign() | ast.AnnAssign(value=ast.expr()):
                 targets = node.targets if isinstance(node, ast.Assign) else [node.target]
-                names = _assigned(ast.Tuple([*targets]))  # a := in the value may not have run
+                names = _list_bound_names(ast.Tuple([*targets]))  # a := in the value may not have run
                 histories = ((self.variables.get(name), ast.Name(name, ast.Load())) for name in names)
                 notes = [ast.Expr(self._call(local.note, name)) for local, name in histories if local]
                 return ast.copy_location(ast.If(ast.Constant(True), [node, *notes], []), node) if notes else node
-            case ast.Name() | ast.Attribute() if _is_read(node, self.operators):
-                return self._call(_checked, node)
+            case ast.Name() | ast.Attribute() if _reads_any_name(node, self.operators):
+                return self._call(_wrap_identity_operator, node)
         return node
 
-    def _history(self, name: str) -> tuple[bool, _Local | None]:
+    def _get_history(self, name: str) -> tuple[bool, _LocalHistory | None]:
         return name in self.with_sentinel, self.variables.get(name)
 
-    def _operand(self, node: ast.expr, relation: object) -> ast.expr:
-        return self._call(_Operand, node, *map(self._named, (type(relation).__name__, *self._history(_variable(node)))))
+    def _wrap_operand(self, node: ast.expr, relation: object) -> ast.expr:
+        return self._call(
+            _Operand,
+            node,
+            *map(self._inject_global, (type(relation).__name__, *self._get_history(_get_variable_name(node)))),
+        )
 
     def _call(self, function: object, *arguments: ast.expr) -> ast.expr:
-        return ast.Call(self._named(function), list(arguments), [])
+        return ast.Call(self._inject_global(function), list(arguments), [])
 
-    def _named(self, value: object) -> ast.expr:
+    def _inject_global(self, value: object) -> ast.expr:
         name = f"__identity_{len(self.namespace)}__"
         self.namespace[name] = value
         return ast.Name(name, ast.Load())
 
 
-def _variable(node: ast.expr) -> str:
+def _get_variable_name(node: ast.expr) -> str:
     return getattr(node.target if isinstance(node, ast.NamedExpr) else node, "id", "")

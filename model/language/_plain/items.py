@@ -21,27 +21,36 @@ from tidegauge.model.language._internal.draft import symbolic_draft
 from tidegauge.model.language._internal.sets import SetValue, full_set
 from tidegauge.model.language._internal.sizeless import is_same, is_symbolic
 from tidegauge.model.language._internal.typed import as_domain
-from tidegauge.model.language._plain.paths import DISABLED, both, decided, effects, negated, refuse, state_now, under
+from tidegauge.model.language._plain.paths import (
+    DISABLED,
+    both,
+    fingerprint_effects,
+    fingerprint_state,
+    fold_condition,
+    negated,
+    refuse,
+    run_if,
+)
 from tidegauge.model.language._plain.values import (
     Either,
     Opaque,
-    as_it_is,
+    collapse_for_reading,
     is_reference,
-    merged,
+    merge_branches,
     parts_of,
-    present,
-    split,
+    split_none,
+    unwrap_optional,
     with_parts,
 )
 from tidegauge.model.language._symbolic import terms as t
-from tidegauge.model.language._symbolic.loops import Loop, Span, listed, quantified
+from tidegauge.model.language._symbolic.loops import Loop, Span, enumerate_range, quantify_loops
 from tidegauge.model.language._symbolic.scalars import every, term_of, wrap
 from tidegauge.model.language.domains import Option, Scalar
 from tidegauge.model.language.formula import Binding
 from tidegauge.model.language.quantifiers import all_of, any_of, implies
 from tidegauge.model.language.scalars import Scalarlike, Truth, as_truth, none
 
-MOST_ITEMS: Final = 10_000
+MAX_ITEMS: Final = 10_000
 MISSING: Final[Any] = object()
 USE_A_LIST: Final = "Make a list of it first, with list(...)"
 _Kind = Literal["list", "view", "iterator", "generator"]
@@ -71,7 +80,7 @@ class Items(Opaque):
         self.make = make
         self.edges = edges
         self.is_iterator = kind in ("iterator", "generator")
-        self._unused_since = self.is_iterator and state_now()
+        self._unused_since = self.is_iterator and fingerprint_state()
 
     def __repr__(self) -> str:
         return f"this {self.kind}"
@@ -97,46 +106,46 @@ def as_operand(value: Any) -> Any:
     return keys.filter(lambda key: value.table[key] != none) if value.table._domain._is_sparse else keys
 
 
-def source_of(value: Any) -> Callable[[Any], list[Item]]:
+def start_iteration(value: Any) -> Callable[[Any], list[Item]]:
     """Return a function that lists the items as they are when it is called. As in Python, this uses an iterator up."""
-    value = present(value)
+    value = unwrap_optional(value)
     if isinstance(value, Either):
         if any(
             isinstance(alternative, Items) and alternative.is_iterator for alternative in (value.then, value.otherwise)
         ):
             value._refuse()
         # a copy will do, as their items are read-only
-        if isinstance(as_it_is(value), SequenceValue | SetValue):
-            return lambda site: _items(as_it_is(value), site)
-        then = source_of(value.then)
-        otherwise = source_of(value.otherwise)
-        return lambda site: _either_items(value.test, then(site), otherwise(site))
+        if isinstance(collapse_for_reading(value), SequenceValue | SetValue):
+            return lambda site: _list_items(collapse_for_reading(value), site)
+        then = start_iteration(value.then)
+        otherwise = start_iteration(value.otherwise)
+        return lambda site: _merge_items(value.test, then(site), otherwise(site))
     if isinstance(value, Iterator) or (
-        isinstance(value, Items) and value.is_iterator and value._unused_since != state_now()
+        isinstance(value, Items) and value.is_iterator and value._unused_since != fingerprint_state()
     ):
         refuse("this iterator may have been used before, or the state has changed since it was made", USE_A_LIST)
     if isinstance(value, Items):
         value._unused_since = None
         return value.make
-    return partial(_items, value)
+    return partial(_list_items, value)
 
 
-def _either_items(test: Any, then: list[Item], other: list[Item]) -> list[Item]:
+def _merge_items(test: Any, then: list[Item], otherwise: list[Item]) -> list[Item]:
     """Merge two branches' items. A common prefix is listed once, or a list that grows under `if` would keep
     doubling.
     """
-    pairs = zip(then, other, strict=False)
+    pairs = zip(then, otherwise, strict=False)
     prefix_length = sum(
-        takewhile(bool, (a.value is b.value and not a.loops + b.loops and is_as_present(a, b) for a, b in pairs))
+        takewhile(bool, (a.value is b.value and not a.loops + b.loops and has_same_presence(a, b) for a, b in pairs))
     )
     return (
         then[:prefix_length]
-        + each_of(then[prefix_length:], lambda _: test)
-        + each_of(other[prefix_length:], lambda _: negated(test))
+        + select_items(then[prefix_length:], lambda _: test)
+        + select_items(otherwise[prefix_length:], lambda _: negated(test))
     )
 
 
-def is_as_present(item: Item, other: Item) -> bool:
+def has_same_presence(item: Item, other: Item) -> bool:
     conditions = item.is_there, other.is_there
     return (
         conditions[0] is conditions[1]
@@ -151,32 +160,36 @@ def items_of(value: Any, site: object = None) -> list[Item]:
     `site` identifies the loop in the user's code. With unknown bounds, a range of known size then gets a variable too,
     until that loop turns out to need concrete values. Without a site, such a range is always unrolled.
     """
-    return source_of(value)(site)
+    return start_iteration(value)(site)
 
 
-def _items(value: Any, site: object) -> list[Item]:
+def _list_items(value: Any, site: object) -> list[Item]:
     value = as_domain(value)
     match value:
         case SequenceValue():
-            return each_of(_items(value.offsets, None), lambda offset: offset < value.length, value.__getitem__)
+            return select_items(
+                _list_items(value.offsets, None), lambda offset: offset < value.length, value.__getitem__
+            )
         case SetValue():
-            stays_in_domain = is_symbolic(value) and not _may_stray(term_of(value))
-            return each_of(_items(value._domain.element if stays_in_domain else value.members(), site), value.has)
+            stays_in_domain = is_symbolic(value) and not _may_leave_domain(term_of(value))
+            return select_items(
+                _list_items(value._domain.element if stays_in_domain else value.members(), site), value.has
+            )
         case MapValue():
             return entries_of(value, lambda key, _: key, site)
         case Scalar() if symbolic_draft():
-            return variables(every(value), site)
+            return list_range_items(every(value), site)
         case Span():
-            return each_of(variables(value.over, site), lambda _: True, value.item)
+            return select_items(list_range_items(value.over, site), lambda _: True, value.item)
         case set() | frozenset() if len(value) > 1:
             refuse("Python leaves the order of this set open", "Write a tuple or a list")
-    items = [*map(Item, islice(value, MOST_ITEMS + 1))]
-    if len(items) > MOST_ITEMS:
-        refuse(f"this has more than {MOST_ITEMS:,} items", "Use a smaller range")
+    items = [*map(Item, islice(value, MAX_ITEMS + 1))]
+    if len(items) > MAX_ITEMS:
+        refuse(f"this has more than {MAX_ITEMS:,} items", "Use a smaller range")
     return items
 
 
-def _may_stray(members: t.Term) -> bool:
+def _may_leave_domain(members: t.Term) -> bool:
     """Whether a set may have a member outside its domain."""
     if members.op is t.Op.SET:
         element = members.domain.element
@@ -184,13 +197,13 @@ def _may_stray(members: t.Term) -> bool:
         domains = [symbolic_draft().declared(member) for member in doubtful_members]
         return not all(domain and every(domain).args == every(element).args for domain in domains)
     operands = {t.Op.MINUS: members.args[:1], t.Op.IF: members.args[1:]}.get(members.op, members.args)
-    return any(map(_may_stray, operands))
+    return any(map(_may_leave_domain, operands))
 
 
-def variables(range_term: t.Term, site: object) -> list[Item]:
+def list_range_items(range_term: t.Term, site: object) -> list[Item]:
     """Return an item for each member of a symbolic range, or one item with a variable that stands for them all."""
     draft = symbolic_draft()
-    members = listed(range_term)
+    members = enumerate_range(range_term)
     domain = range_term.domain.element
     origin = domain if isinstance(domain, Option) else None
     if members is not None and (site is None or site in draft.unrolled):
@@ -199,11 +212,11 @@ def variables(range_term: t.Term, site: object) -> list[Item]:
     return [Item(wrap(loop.variable, origin), loops=(loop,))]
 
 
-def each_of(
+def select_items(
     keys: list[Item], predicate: Callable[[Any], Any], transform: Callable[[Any], Any] = lambda key: key
 ) -> list[Item]:
     """Return the items of `[transform(key) for key in keys if predicate(key)]`."""
-    candidates = ((item, decided(both(item.is_there, predicate(item.value)))) for item in keys)
+    candidates = ((item, fold_condition(both(item.is_there, predicate(item.value)))) for item in keys)
     return [
         item._replace(value=transform(item.value), is_there=is_there)
         for item, is_there in candidates
@@ -213,15 +226,15 @@ def each_of(
 
 def entries_of(table: MapValue, pick: Callable[[Any, Any], Any], site: object) -> list[Item]:
     """Return `pick(key, value)` for each entry of a map. In a sparse map, a key whose value is none is absent."""
-    keys = _items(table._domain.key, site)
+    keys = _list_items(table._domain.key, site)
     if table._domain._is_sparse:
-        return each_of(keys, lambda key: table[key] != none, lambda key: pick(key, split(table[key])[1]))
-    return each_of(keys, lambda _: True, lambda key: pick(key, table[key]))
+        return select_items(keys, lambda key: table[key] != none, lambda key: pick(key, split_none(table[key])[1]))
+    return select_items(keys, lambda _: True, lambda key: pick(key, table[key]))
 
 
 def is_generator(value: Any) -> bool:
     """Whether Python would compute its items between the turns of a loop."""
-    _, items = split(value)
+    _, items = split_none(value)
     return isinstance(items, Items) and items.kind == "generator"
 
 
@@ -242,10 +255,10 @@ def fixed(value: Any, targets: tuple[Any, ...] = ()) -> list[Any]:
 
 
 def as_list(items: list[Item]) -> Any:
-    return [item.value for item in items] if is_fixed(items) else Items("list", lambda _: _renewed(items))
+    return [item.value for item in items] if is_fixed(items) else Items("list", lambda _: _with_fresh_variables(items))
 
 
-def _renewed(items: list[Item]) -> list[Item]:
+def _with_fresh_variables(items: list[Item]) -> list[Item]:
     """Give the items new loop variables, since one loop over a list may run inside another loop over the same list."""
     draft = symbolic_draft()
     loops = {loop.variable: loop for item in items for loop in item.loops}
@@ -258,50 +271,50 @@ def _renewed(items: list[Item]) -> list[Item]:
         loop.over = draft.ranges[loop.variable] = t.substitute(loop.over, renaming)
 
     def rename(item: Item) -> Item:
-        value, is_there = substituted(item[:2], renaming)
+        value, is_there = substitute_variables(item[:2], renaming)
         return Item(value, is_there, tuple(new_loops[loop.variable] for loop in item.loops), item.is_reversed)
 
     return [rename(item) if item.loops else item for item in items]
 
 
-def substituted(value: Any, terms: dict[t.Term, t.Term]) -> Any:
+def substitute_variables(value: Any, replacements: dict[t.Term, t.Term]) -> Any:
     """Replace loop variables in a value of any kind, including those in the path of a reference into the state."""
     if isinstance(value, Either):
-        return Either(*substituted((value.test, value.then, value.otherwise), terms))
+        return Either(*substitute_variables((value.test, value.then, value.otherwise), replacements))
     if isinstance(value, t.Term):
-        return t.substitute(value, terms)
+        return t.substitute(value, replacements)
     if is_symbolic(value):
         if not is_reference(value):
             is_declared = value._term.op in (t.Op.VARIABLE, t.Op.ELEMENT)
             origin = value._origin or (symbolic_draft().declared(value._term) if is_declared else None)
-            return wrap(t.substitute(value._term, terms), origin)
-        path, has_keys = substituted((value._held.path, value._held.has_keys), terms)
+            return wrap(t.substitute(value._term, replacements), origin)
+        path, has_keys = substitute_variables((value._held.path, value._held.has_keys), replacements)
         return type(value)(replace(value._held, path=path, has_keys=has_keys))
     if isinstance(value, Items):
         value._refuse()
     parts = parts_of(value)
-    return value if parts is None else with_parts(value, [substituted(part, terms) for part in parts])
+    return value if parts is None else with_parts(value, [substitute_variables(part, replacements) for part in parts])
 
 
 # Comprehensions
 
 
-def expanded(items: list[Item], body: Callable[[Any], list[Item]]) -> list[Item]:
+def flat_map_items(items: list[Item], body: Callable[[Any], list[Item]]) -> list[Item]:
     """Run `body` on each item, under the condition that the item is there, and join the results. It may only read."""
     results = []
-    effects_before = effects()
+    effects_before = fingerprint_effects()
     draft = symbolic_draft()
     for outer_item in items:
         check_count = len(draft.checks) if draft else 0
-        inner_items = under(outer_item.is_there, partial(body, outer_item.value))
-        if effects() != effects_before:
+        inner_items = run_if(outer_item.is_there, partial(body, outer_item.value))
+        if fingerprint_effects() != effects_before:
             refuse("this comprehension changes the state or calls require", "Write a `for` statement")
         if outer_item.loops:
             check_each_turn(check_count, outer_item.loops)
         if inner_items is DISABLED:
             continue
         for inner_item in inner_items:
-            is_there = decided(both(outer_item.is_there, inner_item.is_there))
+            is_there = fold_condition(both(outer_item.is_there, inner_item.is_there))
             is_reversed = (inner_item if inner_item.loops else outer_item).is_reversed
             results.append(
                 Item(
@@ -312,8 +325,8 @@ def expanded(items: list[Item], body: Callable[[Any], list[Item]]) -> list[Item]
                     outer_item.bindings + inner_item.bindings,
                 )
             )
-        if len(results) > MOST_ITEMS:
-            refuse(f"this has more than {MOST_ITEMS:,} items", "Use smaller ranges")
+        if len(results) > MAX_ITEMS:
+            refuse(f"this has more than {MAX_ITEMS:,} items", "Use smaller ranges")
     return results
 
 
@@ -321,21 +334,23 @@ def check_each_turn(first_check: int, loops: tuple[Loop, ...], is_run: t.Term = 
     """Quantify the error checks that a loop's body has added, so that they must hold in every turn that `is_run`."""
     checks = symbolic_draft().checks
     checks[first_check:] = [
-        check._replace(holds=quantified(t.Op.ALL, loops, t.implies(is_run, check.holds)))
+        check._replace(holds=quantify_loops(t.Op.ALL, loops, t.implies(is_run, check.holds)))
         for check in checks[first_check:]
     ]
 
 
-def mapped(items: list[Item], function: Callable[[Any], Any]) -> list[Item]:
-    return expanded(items, lambda value: [Item(function(value))])
+def map_items(items: list[Item], function: Callable[[Any], Any]) -> list[Item]:
+    return flat_map_items(items, lambda value: [Item(function(value))])
 
 
 def generator(iterable: Any, body: Any, names: tuple[str, ...]) -> Items:
     """Run one `for` clause of a comprehension, lazily. `body` returns a list of one element: the items of one turn."""
-    source = source_of(iterable)
+    source = start_iteration(iterable)
 
     def list_items(_: object) -> list[Item]:
-        return expanded([_named(item, names) for item in source(body.__code__)], lambda value: items_of(*body(value)))
+        return flat_map_items(
+            [_label_item(item, names) for item in source(body.__code__)], lambda value: items_of(*body(value))
+        )
 
     return Items("generator", list_items)
 
@@ -349,7 +364,7 @@ def computed(value: Any) -> Any:
     return value
 
 
-def _named(item: Item, names: tuple[str, ...]) -> Item:
+def _label_item(item: Item, names: tuple[str, ...]) -> Item:
     """Attach the names of the user's loop variables to an item, for reports."""
     if symbolic_draft():
         for loop in item.loops:
@@ -376,7 +391,7 @@ def quantify(items: list[Item], *, is_all: bool) -> Any:
         else:
             part = implies(is_there, holds) if is_all else both(is_there, holds)
         if loops:
-            part = wrap(quantified(t.Op.ALL if is_all else t.Op.ANY, loops, term_of(part, t.BOOLEAN)))
+            part = wrap(quantify_loops(t.Op.ALL if is_all else t.Op.ANY, loops, term_of(part, t.BOOLEAN)))
         elif bindings:
             formula = as_truth(part).formula
             part = Truth(replace(formula, bindings=bindings + formula.bindings))
@@ -390,11 +405,11 @@ def has_any(items: list[Item]) -> Any:
     return quantify([item._replace(value=True) for item in items], is_all=False)
 
 
-def backwards(items: list[Item]) -> list[Item]:
+def reverse_items(items: list[Item]) -> list[Item]:
     return [item._replace(is_reversed=not item.is_reversed) for item in reversed(items)]
 
 
-def only_loop(item: Item, siblings: list[Item]) -> Loop:
+def require_single_loop(item: Item, siblings: list[Item]) -> Loop:
     """Return the loop over a range that puts an item's turns in order. Refuse an item whose order is not that
     simple.
     """
@@ -418,6 +433,6 @@ def first_of(items: list[Item], default: Any = MISSING) -> Any:
     for item in reversed(items):
         value = item.value
         if item.loops:
-            value = substituted(value, {only_loop(item, items).variable: first_turn(item)})
-        default = value if default is MISSING else merged(has_any([item]), value, default)
+            value = substitute_variables(value, {require_single_loop(item, items).variable: first_turn(item)})
+        default = value if default is MISSING else merge_branches(has_any([item]), value, default)
     return default

@@ -28,31 +28,40 @@ from tidegauge.model.language._plain.items import (
     Items,
     as_list,
     as_operand,
-    expanded,
+    flat_map_items,
     has_any,
     items_of,
-    mapped,
+    map_items,
     quantify,
 )
-from tidegauge.model.language._plain.paths import DISABLED, both, decided, either, fail_if, negated, refuse, under
+from tidegauge.model.language._plain.paths import (
+    DISABLED,
+    both,
+    either,
+    fail_if,
+    fold_condition,
+    negated,
+    refuse,
+    run_if,
+)
 from tidegauge.model.language._plain.thresholds import note_edges, note_reach, note_threshold
 from tidegauge.model.language._plain.values import (
     SEE_VALUES,
-    STAGED,
+    STATE_DEPENDENT_TYPES,
     Either,
-    as_it_is,
     as_number,
     choose,
+    collapse_for_reading,
     concrete,
+    convert_for_storing,
     in_each_case,
     is_concrete,
     is_none,
     is_number,
-    merged,
+    merge_branches,
     parts_of,
-    present,
-    split,
-    stored,
+    split_none,
+    unwrap_optional,
 )
 from tidegauge.model.language.quantifiers import all_of
 from tidegauge.model.language.scalars import Member, Number, Scalarlike, Truth, none
@@ -90,7 +99,7 @@ def truth(value: Any) -> Any:
 
 def decision(value: Any) -> Any:
     """Return the condition of an `if`, and record it for coverage reports."""
-    test = decided(truth(value))
+    test = fold_condition(truth(value))
     if isinstance(test, Truth) and not symbolic_draft():
         note_choice(test.expr, 0)
     return test
@@ -98,7 +107,7 @@ def decision(value: Any) -> Any:
 
 def only(test: Any, rest: Callable[[], Any]) -> Items:
     """Run the `if` clause of a comprehension. `rest` computes the items that the clause guards."""
-    items = expanded([Item(None, decided(truth(test)))], lambda _: items_of(rest()))
+    items = flat_map_items([Item(None, fold_condition(truth(test)))], lambda _: items_of(rest()))
     return Items("view", lambda _: items)
 
 
@@ -107,18 +116,18 @@ def check(value: Any) -> None:
     fail_if(negated(truth(value)), "fails an assertion", "Correct the assertion, or handle the case with `if`")
 
 
-def junction(is_and: bool, left: Any, *rest: Callable[[], Any]) -> Any:
+def junction(is_and: bool, lhs: Any, *rest: Callable[[], Any]) -> Any:
     """Run `and` or `or`. As in Python, the result is one of the operands, and need not be a bool."""
     for operand in rest:
-        test = truth(left)
-        rhs = under(test if is_and else negated(test), operand)
+        test = truth(lhs)
+        rhs = run_if(test if is_and else negated(test), operand)
         if rhs is DISABLED:
             break
-        if isinstance(left, Truth | bool) and isinstance(rhs, Truth | bool):
-            left = both(left, rhs) if is_and else either(left, rhs)
+        if isinstance(lhs, Truth | bool) and isinstance(rhs, Truth | bool):
+            lhs = both(lhs, rhs) if is_and else either(lhs, rhs)
         else:
-            left = merged(test, rhs, left) if is_and else merged(test, split(left)[1], rhs)
-    return left
+            lhs = merge_branches(test, rhs, lhs) if is_and else merge_branches(test, split_none(lhs)[1], rhs)
+    return lhs
 
 
 def unary(name: str, value: Any) -> Any:
@@ -129,31 +138,31 @@ def unary(name: str, value: Any) -> Any:
     return binary("Sub" if name == "USub" else "Add", 0, value)
 
 
-def binary(name: str, left: Any, right: Any) -> Any:
-    left, right = map(present, (left, right))
-    if name == "Add" and _is_list(left) and _is_list(right):
-        return as_list(items_of(left) + items_of(right))
-    return _binary(name, as_it_is(left), as_it_is(right))
+def binary(name: str, lhs: Any, rhs: Any) -> Any:
+    lhs, rhs = map(unwrap_optional, (lhs, rhs))
+    if name == "Add" and _is_list(lhs) and _is_list(rhs):
+        return as_list(items_of(lhs) + items_of(rhs))
+    return _apply_binary(name, collapse_for_reading(lhs), collapse_for_reading(rhs))
 
 
 @in_each_case
-def _binary(name: str, left: Any, right: Any) -> Any:
-    left = as_operand(left)
-    right = as_operand(right)
-    if name == "BitXor" and any(isinstance(side, SetValue) for side in (left, right)):
-        return _binary("Sub", left, right) | _binary("Sub", right, left)
+def _apply_binary(name: str, lhs: Any, rhs: Any) -> Any:
+    lhs = as_operand(lhs)
+    rhs = as_operand(rhs)
+    if name == "BitXor" and any(isinstance(side, SetValue) for side in (lhs, rhs)):
+        return _apply_binary("Sub", lhs, rhs) | _apply_binary("Sub", rhs, lhs)
     if name not in _OPERATORS:
         refuse("this operator is not supported in a function of the state", "Write it with !=, *, //, | or -")
     apply = _OPERATORS[name]
-    operands = left, right
-    if name in ("FloorDiv", "Mod") and type(left) is type(right) is int:
-        note_reach(left, right)
-    if is_number(left) and is_number(right):
+    operands = lhs, rhs
+    if name in ("FloorDiv", "Mod") and type(lhs) is type(rhs) is int:
+        note_reach(lhs, rhs)
+    if is_number(lhs) and is_number(rhs):
         return apply(*operands) if name.startswith("Bit") else apply(*map(as_number, operands))
-    if isinstance(left, SetValue) or isinstance(right, SetValue):
-        left = left if isinstance(left, SetValue) else empty_set(right._domain.element) | left
-        return apply(left, right)
-    return apply(*(concrete(operands, SEE_VALUES) if isinstance(left, str) else concrete(operands)))
+    if isinstance(lhs, SetValue) or isinstance(rhs, SetValue):
+        lhs = lhs if isinstance(lhs, SetValue) else empty_set(rhs._domain.element) | lhs
+        return apply(lhs, rhs)
+    return apply(*(concrete(operands, SEE_VALUES) if isinstance(lhs, str) else concrete(operands)))
 
 
 def _is_list(value: object) -> bool:
@@ -165,48 +174,48 @@ def _is_list(value: object) -> bool:
 # Comparisons
 
 
-def compare(left: Any, name: str, operand: Callable[[], Any], *rest: Any) -> Any:
+def compare(lhs: Any, name: str, operand: Callable[[], Any], *rest: Any) -> Any:
     """Run a comparison. For a chain such as `a < b < c`, `rest` has the further operators and delayed operands."""
     rhs = operand()
-    if type(left) is type(rhs) is int:  # a loop's index may have a threshold too
-        lower, upper = (rhs, left) if name in ("Gt", "LtE") else (left, rhs)
+    if type(lhs) is type(rhs) is int:  # a loop's index may have a threshold too
+        lower, upper = (rhs, lhs) if name in ("Gt", "LtE") else (lhs, rhs)
         note_threshold(lower, "==" if name in ("Eq", "NotEq") else "<", upper)
-    if name in _POSITIVE:
-        holds = negated(_TESTS[_POSITIVE[name]](left, rhs))
+    if name in _POSITIVE_FORMS:
+        holds = negated(_TESTS[_POSITIVE_FORMS[name]](lhs, rhs))
     else:
-        holds = _TESTS[name](left, rhs) if name in _TESTS else ordered(name, left, rhs)
+        holds = _TESTS[name](lhs, rhs) if name in _TESTS else compare_order(name, lhs, rhs)
     return junction(True, holds, partial(compare, rhs, *rest)) if rest else holds
 
 
 @in_each_case
-def equal(left: Any, right: Any) -> Any:
+def equal(lhs: Any, rhs: Any) -> Any:
     """Run `==`. Two values are equal if both are None, or if neither is and their contents are equal."""
-    if _is_stored_alike(left, right) or _is_stored_alike(right, left):
-        return left == right
-    lhs_cases, rhs_cases = map(split, (left, right))
+    if _is_stored_alike(lhs, rhs) or _is_stored_alike(rhs, lhs):
+        return lhs == rhs
+    lhs_cases, rhs_cases = map(split_none, (lhs, rhs))
     lhs_is_none, lhs_value = lhs_cases
     rhs_is_none, rhs_value = rhs_cases
     if lhs_value is None or rhs_value is None:
-        return is_none(right if lhs_value is None else left)
+        return is_none(rhs if lhs_value is None else lhs)
     if lhs_is_none is False and rhs_is_none is False:
         return _equal_values(as_operand(lhs_value), as_operand(rhs_value))
     are_equal = both(negated(either(lhs_is_none, rhs_is_none)), equal(lhs_value, rhs_value))
-    return either(both(is_none(left), is_none(right)), are_equal)
+    return either(both(is_none(lhs), is_none(rhs)), are_equal)
 
 
 def _is_stored_alike(number: Any, other: Any) -> bool:
     """Return whether comparing two numbers' stored codes is enough, although None is stored as a number too."""
     if type(number) is not Number or type(other) not in (Number, int):
         return False
-    if split(other)[1] is other and split(number)[1] is not number:  # only the first is an option
+    if split_none(other)[1] is other and split_none(number)[1] is not number:  # only the first is an option
         return bool((other if isinstance(other, int) else other.expr.low) > number.domain.low)
     return number.domain == getattr(other, "domain", None)
 
 
-def _equal_values(left: Any, right: Any) -> Any:
-    operands = left, right
-    if is_number(left) and is_number(right) and not all(isinstance(side, Truth | bool) for side in operands):
-        return as_number(left) == as_number(right)
+def _equal_values(lhs: Any, rhs: Any) -> Any:
+    operands = lhs, rhs
+    if is_number(lhs) and is_number(rhs) and not all(isinstance(side, Truth | bool) for side in operands):
+        return as_number(lhs) == as_number(rhs)
     for container, other in (operands, operands[::-1]):
         match container, other:
             case (MapValue(), dict()) | (SequenceValue(), list()) if not other:
@@ -214,41 +223,41 @@ def _equal_values(left: Any, right: Any) -> Any:
             case Composite() | MessageValue() | dict(), dict() | list() | tuple() | Items():
                 refuse("these containers cannot be compared", "Compare their parts, as in (r.id, r.epoch) == (0, 1)")
             case Composite(), _:
-                return container == stored(other, container._domain)
+                return container == convert_for_storing(other, container._domain)
     lhs_parts, rhs_parts = map(parts_of, operands)
     if lhs_parts is None or rhs_parts is None or is_concrete(operands):
-        return left == right
-    if type(left) is not type(right) and not all(isinstance(side, tuple) for side in operands):
+        return lhs == rhs
+    if type(lhs) is not type(rhs) and not all(isinstance(side, tuple) for side in operands):
         return False
     return len(lhs_parts) == len(rhs_parts) and all_of([*map(equal, lhs_parts, rhs_parts)])
 
 
-def ordered(name: str, left: Any, right: Any) -> Any:
-    return _ordered(name, present(left), present(right))
+def compare_order(name: str, lhs: Any, rhs: Any) -> Any:
+    return _compare_order(name, unwrap_optional(lhs), unwrap_optional(rhs))
 
 
 @in_each_case
-def _ordered(name: str, left: Any, right: Any) -> Any:
-    if isinstance(left, tuple) and isinstance(right, tuple):
-        if not left or not right:
-            return RELATIONS[name](len(left), len(right))
-        heads = left[0], right[0]
-        tails = left[1:], right[1:]
-        return choose(equal(*heads), partial(_ordered, name, *tails), partial(ordered, name, *heads))
-    if isinstance(left, STAGED) or isinstance(right, STAGED):
-        return RELATIONS[name](as_number(as_operand(left)), as_number(as_operand(right)))
-    return RELATIONS[name](concrete(left), concrete(right))
+def _compare_order(name: str, lhs: Any, rhs: Any) -> Any:
+    if isinstance(lhs, tuple) and isinstance(rhs, tuple):
+        if not lhs or not rhs:
+            return RELATIONS[name](len(lhs), len(rhs))
+        heads = lhs[0], rhs[0]
+        tails = lhs[1:], rhs[1:]
+        return choose(equal(*heads), partial(_compare_order, name, *tails), partial(compare_order, name, *heads))
+    if isinstance(lhs, STATE_DEPENDENT_TYPES) or isinstance(rhs, STATE_DEPENDENT_TYPES):
+        return RELATIONS[name](as_number(as_operand(lhs)), as_number(as_operand(rhs)))
+    return RELATIONS[name](concrete(lhs), concrete(rhs))
 
 
-def _identical(left: Any, right: Any) -> Any:
-    for value, counterpart in ((left, right), (right, left)):
+def _is_identical(lhs: Any, rhs: Any) -> Any:
+    for value, counterpart in ((lhs, rhs), (rhs, lhs)):
         if counterpart is None or counterpart is none:
             return is_none(value)
     return refuse("`is` compares Python objects, not values of the state", "Write ==, or compare with None")
 
 
 def contains(item: Any, items: Any) -> Any:
-    return _contains(item, as_it_is(present(items)))
+    return _contains(item, collapse_for_reading(unwrap_optional(items)))
 
 
 @in_each_case
@@ -256,13 +265,13 @@ def _contains(item: Any, items: Any) -> Any:
     note_edges(item, items)
     if isinstance(items, str) or (is_concrete(items) and is_concrete(item) and isinstance(items, Collection)):
         return concrete(item) in items
-    if isinstance(items, SetValue) and isinstance(item, Member | str) and decided(is_none(item)) is not True:
+    if isinstance(items, SetValue) and isinstance(item, Member | str) and fold_condition(is_none(item)) is not True:
         return items.has(item)
     # Read only one entry of a dict, so that the iterations of a loop stay independent. With known bounds, a named key
     # takes the general path below, since another expression would change the content hashes of existing models.
     is_key = isinstance(item, Number) or (isinstance(item, Member) and is_symbolic(item))
     if isinstance(items, MapValue) and items._domain._is_sparse and is_key:
-        is_missing, key = split(item)
+        is_missing, key = split_none(item)
         return both(negated(is_missing), items.get(key, none) != none)
     if isinstance(items, MapValue) and isinstance(item, Number | Member) and getattr(drafts[-1], "shows_gaps", False):
         # This run checks that no missing key is read. Only a test of the range shows it that a read is guarded.
@@ -274,8 +283,8 @@ def _contains(item: Any, items: Any) -> Any:
         refuse("`in` cannot look for a container", "Write any(x == each for each in items)")
     # Sort a set, so that the result does not depend on the hash seed.
     ordered_items = sorted(items, key=repr) if isinstance(items, set | frozenset) else items
-    return quantify(mapped(items_of(ordered_items), partial(equal, item)), is_all=False)
+    return quantify(map_items(items_of(ordered_items), partial(equal, item)), is_all=False)
 
 
-_TESTS: Final[dict[str, Callable[[Any, Any], Any]]] = {"Eq": equal, "Is": _identical, "In": contains}
-_POSITIVE: Final = {"NotEq": "Eq", "IsNot": "Is", "NotIn": "In"}
+_TESTS: Final[dict[str, Callable[[Any, Any], Any]]] = {"Eq": equal, "Is": _is_identical, "In": contains}
+_POSITIVE_FORMS: Final = {"NotEq": "Eq", "IsNot": "Is", "NotIn": "In"}

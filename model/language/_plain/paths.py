@@ -18,9 +18,9 @@ from tidegauge.model.language import expr as ex
 from tidegauge.model.language._internal.clashes import NO_CELL, Clash, Effect, Raised
 from tidegauge.model.language._internal.conditional import only_if
 from tidegauge.model.language._internal.draft import Impossible, drafts, known_so_far, require, symbolic_draft
-from tidegauge.model.language._internal.faults import may_hold
 from tidegauge.model.language._internal.sizeless import is_symbolic
 from tidegauge.model.language._internal.source_location import here
+from tidegauge.model.language._internal.step_errors import may_hold
 from tidegauge.model.language._symbolic import terms as t
 from tidegauge.model.language._symbolic.scalars import Refused, term_of, wrap
 from tidegauge.model.language.scalars import Truth, as_truth
@@ -37,7 +37,7 @@ def refuse(what: str, instead: str, where: SourceLocation | None = None) -> NoRe
     raise error
 
 
-def decided(condition: Any) -> Any:
+def fold_condition(condition: Any) -> Any:
     """Return a Python bool if the condition is constant, and otherwise the symbolic condition."""
     if isinstance(condition, bool):
         return condition
@@ -52,21 +52,21 @@ def negated(condition: Any) -> Any:
     return wrap(t.negate(condition._term)) if is_symbolic(condition) else ~condition
 
 
-def both(condition: Any, other: Any) -> Any:
+def both(condition: Any, other_condition: Any) -> Any:
     if condition is True:
-        return other
-    return condition if other is True else condition & other
+        return other_condition
+    return condition if other_condition is True else condition & other_condition
 
 
-def either(condition: Any, other: Any) -> Any:
+def either(condition: Any, other_condition: Any) -> Any:
     if condition is False:
-        return other
-    return condition if other is False else condition | other
+        return other_condition
+    return condition if other_condition is False else condition | other_condition
 
 
-def under(condition: Any, run: Callable[[], Any]) -> Any:
+def run_if(condition: Any, run: Callable[[], Any]) -> Any:
     """Run code whose effects count only where the condition holds. Return its result, or `DISABLED`."""
-    if isinstance(condition := decided(condition), bool):
+    if isinstance(condition := fold_condition(condition), bool):
         return run() if condition else DISABLED
     with only_if(condition):  # a `require` that always fails raises `Impossible`, which this absorbs
         try:
@@ -77,7 +77,7 @@ def under(condition: Any, run: Callable[[], Any]) -> Any:
     return DISABLED
 
 
-def demand(condition: Any) -> None:
+def require_condition(condition: Any) -> None:
     """Add a condition to the guard.
 
     A Python False may stem from the ranges of the state. So it is not marked as fixed by the parameters, which would
@@ -88,7 +88,7 @@ def demand(condition: Any) -> None:
 
 def is_possible(condition: Any) -> bool:
     """Return False if the guard and the path condition so far plainly rule the condition out."""
-    if isinstance(condition := decided(condition), bool):
+    if isinstance(condition := fold_condition(condition), bool):
         return condition
     if draft := symbolic_draft():
         assumptions = t.both(*draft.guard, draft._scope)
@@ -109,7 +109,7 @@ def fail_if(condition: Any, what: str, instead: str) -> None:
         drafts[-1]._raises.append(clash.under(drafts[-1]._scope))
 
 
-def state_now() -> object:
+def fingerprint_state() -> object:
     """Return a value that compares unequal once the state has changed.
 
     It leaves out the ranges of expressions, since `only_if` may widen the range of a value that stays the same.
@@ -122,5 +122,5 @@ def state_now() -> object:
     ]._time
 
 
-def effects() -> object:
-    return state_now(), len(drafts[-1].guard)
+def fingerprint_effects() -> object:
+    return fingerprint_state(), len(drafts[-1].guard)

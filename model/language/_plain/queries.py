@@ -25,7 +25,9 @@ from tidegauge.model.language._plain.functions import BUILT_IN
 from tidegauge.model.language.scalars import none
 
 BUILT_IN_NAMES: Final = {function.__name__: function for function in BUILT_IN}
-_ABSENT: Final = "a query sees the absent keys of a Dict too, with the value none. Unless you mean that, test `k in d`."
+_ABSENT_KEYS_WARNING: Final = (
+    "a query sees the absent keys of a Dict too, with the value none. Unless you mean that, test `k in d`."
+)
 
 
 def as_plain(
@@ -47,12 +49,12 @@ def as_plain(
         if "__syntax__" in function.__globals__
     }
     wrappers |= {name: Method(function) for name, function in hooks.items()}
-    return rewriting.rewritten(tree, file), {**BUILT_IN_NAMES, **scope, **wrappers, RUNTIME: runtime}
+    return rewriting.rewrite_module(tree, file), {**BUILT_IN_NAMES, **scope, **wrappers, RUNTIME: runtime}
 
 
 def as_explicit(tree: ast.Module, cautions: list[Caution]) -> tuple[ast.Module, dict[str, Any]]:
     """Return the instrumented query and its helpers, whose names are not identifiers so that it cannot rebind them."""
-    key_checks = {"<whole>": partial(_whole, cautions), "<refused>": partial(_whole, None)}
+    key_checks = {"<whole>": partial(_flag_absent_keys, cautions), "<refused>": partial(_flag_absent_keys, None)}
     return _DictUses().visit(tree), {"<In>": _contains, "<NotIn>": _lacks, **key_checks}
 
 
@@ -65,7 +67,7 @@ def _lacks(key: Any, items: Any) -> Any:
     return not is_member if isinstance(is_member, bool) else ~is_member
 
 
-def _whole(cautions: list[Caution] | None, items: Any) -> Any:
+def _flag_absent_keys(cautions: list[Caution] | None, items: Any) -> Any:
     """Pass a value through. For a `Dict`, add a warning to `cautions`, or raise an error if that is None.
 
     Queries written for earlier releases rely on the absent keys, so a loop gets only the warning.
@@ -75,7 +77,7 @@ def _whole(cautions: list[Caution] | None, items: Any) -> Any:
             raise ModelError(
                 "`in` would find absent keys here", where=location, instead="Write k in d, on the Dict itself"
             )
-        cautions.append(Caution(location, _ABSENT))
+        cautions.append(Caution(location, _ABSENT_KEYS_WARNING))
     return items
 
 

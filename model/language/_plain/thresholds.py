@@ -11,17 +11,17 @@ from typing import Any
 
 from tidegauge.model.language._internal.containers import MapValue
 from tidegauge.model.language._internal.draft import symbolic_draft
-from tidegauge.model.language._margins import How, compared
+from tidegauge.model.language._margins import ComparisonKind, compared
 from tidegauge.model.language._plain.items import Items
-from tidegauge.model.language._plain.values import split
+from tidegauge.model.language._plain.values import split_none
 from tidegauge.model.language.expr import constant
 from tidegauge.model.language.scalars import Number
 
 
-def note_threshold(left: Any, kind: How, right: Any, operand: int = 0) -> None:
+def note_threshold(lhs: Any, kind: ComparisonKind, rhs: Any, operand: int = 0) -> None:
     """Record a comparison of two numbers, if the bounds are known. `operand` tells apart those of one operation."""
-    if not symbolic_draft() and all(type(side) is int or isinstance(side, Number) for side in (left, right)):
-        lhs_expr, rhs_expr = (constant(side) if type(side) is int else side.expr for side in (left, right))
+    if not symbolic_draft() and all(type(side) is int or isinstance(side, Number) for side in (lhs, rhs)):
+        lhs_expr, rhs_expr = (constant(side) if type(side) is int else side.expr for side in (lhs, rhs))
         compared(lhs_expr, kind, rhs_expr, operand)
 
 
@@ -36,7 +36,7 @@ def note_reach(number: int, limit: int) -> None:
 
 def note_edges(item: Any, items: Any) -> None:
     """Record the values at which `item in items` changes as the item grows. For (1, 2, 5) they are 1, 3, 5 and 6."""
-    _, item = split(item)
+    _, item = split_none(item)
     edges: list[Any] = []
     if isinstance(items, Items):
         edges = [*items.edges]

@@ -28,13 +28,13 @@ from tidegauge.model.language._plain.files import VALUE_CLASSES, is_rewritten
 from tidegauge.model.language._plain.paths import (
     DISABLED,
     both,
-    decided,
-    demand,
     either,
     fail_if,
+    fold_condition,
     negated,
     refuse,
-    under,
+    require_condition,
+    run_if,
 )
 from tidegauge.model.language._symbolic import terms as t
 from tidegauge.model.language._symbolic.scalars import note_opaque
@@ -42,9 +42,9 @@ from tidegauge.model.language.domains import INT, Map, Option, Range, Record, Se
 from tidegauge.model.language.quantifiers import where
 from tidegauge.model.language.scalars import Choice, Member, Number, Scalarlike, Truth, none
 
-_MOST_CASES: Final = 80
-_TEST_IT: Final = "Test it first, as in `x is not None and x > 0`"
-_COMPARE: Final = "Write it with comparisons, `if` and comprehensions; the manual lists what works on the state"
+_MAX_CASES: Final = 80
+_TEST_FOR_NONE: Final = "Test it first, as in `x is not None and x > 0`"
+_USE_COMPARISONS: Final = "Write it with comparisons, `if` and comprehensions; the manual lists what works on the state"
 SEE_VALUES: Final = "To see values, step through the model with `tidegauge explore`, or run `explain --full` on a trace"
 
 
@@ -68,23 +68,23 @@ class Either(Opaque):
         self.then = then
         self.otherwise = otherwise
         self.cases: int = sum(side.cases if isinstance(side, Either) else 1 for side in (then, otherwise))
-        if self.cases > _MOST_CASES:
+        if self.cases > _MAX_CASES:
             instead = "Build a list with a comprehension, or keep a key and look it up later"
-            refuse(f"more than {_MOST_CASES} paths choose the object that a name stands for", instead)
+            refuse(f"more than {_MAX_CASES} paths choose the object that a name stands for", instead)
 
 
-STAGED: Final = (Scalarlike, Composite, Opaque, KindValue, MessageValue)
+STATE_DEPENDENT_TYPES: Final = (Scalarlike, Composite, Opaque, KindValue, MessageValue)
 
 
 def choose(test: Any, then: Callable[[], Any], otherwise: Callable[[], Any]) -> Any:
     """Run a conditional expression. A branch gives `DISABLED` if it is never taken, or always fails a `require`."""
-    then_value = under(test, then)
-    else_value = under(negated(test), otherwise)
+    then_value = run_if(test, then)
+    else_value = run_if(negated(test), otherwise)
     if then_value is else_value is DISABLED:
-        demand(False)
+        require_condition(False)
     if then_value is DISABLED:
         return else_value
-    return then_value if else_value is DISABLED else merged(test, then_value, else_value)
+    return then_value if else_value is DISABLED else merge_branches(test, then_value, else_value)
 
 
 def in_each_case(function: Callable[..., Any]) -> Callable[..., Any]:
@@ -124,7 +124,7 @@ def _is_option(value: Any) -> bool:
     return isinstance(domain, Option) or (domain is None and isinstance(value, Member))
 
 
-def split(value: Any) -> tuple[Any, Any]:
+def split_none(value: Any) -> tuple[Any, Any]:
     """Return the condition that a value is None, and what it is otherwise. A `Member` keeps its none, and is not
     split.
     """
@@ -133,7 +133,7 @@ def split(value: Any) -> tuple[Any, Any]:
     if isinstance(value, Either) and value.then is None:
         return value.test, value.otherwise
     if isinstance(value, Number) and _is_option(value):
-        return decided(value == none), value + 0
+        return fold_condition(value == none), value + 0
     if isinstance(value, SetValue | MapValue) and not is_symbolic(value):
         keys = value._domain.element if isinstance(value, SetValue) else value._domain.key
         if isinstance(keys, Option):
@@ -147,22 +147,22 @@ def is_none(value: Any) -> Any:
         refuse("this number does not tell None from -1", "Compare it with UNDEFINED, or compute it with `if`")
     if isinstance(value, Scalarlike):
         return _is_option(value) and value == none
-    missing, content = split(value)
+    missing, content = split_none(value)
     return either(missing, is_none(content)) if isinstance(value, Either) else missing
 
 
-def present(value: Any) -> Any:
+def unwrap_optional(value: Any) -> Any:
     """Return the value for an operation that None does not support. It is a model error where the value is None."""
-    missing, content = split(value)
+    missing, content = split_none(value)
     if content is None:
-        refuse("this uses None as a value", _TEST_IT)
-    fail_if(missing, "uses None as a value", _TEST_IT)
+        refuse("this uses None as a value", _TEST_FOR_NONE)
+    fail_if(missing, "uses None as a value", _TEST_FOR_NONE)
     return content
 
 
 def as_number(value: Any) -> Any:
     if isinstance(value, Truth):
-        return merged(value, 1, 0)
+        return merge_branches(value, 1, 0)
     return int(value) if isinstance(value, bool) else value
 
 
@@ -196,68 +196,68 @@ def is_reference(value: Any) -> bool:
     return isinstance(value._source, Draft) or bool(value._source._addresses(value._base))
 
 
-def merged(test: Any, then: Any, other: Any) -> Any:
+def merge_branches(test: Any, then: Any, otherwise: Any) -> Any:
     """Return the value of `then if test else otherwise`."""
-    test = decided(test)
-    sides = then, other
-    if then is other or isinstance(test, bool):
-        return other if test is False else then
-    if type(then) is type(other) and type(then) in (int, str) and then == other:
+    test = fold_condition(test)
+    sides = then, otherwise
+    if then is otherwise or isinstance(test, bool):
+        return otherwise if test is False else then
+    if type(then) is type(otherwise) and type(then) in (int, str) and then == otherwise:
         return then
     if all(isinstance(side, Truth | bool) for side in sides):
-        return _merged_conditions(test, then, other)
+        return _merge_conditions(test, then, otherwise)
     if any(isinstance(side, Member) for side in sides) and any(side is None for side in sides):
-        return _where(test, *(none if side is None else side for side in sides))
-    then_cases, else_cases = map(split, sides)
+        return _where_unrecorded(test, *(none if side is None else side for side in sides))
+    then_cases, else_cases = map(split_none, sides)
     then_is_none, then = then_cases
-    else_is_none, other = else_cases
+    else_is_none, otherwise = else_cases
     if then is None:
-        content = other
-    elif other is None:
+        content = otherwise
+    elif otherwise is None:
         content = then
     else:
-        content = _merged_values(test, then, other)
-    missing = decided(merged(test, then_is_none, else_is_none))
+        content = _merge_non_null(test, then, otherwise)
+    missing = fold_condition(merge_branches(test, then_is_none, else_is_none))
     if missing is False:
         return content
     return None if missing is True else Either(missing, None, content)
 
 
-def _merged_conditions(test: Any, then: Any, other: Any) -> Any:
+def _merge_conditions(test: Any, then: Any, otherwise: Any) -> Any:
     """Merge two conditions with "and" or "or" if possible, since these keep their parts for reports, unlike `where`."""
-    then, other = (
+    then, otherwise = (
         test_outcome if type(side) is type(test) and is_same(test, side) else side
-        for side, test_outcome in ((then, True), (other, False))
+        for side, test_outcome in ((then, True), (otherwise, False))
     )
-    if isinstance(other, bool):
+    if isinstance(otherwise, bool):
         test = negated(test)
-        then, other = other, then
+        then, otherwise = otherwise, then
     if not isinstance(then, bool):
-        return _where(test, then, other)
-    if then is other:
+        return _where_unrecorded(test, then, otherwise)
+    if then is otherwise:
         return then
-    return either(test, other) if then else both(negated(test), other)
+    return either(test, otherwise) if then else both(negated(test), otherwise)
 
 
-def _merged_values(test: Any, then: Any, other: Any) -> Any:
-    sides = then, other
+def _merge_non_null(test: Any, then: Any, otherwise: Any) -> Any:
+    sides = then, otherwise
     if all(isinstance(side, Truth | bool) for side in sides):
-        return merged(test, then, other)
+        return merge_branches(test, then, otherwise)
     if all(is_number(side) and not isinstance(side, Truth | bool) for side in sides):
-        return _merged_numbers(test, then, other)
-    if type(then) is type(other) and (then_parts := parts_of(then)) is not None:
-        else_parts = parts_of(other) or []
-        if [*then] == [*other] if isinstance(then, dict) else len(then_parts) == len(else_parts):
+        return _merge_numbers(test, then, otherwise)
+    if type(then) is type(otherwise) and (then_parts := parts_of(then)) is not None:
+        else_parts = parts_of(otherwise) or []
+        if [*then] == [*otherwise] if isinstance(then, dict) else len(then_parts) == len(else_parts):
             return with_parts(
-                then, [merged(test, *part_pair) for part_pair in zip(then_parts, else_parts, strict=True)]
+                then, [merge_branches(test, *part_pair) for part_pair in zip(then_parts, else_parts, strict=True)]
             )
-    if _have_one_domain(then, other) or _have_one_domain(other, then):
+    if _have_same_domain(then, otherwise) or _have_same_domain(otherwise, then):
         with suppress(ModelError):  # a name or a number that the domain lacks
-            return _where(test, then, other)
-    return Either(test, then, other)
+            return _where_unrecorded(test, then, otherwise)
+    return Either(test, then, otherwise)
 
 
-def _have_one_domain(value: Any, other: Any) -> bool:
+def _have_same_domain(value: Any, other: Any) -> bool:
     if isinstance(value, Member):
         return isinstance(other, Member | str)
     if not isinstance(value, Composite) or is_reference(value) or is_reference(other):
@@ -268,60 +268,63 @@ def _have_one_domain(value: Any, other: Any) -> bool:
     return value._domain is other._domain or (are_sets_of_names and value._domain == other._domain)
 
 
-def _merged_numbers(test: Any, then: Any, other: Any) -> Any:
-    for holds, constant, value in ((test, then, other), (negated(test), other, then)):
+def _merge_numbers(test: Any, then: Any, otherwise: Any) -> Any:
+    for holds, constant, value in ((test, then, otherwise), (negated(test), otherwise, then)):
         is_default = isinstance(constant, int) and type(value) is Number and not is_symbolic(test)
         if is_default and holds.expr is ex.equal(value.expr, ex.constant(constant)):
             return value  # `-1 if x is None else x`
-    choice = _where(test, then, other)
+    choice = _where_unrecorded(test, then, otherwise)
     return choice + 0 if is_symbolic(choice) else choice
 
 
-def _where(test: Any, then: Any, other: Any) -> Any:
+def _where_unrecorded(test: Any, then: Any, otherwise: Any) -> Any:
     """Call `where` without recording a branch. Coverage lists the user's `if`, and not each value that it chooses."""
     choices = getattr(drafts[-1], "choices", [])
     choice_count = len(choices)
-    choice = where(test, then, other)
+    choice = where(test, then, otherwise)
     del choices[choice_count:]
     return choice
 
 
-def as_it_is(value: Any) -> Any:
+def collapse_for_reading(value: Any) -> Any:
     """Turn an `Either` of containers into one container, if their copies can be merged. The result is for reading
     only.
     """
     if not isinstance(value, Either):
         return value
-    sides = map(as_it_is, (value.then, value.otherwise))
-    return merged(value.test, *(copy_of(side) if isinstance(side, Composite) else side for side in sides))
+    sides = map(collapse_for_reading, (value.then, value.otherwise))
+    return merge_branches(value.test, *(copy_of(side) if isinstance(side, Composite) else side for side in sides))
 
 
-def for_the_state(value: Any) -> Any:
+def to_language_value(value: Any) -> Any:
     """Convert a value for the language's own operations, with `none` in place of None."""
     if value is None:
         return none
-    if isinstance(value := as_it_is(value), Either) and value.then is None:
+    if isinstance(value := collapse_for_reading(value), Either) and value.then is None:
         if not isinstance(value.otherwise, Number | Member | int) or isinstance(value.otherwise, bool):
-            return for_the_state(present(value))
+            return to_language_value(unwrap_optional(value))
         is_symbolic_number = symbolic_draft() and is_number(value.otherwise)
-        return _where(value.test, -1 if is_symbolic_number else none, value.otherwise)
+        return _where_unrecorded(value.test, -1 if is_symbolic_number else none, value.otherwise)
     if callable(value) and not is_rewritten(value):
         refuse("this function is not plain Python", "Call it, or pass a lambda")
     if isinstance(value, Opaque):
         value._refuse()
     parts = parts_of(value)
-    return value if parts is None else with_parts(value, [*map(for_the_state, parts)])
+    return value if parts is None else with_parts(value, [*map(to_language_value, parts)])
 
 
-def stored(value: Any, domain: object, is_part: bool = False) -> Any:
+def convert_for_storing(value: Any, domain: object, is_part: bool = False) -> Any:
     """Convert a value for a variable of this domain. The language alone would confuse None and -1, at any depth."""
-    value = as_it_is(value)
-    missing, content = split(value)
+    value = collapse_for_reading(value)
+    missing, content = split_none(value)
     match domain, content:
         case Record(fields=fields), dict():
-            return {name: stored(part, fields.get(name), is_part=True) for name, part in present(value).items()}
+            return {
+                name: convert_for_storing(part, fields.get(name), is_part=True)
+                for name, part in unwrap_optional(value).items()
+            }
         case Sequence(element), list():
-            return [stored(part, element) for part in present(value)]
+            return [convert_for_storing(part, element) for part in unwrap_optional(value)]
         case Sequence(), Opaque() if not isinstance(content, Either):
             refuse("a list whose length depends on the state cannot be stored", "Append its items in a loop")
         case (Map(), dict()) | (Sequence(), tuple()):
@@ -332,31 +335,31 @@ def stored(value: Any, domain: object, is_part: bool = False) -> Any:
             instead = "Write `None if x == UNDEFINED else x`"
             fail_if(both(negated(missing), content + 0 == code), f"uses {code} in place of None", instead)
         case Range(low=int(low)), _ if is_part and low >= 0:
-            return for_the_state(value)  # None is outside the range, which the step reports
+            return to_language_value(value)  # None is outside the range, which the step reports
         case _, Composite() if not symbolic_draft():
-            _want_alike(content._domain, domain)
-    return for_the_state(present(value) if isinstance(domain, Range) else value)
+            _require_same_encoding(content._domain, domain)
+    return to_language_value(unwrap_optional(value) if isinstance(domain, Range) else value)
 
 
-def _want_alike(source: Any, other: Any) -> None:
+def _require_same_encoding(source: Any, target: Any) -> None:
     """Refuse a copy between domains in which one code means different things: None, a number or a missing key."""
-    match source, other:
+    match source, target:
         case Record(), Record():
             for name, field_domain in source.fields.items():
-                _want_alike(field_domain, other.fields.get(name))
+                _require_same_encoding(field_domain, target.fields.get(name))
         case Sequence(), Sequence():
-            _want_alike(source.element, other.element)
-        case Map(), Map() if source._is_sparse == other._is_sparse:
-            _want_alike(source.value, other.value)
+            _require_same_encoding(source.element, target.element)
+        case Map(), Map() if source._is_sparse == target._is_sparse:
+            _require_same_encoding(source.value, target.value)
         case (Map(), Map()) | (Option(), Range()) | (Range(), Option()):
             refuse("only one of these containers is a Dict, or can hold None", "Declare both with the same domain")
 
 
 def is_concrete(value: Any) -> bool:
-    return not isinstance(value, STAGED) and all(map(is_concrete, parts_of(value) or ()))
+    return not isinstance(value, STATE_DEPENDENT_TYPES) and all(map(is_concrete, parts_of(value) or ()))
 
 
-def concrete(value: Any, instead: str = _COMPARE) -> Any:
+def concrete(value: Any, instead: str = _USE_COMPARISONS) -> Any:
     """Return the Python value of a constant, such as a parameter, and refuse anything else. A member becomes its
     name.
     """
@@ -364,10 +367,10 @@ def concrete(value: Any, instead: str = _COMPARE) -> Any:
         scalar: Any = value
         node, domain = (scalar._term, scalar._term.domain) if is_symbolic(value) else (value.expr, value.domain)
         if node.op in (t.Op.CONSTANT, ex.Op.CONSTANT):
-            return None if decided(is_none(value)) else domain.to_json(node.value)
+            return None if fold_condition(is_none(value)) else domain.to_json(node.value)
         if is_symbolic(value):
             note_opaque(scalar._term)
-    if isinstance(value, STAGED):
+    if isinstance(value, STATE_DEPENDENT_TYPES):
         refuse("this operation needs a value that does not depend on the state", instead)
     parts = None if is_concrete(value) else parts_of(value)
     return value if parts is None else with_parts(value, [concrete(part, instead) for part in parts])

@@ -37,9 +37,9 @@ from tidegauge.model.language._symbolic.terms import Op, Term
 from tidegauge.model.language.domains import Domain, Map, Range, Record, Scalar, Sequence, Set
 
 
-def _is_count(number: Term) -> bool:
+def _is_never_negative(number: Term) -> bool:
     if number.op is Op.IF:
-        return all(map(_is_count, number.args[1:]))
+        return all(map(_is_never_negative, number.args[1:]))
     return number.op is Op.LENGTH or t.compare(Op.AT_MOST, t.ZERO, number) is t.TRUE
 
 
@@ -51,9 +51,9 @@ class _Container(Value):
     _held: Any
     __hash__: Any
 
-    def __init__(self, held: Any) -> None:
-        object.__setattr__(self, "_held", held)
-        object.__setattr__(self, "_domain", held.domain)
+    def __init__(self, term_or_place: Any) -> None:
+        object.__setattr__(self, "_held", term_or_place)
+        object.__setattr__(self, "_domain", term_or_place.domain)
 
     @property
     def _term(self) -> Term:  # type: ignore[override]  # never assigned here
@@ -141,11 +141,11 @@ class MapValue(_Container, containers.MapValue):
     def mapped(self, entry: Callable[[Any, Any], object]) -> Any:
         domain = self._domain
         new_map = t.lowest(self._domain)
-        for loop, key, value in loops.through(every(domain.key), lambda key: entry(key, self[key]), entry):
+        for loop, key, value in loops.apply_over_range(every(domain.key), lambda key: entry(key, self[key]), entry):
             term = term_of(value, domain.value)
             # There is either one result for each concrete key, or a single result with a loop variable for all keys.
             if loop is None:
-                new_map = t.updated(new_map, key, term)
+                new_map = t.with_part(new_map, key, term)
             else:
                 new_map = self._term if term is term_of(self[wrap(key)]) else loop.closed(Op.MAPPED, domain, term)
         return wrap(new_map)
@@ -169,8 +169,8 @@ class SequenceValue(_Container, containers.SequenceValue[Any]):
     def __getitem__(self, offset: object) -> Any:
         return wrap(t.node(Op.ELEMENT, self._domain.slot, self._term, term_of(offset)))
 
-    def _changed(self, op: Op, by: Term) -> Term:
-        return t.node(op, self._domain, self._term, by)
+    def _changed(self, op: Op, operand: Term) -> Term:
+        return t.node(op, self._domain, self._term, operand)
 
     def append(self, element: object) -> None:
         symbolic_draft().check(term_of(self.length < self.capacity), "appends to a full sequence")
@@ -189,16 +189,16 @@ class SequenceValue(_Container, containers.SequenceValue[Any]):
         self._place.write(remainder or self._changed(Op.TAKE, term_of(self.length - 1)))
         return element
 
-    def _sliced(self, op: Op, count: object) -> Any:
-        if not _is_count(term_of(count)):
+    def _slice(self, op: Op, count: object) -> Any:
+        if not _is_never_negative(term_of(count)):
             raise Refused("this count may be negative", "Give a constant or a length", term_of(count))
         return wrap(self._changed(op, term_of(count)))
 
     def take(self, count: object) -> Any:
-        return self._sliced(Op.TAKE, count)
+        return self._slice(Op.TAKE, count)
 
     def drop(self, count: object) -> Any:
-        return self._sliced(Op.DROP, count)
+        return self._slice(Op.DROP, count)
 
     def any(self, holds: Callable[[Any], Any]) -> Any:
         return loops.any_of(self.has(offset) & holds(self[offset]) for offset in self.offsets)
@@ -223,17 +223,17 @@ class SetValue(_Container, sets.SetValue):
     def just(self, item: object) -> Any:
         return wrap(t.node(Op.SET, self._domain, term_of(item, self._domain.element)))
 
-    def _combined(self, op: Op, other: object) -> Any:
+    def _combine(self, op: Op, other: object) -> Any:
         return wrap(t.combine(op, self._term, term_of(other, self._domain)))
 
     def union(self, other: object) -> Any:
-        return self._combined(Op.UNION, other)
+        return self._combine(Op.UNION, other)
 
     def minus(self, other: object) -> Any:
-        return self._combined(Op.MINUS, other)
+        return self._combine(Op.MINUS, other)
 
     def intersection(self, other: object) -> Any:
-        return self._combined(Op.INTERSECTION, other)
+        return self._combine(Op.INTERSECTION, other)
 
     __or__ = __ror__ = union
     __and__ = __rand__ = intersection
@@ -272,7 +272,7 @@ class SetValue(_Container, sets.SetValue):
     def is_just(self, item: object) -> Any:
         return self == self.just(item)
 
-    def _bound(self, op: Op, holds: Callable[[Any], Any]) -> Any:
+    def _bind_members(self, op: Op, holds: Callable[[Any], Any]) -> Any:
         """Build `all`, `any` or `filter` with a bound variable, or member by member if `holds` needs concrete
         values.
         """
@@ -288,19 +288,19 @@ class SetValue(_Container, sets.SetValue):
             if op is Op.ALL:
                 return loops.all_of([loops.implies(is_member, condition) for _, is_member, condition in cases])
             return loops.any_of([is_member & condition for _, is_member, condition in cases])
-        ((loop, _, condition),) = loops.through(set_term, holds, holds)
+        ((loop, _, condition),) = loops.apply_over_range(set_term, holds, holds)
         assert loop is not None
         body = term_of(condition, t.BOOLEAN)
-        return wrap(loop.closed(op, self._domain, body) if op is Op.FILTER else loops.quantified(op, [loop], body))
+        return wrap(loop.closed(op, self._domain, body) if op is Op.FILTER else loops.quantify_loops(op, [loop], body))
 
     def all(self, holds: Callable[[Any], Any]) -> Any:
-        return self._bound(Op.ALL, holds)
+        return self._bind_members(Op.ALL, holds)
 
     def any(self, holds: Callable[[Any], Any]) -> Any:
-        return self._bound(Op.ANY, holds)
+        return self._bind_members(Op.ANY, holds)
 
     def filter(self, holds: Callable[[Any], Any]) -> Any:
-        return self._bound(Op.FILTER, holds)
+        return self._bind_members(Op.FILTER, holds)
 
 
 CONTAINERS.update({Record: RecordValue, Map: MapValue, Sequence: SequenceValue, Set: SetValue})

@@ -56,7 +56,7 @@ class _Write(NamedTuple):
     touched: tuple[Path, ...]  # the path or, for a loop, those that its body assigns
     place: SourceLocation | None
 
-    def is_around(self, place: Place) -> bool:
+    def may_replace(self, place: Place) -> bool:
         return self.replaces is not t.FALSE and len(self.path) <= len(place.path)
 
 
@@ -85,33 +85,33 @@ class Place:
         times = (*self.times, len(self.draft.writes))
         return Place(self.draft, domain, (*self.path, selector), times, t.both(self.has_keys, has_key))
 
-    def _replacements(self) -> list[tuple[int, Term]]:
+    def _list_replacements(self) -> list[tuple[int, Term]]:
         """List the time and condition of each write that has replaced this container, or one that encloses it."""
         replacements = []
         for time, write in enumerate(self.draft.writes):
-            if write.is_around(self) and self.times[len(write.path) - 1] <= time:
+            if write.may_replace(self) and self.times[len(write.path) - 1] <= time:
                 replacements.append((time, t.both(write.replaces, self.draft.overlap(write.path, self.path))))
         return [replacement for replacement in replacements if replacement[1] is not t.FALSE]
 
     def is_at(self, other: Place) -> bool:
-        return self.draft is other.draft and self.path == other.path and not self._replacements()
+        return self.draft is other.draft and self.path == other.path and not self._list_replacements()
 
     def read(self) -> Term:
         draft = self.draft
         draft.has_seen_numbers |= isinstance(self.domain, Record | Map)  # in a copy, parts are not seen one by one
-        value = draft.at(draft.state, self.path)
-        for time, condition in reversed(self._replacements()):
+        value = draft.read_path(draft.state, self.path)
+        for time, condition in reversed(self._list_replacements()):
             # The new value may be the old container, which the reference would then follow.
             later_paths = (
-                path for write in draft.writes[time + 1 :] if not write.is_around(self) for path in write.touched
+                path for write in draft.writes[time + 1 :] if not write.may_replace(self) for path in write.touched
             )
             if any(draft.overlap(path, self.path) is not t.FALSE for path in later_paths):
                 self._refuse()
-            value = t.choose(condition, draft.at(draft.writes[time].before, self.path), value)
+            value = t.choose(condition, draft.read_path(draft.writes[time].before, self.path), value)
         return value
 
     def write(self, value: Term, replaces: bool = False) -> None:
-        if self._replacements():
+        if self._list_replacements():
             self._refuse()
         self.draft.check(self.has_keys, "assigns to a key that the map does not have")
         self.draft.write(self.path, value, replaces)
@@ -130,10 +130,10 @@ def _is_numeric(domain: Domain) -> bool:
     return not isinstance(inner, Record) and (not isinstance(inner, Scalar) or inner.sort == INT)
 
 
-def _is_headcount(number: Term) -> bool:
+def _is_replica_count(number: Term) -> bool:
     """Return whether a term is the unknown number of replicas, min ISR, or the size of a set of such replicas."""
     if number.op is Op.BOUND:
-        return number.value.name in (t.CROWD, t.QUORUM)
+        return number.value.name in (t.REPLICAS_BOUND, t.MIN_ISR_BOUND)
     return number.op is Op.SIZE and number.args[0].domain.element._is_crowd
 
 
@@ -173,12 +173,12 @@ class Draft:
         self.most_members = 0
         self.magnitudes: dict[Term, int] = {}
         self._is_fixed = cache(self._has_fixed_range)
-        self._counts_members = cache(self._has_headcount)
+        self._grows_with_cluster = cache(self._mentions_replica_count)
         self.refusal: Refused | None = None
         self.ignores_guards = self.is_ruled_out = False
         # The condition of the enclosing `if` and `when` blocks.
         self._scope = t.TRUE
-        self._ignored: list[Term] = []
+        self._ignored_guards: list[Term] = []
 
     def close(self) -> None:
         """Do nothing. Unlike the ordinary draft, this one need not guard against later use."""
@@ -190,13 +190,15 @@ class Draft:
         """Start a loop over a set, with a fresh variable. `site` identifies the loop in the model's code."""
         variable = t.node(Op.VARIABLE, over.domain.element, value=t.Name("", -1 - len(self.ranges)))
         self.ranges[variable] = over
-        if loops.listed(over if over.op is Op.RANGE else every(over.domain.element)) is not None:
+        if loops.enumerate_range(over if over.op is Op.RANGE else every(over.domain.element)) is not None:
             self.sites[variable] = site
         return Loop(variable, over)
 
     def declared(self, term: Term) -> Any:
         """Return the declared domain of a variable or of a read of the state, or None for a computed term."""
-        return self.ranges[term].domain.element if term in self.ranges else t.declared(term, self.state.domain)
+        return (
+            self.ranges[term].domain.element if term in self.ranges else t.find_declared_domain(term, self.state.domain)
+        )
 
     def note(self, *numbers: Term, meets_bound: bool) -> None:
         """Track the largest constant, given numbers that are compared or combined.
@@ -206,30 +208,30 @@ class Draft:
         total = sum(map(self._magnitude, numbers))
         if total > self.largest[0] and (meets_bound or not all(map(self._is_fixed, numbers))):
             self.largest = total, here()
-        if total > self.most_members and any(map(self._counts_members, numbers)):
+        if total > self.most_members and any(map(self._grows_with_cluster, numbers)):
             self.most_members = total
 
-    def _has_headcount(self, number: Term) -> bool:
+    def _mentions_replica_count(self, number: Term) -> bool:
         if number.domain is t.INTEGER and (domain := self.declared(number)):
-            return not isinstance(domain.high, int) and any(map(_is_headcount, t.walk([domain.high._term])))
-        return _is_headcount(number) or any(
-            self._counts_members(operand) for operand in number.args if operand.domain is t.INTEGER
+            return not isinstance(domain.high, int) and any(map(_is_replica_count, t.walk([domain.high._term])))
+        return _is_replica_count(number) or any(
+            self._grows_with_cluster(operand) for operand in number.args if operand.domain is t.INTEGER
         )
 
     def _has_fixed_range(self, number: Term) -> bool:
         """Return whether a number's range is independent of the bounds, once the replicas and min ISR are fixed."""
         if number.op in (Op.CONSTANT, Op.ADD, Op.SUBTRACT, Op.MULTIPLY, Op.MINIMUM, Op.MAXIMUM, Op.IF):
             return all(map(self._is_fixed, number.args[number.op is Op.IF :]))
-        if _is_headcount(number):
+        if _is_replica_count(number):
             return True
         return is_fixed(number.args[0].domain.element if number.op is Op.SIZE else self.declared(number))
 
     def _magnitude(self, number: Term) -> int:
         if number not in self.magnitudes:
-            self.magnitudes[number] = self._magnitude_of(number)
+            self.magnitudes[number] = self._compute_magnitude(number)
         return self.magnitudes[number]
 
-    def _magnitude_of(self, number: Term) -> int:
+    def _compute_magnitude(self, number: Term) -> int:
         """Return how much constants contribute to a number. A domain's lower limit counts, as does a fixed upper
         limit.
         """
@@ -247,35 +249,39 @@ class Draft:
 
     # The state
 
-    def at(self, term: Term, path: Path) -> Term:
+    def read_path(self, term: Term, path: Path) -> Term:
         for selector in path:
             term = t.field(term, selector) if isinstance(selector, str) else t.entry(term, selector, self.guard)
         return term
 
-    def overlap(self, path: Path, other: Path) -> Term:
+    def overlap(self, path: Path, other_path: Path) -> Term:
         """Return the condition that one of the paths is a prefix of the other."""
         equalities = []
-        for a, b in zip(path, other, strict=False):
+        for a, b in zip(path, other_path, strict=False):
             if isinstance(a, Term) and isinstance(b, Term):
-                equalities.append(t.same(a, b, self.guard))
+                equalities.append(t.keys_equal(a, b, self.guard))
             elif a != b:
                 return t.FALSE
         return t.both(*equalities)
 
     def write(self, path: Path, value: Term, replaces: bool = False, touched: tuple[Path, ...] = ()) -> None:
-        self._want_no_quantifier("the state changes", "Assign outside it")
-        value = t.choose(self._scope, value, self.at(self.state, path))
+        self._require_no_quantifier("the state changes", "Assign outside it")
+        value = t.choose(self._scope, value, self.read_path(self.state, path))
         self.writes.append(
             _Write(path, value, self._scope if replaces else t.FALSE, self.state, touched or (path,), here())
         )
-        self.state = self._with(self.state, path, value)
+        self.state = self._replace_at(self.state, path, value)
 
-    def _want_no_quantifier(self, what: str, instead: str) -> None:
+    def _require_no_quantifier(self, what: str, instead: str) -> None:
         if variables := [loop.variable for _, open_loops in self.quantifying for loop in open_loops]:
             raise Refused(f"{what} inside a quantifier", instead, *variables)
 
-    def _with(self, whole: Term, path: Path, value: Term) -> Term:
-        return t.updated(whole, path[0], self._with(self.at(whole, path[:1]), path[1:], value)) if path else value
+    def _replace_at(self, container: Term, path: Path, value: Term) -> Term:
+        return (
+            t.with_part(container, path[0], self._replace_at(self.read_path(container, path[:1]), path[1:], value))
+            if path
+            else value
+        )
 
     def check(self, holds: Term, what: str) -> None:
         if holds is not t.TRUE:
@@ -283,10 +289,10 @@ class Draft:
 
     def require(self, condition: Any) -> None:
         term = term_of(condition, t.BOOLEAN)
-        self._want_no_quantifier("a condition is required", "Write require(all_of(...))")  # its range may be empty
+        self._require_no_quantifier("a condition is required", "Write require(all_of(...))")  # its range may be empty
         if self.ignores_guards:
             if term is not t.TRUE:
-                self._ignored.append(term)
+                self._ignored_guards.append(term)
         elif term is t.FALSE:
             self.is_ruled_out = True
             raise Impossible
@@ -359,11 +365,11 @@ class Draft:
     @contextmanager
     def unless_it_needs_its_guard(self) -> Iterator[None]:
         state_before = self.state
-        ignored_count = len(self._ignored)
+        ignored_count = len(self._ignored_guards)
         yield
-        if self.state is not state_before and self._ignored[ignored_count:]:
+        if self.state is not state_before and self._ignored_guards[ignored_count:]:
             problem = "a handler assigns after a condition that may be false in the initial state"
-            raise Refused(problem, "Assign with where(condition, new, old)", *self._ignored[ignored_count:])
+            raise Refused(problem, "Assign with where(condition, new, old)", *self._ignored_guards[ignored_count:])
 
     def in_turn(self, keys: Any, site: object) -> Iterator[Any]:
         """Drive a `for` statement of unknown length, and turn it into a fold for each variable that it assigns.
@@ -389,7 +395,7 @@ class Draft:
             name: t.node(Op.SO_FAR, state_before.domain.fields[name], loop.variable, value=name) for name in names
         }
         for name, term in accumulators.items():
-            self.state = t.updated(self.state, name, term)
+            self.state = t.with_part(self.state, name, term)
         yield wrap(loop.variable)
         state_after = self.state
         new_guards = self.guard[guard_count:]
@@ -400,25 +406,25 @@ class Draft:
             if other_accumulators.intersection(t.walk(terms)) or (new_guards and new_checks):
                 raise Refused("the turns of this loop depend on each other", "Use a quantifier", loop.variable)
         restore()
-        self.require(wrap(loops.quantified(Op.ALL, [loop], t.both(*new_guards))))
-        self.checks += [check._replace(holds=loops.quantified(Op.ALL, [loop], check.holds)) for check in new_checks]
+        self.require(wrap(loops.quantify_loops(Op.ALL, [loop], t.both(*new_guards))))
+        self.checks += [check._replace(holds=loops.quantify_loops(Op.ALL, [loop], check.holds)) for check in new_checks]
         for name in names:
             self.write(
                 (name,),
-                _folded(loop, accumulators[name], t.field(state_after, name), t.field(state_before, name)),
+                _build_fold(loop, accumulators[name], t.field(state_after, name), t.field(state_before, name)),
                 touched=touched,
             )
 
 
-def _folded(loop: Loop, accumulator: Term, next_value: Term, start: Term) -> Term:
+def _build_fold(loop: Loop, accumulator: Term, next_value: Term, initial: Term) -> Term:
     """Return a variable's value after a loop. If each iteration touches only its own entry of a map, no fold is
     needed.
     """
     key = loop.variable
     if next_value is accumulator:
-        return start
+        return initial
     if next_value.op is Op.PUT and next_value.args[:2] == (accumulator, key) and loop.over.op is Op.EVERY:
-        value = t.substitute(next_value.args[2], {t.entry(accumulator, key): t.entry(start, key)})
+        value = t.substitute(next_value.args[2], {t.entry(accumulator, key): t.entry(initial, key)})
         if accumulator not in t.walk([value]):
-            return loop.closed(Op.MAPPED, start.domain, value)
-    return loop.closed(Op.FOLD, start.domain, next_value, start)
+            return loop.closed(Op.MAPPED, initial.domain, value)
+    return loop.closed(Op.FOLD, initial.domain, next_value, initial)

@@ -21,15 +21,15 @@ from typing import Any, Final
 
 from tidegauge.model.language._internal.containers import copy_of
 from tidegauge.model.language._internal.draft import symbolic_draft
-from tidegauge.model.language._internal.memory import Memory, seen_by
+from tidegauge.model.language._internal.heap_snapshot import HeapSnapshot, make_root_reader
 from tidegauge.model.language._symbolic import terms as t
 from tidegauge.model.language._symbolic.scalars import (
     COMPUTED,
     Choice,
     Refused,
     Value,
-    pair,
     term_of,
+    to_common_terms,
     unsupported,
     wrap,
 )
@@ -39,7 +39,7 @@ from tidegauge.model.language._syntax.sites import starts_clause
 from tidegauge.model.language.domains import Scalar, Set
 from tidegauge.model.language.scalars import Scalarlike, none
 
-_QUANTIFY: Final = (
+_USE_A_QUANTIFIER: Final = (
     "Give a generator expression directly to all_of, any_of, count, first, minimum or maximum, without [ ], * or "
     "enumerate. To change every entry of a map, write m.mapped(lambda key, value: ...)"
 )
@@ -61,18 +61,18 @@ class Loop:
         return self.closed(Op.FIRST, value.domain, condition, value, otherwise)
 
 
-def listed(over: Term) -> list[Term] | None:
+def enumerate_range(over: Term) -> list[Term] | None:
     """List the members of a range, or return None if they depend on a bound."""
     if over.op is Op.EVERY:
         return [t.constant(code, over.domain.element) for code in over.domain.element.codes()]
     if over.op is Op.RANGE and all(limit.op is Op.CONSTANT for limit in over.args):
         return [t.constant(code) for code in range(over.args[0].value, over.args[1].value)]
     if over.op is Op.UNION and over.args[0].op is Op.EVERY and over.args[1].op is Op.SET:  # an option
-        return [*over.args[1].args, *(listed(over.args[0]) or ())]
+        return [*over.args[1].args, *(enumerate_range(over.args[0]) or ())]
     return None
 
 
-def _version(table: Any) -> Term:
+def _peek_term(table: Any) -> Term:
     """Return a map's current term, only to notice a later change. This does not count as reading the numbers in it."""
     draft = symbolic_draft()
     had_seen_numbers = draft and draft.has_seen_numbers
@@ -92,17 +92,17 @@ class Span:
         self.over = over
         self.item = item
         self._table = table
-        self._before = None if table is None else _version(table)
+        self._before = None if table is None else _peek_term(table)
 
-    def _stored(self, key: Any) -> Any:
+    def _get_original_item(self, key: Any) -> Any:
         """A loop over `values()` sees changes, but an index or a slice gives what the list had when it was made."""
-        if self._before and self._before is not _version(self._table):
+        if self._before and self._before is not _peek_term(self._table):
             raise Refused("the map has changed since this list was made", "Write copy_of(m).values() or .items()")
         return self.item(key)
 
     def _copy_of(self) -> Span:
         """Each item is made when it is asked for, which is refused once the map has changed."""
-        return Span(self.over, lambda key: copy_of(self._stored(key)))
+        return Span(self.over, lambda key: copy_of(self._get_original_item(key)))
 
     def __iter__(self) -> Iterator[Any]:
         return self.iterated_by(sys._getframe(1))
@@ -114,65 +114,67 @@ class Span:
         site = frame.f_code, frame.f_lasti
         is_clause = starts_clause(frame) if symbolic_draft() else False
         if is_clause or (is_clause is None and bytecode.starts_loop(*site)):
-            return self._turns(site, is_clause)
-        return self._unrolled()
+            return self._iterate_clause(site, is_clause)
+        return self._unroll()
 
     def _members(self) -> list[Term]:
-        members = listed(self.over)
+        members = enumerate_range(self.over)
         if members is None:
-            raise Refused("this needs the number of values in a range that depends on the bounds", _QUANTIFY, self.over)
+            raise Refused(
+                "this needs the number of values in a range that depends on the bounds", _USE_A_QUANTIFIER, self.over
+            )
         return members
 
-    def _unrolled(self) -> Iterator[Any]:
+    def _unroll(self) -> Iterator[Any]:
         return (self.item(wrap(member)) for member in self._members())
 
-    def _turns(self, site: object, is_clause: bool | None) -> Iterator[Any]:
+    def _iterate_clause(self, site: object, is_clause: bool | None) -> Iterator[Any]:
         """Yield one item with fresh variables if a quantifier is running the caller, and otherwise every member."""
         draft = symbolic_draft()
         frame, open_loops = draft.quantifying[-1] if draft.quantifying else (None, [])
         caller = sys._getframe(1)
         is_quantified = frame is caller and (is_clause or bytecode.runs_clause(caller.f_code, caller.f_lasti))
         if not is_quantified or site in draft.unrolled:
-            yield from self._unrolled()
+            yield from self._unroll()
             return
-        new_loops = self._loops(site)
+        new_loops = self._open_loops(site)
         open_loops += new_loops
-        snapshot = Memory(seen_by(caller))
+        snapshot = HeapSnapshot(make_root_reader(caller))
         yield self.item(*(wrap(loop.variable) for loop in new_loops))
         del open_loops[-len(new_loops) :]
-        _want_unchanged(snapshot, new_loops[0].variable)
+        _require_no_side_effect(snapshot, new_loops[0].variable)
 
-    def _loops(self, site: object) -> list[Loop]:
+    def _open_loops(self, site: object) -> list[Loop]:
         return [symbolic_draft().opened(self.over, site)]
 
     def __len__(self) -> int:
         return len(self._members())
 
-    def __getitem__(self, at: Any) -> Any:
-        if listed(self.over) is not None:
-            return list(Span(self.over, self._stored)._unrolled())[at]
+    def __getitem__(self, index: Any) -> Any:
+        if enumerate_range(self.over) is not None:
+            return list(Span(self.over, self._get_original_item)._unroll())[index]
         low, high = self.over.args
-        if low is not t.ZERO or (isinstance(at, slice) and at.step is not None):
+        if low is not t.ZERO or (isinstance(index, slice) and index.step is not None):
             # This raises `Refused`, since the size is unknown.
             self._members()
-        if not isinstance(at, slice):
-            return self._stored(wrap(self._position(at)))
-        start = self._position(0 if at.start is None else at.start)
+        if not isinstance(index, slice):
+            return self._get_original_item(wrap(self._check_position(index)))
+        start = self._check_position(0 if index.start is None else index.start)
         stop = high
-        if at.stop is not None:
-            stop = self._position(at.stop)
-            variable, offset = t.split(stop)
+        if index.stop is not None:
+            stop = self._check_position(index.stop)
+            variable, offset = t.split_offset(stop)
             is_inside = variable is not t.ZERO and offset <= 1 and symbolic_draft().ranges[variable].args[1] is high
             stop = stop if is_inside else t.arithmetic(Op.MINIMUM, stop, high)
-        return Span(t.node(Op.RANGE, self.over.domain, start, stop), self._stored)
+        return Span(t.node(Op.RANGE, self.over.domain, start, stop), self._get_original_item)
 
-    def _position(self, at: object) -> Term:
+    def _check_position(self, index: object) -> Term:
         """Return an index as a term. Refuse one that may be negative, which Python would count from the unknown end."""
-        base, offset = t.split(term_of(at))
+        base, offset = t.split_offset(term_of(index))
         over = symbolic_draft().ranges.get(base)
         if offset < 0 or not (base is t.ZERO or (over and over.op is Op.RANGE and over.args[0] is t.ZERO)):
-            raise Refused("this position may be counted from an end that depends on the bounds", _QUANTIFY)
-        return term_of(at)
+            raise Refused("this position may be counted from an end that depends on the bounds", _USE_A_QUANTIFIER)
+        return term_of(index)
 
 
 def all_but(over: Term, member: Term) -> Term:
@@ -182,7 +184,7 @@ def all_but(over: Term, member: Term) -> Term:
 class Pairs(Span):
     """A lazy list with `item(x, y)` for every two different replicas, whose number is unknown."""
 
-    def _loops(self, site: object) -> list[Loop]:
+    def _open_loops(self, site: object) -> list[Loop]:
         outer_loop = symbolic_draft().opened(self.over, site)
         return [outer_loop, symbolic_draft().opened(all_but(self.over, outer_loop.variable), site)]
 
@@ -203,7 +205,7 @@ class Members(Span):
         return super().iterated_by(frame)
 
 
-def through(over: Term, function: Callable[[Any], Any], site: Any) -> Iterator[tuple[Loop | None, Term, Any]]:
+def apply_over_range(over: Term, function: Callable[[Any], Any], site: Any) -> Iterator[tuple[Loop | None, Term, Any]]:
     """Yield (loop, argument, result) once for a fresh variable or, if the site is unrolled, for each member."""
     draft = symbolic_draft()
     code: Any = site if isinstance(site, tuple) else getattr(site, "__code__", type(site))
@@ -214,25 +216,25 @@ def through(over: Term, function: Callable[[Any], Any], site: Any) -> Iterator[t
     if getattr(code, "co_argcount", 0):
         loop.name = code.co_varnames[0].strip("_") or loop.name
     draft.quantifying.append((None, [loop]))
-    snapshot = Memory(lambda: [function])
+    snapshot = HeapSnapshot(lambda: [function])
     result = function(wrap(loop.variable))
-    _want_unchanged(snapshot, loop.variable)
+    _require_no_side_effect(snapshot, loop.variable)
     draft.quantifying.pop()
     yield loop, loop.variable, result
 
 
-def _items(values: tuple[Any, ...]) -> Iterator[tuple[tuple[Loop, ...], Any]]:
+def _collect_arguments(values: tuple[Any, ...]) -> Iterator[tuple[tuple[Loop, ...], Any]]:
     """Yield each value that a quantifier is given, with the loops that are open around it."""
     for value in values:
         if isinstance(value, GeneratorType):
-            yield from _generated(value)
+            yield from _run_generator(value)
         elif isinstance(value, Iterable) and not isinstance(value, Scalarlike):
-            yield from _generated(each for each in value)  # type: ignore[arg-type]  # it is a generator object
+            yield from _run_generator(each for each in value)  # type: ignore[arg-type]  # it is a generator object
         else:
             yield (), value
 
 
-def _generated(generator: GeneratorType[Any, Any, Any]) -> list[tuple[tuple[Loop, ...], Any]]:
+def _run_generator(generator: GeneratorType[Any, Any, Any]) -> list[tuple[tuple[Loop, ...], Any]]:
     """Collect a generator's items with their open loops, and name each loop after the generator's own variable."""
     draft = symbolic_draft()
     frame = generator.gi_frame
@@ -250,7 +252,7 @@ def _generated(generator: GeneratorType[Any, Any, Any]) -> list[tuple[tuple[Loop
     return items
 
 
-def quantified(op: Op, loops: Iterable[Loop], body: Term) -> Term:
+def quantify_loops(op: Op, loops: Iterable[Loop], body: Term) -> Term:
     trivial_body = t.TRUE if op is Op.ALL else t.FALSE
     for loop in reversed(list(loops)):
         if body is not trivial_body:
@@ -259,12 +261,18 @@ def quantified(op: Op, loops: Iterable[Loop], body: Term) -> Term:
 
 
 def all_of(*conditions: Any) -> Any:
-    parts = (quantified(Op.ALL, loops, term_of(condition, t.BOOLEAN)) for loops, condition in _items(conditions))
+    parts = (
+        quantify_loops(Op.ALL, loops, term_of(condition, t.BOOLEAN))
+        for loops, condition in _collect_arguments(conditions)
+    )
     return wrap(t.junction(Op.AND, parts))
 
 
 def any_of(*conditions: Any) -> Any:
-    parts = (quantified(Op.ANY, loops, term_of(condition, t.BOOLEAN)) for loops, condition in _items(conditions))
+    parts = (
+        quantify_loops(Op.ANY, loops, term_of(condition, t.BOOLEAN))
+        for loops, condition in _collect_arguments(conditions)
+    )
     return wrap(t.junction(Op.OR, parts))
 
 
@@ -275,12 +283,12 @@ def implies(condition: Any, consequence: Any) -> Any:
 def where(condition: Any, then: Any, otherwise: Any) -> Any:
     if isinstance(then, dict) and isinstance(otherwise, dict):
         return {name: where(condition, then[name], otherwise[name]) for name in then}
-    return _either(partial(t.choose, term_of(condition, t.BOOLEAN)), then, otherwise)
+    return _choose_value(partial(t.choose, term_of(condition, t.BOOLEAN)), then, otherwise)
 
 
-def _either(choose: Callable[[Term, Term], Term], *values: Any) -> Any:
+def _choose_value(choose: Callable[[Term, Term], Term], *values: Any) -> Any:
     """Choose between two values. If the code for none may not be -1, return a `Choice`, which can only be assigned."""
-    term = choose(*pair(*(wrap(value.assigned) if isinstance(value, Choice) else value for value in values)))
+    term = choose(*to_common_terms(*(wrap(value.assigned) if isinstance(value, Choice) else value for value in values)))
     has_none = term.domain is t.INTEGER and any(value is none for value in values)
     is_choice = any(isinstance(value, Choice) or (has_none and not _begins_at_0(value)) for value in values)
     return Choice(term) if is_choice else wrap(term)
@@ -298,7 +306,7 @@ def _begins_at_0(value: object) -> bool:
     return term_of(domain.without_none.low) is t.ZERO if domain else term.op is Op.LENGTH
 
 
-def _only(loops: tuple[Loop, ...], operation: str) -> Loop:
+def _require_one_loop(loops: tuple[Loop, ...], operation: str) -> Loop:
     if len(loops) > 1:
         variables = (loop.variable for loop in loops)
         raise Refused(f"{operation} over two ranges at once has no symbolic form", "Use one `for` clause", *variables)
@@ -307,9 +315,9 @@ def _only(loops: tuple[Loop, ...], operation: str) -> Loop:
 
 def count(*conditions: Any) -> Any:
     total = wrap(t.ZERO)
-    for loops, condition in _items(conditions):
+    for loops, condition in _collect_arguments(conditions):
         if loops:
-            loop = _only(loops, "count()")
+            loop = _require_one_loop(loops, "count()")
             members = loop.closed(Op.FILTER, Set(loop.over.domain.element), term_of(condition, t.BOOLEAN))
             total += wrap(t.node(Op.SIZE, t.INTEGER, members))
         else:
@@ -319,21 +327,21 @@ def count(*conditions: Any) -> Any:
 
 def first(cases: Iterable[tuple[Any, Any]], *, otherwise: Any) -> Any:
     used_variables: list[Term] = []
-    for loops, (condition, value) in reversed(list(_items((cases,)))):
+    for loops, (condition, value) in reversed(list(_collect_arguments((cases,)))):
         if not loops:
             otherwise = where(condition, value, otherwise)
             continue
-        loop = _only(loops, "first()")
+        loop = _require_one_loop(loops, "first()")
         if loop.over.op is not Op.RANGE or loop.variable in used_variables or isinstance(value, dict):
             raise Refused("this first() has no symbolic form", "Give one value for each number", loop.variable)
         used_variables.append(loop.variable)
-        otherwise = _either(partial(loop.first, term_of(condition, t.BOOLEAN)), value, otherwise)
+        otherwise = _choose_value(partial(loop.first, term_of(condition, t.BOOLEAN)), value, otherwise)
     return copy_of(otherwise)
 
 
-def _extreme(binary_op: Op, binder_op: Op, values: tuple[Any, ...]) -> Any:
+def _min_or_max(binary_op: Op, binder_op: Op, values: tuple[Any, ...]) -> Any:
     terms = []
-    for loops, number in _items(values):
+    for loops, number in _collect_arguments(values):
         term = term_of(number, t.INTEGER)
         for loop in reversed(loops):
             if loop.over.op is Op.RANGE and t.compare(Op.LESS, *loop.over.args) is not t.TRUE:
@@ -344,14 +352,14 @@ def _extreme(binary_op: Op, binder_op: Op, values: tuple[Any, ...]) -> Any:
 
 
 def minimum(*values: Any) -> Any:
-    return _extreme(Op.MINIMUM, Op.SMALLEST, values)
+    return _min_or_max(Op.MINIMUM, Op.SMALLEST, values)
 
 
 def maximum(*values: Any) -> Any:
-    return _extreme(Op.MAXIMUM, Op.LARGEST, values)
+    return _min_or_max(Op.MAXIMUM, Op.LARGEST, values)
 
 
-def _want_unchanged(snapshot: Memory, variable: Term) -> None:
+def _require_no_side_effect(snapshot: HeapSnapshot, variable: Term) -> None:
     """Refuse a body that may have changed a Python object, since its single run must stand for every iteration."""
     if snapshot.has_changed() or snapshot.has_iterator():
         instead = "Compute each item from the loop's variable alone, without next(), append() or nonlocal"

@@ -18,7 +18,7 @@ from tidegauge.model.language._internal import message_values as cells
 from tidegauge.model.language._internal import pairs
 from tidegauge.model.language._internal.clashes import Misuse
 from tidegauge.model.language._internal.draft import symbolic_draft
-from tidegauge.model.language._internal.message_values import Fields, Keys, after_sending
+from tidegauge.model.language._internal.message_values import Fields, Keys, count_copies_after_send
 from tidegauge.model.language._internal.messages import Kind, Messages
 from tidegauge.model.language._symbolic import loops
 from tidegauge.model.language._symbolic import terms as t
@@ -28,14 +28,16 @@ from tidegauge.model.language._symbolic.terms import Op, Term
 from tidegauge.model.language.domains import Range, Scalar
 
 
-def sent(kind: Kind, table: Term, keys: Sequence[Term], payload: Sequence[Term], copies: int | None = None) -> Term:
+def table_after_send(
+    kind: Kind, table: Term, keys: Sequence[Term], payload: Sequence[Term], copies: int | None = None
+) -> Term:
     def fill_slot(slot: Term) -> Term:
-        return t.node(Op.RECORD, kind.slot, term_of(copies or after_sending(kind, wrap(slot))), *payload)
+        return t.node(Op.RECORD, kind.slot, term_of(copies or count_copies_after_send(kind, wrap(slot))), *payload)
 
-    return _changed(table, keys, fill_slot)
+    return _update_nested(table, keys, fill_slot)
 
 
-def discarded(kind: Kind, table: Term, keys: Sequence[Term]) -> Term:
+def table_after_discard(kind: Kind, table: Term, keys: Sequence[Term]) -> Term:
     def remove_copy(slot: Term) -> Term:
         copies = wrap(slot).copies
         empty = t.lowest(kind.slot)
@@ -45,34 +47,34 @@ def discarded(kind: Kind, table: Term, keys: Sequence[Term]) -> Term:
             term_of(copies > 1), t.node(Op.WITH, kind.slot, slot, term_of(copies - 1), value="copies"), empty
         )
 
-    return _changed(table, keys, remove_copy)
+    return _update_nested(table, keys, remove_copy)
 
 
-def appended(kind: Kind, table: Term, pair: Sequence[Term], payload: Sequence[Term]) -> Term:
+def table_after_append(kind: Kind, table: Term, pair: Sequence[Term], payload: Sequence[Term]) -> Term:
     """Add a message to the list of a pair."""
 
     def append_to_row(row: Term) -> Term:
-        slots = _slots(kind, row)
+        slots = _list_slots(kind, row)
         is_occupied = [term_of(wrap(slot).copies > 0) for slot in slots]
-        return _with_slots(row, pairs.appended(slots, is_occupied, _one_copy(kind, payload), t.choose))
+        return _with_slots(row, pairs.append_message(slots, is_occupied, _make_slot(kind, payload), t.choose))
 
-    return _changed(table, pair, append_to_row)
+    return _update_nested(table, pair, append_to_row)
 
 
-def dropped(kind: Kind, table: Term, pair: Sequence[Term], is_chosen: Sequence[Term]) -> Term:
+def table_after_drop(kind: Kind, table: Term, pair: Sequence[Term], is_chosen: Sequence[Term]) -> Term:
     """Remove the chosen messages from the list of a pair."""
 
     def remove_from_row(row: Term) -> Term:
-        return _with_slots(row, pairs.without(_slots(kind, row), is_chosen, t.lowest(kind.slot), t.choose))
+        return _with_slots(row, pairs.remove_messages(_list_slots(kind, row), is_chosen, t.lowest(kind.slot), t.choose))
 
-    return _changed(table, pair, remove_from_row)
+    return _update_nested(table, pair, remove_from_row)
 
 
-def _one_copy(kind: Kind, payload: Sequence[Term]) -> Term:
+def _make_slot(kind: Kind, payload: Sequence[Term]) -> Term:
     return t.node(Op.RECORD, kind.slot, t.constant(1), *payload)
 
 
-def _slots(kind: Kind, row: Term) -> list[Term]:
+def _list_slots(kind: Kind, row: Term) -> list[Term]:
     return [t.entry(row, t.constant(index)) for index in range(kind.per_pair)]
 
 
@@ -82,17 +84,17 @@ def _with_slots(row: Term, slots: Sequence[Term]) -> Term:
     return row
 
 
-def _changed(table: Term, keys: Sequence[Term], change: Callable[[Term], Term]) -> Term:
+def _update_nested(table: Term, keys: Sequence[Term], change: Callable[[Term], Term]) -> Term:
     """Apply `change` to the entry at these keys. Nothing is simplified, so the result has the same form for any
     table.
     """
     if not keys:
         return change(table)
-    new_entry = _changed(t.node(Op.ENTRY, table.domain.value, table, keys[0]), keys[1:], change)
+    new_entry = _update_nested(t.node(Op.ENTRY, table.domain.value, table, keys[0]), keys[1:], change)
     return t.node(Op.PUT, table.domain, table, keys[0], new_entry)
 
 
-def _inside(domain: Scalar, value: object) -> Term:
+def _is_in_domain(domain: Scalar, value: object) -> Term:
     key = term_of(value, domain)
     keys = every(domain)
     key_range = symbolic_draft().ranges.get(key)
@@ -102,17 +104,19 @@ def _inside(domain: Scalar, value: object) -> Term:
 class KindValue(cells.KindValue):
     """The messages of one kind. A `fields` argument has the values by which the user selects messages."""
 
-    def _terms(self, keys: Keys) -> list[Term]:
+    def _key_terms(self, keys: Keys) -> list[Term]:
         return list(map(term_of, keys, self._kind.keys.values()))
 
-    def _given(self, fields: Fields) -> Term:
+    def _are_keys_valid(self, fields: Fields) -> Term:
         """Return the condition that the key fields among `fields` are in their domains."""
-        return t.both(*(_inside(domain, fields[name]) for name, domain in self._kind.keys.items() if name in fields))
+        return t.both(
+            *(_is_in_domain(domain, fields[name]) for name, domain in self._kind.keys.items() if name in fields)
+        )
 
     def _key(self, name: str, fields: Fields) -> Any:
         return wrap(term_of(fields[name], self._kind.keys[name]), self._kind.keys[name])
 
-    def _quantified(self, is_all: bool, fields: Fields, body: Callable[[Keys], Any]) -> Any:
+    def _quantify(self, is_all: bool, fields: Fields, body: Callable[[Keys], Any]) -> Any:
         """Quantify `body` over every key field that `fields` does not fix."""
 
         def quantify_keys(names: list[str], keys: Keys) -> Any:
@@ -120,19 +124,21 @@ class KindValue(cells.KindValue):
                 return body(keys)
             if names[0] in fields:
                 return quantify_keys(names[1:], (*keys, self._key(names[0], fields)))
-            cases = self._each(names[0], lambda key: quantify_keys(names[1:], (*keys, key)), body)
-            terms = (loops.quantified(Op.ALL if is_all else Op.ANY, open_loops, term) for open_loops, term in cases)
+            cases = self._apply_over_key(names[0], lambda key: quantify_keys(names[1:], (*keys, key)), body)
+            terms = (loops.quantify_loops(Op.ALL if is_all else Op.ANY, open_loops, term) for open_loops, term in cases)
             return wrap(t.junction(Op.AND if is_all else Op.OR, terms))
 
-        keys_are_valid = wrap(self._given(fields))
+        keys_are_valid = wrap(self._are_keys_valid(fields))
         condition = quantify_keys(list(self._kind.keys), ())
         return loops.implies(keys_are_valid, condition) if is_all else keys_are_valid & condition
 
-    def _each(self, name: str, body: Callable[[Any], Any], site: Any) -> Iterator[tuple[list[loops.Loop], Term]]:
+    def _apply_over_key(
+        self, name: str, body: Callable[[Any], Any], site: Any
+    ) -> Iterator[tuple[list[loops.Loop], Term]]:
         """Yield the body's condition for a variable of one key field or, if the body needs its value, for each
         value.
         """
-        for loop, _, condition in loops.through(every(self._kind.keys[name]), body, (site.__code__, name)):
+        for loop, _, condition in loops.apply_over_range(every(self._kind.keys[name]), body, (site.__code__, name)):
             open_loops = []
             if loop:
                 loop.name = name
@@ -145,40 +151,44 @@ class KindValue(cells.KindValue):
         A fixed range of numbers, such as the positions in a pair, is always unrolled: no proof can count numbers.
         """
         domains = {name: domain for name, domain in self._kind.keys.items() if name not in fields}
-        free_keys = sorted(domains, key=lambda name: loops.listed(every(domains[name])) is None)
-        keys_are_valid = wrap(self._given(fields))
+        free_keys = sorted(domains, key=lambda name: loops.enumerate_range(every(domains[name])) is None)
+        keys_are_valid = wrap(self._are_keys_valid(fields))
         total = wrap(t.ZERO)
 
-        def holds(chosen: Fields) -> Any:
-            return keys_are_valid & body(tuple(self._key(name, {**fields, **chosen}) for name in self._kind.keys))
+        def holds(chosen_keys: Fields) -> Any:
+            return keys_are_valid & body(tuple(self._key(name, {**fields, **chosen_keys}) for name in self._kind.keys))
 
         for keys in product(*(list(domains[name]) for name in free_keys[:-1])):
             last_domain: Any = domains[free_keys[-1]] if free_keys else [None]
-            if isinstance(last_domain, Range) and loops.listed(every(last_domain)) is not None:
+            if isinstance(last_domain, Range) and loops.enumerate_range(every(last_domain)) is not None:
                 last_domain = list(last_domain)
             total += loops.count(holds(dict(zip(free_keys, (*keys, each), strict=False))) for each in last_domain)
         return total
 
     def _put(self, keys: Keys, payload: Fields, copies: int | None = None) -> None:
         kind = self._kind
-        terms = self._checked_payload(keys, payload)
-        setattr(self._net, kind.name, wrap(sent(kind, self._slot(())._term, self._terms(keys), terms, copies)))
+        terms = self._check_and_convert(keys, payload)
+        setattr(
+            self._net,
+            kind.name,
+            wrap(table_after_send(kind, self._slot(())._term, self._key_terms(keys), terms, copies)),
+        )
 
-    def _checked_payload(self, keys: Keys, payload: Fields) -> list[Term]:
+    def _check_and_convert(self, keys: Keys, payload: Fields) -> list[Term]:
         """Check the keys of a new message, and give the terms of its payload."""
         kind = self._kind
         symbolic_draft().check(
-            self._given(dict(zip(kind.address, keys, strict=True))), "sends a key outside its domain"
+            self._are_keys_valid(dict(zip(kind.address, keys, strict=True))), "sends a key outside its domain"
         )
         return [term_of(value, kind.slot.fields[name]) for name, value in payload.items()]
 
     def _remove(self, fields: Fields) -> None:
         def discard_slot(table: Term, inner: list[Term], keys: Keys) -> tuple[Term, Term]:
-            return discarded(self._kind, table, inner), term_of(self._carries(keys, fields))
+            return table_after_discard(self._kind, table, inner), term_of(self._payload_matches(keys, fields))
 
-        self._change(fields, discard_slot)
+        self._change_selected(fields, discard_slot)
 
-    def _change(self, fields: Fields, change: Callable[[Term, list[Term], Keys], tuple[Term, Term]]) -> None:
+    def _change_selected(self, fields: Fields, change: Callable[[Term, list[Term], Keys], tuple[Term, Term]]) -> None:
         """Change the table at each address (combination of key fields) that `fields` selects.
 
         `change` takes a part of the table, the keys into that part and the whole address. It returns the new part, and
@@ -197,27 +207,29 @@ class KindValue(cells.KindValue):
                     )
                 )
             address = (*keys, *(self._key(name, fields) for name in remaining))
-            new_part, applies = change(old_part._term, self._terms(address)[len(keys) :], address)
-            return wrap(t.choose(t.both(self._given(fields), applies), new_part, old_part._term))
+            new_part, applies = change(old_part._term, self._key_terms(address)[len(keys) :], address)
+            return wrap(t.choose(t.both(self._are_keys_valid(fields), applies), new_part, old_part._term))
 
         setattr(self._net, self._kind.name, rebuild_part(()))
 
-    def _fail(self, keys: Keys, condition: Any, what: Misuse) -> None:  # noqa: ARG002  # a check has no cell
+    def _fail_if(self, keys: Keys, condition: Any, what: Misuse) -> None:  # noqa: ARG002  # a check has no cell
         symbolic_draft().check(t.negate(term_of(condition)), what)
 
 
 class PairsValue(cells.PairsValue, KindValue):
     def _append(self, pair: Keys, payload: Fields) -> Any:
         kind = self._kind
-        terms = self._checked_payload(pair, payload)
-        setattr(self._net, kind.name, wrap(appended(kind, self._slot(())._term, self._terms(pair), terms)))
-        return wrap(_one_copy(kind, terms))
+        terms = self._check_and_convert(pair, payload)
+        setattr(
+            self._net, kind.name, wrap(table_after_append(kind, self._slot(())._term, self._key_terms(pair), terms))
+        )
+        return wrap(_make_slot(kind, terms))
 
     def _drop(self, fields: Fields, chosen: Callable[[Keys], list[Any]]) -> None:
         def drop_from_row(table: Term, inner: list[Term], pair: Keys) -> tuple[Term, Term]:
-            return dropped(self._kind, table, inner, [*map(term_of, chosen(pair))]), t.TRUE
+            return table_after_drop(self._kind, table, inner, [*map(term_of, chosen(pair))]), t.TRUE
 
-        self._change(fields, drop_from_row)
+        self._change_selected(fields, drop_from_row)
 
 
 class MessagesValue(RecordValue):

@@ -29,7 +29,7 @@ from tidegauge.model.language.domains import BOOL, INT, Domain, Map, Option, Rec
 #: bound.
 COMPUTED = "computed"
 PYTHON = "python"
-_CHOOSE = "Choose with where(condition, a, b), restrict with implies(...), and write minimum(...) or maximum(...)"
+_USE_WHERE = "Choose with where(condition, a, b), restrict with implies(...), and write minimum(...) or maximum(...)"
 
 
 class Refused(ModelError):
@@ -80,12 +80,12 @@ class Value:
         # a Python int never equals none, even if it is -1
         if other is scalars.none and self._origin is PYTHON:
             return wrap(t.FALSE, PYTHON)
-        self_term, other_term = pair(self, other)
-        _note(self_term, other_term)
-        return _result(t.equal(self_term, other_term), self, other)
+        self_term, other_term = to_common_terms(self, other)
+        _note_constants(self_term, other_term)
+        return _wrap_result(t.equal(self_term, other_term), self, other)
 
     def __ne__(self, other: object) -> Any:
-        return _result(t.negate((self == other)._term), self, other)
+        return _wrap_result(t.negate((self == other)._term), self, other)
 
     def __hash__(self) -> int:
         note_opaque(self._term)
@@ -95,17 +95,17 @@ class Value:
         return "a symbolic value"
 
 
-def _operator(build: Callable[[Term, Term], Term], is_reflected: bool = False) -> Any:
+def _make_operator(build: Callable[[Term, Term], Term], is_reflected: bool = False) -> Any:
     def apply(self: Value, other: object) -> Any:
         self_term = self._term
         other_term = term_of(other, self._term.domain)
-        _note(self_term, other_term)
-        return _result(build(other_term, self_term) if is_reflected else build(self_term, other_term), self, other)
+        _note_constants(self_term, other_term)
+        return _wrap_result(build(other_term, self_term) if is_reflected else build(self_term, other_term), self, other)
 
     return apply
 
 
-def _result(term: Term, *operands: object) -> Any:
+def _wrap_result(term: Term, *operands: object) -> Any:
     is_python = all(
         operand._origin is PYTHON if isinstance(operand, Value) else isinstance(operand, int) for operand in operands
     )
@@ -127,14 +127,14 @@ class _Scalar(Value):
 
     __copy__ = __deepcopy__
 
-    def _code(self) -> int:
+    def _require_constant(self) -> int:
         if self._term.op is not Op.CONSTANT:
             note_opaque(self._term)
-            raise Refused("Python needs a value here that depends on the bounds", _CHOOSE, self._term)
+            raise Refused("Python needs a value here that depends on the bounds", _USE_WHERE, self._term)
         return int(self._term.value)
 
     def __bool__(self) -> bool:
-        return bool(self._code())
+        return bool(self._require_constant())
 
     def __repr__(self) -> str:
         """Ordinary staging shows the value of whatever does not depend on the state."""
@@ -142,7 +142,11 @@ class _Scalar(Value):
             term.op in (Op.STATE, Op.NEXT) for term in t.walk([self._term])
         ):
             return super().__repr__()
-        return str(self._code() if self._term.domain is t.INTEGER else self._term.domain.show(self._code()))
+        return str(
+            self._require_constant()
+            if self._term.domain is t.INTEGER
+            else self._term.domain.show(self._require_constant())
+        )
 
     @property
     def is_none(self) -> Any:
@@ -150,10 +154,10 @@ class _Scalar(Value):
 
 
 class Truth(_Scalar, scalars.Truth):
-    __and__ = _operator(t.both)
-    __rand__ = _operator(t.both, is_reflected=True)
-    __or__ = _operator(lambda a, b: t.junction(Op.OR, (a, b)))
-    __ror__ = _operator(lambda a, b: t.junction(Op.OR, (b, a)))
+    __and__ = _make_operator(t.both)
+    __rand__ = _make_operator(t.both, is_reflected=True)
+    __or__ = _make_operator(lambda a, b: t.junction(Op.OR, (a, b)))
+    __ror__ = _make_operator(lambda a, b: t.junction(Op.OR, (b, a)))
 
     def __invert__(self) -> Truth:
         if self._origin is PYTHON:
@@ -161,28 +165,28 @@ class Truth(_Scalar, scalars.Truth):
         return Truth(t.negate(self._term))
 
 
-def _product(factor: Term, other: Term) -> Term:
+def _multiply(factor: Term, other_factor: Term) -> Term:
     note_opaque(factor)
-    note_opaque(other)
-    return t.arithmetic(Op.MULTIPLY, factor, other)
+    note_opaque(other_factor)
+    return t.arithmetic(Op.MULTIPLY, factor, other_factor)
 
 
 class Number(_Scalar, scalars.Number):
-    __add__ = __radd__ = _operator(partial(t.arithmetic, Op.ADD))
-    __mul__ = __rmul__ = _operator(_product)
-    __sub__ = _operator(partial(t.arithmetic, Op.SUBTRACT))
-    __rsub__ = _operator(partial(t.arithmetic, Op.SUBTRACT), True)
-    __lt__ = _operator(partial(t.compare, Op.LESS))
-    __gt__ = _operator(partial(t.compare, Op.LESS), is_reflected=True)
-    __le__ = _operator(partial(t.compare, Op.AT_MOST))
-    __ge__ = _operator(partial(t.compare, Op.AT_MOST), is_reflected=True)
+    __add__ = __radd__ = _make_operator(partial(t.arithmetic, Op.ADD))
+    __mul__ = __rmul__ = _make_operator(_multiply)
+    __sub__ = _make_operator(partial(t.arithmetic, Op.SUBTRACT))
+    __rsub__ = _make_operator(partial(t.arithmetic, Op.SUBTRACT), True)
+    __lt__ = _make_operator(partial(t.compare, Op.LESS))
+    __gt__ = _make_operator(partial(t.compare, Op.LESS), is_reflected=True)
+    __le__ = _make_operator(partial(t.compare, Op.AT_MOST))
+    __ge__ = _make_operator(partial(t.compare, Op.AT_MOST), is_reflected=True)
     __floordiv__ = __mod__ = __pow__ = __rfloordiv__ = __rmod__ = __rpow__ = unsupported("//, % or **")
 
     def __abs__(self) -> Any:
-        return _result(t.arithmetic(Op.MAXIMUM, self._term, (0 - self)._term), self)
+        return _wrap_result(t.arithmetic(Op.MAXIMUM, self._term, (0 - self)._term), self)
 
     def __index__(self) -> int:
-        return self._code()
+        return self._require_constant()
 
 
 class Choice(Number):
@@ -201,7 +205,7 @@ class Choice(Number):
 class Member(_Scalar, scalars.Member):
     @property
     def position(self) -> int:
-        return self._code()
+        return self._require_constant()
 
 
 #: The class for each kind of domain that is not scalar; `containers` fills it.
@@ -214,7 +218,7 @@ def wrap(term: Term, origin: Scalar | str | None = None) -> Any:
     return {BOOL: Truth, INT: Number}.get(term.domain.sort, Member)(term, origin)
 
 
-def pair(value: object, other: object) -> tuple[Term, Term]:
+def to_common_terms(value: object, other: object) -> tuple[Term, Term]:
     """Convert two values to terms of one domain, taken from the first value that is not a Python literal."""
     typed_values = [
         operand for operand in (value, other) if isinstance(operand, Value | scalars.Scalarlike | composites.Composite)
@@ -229,14 +233,14 @@ def pair(value: object, other: object) -> tuple[Term, Term]:
 def term_of(value: Any, domain: Domain | None = None) -> Term:
     """Convert a value to a term of the domain. Without a domain, a Python literal is taken for a number."""
     term = _term_of(value, domain)
-    return _note(term, meets_bound=not is_fixed(domain)) if term.domain is t.INTEGER else term
+    return _note_constants(term, meets_bound=not is_fixed(domain)) if term.domain is t.INTEGER else term
 
 
 def _term_of(value: Any, domain: Domain | None = None) -> Term:
     if isinstance(value, Value):
         term = value.assigned if isinstance(value, Choice) and isinstance(domain, Option) else value._term
     elif isinstance(value, scalars.Scalarlike) and value.expr.is_constant:
-        want_plain_none(value.domain)
+        require_none_is_minus_one(value.domain)
         term = t.constant(value.expr.value, value.domain)
     elif isinstance(value, composites.Composite) and isinstance(value._domain, Set):
         element = value._domain.element
@@ -244,8 +248,8 @@ def _term_of(value: Any, domain: Domain | None = None) -> Term:
         codes = (code for code, flag in zip(element.codes(), flags, strict=True) if flag.value)
         term = t.node(Op.SET, value._domain, *(t.constant(code, element) for code in codes))
     else:
-        return _literal(value, domain or t.INTEGER)
-    if domain is not None and domain is not term.domain and _shape(term.domain) != _shape(domain):
+        return _convert_literal(value, domain or t.INTEGER)
+    if domain is not None and domain is not term.domain and _domain_signature(term.domain) != _domain_signature(domain):
         raise Refused("these values are not of one domain at all bounds", "Declare both with the same domain")
     return term
 
@@ -255,7 +259,7 @@ def is_fixed(domain: Any) -> bool:
     return domain is not None and isinstance(domain.low, int) and isinstance(domain.high, int)
 
 
-def _note(term: Term, *others: Term, meets_bound: bool = False) -> Term:
+def _note_constants(term: Term, *others: Term, meets_bound: bool = False) -> Term:
     """Tell the draft, which tracks the model's largest constant, of these numbers before simplification can drop
     them.
     """
@@ -264,21 +268,21 @@ def _note(term: Term, *others: Term, meets_bound: bool = False) -> Term:
     return term
 
 
-def _shape(domain: Domain, is_slot: bool = False) -> object:
+def _domain_signature(domain: Domain, is_slot: bool = False) -> object:
     """Return what two domains must share to be mixed: keys, capacity, and the value beyond the end of a sequence."""
     match domain:
         case Record(fields=fields):
-            return [(name, _shape(part, is_slot)) for name, part in fields.items()]
+            return [(name, _domain_signature(part, is_slot)) for name, part in fields.items()]
         case Map(key, value):
-            return _shape(Set(key)), _shape(value, is_slot)
+            return _domain_signature(Set(key)), _domain_signature(value, is_slot)
         case Set(element):
             return element.sort, every(element).args
         case Sequence(capacity=capacity, slot=slot):
-            return term_of(capacity), _shape(slot, True)
+            return term_of(capacity), _domain_signature(slot, True)
     return domain.sort, is_slot and term_of(domain.low)
 
 
-def _literal(value: Any, domain: Domain) -> Term:
+def _convert_literal(value: Any, domain: Domain) -> Term:
     match domain:
         case Scalar() if value is scalars.none:
             return t.constant(-1, domain)
@@ -295,14 +299,14 @@ def _literal(value: Any, domain: Domain) -> Term:
     raise ModelError(f"{value!r} is not a value of this {type(domain).__name__}", where=here())
 
 
-def want_plain_none(domain: Scalar) -> None:
+def require_none_is_minus_one(domain: Scalar) -> None:
     if isinstance(domain, Option) and domain.none != -1:
         raise Refused("an option of numbers that do not begin at 0 has no symbolic form", "Let the range begin at 0")
 
 
 def every(domain: Scalar) -> Term:
     """Return the term for the set of all values of a domain. Replicas of unknown number are a range of integers."""
-    want_plain_none(domain)
+    require_none_is_minus_one(domain)
     if domain.sort == INT or domain._is_crowd:
         return t.node(Op.RANGE, Set(domain), term_of(domain.low), term_of(domain.high + 1))
     if isinstance(domain, Option):

@@ -19,7 +19,7 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from tidegauge.model.errors import ModelError, SourceLocation
-from tidegauge.model.language._internal.annotations import declared_by, flat_parameters, with_messages
+from tidegauge.model.language._internal.annotations import declared_by, flatten_parameters, with_messages
 from tidegauge.model.language._internal.draft import Impossible, being_staged, located
 from tidegauge.model.language._internal.message_values import network_actions
 from tidegauge.model.language._internal.source_location import definition
@@ -28,10 +28,18 @@ from tidegauge.model.language._plain.files import is_rewritten
 from tidegauge.model.language._symbolic import messages as messages  # it registers its values
 from tidegauge.model.language._symbolic import terms as t
 from tidegauge.model.language._symbolic.containers import RecordValue
+from tidegauge.model.language._symbolic.definedness import Definedness
 from tidegauge.model.language._symbolic.draft import Check, Constant, Draft, Place
-from tidegauge.model.language._symbolic.gaps import Gaps
-from tidegauge.model.language._symbolic.loops import listed
-from tidegauge.model.language._symbolic.scalars import PYTHON, Refused, every, member, term_of, want_plain_none, wrap
+from tidegauge.model.language._symbolic.loops import enumerate_range
+from tidegauge.model.language._symbolic.scalars import (
+    PYTHON,
+    Refused,
+    every,
+    member,
+    require_none_is_minus_one,
+    term_of,
+    wrap,
+)
 from tidegauge.model.language._symbolic.terms import Op, Term
 from tidegauge.model.language.domains import Domain, Map, Option, Record, Scalar, Sequence, Set
 from tidegauge.model.language.marks import ActionFunction, Function, PredicateFunction, Role
@@ -42,7 +50,7 @@ from tidegauge.model.language.signature import compares_states, mechanisms_for
 def bound(name: str, least: int) -> Any:
     """Return an unknown integer of at least `least`, with which domains can be declared."""
     number = wrap(t.node(Op.BOUND, t.INTEGER, value=t.Bound(name, least)), PYTHON)
-    if name == t.CROWD:
+    if name == t.REPLICAS_BOUND:
         # This attribute tells a `Scalarset` that its count is the unknown number of replicas.
         number._crowd = number._term
     return number
@@ -108,9 +116,9 @@ class Form:
 
     def __post_init__(self) -> None:
         self._record = Record(**self.variables)
-        self._is_defined = Gaps(self._record).is_defined
+        self._is_defined = Definedness(self._record).is_defined
         for scalar in scalars_of(self._record):
-            want_plain_none(scalar)
+            require_none_is_minus_one(scalar)
 
     def initial(self) -> Action:
         """Stage the initial states, as an action whose `updates` set every variable and read no state."""
@@ -157,14 +165,14 @@ class Form:
 
     def _action(self, function: Function, state: Term) -> Action:
         declared = declared_by(function, self.domains, self.variables)
-        parameters = flat_parameters(function, declared)
+        parameters = flatten_parameters(function, declared)
         function = with_messages(function, declared)
         unrolled: set[object] = set()
-        while (outcome := self._cases(function, state, parameters, unrolled)) is None:
+        while (outcome := self._stage_cases(function, state, parameters, unrolled)) is None:
             pass
         return Action(function.__name__, inspect.getdoc(function) or "", definition(function), parameters, *outcome)
 
-    def _cases(
+    def _stage_cases(
         self, function: Function, state: Term, parameters: tuple[Parameter, ...], unrolled: set[object]
     ) -> tuple[tuple[Case, ...], Constant, int] | None:
         """Stage each case of an action. Return None if `unrolled` has grown, so that the caller must try again."""
@@ -182,9 +190,9 @@ class Form:
             for parameter, argument in zip(parameters, arguments, strict=True):
                 if not isinstance(parameter.domain, Subsets):
                     draft.ranges[argument] = every(parameter.domain)
-                if isinstance(parameter.domain, Subsets) or listed(draft.ranges[argument]) is not None:
+                if isinstance(parameter.domain, Subsets) or enumerate_range(draft.ranges[argument]) is not None:
                     draft.sites[argument] = parameter.name
-            if not self._run(function, draft, [*map(_argument, parameters, arguments)]):
+            if not self._run(function, draft, [*map(_wrap_argument, parameters, arguments)]):
                 return None
             values = {name: t.field(draft.state, name) for name in self.variables}
             updates = {
@@ -220,13 +228,14 @@ class Form:
                 returned = function(RecordValue(Place(draft, self._record)), *arguments, **mechanisms)
                 result = result if returned is None else term_of(returned, t.BOOLEAN)
             if is_lemma and not any(
-                variable in draft.sites for check in draft.checks for variable in _escaped(check.holds)
+                variable in draft.sites for check in draft.checks for variable in _list_escaped_variables(check.holds)
             ):
                 draft.checks = [
-                    check._replace(holds=t.FALSE) if _escaped(check.holds) else check for check in draft.checks
+                    check._replace(holds=t.FALSE) if _list_escaped_variables(check.holds) else check
+                    for check in draft.checks
                 ]
             final_terms = [result, draft.state, *draft.guard, *(check.holds for check in draft.checks)]
-            if escaped := [variable for term in final_terms for variable in _escaped(term)]:
+            if escaped := [variable for term in final_terms for variable in _list_escaped_variables(term)]:
                 draft.refusal = Refused("a loop's variable is used after the loop", "Use a quantifier", *escaped)
                 draft.refusal.where = definition(function)
         except ModelError:
@@ -243,12 +252,12 @@ class Form:
         return None
 
 
-def _escaped(term: Term) -> list[Term]:
+def _list_escaped_variables(term: Term) -> list[Term]:
     """List the loop variables in a term that no quantifier binds. Parameters have level 0, and do not count."""
     return [variable for variable in term.free if variable.value.level]
 
 
-def _argument(parameter: Parameter, term: Term) -> Any:
+def _wrap_argument(parameter: Parameter, term: Term) -> Any:
     return wrap(term, parameter.domain if isinstance(parameter.domain, Option) else None)
 
 

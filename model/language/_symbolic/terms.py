@@ -89,9 +89,9 @@ class Bound(NamedTuple):
 
 
 #: The name of the bound on the number of replicas. If it is unknown, replicas are the integers below it, in name order.
-CROWD: Final = "replicas"
+REPLICAS_BOUND: Final = "replicas"
 #: The name of the bound for min ISR.
-QUORUM: Final = "min_insync"
+MIN_ISR_BOUND: Final = "min_insync"
 
 
 class Name(NamedTuple):
@@ -195,33 +195,33 @@ def choose(test: Term, then: Term, otherwise: Term) -> Term:
     return node(Op.IF, then.domain, test, then, otherwise)
 
 
-def split(term: Term) -> tuple[Term, int]:
+def split_offset(term: Term) -> tuple[Term, int]:
     """Split a number into a term and a constant offset: `x + 2` gives (x, 2)."""
     if term.op is Op.ADD and term.args[1].op is Op.CONSTANT:
         return term.args[0], term.args[1].value
     return (ZERO, term.value) if term.op is Op.CONSTANT else (term, 0)
 
 
-def arithmetic(op: Op, left: Term, right: Term) -> Term:
-    if left.op is right.op is Op.CONSTANT:
-        a = left.value
-        b = right.value
+def arithmetic(op: Op, lhs: Term, rhs: Term) -> Term:
+    if lhs.op is rhs.op is Op.CONSTANT:
+        a = lhs.value
+        b = rhs.value
         return constant(
             {Op.ADD: a + b, Op.SUBTRACT: a - b, Op.MULTIPLY: a * b, Op.MINIMUM: min(a, b)}.get(op, max(a, b))
         )
-    if op is Op.ADD and left.op is Op.CONSTANT:
-        left, right = right, left
-    if op in (Op.ADD, Op.SUBTRACT) and right.op is Op.CONSTANT:
-        base, offset = split(left)
-        offset += right.value if op is Op.ADD else -right.value
+    if op is Op.ADD and lhs.op is Op.CONSTANT:
+        lhs, rhs = rhs, lhs
+    if op in (Op.ADD, Op.SUBTRACT) and rhs.op is Op.CONSTANT:
+        base, offset = split_offset(lhs)
+        offset += rhs.value if op is Op.ADD else -rhs.value
         return node(Op.ADD, INTEGER, base, constant(offset)) if offset else base
-    return node(op, INTEGER, left, right)
+    return node(op, INTEGER, lhs, rhs)
 
 
-def compare(op: Op, left: Term, right: Term) -> Term:
+def compare(op: Op, lhs: Term, rhs: Term) -> Term:
     """Build `LESS` or `AT_MOST`, and decide it if the offsets or a bound's least value suffice."""
-    lhs_base, lhs_offset = split(left)
-    rhs_base, rhs_offset = split(right)
+    lhs_base, lhs_offset = split_offset(lhs)
+    rhs_base, rhs_offset = split_offset(rhs)
     rhs_offset += op is Op.AT_MOST  # x <= y is x < y + 1
     if lhs_base is rhs_base:
         return TRUE if lhs_offset < rhs_offset else FALSE
@@ -229,15 +229,15 @@ def compare(op: Op, left: Term, right: Term) -> Term:
         return TRUE
     if rhs_base is ZERO and lhs_base.op is Op.BOUND and lhs_base.value.least + lhs_offset >= rhs_offset:
         return FALSE
-    return node(op, BOOLEAN, left, right)
+    return node(op, BOOLEAN, lhs, rhs)
 
 
-def equal(left: Term, right: Term) -> Term:
-    if left is right or left.op is right.op is Op.CONSTANT:
-        return TRUE if left is right else FALSE
-    if left.domain is INTEGER and TRUE in (compare(Op.LESS, left, right), compare(Op.LESS, right, left)):
+def equal(lhs: Term, rhs: Term) -> Term:
+    if lhs is rhs or lhs.op is rhs.op is Op.CONSTANT:
+        return TRUE if lhs is rhs else FALSE
+    if lhs.domain is INTEGER and TRUE in (compare(Op.LESS, lhs, rhs), compare(Op.LESS, rhs, lhs)):
         return FALSE
-    return node(Op.EQUAL, BOOLEAN, left, right)
+    return node(Op.EQUAL, BOOLEAN, lhs, rhs)
 
 
 def has(members: Term, item: Term) -> Term:
@@ -250,13 +250,13 @@ def has(members: Term, item: Term) -> Term:
     return node(Op.HAS, BOOLEAN, members, item)
 
 
-def combine(op: Op, left: Term, right: Term) -> Term:
+def combine(op: Op, lhs: Term, rhs: Term) -> Term:
     """Build the union, intersection or difference of two sets."""
-    if left is right and op is not Op.MINUS:
-        return left
-    if op is Op.UNION and left.op is right.op is Op.SET:
-        return node(Op.SET, left.domain, *dict.fromkeys((*left.args, *right.args)))
-    return node(op, left.domain, left, right)
+    if lhs is rhs and op is not Op.MINUS:
+        return lhs
+    if op is Op.UNION and lhs.op is rhs.op is Op.SET:
+        return node(Op.SET, lhs.domain, *dict.fromkeys((*lhs.args, *rhs.args)))
+    return node(op, lhs.domain, lhs, rhs)
 
 
 def length(sequence: Term) -> Term:
@@ -279,32 +279,34 @@ def field(record: Term, name: str) -> Term:
     return node(Op.FIELD, fields[name], record, value=name)
 
 
-def part_domain(read: Term, whole: Domain | None = None) -> Any:
+def part_domain(read: Term, container_domain: Domain | None = None) -> Any:
     """The declared domain of what is read, which a scalar term does not keep."""
-    container: Any = whole or read.args[0].domain
+    container: Any = container_domain or read.args[0].domain
     if read.op is Op.FIELD:
         return container.fields[read.value]
     return container.value if read.op is Op.ENTRY else container.slot
 
 
-def declared(term: Term, variables: Record) -> Any:
+def find_declared_domain(term: Term, variables: Record) -> Any:
     """Return the domain of the state variable or the part that a term reads, or None for a computed term."""
     if term.op in (Op.STATE, Op.NEXT):
         return variables.fields[term.value]
     return part_domain(term) if term.op in READS else None
 
 
-def same(key: Term, other: Term, known: Collection[Term]) -> Term:
+def keys_equal(key: Term, other_key: Term, assumptions: Collection[Term]) -> Term:
     """Return the condition that two keys are equal, which is false if the assumptions say that they differ."""
-    is_same = equal(key, other)
-    return FALSE if negate(is_same) in known or negate(equal(other, key)) in known else is_same
+    is_same = equal(key, other_key)
+    return FALSE if negate(is_same) in assumptions or negate(equal(other_key, key)) in assumptions else is_same
 
 
-def entry(table: Term, key: Term, known: Collection[Term] = ()) -> Term:
+def entry(table: Term, key: Term, assumptions: Collection[Term] = ()) -> Term:
     """Read a map at a key, looking through the updates that built the map."""
     domain: Map = table.domain
     if table.op is Op.PUT:
-        return choose(same(key, table.args[1], known), table.args[2], entry(table.args[0], key, known))
+        return choose(
+            keys_equal(key, table.args[1], assumptions), table.args[2], entry(table.args[0], key, assumptions)
+        )
     if table.op is Op.LOWEST:
         return lowest(domain.value)
     is_key = (key.op is Op.CONSTANT and key.value >= 0) or key.op is Op.VARIABLE
@@ -313,13 +315,13 @@ def entry(table: Term, key: Term, known: Collection[Term] = ()) -> Term:
     return node(Op.ENTRY, domain.value, table, key)
 
 
-def updated(whole: Term, selector: str | Term, part: Term) -> Term:
+def with_part(container: Term, selector: str | Term, part: Term) -> Term:
     """Return a record with one field replaced, or a map with one entry replaced."""
     if isinstance(selector, str):
-        base = whole.args[0] if whole.op is Op.WITH and whole.value == selector else whole
-        return base if field(base, selector) is part else node(Op.WITH, whole.domain, base, part, value=selector)
-    base = whole.args[0] if whole.op is Op.PUT and whole.args[1] is selector else whole
-    return base if entry(base, selector) is part else node(Op.PUT, whole.domain, base, selector, part)
+        base = container.args[0] if container.op is Op.WITH and container.value == selector else container
+        return base if field(base, selector) is part else node(Op.WITH, container.domain, base, part, value=selector)
+    base = container.args[0] if container.op is Op.PUT and container.args[1] is selector else container
+    return base if entry(base, selector) is part else node(Op.PUT, container.domain, base, selector, part)
 
 
 def bind(op: Op, domain: Domain, variable: Term, name: str, *args: Term) -> Term:

@@ -14,16 +14,18 @@ from types import CodeType, FrameType
 from typing import Any, Final, NamedTuple
 
 from tidegauge.model.language._syntax import bytecode
-from tidegauge.model.language._syntax.sites import once_per_site, path_to
+from tidegauge.model.language._syntax.sites import cache_per_site, find_running_nodes
 
-_FUNCTION: Final = ast.FunctionDef | ast.AsyncFunctionDef | ast.Lambda
+_FUNCTION_NODES: Final = ast.FunctionDef | ast.AsyncFunctionDef | ast.Lambda
 
 
-@once_per_site
-def block_at(frame: FrameType) -> Block | bytecode.Block | None:
+@cache_per_site
+def find_entered_block(frame: FrameType) -> Block | bytecode.Block | None:
     """Return the `with` statement that the frame is entering, or None if it is not entering one."""
-    path = path_to(frame)
-    scope_depths = [depth for depth, node in enumerate(path) if isinstance(node, _FUNCTION | ast.ClassDef | ast.Module)]
+    path = find_running_nodes(frame)
+    scope_depths = [
+        depth for depth, node in enumerate(path) if isinstance(node, _FUNCTION_NODES | ast.ClassDef | ast.Module)
+    ]
     if not scope_depths:
         fallback = bytecode.Block(frame.f_code, frame.f_lasti)
         return None if fallback.end is None else fallback
@@ -37,7 +39,7 @@ class Block:
     def __init__(self, path: list[Any], code: CodeType, entered_at: int) -> None:
         self._path = path
         self._node = path[-1]
-        self._jumps = bytecode.Block(code, entered_at) if _may_leave(self._node) else None
+        self._jumps = bytecode.Block(code, entered_at) if _may_jump_out(self._node) else None
         self.reads = cache(self._reads)
         self.reads_later = cache(self._reads_later)
 
@@ -46,11 +48,11 @@ class Block:
         return self._jumps is not None and (self._jumps.end is None or self._jumps.is_left_early(left_at))
 
     def _reads(self, name: str) -> bool:
-        return _Liveness(name).before([self._node.items[1:], self._node.body], False, _Exits())
+        return _Liveness(name).is_live_before([self._node.items[1:], self._node.body], False, _LiveAtJumps())
 
     def _reads_later(self, name: str, is_in_template: bool) -> bool:
         liveness = _Liveness(name, is_in_template)
-        liveness.before(self._path[0].body, False, _Exits())
+        liveness.is_live_before(self._path[0].body, False, _LiveAtJumps())
         # A generator or lambda in the head of a loop around the block runs again in the next turn.
         iterable_nodes = (
             node for ancestor in self._path if isinstance(ancestor, ast.For) for node in ast.walk(ancestor.iter)
@@ -59,20 +61,20 @@ class Block:
         return self._node in liveness.live_after or any(map(liveness.is_captured, lazy_nodes))
 
 
-def _may_leave(node: ast.AST, jumps: Any = ast.Return | ast.Break | ast.Continue) -> bool:
+def _may_jump_out(node: ast.AST, jumps: Any = ast.Return | ast.Break | ast.Continue) -> bool:
     """Return whether a node has a jump out of it. In the body of a nested loop, only `return` counts."""
     if isinstance(node, jumps):
         return True
-    if isinstance(node, _FUNCTION | ast.expr):
+    if isinstance(node, _FUNCTION_NODES | ast.expr):
         return False
     for statement in ast.iter_child_nodes(node):
         is_in_loop = isinstance(node, ast.For | ast.While) and statement in node.body
-        if _may_leave(statement, ast.Return if is_in_loop else jumps):
+        if _may_jump_out(statement, ast.Return if is_in_loop else jumps):
             return True
     return False
 
 
-class _Exits(NamedTuple):
+class _LiveAtJumps(NamedTuple):
     """Whether the name is live where each kind of jump leads."""
 
     raised: bool = False
@@ -92,9 +94,9 @@ class _Liveness:
         self._names = {name, "__" + name.partition("__")[2]}  # in a class, `__n` is stored as `_Class__n`
         self.live_after: set[ast.With] = set()
 
-    def before(self, node: Any, live_out: bool, exits: _Exits) -> bool:
+    def is_live_before(self, node: Any, live_out: bool, exits: _LiveAtJumps) -> bool:
         """Whether the name is live before a node, or a list of them, given whether it is live after."""
-        live = partial(self.before, exits=exits)
+        live = partial(self.is_live_before, exits=exits)
         match node:
             case list():
                 for child in reversed(node):
@@ -121,9 +123,9 @@ class _Liveness:
             case ast.AugAssign(ast.Name(id=name)) if name in self._names:
                 return True
             case ast.If(test, then, otherwise) | ast.IfExp(test, then, otherwise):
-                return self._before_test(test, live(then, live_out), live(otherwise, live_out), exits)
+                return self._is_live_before_test(test, live(then, live_out), live(otherwise, live_out), exits)
             case ast.BoolOp():
-                return self._before_test(node, live_out, live_out, exits)
+                return self._is_live_before_test(node, live_out, live_out, exits)
             case ast.Compare(head, _, [_, _, *_] as rest) | ast.Assert(head, rest):
                 return live(head, live_out | live(rest, live_out))
             case ast.Match(subject, cases):
@@ -134,7 +136,7 @@ class _Liveness:
             case ast.Return() | ast.Raise() | ast.Break() | ast.Continue():
                 live_out = exits[(ast.Raise, ast.Return, ast.Break, ast.Continue).index(type(node))]
             case ast.For() | ast.While() | ast.With() | ast.Try() | ast.TryStar():
-                return self._before_compound(node, live_out, exits)
+                return self._is_live_before_compound(node, live_out, exits)
             case ast.GeneratorExp() | ast.ListComp() | ast.SetComp() | ast.DictComp():
                 return live(node.generators[0].iter, live_out or self.is_captured(node))
             case ast.FunctionDef() | ast.AsyncFunctionDef() | ast.Lambda():
@@ -148,52 +150,54 @@ class _Liveness:
                 return bound_name not in self._names and live(list(ast.iter_child_nodes(node)), live_out)
         return live_out if node is None else live(list(ast.iter_child_nodes(node)), live_out)
 
-    def _before_test(self, node: Any, if_true: bool, if_false: bool, exits: _Exits) -> bool:
+    def _is_live_before_test(self, node: Any, if_true: bool, if_false: bool, exits: _LiveAtJumps) -> bool:
         match node:
             case ast.Constant(value):
                 return if_true if value else if_false
             case ast.BoolOp(operator, [head, *rest]):
-                live_in_rest = self._before_test(
+                live_in_rest = self._is_live_before_test(
                     ast.BoolOp(operator, rest) if rest[1:] else rest[0], if_true, if_false, exits
                 )
                 branches = (live_in_rest, if_false) if isinstance(operator, ast.And) else (if_true, live_in_rest)
-                return self._before_test(head, *branches, exits)
-        return self.before(node, if_true or if_false, exits)
+                return self._is_live_before_test(head, *branches, exits)
+        return self.is_live_before(node, if_true or if_false, exits)
 
-    def _before_compound(self, node: Any, live_out: bool, exits: _Exits) -> bool:
+    def _is_live_before_compound(self, node: Any, live_out: bool, exits: _LiveAtJumps) -> bool:
         if isinstance(node, ast.With):  # which may swallow an exception
             self.live_after |= {node} if live_out or exits.raised else set()
-            live_in_with = self.before(node.body, live_out, exits._replace(raised=live_out or exits.raised))
-            return self.before(node.items, live_in_with, exits)
+            live_in_with = self.is_live_before(node.body, live_out, exits._replace(raised=live_out or exits.raised))
+            return self.is_live_before(node.items, live_in_with, exits)
         if isinstance(node, ast.Try | ast.TryStar):
             live_out, *live_before_finally = (
-                self.before(node.finalbody, is_live, exits) for is_live in (live_out, *exits)
+                self.is_live_before(node.finalbody, is_live, exits) for is_live in (live_out, *exits)
             )
-            exits = _Exits(*live_before_finally)
-            live_in_handlers = [self.before(handler, live_out, exits) for handler in node.handlers]
-            live_out = self.before(node.orelse, live_out, exits)
-            return self.before(node.body, live_out, exits._replace(raised=exits.raised or any(live_in_handlers)))
+            exits = _LiveAtJumps(*live_before_finally)
+            live_in_handlers = [self.is_live_before(handler, live_out, exits) for handler in node.handlers]
+            live_out = self.is_live_before(node.orelse, live_out, exits)
+            return self.is_live_before(
+                node.body, live_out, exits._replace(raised=exits.raised or any(live_in_handlers))
+            )
         iterable, target, test = (getattr(node, field, None) for field in ("iter", "target", "test"))
         live_at_head = False
-        live_at_end = self.before(node.orelse, live_out, exits)
+        live_at_end = self.is_live_before(node.orelse, live_out, exits)
         for _ in range(2):  # the second pass knows what the next turn reads
-            live_in_body = self.before(
+            live_in_body = self.is_live_before(
                 [target, node.body], live_at_head, exits._replace(broken=live_out, continued=live_at_head)
             )
-            live_at_head = self._before_test(test, live_in_body, live_at_end, exits)
-        return self.before(iterable, live_at_head, exits)
+            live_at_head = self._is_live_before_test(test, live_in_body, live_at_end, exits)
+        return self.is_live_before(iterable, live_at_head, exits)
 
     def is_captured(self, scope: Any) -> bool:
         """Whether a function or comprehension reads the name, and has no variable of its own that is called so."""
-        if isinstance(scope, _FUNCTION):
+        if isinstance(scope, _FUNCTION_NODES):
             parameters = {child.arg for child in ast.iter_child_nodes(scope.args) if isinstance(child, ast.arg)}
-            return not parameters & self._names and self.before(scope.body, False, _Exits())
+            return not parameters & self._names and self.is_live_before(scope.body, False, _LiveAtJumps())
         first_clause, *later_clauses = scope.generators
         clauses = [
             first_clause.target,
             first_clause.ifs,
             *([clause.iter, clause.target, clause.ifs] for clause in later_clauses),
         ]
-        return self.before(
-            [clauses, *(getattr(scope, field, None) for field in ("elt", "key", "value"))], False, _Exits()
+        return self.is_live_before(
+            [clauses, *(getattr(scope, field, None) for field in ("elt", "key", "value"))], False, _LiveAtJumps()
         )

@@ -13,9 +13,9 @@ from functools import lru_cache
 from types import CodeType, FrameType
 from typing import Any, Final
 
-_JUMPS: Final = frozenset({"JUMP_FORWARD", "JUMP_BACKWARD", "JUMP_BACKWARD_NO_INTERRUPT"})
-_ENDS: Final = frozenset({"RETURN_VALUE", "RETURN_CONST", "RAISE_VARARGS", "RERAISE"})
-_TIDYING: Final = frozenset({"POP_TOP", "POP_EXCEPT", "NOP", "NOT_TAKEN", "EXTENDED_ARG"})
+_UNCONDITIONAL_JUMPS: Final = frozenset({"JUMP_FORWARD", "JUMP_BACKWARD", "JUMP_BACKWARD_NO_INTERRUPT"})
+_TERMINATORS: Final = frozenset({"RETURN_VALUE", "RETURN_CONST", "RAISE_VARARGS", "RERAISE"})
+_CLEANUP_OPS: Final = frozenset({"POP_TOP", "POP_EXCEPT", "NOP", "NOT_TAKEN", "EXTENDED_ARG"})
 
 
 class Block:
@@ -27,12 +27,12 @@ class Block:
         bytecode: Any = dis.Bytecode(code)
         instructions = list(bytecode)
         self._handlers = bytecode.exception_entries
-        self._at: dict[int, dis.Instruction] = {instruction.offset: instruction for instruction in instructions}
-        self._offsets = list(self._at)
+        self._by_offset: dict[int, dis.Instruction] = {instruction.offset: instruction for instruction in instructions}
+        self._offsets = list(self._by_offset)
         self.end: int | None = None
         # Whatever the body does, the handler that swallows its exceptions leads to the next statement.
-        for handler in self._handlers_of(self._next(entered_at)):
-            if self._at[self._next(handler)].opname == "WITH_EXCEPT_START":
+        for handler in self._handlers_of(self._next_offset(entered_at)):
+            if self._by_offset[self._next_offset(handler)].opname == "WITH_EXCEPT_START":
                 self.end = next(
                     instruction.argval
                     for instruction in instructions
@@ -45,16 +45,16 @@ class Block:
         """Assume that the block may read any name, which is the safe answer."""
         return True
 
-    def _next(self, offset: int) -> int:
+    def _next_offset(self, offset: int) -> int:
         return next(candidate for candidate in self._offsets if candidate > offset)
 
     def _handlers_of(self, offset: int) -> list[int]:
         return [handler.target for handler in self._handlers if handler.start <= offset < handler.end]
 
-    def _settled(self, offset: int) -> dis.Instruction:
+    def _skip_to_effect(self, offset: int) -> dis.Instruction:
         """Return the next instruction that does real work, following jumps and skipping stack cleanup."""
-        while (instruction := self._at[offset]).opname in _TIDYING | _JUMPS:
-            offset = instruction.argval if instruction.opname in _JUMPS else self._next(offset)
+        while (instruction := self._by_offset[offset]).opname in _CLEANUP_OPS | _UNCONDITIONAL_JUMPS:
+            offset = instruction.argval if instruction.opname in _UNCONDITIONAL_JUMPS else self._next_offset(offset)
         return instruction
 
     def _is_left_early(self, left_at: int) -> bool:
@@ -63,20 +63,22 @@ class Block:
         The compiler may duplicate the code that follows, so the two paths are compared instruction by instruction.
         """
         assert self.end is not None
-        actual = self._settled(self._next(left_at))
-        expected = self._settled(self.end)
+        actual = self._skip_to_effect(self._next_offset(left_at))
+        expected = self._skip_to_effect(self.end)
         while actual is not expected:
-            if _effect(actual) != _effect(expected):
+            if _normalise(actual) != _normalise(expected):
                 return True
-            if actual.opname in _ENDS:
+            if actual.opname in _TERMINATORS:
                 break
-            actual, expected = (self._settled(self._next(instruction.offset)) for instruction in (actual, expected))
+            actual, expected = (
+                self._skip_to_effect(self._next_offset(instruction.offset)) for instruction in (actual, expected)
+            )
         return False
 
     def _reads_later(self, name: str, is_in_template: bool) -> bool:
         """Whether some path from the end reads the local variable before it assigns it."""
         assert self.end is not None
-        instructions: Any = self._at.values()
+        instructions: Any = self._by_offset.values()
         # Two reads do not show on any path: by a generator that an enclosing loop is running, and through `locals()`.
         # The latter is harmless if it only feeds format strings, none of which has the name (`is_in_template`).
         enclosing_loops = (
@@ -102,7 +104,7 @@ class Block:
             if (offset := pending.pop()) in seen:
                 continue
             seen.add(offset)
-            instruction = self._at[offset]
+            instruction = self._by_offset[offset]
             use = _first_use(instruction, name)
             if use == "LOAD":
                 return True
@@ -110,12 +112,12 @@ class Block:
                 pending += self._handlers_of(offset)
                 if instruction.opcode in dis.hasjrel:
                     pending.append(instruction.argval)
-                if instruction.opname not in _ENDS | _JUMPS:
-                    pending.append(self._next(offset))
+                if instruction.opname not in _TERMINATORS | _UNCONDITIONAL_JUMPS:
+                    pending.append(self._next_offset(offset))
         return False
 
 
-def _effect(instruction: dis.Instruction) -> tuple[str, object]:
+def _normalise(instruction: dis.Instruction) -> tuple[str, object]:
     return instruction.opname.replace("_BORROW", ""), instruction.argval
 
 
@@ -143,21 +145,21 @@ def drops_result(frame: FrameType) -> bool:
 
 
 @lru_cache(maxsize=256)
-def starts_loop(code: CodeType, at: int) -> bool:
+def starts_loop(code: CodeType, offset: int) -> bool:
     """Return whether the instruction at this offset asks for the iterator of a loop.
 
     Python 3.15 starts the first clause of a generator expression in the call that makes the generator.
     """
-    *earlier, last = (instruction for instruction in dis.get_instructions(code) if instruction.offset <= at)
+    *earlier, last = (instruction for instruction in dis.get_instructions(code) if instruction.offset <= offset)
     generators = (instruction.positions for instruction in earlier if _is_generator(instruction.argval))
     return last.opname == "GET_ITER" or (last.opname == "CALL" and not last.arg and last.positions in generators)
 
 
 @lru_cache(maxsize=256)
-def runs_clause(code: CodeType, at: int) -> bool:
+def runs_clause(code: CodeType, offset: int) -> bool:
     """Whether this is a loop of a generator expression without `:=`. An inlined comprehension never yields."""
     instructions = list(dis.get_instructions(code))
-    loop = [instruction for instruction in instructions if instruction.offset <= at][-1]
+    loop = [instruction for instruction in instructions if instruction.offset <= offset][-1]
     body_opnames = (
         instruction.opname for instruction in instructions if loop.offset < instruction.offset < loop.argval
     )

@@ -19,26 +19,26 @@ from typing import Any, Final, TypeVar
 from tidegauge.model.language._syntax import bytecode
 
 _Answer = TypeVar("_Answer")
-_MOST_SITES: Final = 2_000
+_MAX_CACHED_SITES: Final = 2_000
 #: Evaluating these iterates nothing, unlike `[*span]`.
-_PLAIN: Final = ast.Name | ast.Attribute | ast.Subscript | ast.IfExp | ast.BoolOp
+_NON_ITERATING_NODES: Final = ast.Name | ast.Attribute | ast.Subscript | ast.IfExp | ast.BoolOp
 
 
-def once_per_site(ask: Callable[[FrameType], _Answer]) -> Callable[[FrameType], _Answer]:
+def cache_per_site(inspect_frame: Callable[[FrameType], _Answer]) -> Callable[[FrameType], _Answer]:
     # An entry keeps its code object alive, so that the id is not reused.
     answers: dict[tuple[int, int], tuple[_Answer, CodeType]] = {}
 
     def cached(frame: FrameType) -> _Answer:
         if (key := (id(frame.f_code), frame.f_lasti)) not in answers:
-            if len(answers) > _MOST_SITES:
+            if len(answers) > _MAX_CACHED_SITES:
                 answers.clear()
-            answers[key] = ask(frame), frame.f_code
+            answers[key] = inspect_frame(frame), frame.f_code
         return answers[key][0]
 
     return cached
 
 
-def path_to(frame: FrameType) -> list[Any]:
+def find_running_nodes(frame: FrameType) -> list[Any]:
     """Return the nodes from the module down to the one being run, or an empty list if the code has no source."""
     code = frame.f_code
     file_globals = frame.f_globals
@@ -46,37 +46,39 @@ def path_to(frame: FrameType) -> list[Any]:
     # tidegauge's loader keeps the tree of a user's file in `__syntax__`.
     tree = file_globals.get("__syntax__") if file_globals.get("__file__") == code.co_filename else None
     if tree is None:
-        tree, code_objects = _parsed("".join(linecache.getlines(code.co_filename, file_globals)))
+        tree, code_objects = _parse_and_compile("".join(linecache.getlines(code.co_filename, file_globals)))
         if code not in code_objects:  # the file was edited, or a tool has rewritten the code
             return []
     if column is None:
         return []
-    return _descent(tree, (line, column), (end_line, end_column))
+    return _find_enclosing_nodes(tree, (line, column), (end_line, end_column))
 
 
 @lru_cache(maxsize=64)
-def _parsed(text: str) -> tuple[ast.Module | None, set[CodeType]]:
+def _parse_and_compile(text: str) -> tuple[ast.Module | None, set[CodeType]]:
     try:
         with warnings.catch_warnings(action="ignore"):  # Python has given them already
             tree = ast.parse(text)
-            return tree, set(_nested(compile(tree, "", "exec", dont_inherit=True)))
+            return tree, set(_walk_code(compile(tree, "", "exec", dont_inherit=True)))
     except (SyntaxError, ValueError, RecursionError):
         return None, set()
 
 
-def _nested(code: CodeType) -> Iterator[CodeType]:
+def _walk_code(code: CodeType) -> Iterator[CodeType]:
     yield code
     for constant in code.co_consts:
         if isinstance(constant, CodeType):
-            yield from _nested(constant)
+            yield from _walk_code(constant)
 
 
-def _descent(node: Any, start: tuple[Any, Any], end: tuple[Any, Any]) -> list[Any]:
+def _find_enclosing_nodes(node: Any, start: tuple[Any, Any], end: tuple[Any, Any]) -> list[Any]:
     if has_position := hasattr(node, "lineno"):
         first_node = next(iter(getattr(node, "decorator_list", ())), node)
         if start < (first_node.lineno, first_node.col_offset) or end > (node.end_lineno, node.end_col_offset):
             return []
-    inner_nodes = next(filter(None, (_descent(child, start, end) for child in ast.iter_child_nodes(node))), [])
+    inner_nodes = next(
+        filter(None, (_find_enclosing_nodes(child, start, end) for child in ast.iter_child_nodes(node))), []
+    )
     if has_position or inner_nodes:
         return [node, *inner_nodes]
     return []
@@ -84,17 +86,17 @@ def _descent(node: Any, start: tuple[Any, Any], end: tuple[Any, Any]) -> list[An
 
 def drops_result(frame: FrameType) -> bool:
     """Whether the call that the frame is making is a statement of its own."""
-    path = path_to(frame)
+    path = find_running_nodes(frame)
     return isinstance(path[-2], ast.Expr) if path else bytecode.drops_result(frame)
 
 
-@once_per_site
+@cache_per_site
 def starts_clause(frame: FrameType) -> bool | None:
     """Return whether the frame is starting a `for` clause of a generator expression, or None if the source cannot tell.
 
     A generator with `:=` does not count, since it could carry a value from one iteration to the next.
     """
-    match path_to(frame):
+    match find_running_nodes(frame):
         case []:
             return None
         case [*_, ast.GeneratorExp() as generator]:
@@ -102,13 +104,13 @@ def starts_clause(frame: FrameType) -> bool | None:
         case [*_, ast.GeneratorExp() as generator, ast.comprehension(iter=iterable), node] if node is iterable:
             if isinstance(node, ast.Call) and (node.args or node.keywords):
                 return None  # in `for x in f(span)`, the clause and the call may have the same position
-            if not isinstance(node, _PLAIN | ast.Call):
+            if not isinstance(node, _NON_ITERATING_NODES | ast.Call):
                 return False
         case _:
             return False
-    return not _assigns(generator)
+    return not _has_walrus(generator)
 
 
-def _assigns(node: ast.AST) -> bool:
+def _has_walrus(node: ast.AST) -> bool:
     parts = [node.args] if isinstance(node, ast.Lambda) else ast.iter_child_nodes(node)
-    return isinstance(node, ast.NamedExpr) or any(map(_assigns, parts))
+    return isinstance(node, ast.NamedExpr) or any(map(_has_walrus, parts))

@@ -22,7 +22,7 @@ from strategies import protocols
 
 from tidegauge.checker._base.observer import Observer
 from tidegauge.checker._base.verdict import Stopped
-from tidegauge.checker._commands.analysis.diff import Difference, _way, diff
+from tidegauge.checker._commands.analysis.diff import Difference, _search_one_direction, diff
 from tidegauge.checker._commands.analysis.product import Product, label_of
 from tidegauge.checker._core.explore.reference import search
 from tidegauge.checker._core.search import prepare
@@ -292,4 +292,4 @@ def test_ctrl_c_ends_it() -> None:
     first, second = counters({}, {"by": 2})
     product = Product(first.protocol(), second.protocol())
     with pytest.raises(KeyboardInterrupt):
-        _way(product, prepare(product.protocol, Options(symmetry="off")), 0, Options(), Impatient())
+        _search_one_direction(product, prepare(product.protocol, Options(symmetry="off")), 0, Options(), Impatient())

@@ -24,7 +24,7 @@ from tidegauge.checker._core.trace.trace_file import load, trace_path
 from tidegauge.checker._explain.cause import cause_of
 from tidegauge.checker._explain.diagram import diagram_of
 from tidegauge.checker._explain.frames import timeline_of, timeline_of_stored
-from tidegauge.checker.cli.explore import ModelChoice, _begin
+from tidegauge.checker.cli.explore import ModelChoice, _open_explorer
 from tidegauge.checker.spec import Known
 from tidegauge.model.kafka.truncation.policies import kip_101
 from tidegauge.model.language import (
@@ -105,7 +105,7 @@ def test_every_picture_has_the_values_of_a_truncation_and_the_safe_outcome(is_ow
     assert found.spec.all_features()["truncation"].endswith("mine.py") == is_own
     pictures = {name: FORMATS[name].write(found, ExportOptions()) for name in ("html", "dot", "mermaid")}
     pictures |= {f"svg {panels}": " ".join(texts(svg(found, panels=panels))) for panels in (False, True)}
-    pictures["explorer"] = json.dumps(view_document(*_begin(str(path), ModelChoice({}, {}, ()), known)))
+    pictures["explorer"] = json.dumps(view_document(*_open_explorer(str(path), ModelChoice({}, {}, ()), known)))
     for name, picture in pictures.items():
         text = " ".join(re.sub(r"\\l|<br/>", " ", html.unescape(picture)).split())
         for value in ("Epoch: epoch 1|where epoch 1 ends", "e0 from 0, e3 from 1", "offset 1, no epoch", "dropping m1"):

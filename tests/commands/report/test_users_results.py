@@ -26,7 +26,7 @@ from tidegauge.checker._decide.groups.checklist import Checklist
 from tidegauge.checker._decide.methods.replayer import Replayer
 from tidegauge.checker._decide.proofs.certify import certify
 from tidegauge.checker._explain.cause import cause_of
-from tidegauge.checker._heuristics.width.search import Width
+from tidegauge.checker._heuristics.width.search import WidthSearch
 from tidegauge.checker.cli.emit import TraceFolder
 from tidegauge.checker.options import DEFAULTS
 from tidegauge.checker.run import check
@@ -54,7 +54,7 @@ def _elsewhere(tmp_path, tmp_path_factory, monkeypatch):
 def replayed(file, run):
     spec = load_spec(file)
     protocol = spec.protocol()
-    return replace(next(Replayer(protocol).traces([tuple(run)], protocol.invariants[:1])), _spec=spec)
+    return replace(next(Replayer(protocol).find_traces([tuple(run)], protocol.invariants[:1])), _spec=spec)
 
 
 def result(name, *kinds, text="text"):
@@ -140,7 +140,7 @@ def test_in_plain_python_the_line_is_the_return_that_is_taken():
 @pytest.mark.thorough
 def test_a_deep_trace_loses_its_idle_steps_and_keeps_its_cause():
     long, clock = replayed("bug.toml", Path("long-run.txt").read_text().splitlines()), DEFAULTS.clock(SILENT)
-    short = Width(compiled(long.protocol, None, DEFAULTS, clock), DEFAULTS, clock).shrunk(long)
+    short = WidthSearch(compiled(long.protocol, None, DEFAULTS, clock), DEFAULTS, clock).shrink_trace(long)
     assert len(short.steps) <= 28 < len(long.steps)
     assert short.is_counterexample
     assert cause_of(replace(short, _spec=long._spec)).line == "mechanism.py:16"
@@ -192,7 +192,7 @@ def test_the_checklist_ticks_only_what_succeeded_and_predicts_nothing():
     stages, marks = Checklist(shown, "first", "second", "third"), []
     for has_passed in (True, False, True):
         marks.append("".join(line[0] for line in shown.parts[1:]))
-        stages.next(has_passed)
+        stages.finish_stage(has_passed)
     assert marks == ["…··", "✓…·", "✓✗…"]
 
 

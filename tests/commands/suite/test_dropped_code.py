@@ -11,7 +11,7 @@ from machine_edits import ACKNOWLEDGES, FLAG, NEXT, after, project
 from stalls import BARRED, design
 
 from tidegauge.checker._commands.suite.judgement import Kind
-from tidegauge.checker._commands.suite.unused import _lost, unused_by
+from tidegauge.checker._commands.suite.unused import _find_uncallable_functions, unused_by
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec.search import find_specs
 
@@ -39,7 +39,9 @@ TWICE = {
 @pytest.mark.parametrize("case", TWICE)
 def test_a_function_that_is_defined_twice_is_found(case):
     text, lines = TWICE[case]
-    assert [each.lineno for each, kind, _ in _lost(ast.parse(text)) if kind is Kind.MISNAMED] == lines
+    assert [
+        each.lineno for each, kind, _ in _find_uncallable_functions(ast.parse(text)) if kind is Kind.MISNAMED
+    ] == lines
 
 
 def strict_failures():

@@ -312,7 +312,7 @@ def test_what_goes_wrong_in_the_process_of_a_spec(
     assert loaded.spec is not None
     checked = check_one(loaded.spec, replace(DEFAULTS, cache=False))
     assert isinstance(checked, CheckResult)
-    found = Gate((gate_module._judged(loaded, checked),))
+    found = Gate((gate_module._judge_check_result(loaded, checked),))
     assert found.exit_code == code
     assert [each.text for each in found.specs[0].surprises] == [message]
     junit_of(junit(found, repository))

@@ -41,7 +41,7 @@ from tidegauge.checker.options import DEFAULTS
 from tidegauge.checker.spec import Spec, load_spec
 from tidegauge.checker.spec.search import Candidate, share
 from tidegauge.model.kafka._extension import loader
-from tidegauge.model.kafka._staging.build import _staged
+from tidegauge.model.kafka._staging.build import _assemble_and_stage
 from tidegauge.model.kafka.truncation.policy import Cut
 
 POLICY = "from tidegauge.model.kafka.truncation.policies.kip_279 import cut\n"
@@ -145,10 +145,10 @@ def test_odd_entries_are_checked_again(tmp_path: Path, monkeypatch: pytest.Monke
 
 def _as_if_changed(monkeypatch: pytest.MonkeyPatch, *files: str) -> None:
     """The sources of tidegauge, with these changed."""
-    honest = cache._sources()
+    honest = cache._hash_all_sources()
     changed = {name: f"{digest}#" if name in files else digest for name, digest in honest.items()}
     assert changed != honest
-    monkeypatch.setattr("tidegauge.checker._base.cache._sources", lambda: changed)
+    monkeypatch.setattr("tidegauge.checker._base.cache._hash_all_sources", lambda: changed)
     for kept in (source_hash, engine_hash):
         kept.cache_clear()
 
@@ -185,7 +185,7 @@ def test_a_change_of_the_models_sources_stages_again_and_searches_what_has_becom
         return _cutting_to_the_high_watermark(found) if name == "kip-279" else found
 
     monkeypatch.setattr("tidegauge.model.kafka._assembly.replication.load_policy", changed)
-    monkeypatch.setattr("tidegauge.model.kafka._staging.build.staged_once", _staged)
+    monkeypatch.setattr("tidegauge.model.kafka._staging.build.staged_once", _assemble_and_stage)
     uses = {spec.name for spec in specs if spec.all_features()["truncation"] == "kip-279"}
     assert uses
     assert {name for name, kept in checked().items() if not kept} == uses

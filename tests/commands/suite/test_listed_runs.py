@@ -10,7 +10,7 @@ from schedule import instead_of
 from tidegauge.checker import run
 from tidegauge.checker._base.limits import LimitReached
 from tidegauge.checker._base.verdict import Stopped
-from tidegauge.checker._decide.methods.known_runs import listed_runs
+from tidegauge.checker._decide.methods.known_runs import replay_listed_runs
 from tidegauge.checker.spec import load_spec
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
@@ -114,7 +114,7 @@ def test_an_interruption_is_reported_once(monkeypatch):
     def interrupt(*_):
         raise LimitReached(Stopped.INTERRUPTED)
 
-    instead_of(monkeypatch, listed_runs, interrupt)
+    instead_of(monkeypatch, replay_listed_runs, interrupt)
     outcome = run.check(load_spec(spec(["jump()"])))
     assert [reason.stopped for reason in outcome.reasons] == [Stopped.INTERRUPTED]
 

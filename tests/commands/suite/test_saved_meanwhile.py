@@ -105,7 +105,7 @@ def test_a_spec_that_is_saved_while_it_loads_is_no_pass(command, monkeypatch):
 
 def test_a_save_during_the_look_for_a_stuck_state_is_no_pass(monkeypatch):
     project()
-    monkeypatch.setattr(stalls, "_is_unasked", lambda _: True)
+    monkeypatch.setattr(stalls, "_needs_stall_search", lambda _: True)
     monkeypatch.setattr(stalls, "side_by_side", lambda *_: save("policy.py"))
     assert tidegauge("gate", "own.toml", "--strict").code == 3
 

@@ -56,7 +56,7 @@ def named(result, key, kind):
 
 
 def slips(file):
-    return [place.line for place in traits_of(load_spec(file).protocol_source).slips()]
+    return [place.line for place in traits_of(load_spec(file).protocol_source).misnaming_warnings()]
 
 
 @pytest.mark.slow

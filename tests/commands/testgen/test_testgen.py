@@ -219,7 +219,7 @@ def test_a_check_ignores_the_table():
     for table in (TABLE, 'eager = ["unknown"]'):
         write_project(table)
         spec = load_spec("spec.toml")
-        identities.add((spec.protocol().content_hash, unchanged._key(spec, Options(), is_general=True)))
+        identities.add((spec.protocol().content_hash, unchanged._build_cache_key(spec, Options(), is_general=True)))
     assert len(identities) == 1
     assert tidegauge("check", "spec.toml", "--workers", "1").code == 0
 

@@ -11,7 +11,7 @@ from source_tree import ROOT
 from tla_values import walk_together
 
 from tidegauge.checker._commands.tla import syntax
-from tidegauge.checker._commands.tla.export import exported
+from tidegauge.checker._commands.tla.export import export_tla
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import ModelError
 
@@ -29,7 +29,7 @@ def definitions(module):
 @pytest.mark.slow
 def test_kip_966_is_short_and_only_its_configuration_has_the_bounds():
     spec = load_spec("kraft/kip-966")
-    files, left_out = exported(spec)
+    files, left_out = export_tla(spec)
     lines = files.module.splitlines()
     assert len(lines) < 1000
     assert max(map(len, lines)) <= 80
@@ -41,7 +41,7 @@ def test_kip_966_is_short_and_only_its_configuration_has_the_bounds():
     assert all(any(name in each for each in left_out) for name in spec.reachable)
 
     bounds = {"replicas": 3, "log_size": 2, "records": 3, "epochs": 2, "crashes": 0, "losses": 0, "min_insync": 1}
-    other, _ = exported(spec.changed(bounds))
+    other, _ = export_tla(spec.changed(bounds))
     assert other.module == files.module
     assert dict(re.findall(r"(\w+) = (.*)", other.configuration)) == {
         "Replica": "{A, B, C}",
@@ -113,9 +113,9 @@ def test_identifiers_and_strings_are_valid_and_stay_distinct():
         "\udcff",
     ]
     taken = set()
-    names = [syntax.claim(each, taken) for each in texts]
+    names = [syntax.claim_identifier(each, taken) for each in texts]
     assert all(re.fullmatch(r"(?!IF$|[WS]F_)[A-Za-z]\w*", each, re.ASCII) for each in names)
-    strings = [syntax.string(each) for each in texts]
+    strings = [syntax.quote_string(each) for each in texts]
     assert all(re.fullmatch(r'"[ !#-\[\]-~]*"', each) for each in strings)
     assert len(set(names)) == len(set(strings)) == len(texts)
 
@@ -124,13 +124,13 @@ def test_custom_code_fixes_the_number_of_replicas():
     """A majority is 2 of both two and three replicas, so comparing those would not show the dependence."""
     Path("own.py").write_text(OWN + "    return state.quorum.isr.size >= len(list(state.replicas)) // 2 + 1\n")
     Path("s.toml").write_text(SPEC)
-    files, _ = exported(load_spec("s.toml"))
+    files, _ = export_tla(load_spec("s.toml"))
     assert ("Replica == {A, B, C}" in files.module, "Replica" in files.configuration) == (True, False)
 
 
 @pytest.mark.slow
 def test_separate_messages_fix_the_number_of_replicas():
-    files, _ = exported(load_spec("losses/raised-min-isr"))
+    files, _ = export_tla(load_spec("losses/raised-min-isr"))
     assert ("Replica" in definitions(files.module), "Replica =" in files.configuration) == (True, False)
     assert files.module.count("Cardinality(followers) > 1") == 1  # and no case for each set of followers
 
@@ -139,7 +139,7 @@ def test_definitions_are_not_named_after_variables_of_the_standard_library():
     product = "(state.next_epoch * state.next_record + 1)"
     Path("own.py").write_text(OWN.replace("all_of", "maximum") + f"    return maximum({product}, 2) > {product}\n")
     Path("s.toml").write_text(SPEC)
-    files, _ = exported(load_spec("s.toml"))
+    files, _ = export_tla(load_spec("s.toml"))
     assert re.search(r"Short ==\s+LET (\w+)", files.module)[1] != "instance"  # as `isinstance` calls its argument
 
 
@@ -148,7 +148,7 @@ def test_a_helper_without_a_docstring_has_no_comment():
     helper = 'def is_led(state):\n    return (state.quorum.leader == "A") | (state.next_epoch + 1 > 2)\n'
     Path("own.py").write_text(OWN + "    return is_led(state)\n" + helper)
     Path("s.toml").write_text(SPEC)
-    assert "\n\nIsLed ==" in exported(load_spec("s.toml"))[0].module
+    assert "\n\nIsLed ==" in export_tla(load_spec("s.toml"))[0].module
 
 
 def test_custom_code_that_tells_the_stagings_apart_is_not_exported():
@@ -157,7 +157,7 @@ def test_custom_code_that_tells_the_stagings_apart_is_not_exported():
     )
     Path("s.toml").write_text(SPEC)
     with pytest.raises(ModelError) as refused:
-        exported(load_spec("s.toml"))
+        export_tla(load_spec("s.toml"))
     assert Path(refused.value.where.file).name == "own.py"
 
 
@@ -167,7 +167,7 @@ def test_custom_code_is_audited_above_its_numbers_or_refused(condition):
     Path("own.py").write_text(OWN + body)
     Path("s.toml").write_text(SPEC + "[bounds]\nreplicas = 2\n")
     with pytest.raises(ModelError) as refused:
-        exported(load_spec("s.toml"))
+        export_tla(load_spec("s.toml"))
     assert Path(refused.value.where.file).name == "own.py"
 
 
@@ -177,7 +177,7 @@ def test_custom_code_that_cannot_be_audited_is_exported_with_a_note():
     notes = []
     for more in ("+ state.next_record", "* state.next_record", "- 999"):
         Path("own.py").write_text(OWN + f"    return state.next_epoch {more} < 3\n")
-        notes.append(set(exported(load_spec("s.toml"))[1]))
+        notes.append(set(export_tla(load_spec("s.toml"))[1]))
     assert notes[0] < notes[1] == notes[2]
 
 
@@ -204,7 +204,7 @@ def test_the_module_is_not_replaced_without_its_configuration(obstacle, monkeypa
 @pytest.mark.slow
 def test_liveness_is_named_as_left_out():
     spec = load_spec("lifecycle/kafka-9212-broken")
-    files, _ = exported(spec)
+    files, _ = export_tla(spec)
     (name,) = (each.name for each in spec.protocol().progress)
     assert name in files.module.partition("EXTENDS")[0]
     assert name not in files.configuration

@@ -9,7 +9,7 @@ import tlc
 from source_tree import ROOT
 from typed_edits import project, redesign
 
-from tidegauge.checker._commands.tla.export import exported
+from tidegauge.checker._commands.tla.export import export_tla
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check_protocol
 from tidegauge.checker.spec import load_spec
@@ -60,7 +60,7 @@ CASES = [
 
 def export(spec):
     """The module's file, its names for the invariants, our counts, and the lengths of our counterexamples."""
-    files, _ = exported(spec)
+    files, _ = export_tla(spec)
     module = Path(f"{files.name}.tla").resolve()
     module.write_text(files.module)
     module.with_suffix(".cfg").write_text(files.configuration)
@@ -82,7 +82,7 @@ def test_states_depth_and_counterexample_lengths_are_equal(name, bounds, invaria
 @pytest.mark.parametrize("slip", ["second-payload", "copy-too-many"])
 def test_an_error_of_sending_violates_an_invariant_before_the_same_step(slip):
     spec = load_spec(str(ROOT / "tests/data/tla/messages.toml")).changed({}, {"slip": slip}, ["NoAcknowledgedLoss"])
-    files, _ = exported(spec)
+    files, _ = export_tla(spec)
     module = Path(f"{files.name}.tla").resolve()
     module.write_text(files.module)
     module.with_suffix(".cfg").write_text(files.configuration)

@@ -15,7 +15,7 @@ from walks import KIP_279, box, click, explorer_of, serving, shows, until
 from tidegauge.checker._commands.web.explorer import Explorer, Walk
 from tidegauge.checker._commands.web.server import Site
 from tidegauge.checker._core.trace.trace_file import load
-from tidegauge.checker.cli.explore import _begin
+from tidegauge.checker.cli.explore import _open_explorer
 from tidegauge.checker.cli.options import ModelChoice
 from tidegauge.checker.spec import NOTHING_KNOWN, load_spec
 from tidegauge.model.language import Enum, Range, action, invariant, protocol, reachable
@@ -166,7 +166,7 @@ def test_a_page_fits_its_window(width: int, page: Browser, tmp_path: Path) -> No
 @pytest.mark.slow
 def test_three_replicas_and_every_step_fit_a_laptop(browser: Browser, tmp_path: Path) -> None:
     spec = "stale-high-watermark-broken"
-    explorer, walk = _begin(f"{spec}-NoAcknowledgedLoss", ModelChoice({}, {}, ()), NOTHING_KNOWN)
+    explorer, walk = _open_explorer(f"{spec}-NoAcknowledgedLoss", ModelChoice({}, {}, ()), NOTHING_KNOWN)
     browser.look(1280, 900)
     with serving(explorer, walk) as site:
         browser.visit(site.address)

@@ -143,7 +143,7 @@ def test_cells_are_copied_as_values_not_as_bits() -> None:
 @pytest.mark.parametrize("offset", [0, 1])
 def test_a_step_is_split_by_an_index_and_computes_the_same(offset, monkeypatch) -> None:
     """`slots[max(i, 0)] = slots[max(i, 0)] + 1` and the like; with offset 1, the index is `i + 1`."""
-    monkeypatch.setattr(cases, "_FEWEST", 2)
+    monkeypatch.setattr(cases, "_MIN_TESTING_UPDATES", 2)
     found: dict[str, Domain] = {"i": Range(-1, 2), "slots": Map(Range(0, 2), Range(0, 2)), "j": Range(0, 3)}
     found["flags"] = Map(Range(0, 2), Bool())
     i, *slots, j = (cell.read() for cell in protocol_of(found).cells[:5])

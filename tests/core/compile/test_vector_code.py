@@ -107,9 +107,9 @@ def compare(protocol, group, states, processors, monkeypatch):
     sort = representative_of(compile_native(replace(protocol, rewrites=()), packing, group, NO_CACHE))
     expected = [sort(packing.pack(rewritten(protocol, state))) for state in states]
     monkeypatch.setattr(toolchain, "_may_take_long", lambda *_: False)  # another process would compile for the host
-    host, code = toolchain._processor(), portable(protocol, packing, group)
+    host, code = toolchain._detect_processor(), portable(protocol, packing, group)
     for name in processors:
-        monkeypatch.setattr(toolchain, "_processor", lambda name=name: host if name == "host" else (name, ""))
+        monkeypatch.setattr(toolchain, "_detect_processor", lambda name=name: host if name == "host" else (name, ""))
         for native in (code.compile(NO_CACHE), compile_native(protocol, packing, group, NO_CACHE)):
             assert representatives(native, packed) == expected
             assert representatives(native, packed[:1]) == expected[:1]

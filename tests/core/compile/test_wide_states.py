@@ -99,7 +99,7 @@ def test_a_checkpoint(cells):
 def test_reductions(cells, is_optimised, monkeypatch):
     """The normaliser clears the last cell of a released node, so the reference's states say how many remain."""
     if is_optimised:
-        monkeypatch.setattr(native, "_WORTH_OPTIMISING", 0)
+        monkeypatch.setattr(native, "_OPTIMISE_AFTER_STATES", 0)
     outcome = check(wide(cells), Options(reduce_above=10, cache=not is_optimised))
     found = plainly(cells, "on")
     number = {str(cell.path): cell.number for cell in found.protocol.cells}

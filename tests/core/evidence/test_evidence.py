@@ -9,8 +9,8 @@ from tiny_protocols import tiny
 from tidegauge.checker._base.cache import Cache
 from tidegauge.checker._base.observer import SILENT
 from tidegauge.checker._core.evidence.scope import Scope
-from tidegauge.checker._core.evidence.verdict import Exhausted, Inductive, Ran, Reached, judged
-from tidegauge.checker._core.prove.all_sizes.attempt import SizelessCertificate
+from tidegauge.checker._core.evidence.verdict import ActionsTaken, Exhausted, InductiveProof, Reached, judged
+from tidegauge.checker._core.prove.all_sizes.attempt import AllSizesCertificate
 from tidegauge.checker._core.prove.induction import prove_inductive
 from tidegauge.checker._core.trace import replay
 from tidegauge.checker._decide import store
@@ -28,7 +28,7 @@ always_reachable top: s.n == 3
 """
 MODEL = tiny(TEXT)
 SCOPE, GOALS = Scope.of(MODEL), MODEL.invariants
-LONG, SHORT = (next(Replayer(MODEL).traces([run], GOALS)) for run in (("up()",) * 3, ("jump()",)))
+LONG, SHORT = (next(Replayer(MODEL).find_traces([run], GOALS)) for run in (("up()",) * 3, ("jump()",)))
 SPEC = load_spec("policies/truncation")
 
 
@@ -40,10 +40,10 @@ def inquiry_of(spec=None):
     ("evidence", "expected"),
     [
         ([], "inconclusive search None"),
-        ([Ran(SCOPE, GOALS, frozenset())], "inconclusive search None"),
+        ([ActionsTaken(SCOPE, GOALS, frozenset())], "inconclusive search None"),
         ([Exhausted(SCOPE, GOALS)], "holds search None"),
-        ([Inductive(SCOPE, GOALS, True)], "holds proof None"),
-        ([Inductive(SCOPE, GOALS, False), Inductive(SCOPE, (), True)], "inconclusive search None"),
+        ([InductiveProof(SCOPE, GOALS, True)], "holds proof None"),
+        ([InductiveProof(SCOPE, GOALS, False), InductiveProof(SCOPE, (), True)], "inconclusive search None"),
         ([Exhausted(SCOPE, tiny(TEXT.replace("n < 2", "n < 3")).invariants)], "inconclusive search None"),
         ([Reached(SCOPE, [replace(GOALS[0], name="Other")], LONG)], "inconclusive search None"),
         ([Reached(SCOPE, GOALS, each, "quick") for each in (LONG, SHORT, LONG)], "violated quick 1"),
@@ -56,10 +56,12 @@ def test_the_verdict(evidence, expected):
 
 
 def test_induction_says_nothing_of_liveness():
-    assert judged(SCOPE, MODEL.progress[0], [Inductive(SCOPE, MODEL.progress, True)]).verdict.value == "inconclusive"
+    assert (
+        judged(SCOPE, MODEL.progress[0], [InductiveProof(SCOPE, MODEL.progress, True)]).verdict.value == "inconclusive"
+    )
 
 
-@pytest.mark.parametrize("proof", [Exhausted(SCOPE, GOALS), Inductive(SCOPE, GOALS, True)])
+@pytest.mark.parametrize("proof", [Exhausted(SCOPE, GOALS), InductiveProof(SCOPE, GOALS, True)])
 def test_a_contradiction_is_an_internal_error(proof):
     with pytest.raises(InternalError):
         judged(SCOPE, GOALS[0], [proof, Reached(SCOPE, GOALS, SHORT)])
@@ -87,7 +89,10 @@ def test_evidence_about_other_runs_is_refused(change):
 
 def test_a_result_about_a_window_is_refused_for_unbounded_epochs():
     inquiry = inquiry_of(replace(SPEC, unbounded=("epochs",)))
-    for each in (Inductive.of(prove_inductive(MODEL, ()), MODEL, inquiry.spec), Exhausted(inquiry.scope_of(MODEL), ())):
+    for each in (
+        InductiveProof.of(prove_inductive(MODEL, ()), MODEL, inquiry.spec),
+        Exhausted(inquiry.scope_of(MODEL), ()),
+    ):
         with pytest.raises(InternalError):
             each.require_for(inquiry.scope)
 
@@ -99,12 +104,12 @@ BOUNDED, ALL = Scope.of(MODEL, SPEC), Scope.of_any(("log_size", "records", "epoc
     ("asked", "evidence", "verdict"),
     [
         (ALL, Reached(BOUNDED, GOALS, SHORT), "violated"),
-        (ALL, Inductive(BOUNDED, GOALS, True), "inconclusive"),
+        (ALL, InductiveProof(BOUNDED, GOALS, True), "inconclusive"),
         (ALL, Exhausted(BOUNDED, GOALS), "inconclusive"),
-        (ALL, Inductive(Scope.of_any(("epochs",), SPEC), GOALS, True), "inconclusive"),
-        (ALL, Inductive(ALL, [replace(GOALS[0], name="Other")], True), "inconclusive"),
-        (ALL, Inductive(ALL, GOALS, True), "holds"),
-        (BOUNDED, Inductive(ALL, GOALS, True), "holds"),
+        (ALL, InductiveProof(Scope.of_any(("epochs",), SPEC), GOALS, True), "inconclusive"),
+        (ALL, InductiveProof(ALL, [replace(GOALS[0], name="Other")], True), "inconclusive"),
+        (ALL, InductiveProof(ALL, GOALS, True), "holds"),
+        (BOUNDED, InductiveProof(ALL, GOALS, True), "holds"),
     ],
 )
 def test_traces_carry_up_and_proofs_down(asked, evidence, verdict):
@@ -116,24 +121,24 @@ def test_scopes_with_other_rules_or_numbers_are_not_in_order():
     for asked, evidence in (
         (ALL, [Reached(Scope.of(MODEL, fewer), GOALS, SHORT)]),
         (ALL, [Reached(Scope.of(MODEL, other), GOALS, SHORT)]),
-        (Scope.of(MODEL, other), [Inductive(ALL, GOALS, True)]),
+        (Scope.of(MODEL, other), [InductiveProof(ALL, GOALS, True)]),
         (BOUNDED, [Reached(ALL, GOALS, SHORT)]),
-        (ALL, [Reached(BOUNDED, GOALS, SHORT), Inductive(ALL, GOALS, True)]),
+        (ALL, [Reached(BOUNDED, GOALS, SHORT), InductiveProof(ALL, GOALS, True)]),
     ):
         with pytest.raises(InternalError):
             judged(asked, GOALS[0], evidence)
 
 
 def test_a_proof_for_all_sizes_has_the_scope_of_its_certificate():
-    certificate = SizelessCertificate(SPEC.full_protocol().content_hash, ("epochs",), GOALS)
-    assert Inductive.for_all_sizes(certificate, SPEC).scope == Scope.of_any(("epochs",), SPEC)
+    certificate = AllSizesCertificate(SPEC.full_protocol().content_hash, ("epochs",), GOALS)
+    assert InductiveProof.for_all_sizes(certificate, SPEC).scope == Scope.of_any(("epochs",), SPEC)
     with pytest.raises(InternalError):
-        Inductive.for_all_sizes(replace(certificate, model_hash=MODEL.content_hash), SPEC)
+        InductiveProof.for_all_sizes(replace(certificate, model_hash=MODEL.content_hash), SPEC)
 
 
 def test_a_certificate_of_another_protocol_is_refused():
     with pytest.raises(InternalError):
-        Inductive.of(prove_inductive(replace(MODEL, steps=()), GOALS), MODEL, None)
+        InductiveProof.of(prove_inductive(replace(MODEL, steps=()), GOALS), MODEL, None)
 
 
 def test_a_trace_that_violates_nothing_is_refused():
@@ -143,5 +148,5 @@ def test_a_trace_that_violates_nothing_is_refused():
 
 @pytest.mark.parametrize("stored", [b"[", b"1", b"\x80\x04K\x01.", b"cgone\nClass\n."])
 def test_an_odd_entry_of_the_store_is_absent(stored, tmp_path):
-    Cache(tmp_path).store(store.KIND, "key", stored)
+    Cache(tmp_path).store(store.CACHE_KIND, "key", stored)
     assert store.recall(Cache(tmp_path), "key", set) is None

@@ -19,7 +19,7 @@ pytestmark = pytest.mark.usefixtures("elsewhere")
 
 KEPT = Path("kept")
 BOUNDS = {"replicas": 2, "log_size": 1, "records": 1, "epochs": 2}
-LATER = Correction("later", "99.0.0", "A result was wrong.", lambda subject: subject.sets("acks"))
+LATER = Correction("later", "99.0.0", "A result was wrong.", lambda subject: subject.sets_any("acks"))
 
 
 def small(name="brokers/acks-1", **changes):
@@ -46,7 +46,7 @@ def test_names_are_unique():
 def test_only_later_corrections_that_concern_the_spec_are_named(upgrade):
     upgrade(known := replace(LATER, name="known"))
     Checkpoint(KEPT, identity_of(small()), resume=False)
-    upgrade(known, LATER, replace(LATER, name="other", concerns=lambda subject: subject.sets("tiering")))
+    upgrade(known, LATER, replace(LATER, name="other", affects=lambda subject: subject.sets_any("tiering")))
     assert blamed(KEPT, corrected(identity_of(small())))[1] == ["later"]
 
 

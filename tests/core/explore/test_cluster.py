@@ -24,7 +24,7 @@ from small_systems import PlainSearch, System, counters, faulty, keyed, necklace
 from tidegauge.checker._core.explore import breadth_first
 from tidegauge.checker._core.explore.breadth_first import Exploration, Limits, Stopped
 from tidegauge.checker._core.explore.cluster import coordinator as cluster
-from tidegauge.checker._core.explore.cluster.coordinator import ClusterStore, _dealt, _taken
+from tidegauge.checker._core.explore.cluster.coordinator import ClusterStore, _deal_pieces, _take_pieces
 from tidegauge.checker._core.explore.disk import checkpoint
 from tidegauge.checker._core.explore.disk.columns import Column
 from tidegauge.model.errors import MissingError
@@ -202,7 +202,7 @@ def test_files_of_an_earlier_beginning_do_not_count(most: int, tmp_path: Path, m
         turns = itertools.count(1)
 
         def begins(store: ClusterStore, every: int = every, turns: Iterator[int] = turns) -> None:
-            store._due = float("inf") if next(turns) % every else 0
+            store._next_mark_time = float("inf") if next(turns) % every else 0
             begin_level(store)
 
         monkeypatch.setattr(ClusterStore, "_begin_level", begins)
@@ -229,13 +229,13 @@ def _noted(marks: list[int], method: Callable[..., Any]) -> Callable[..., Any]:
 
 def test_a_round_takes_pieces_in_order_until_a_member_has_enough() -> None:
     left = deque([(0, 5), (1, 4), (0, 5), (1, 9)])
-    assert _taken(left, 2, 7) == ((0, 5), (1, 4), (0, 2))
-    assert _taken(left, 2, 7) == ((0, 3), (1, 7))
-    assert (_taken(left, 2, 7), left) == (((1, 2),), deque())
+    assert _take_pieces(left, 2, 7) == ((0, 5), (1, 4), (0, 2))
+    assert _take_pieces(left, 2, 7) == ((0, 3), (1, 7))
+    assert (_take_pieces(left, 2, 7), left) == (((1, 2),), deque())
 
 
 def test_all_members_have_equal_shares_of_the_first_level() -> None:
-    pieces = _dealt(1_000_001, 3)
+    pieces = _deal_pieces(1_000_001, 3)
     shares = [sum(count for member, count in pieces if member == number) for number in range(3)]
     assert sum(shares) == 1_000_001
     assert max(shares) - min(shares) < 100

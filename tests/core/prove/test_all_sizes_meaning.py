@@ -12,8 +12,8 @@ from sized_protocols import ERROR, audited, certified, searched, staged
 from symbolic_values import Meaning
 
 from tidegauge.checker._core.prove.all_sizes import formulas as f
-from tidegauge.checker._core.prove.all_sizes.instances import opened
-from tidegauge.checker._core.prove.all_sizes.solver import Context, Solver
+from tidegauge.checker._core.prove.all_sizes.instances import skolemise_goal
+from tidegauge.checker._core.prove.all_sizes.solver import Solver, SolverContext
 from tidegauge.checker._core.prove.all_sizes.symmetry import Symmetry
 from tidegauge.checker._core.prove.all_sizes.trees import Key
 from tidegauge.model.errors import ModelError
@@ -108,8 +108,8 @@ def test_each_operation_means_what_it_does_in_a_search(kind):
     for size in (1, 2, 4):
         finite = audited(STATE + "\n".join(lines), size)
     with finite.solver(finite.system.in_domains(finite.system.before)) as solver:  # or the audit would skip states
-        for step in (each for whole in finite.system.steps for _, each in finite._instances(whole)):
-            fits = f.both(step.is_safe, f.implies(step.guard, finite.system.in_domains(step.after, ())))
+        for step in (each for whole in finite.system.steps for _, each in finite._enumerate_arguments(whole)):
+            fits = f.and_(step.is_safe, f.implies(step.guard, finite.system.in_domains(step.after, ())))
             assert finite.premises(solver, [], fits) == []
     assert finite.premises(finite.solver(), [], finite.system.in_domains(finite.system.before, ())) == []
 
@@ -145,7 +145,7 @@ class Formulas:
                 return self.combined(f.negative, operator.neg, number())
             case 2:
                 test = self.condition(depth - 1, variables)
-                return self.combined(f.choose, lambda c, a, b: a if c else b, test, number(), number())
+                return self.combined(f.if_else, lambda c, a, b: a if c else b, test, number(), number())
             case 3:
                 return self.bound(f.LEAST, depth, variables)
             case 4:
@@ -159,18 +159,18 @@ class Formulas:
                 pair = [(f.less, operator.lt), (f.at_most, operator.le), (f.equal, operator.eq)][at]
                 return self.combined(*pair, number(), number())
             case 3 | 4:
-                pairs = (f.both, operator.and_), (f.either, operator.or_), (f.implies, operator.le)
+                pairs = (f.and_, operator.and_), (f.or_, operator.or_), (f.implies, operator.le)
                 return self.combined(*self.rng.choice([*pairs, (f.equal, operator.eq)]), condition(), condition())
         return self.bound(f.ALL, depth, variables)
 
     def bound(self, kind, depth, variables):
         """Of `BEST`, only the largest value is determined, and only in a range that is not empty."""
-        index, low = f.fresh("size"), self.rng.randint(0, 1)
+        index, low = f.fresh_variable("size"), self.rng.randint(0, 1)
         high, end = self.number(0, variables)
         body, value = (self.number if kind is f.BEST else self.condition)(depth - 1, [*variables, index])
         made = f.bind(kind, index, f.constant(low), high, body)
         if kind is f.BEST:
-            made = f.choose(f.less(f.constant(low), high), f.put(body, index, made), f.ZERO)
+            made = f.if_else(f.less(f.constant(low), high), f.substitute(body, index, made), f.ZERO)
 
         def compute(given):
             values = {at: value({**given, index: at}) for at in range(low, end(given))}
@@ -186,18 +186,18 @@ class Formulas:
 
     def values(self):
         entries = (f.equal(unknown("table", f.constant(at)), f.constant(self.table[at % 5])) for at in range(-1, 4))
-        return f.both(f.equal(SIZE, f.constant(self.size)), *entries)
+        return f.and_(f.equal(SIZE, f.constant(self.size)), *entries)
 
 
 def test_the_solver_refutes_no_formula_that_has_a_model():
-    rng, context, refuted = random.Random(1), Context(), 0
+    rng, context, refuted = random.Random(1), SolverContext(), 0
     for _ in range(60):
         made = Formulas(rng)
         premise = made.truth()
-        solver = Solver(context, f.both(made.values(), premise), f.TRUE)
+        solver = Solver(context, f.and_(made.values(), premise), f.TRUE)
         for question in (made.truth() for _ in range(4)):
-            refuted += solver.refutes(f.negate(question), [premise], f.TRUE, 10, unfolds=True)
-            assert not solver.refutes(question, [premise], f.TRUE, 10, unfolds=True)
+            refuted += solver.refutes(f.negate(question), [premise], f.TRUE, 10, expands_folds=True)
+            assert not solver.refutes(question, [premise], f.TRUE, 10, expands_folds=True)
     assert refuted > 180
 
 
@@ -205,21 +205,21 @@ def test_a_quantifier_says_nothing_outside_its_range_and_has_its_own_witness():
     def each(holds):
         return f.for_all("size", f.ZERO, SIZE, lambda at: holds(unknown("table", at)))
 
-    context = Context()
+    context = SolverContext()
     zeros, ones = each(partial(f.equal, f.ZERO)), each(partial(f.equal, f.ONE))
-    refutes = partial(Solver(context, f.TRUE, f.TRUE).refutes, near=[], far=f.TRUE, rounds=10)
+    refutes = partial(Solver(context, f.TRUE, f.TRUE).refutes, selected_premises=[], further_premises=f.TRUE, rounds=10)
     for index, is_inside in ((f.MINUS_ONE, False), (f.ZERO, True), (f.add(SIZE, f.MINUS_ONE), True), (SIZE, False)):
         instance = context.axioms.instance(zeros, index)
-        assert refutes(f.both(instance, f.equal(unknown("table", index), f.ONE))) is is_inside
+        assert refutes(f.and_(instance, f.equal(unknown("table", index), f.ONE))) is is_inside
     assert not refutes(
-        f.both(f.negate(zeros), f.negate(ones), each(lambda value: f.within(value, f.ZERO, f.constant(2))))
+        f.and_(f.negate(zeros), f.negate(ones), each(lambda value: f.within(value, f.ZERO, f.constant(2))))
     )
-    assert refutes(f.both(f.negate(zeros), each(lambda value: f.within(value, f.ZERO, f.ONE))))
+    assert refutes(f.and_(f.negate(zeros), each(lambda value: f.within(value, f.ZERO, f.ONE))))
 
 
 def test_a_goal_keeps_all_its_parts_when_it_is_opened():
     parts = [f.less(unknown(name), SIZE) for name in "abc"]
-    assert opened(f.both(*parts)) is f.both(*parts)
+    assert skolemise_goal(f.and_(*parts)) is f.and_(*parts)
 
 
 def test_a_swap_is_a_symmetry_only_if_it_keeps_the_value():
@@ -229,29 +229,29 @@ def test_a_swap_is_a_symmetry_only_if_it_keeps_the_value():
     leader = f.node(f.CELL, "Node", (), f.Cell(("leader",)))
     is_a, is_b = (f.equal(leader, Key("Node", code).formula) for code in range(2))
     is_0, is_1 = (f.equal(unknown("n"), each) for each in (f.ZERO, f.ONE))
-    smaller, larger = (f.choose(f.less(a, b), *each) for each in ((a, b), (b, a)))
+    smaller, larger = (f.if_else(f.less(a, b), *each) for each in ((a, b), (b, a)))
 
     def is_symmetric(*claims):
         claims = [each if each.sort == "bool" else f.less(each, SIZE) for each in claims]
         return bool(Symmetry([node], claims)._swaps)
 
-    cases = f.choose(is_a, a, f.choose(is_b, b, f.ZERO))
-    assert all(map(is_symmetric, [f.equal(a, b), f.add(at_a, at_b), f.either(is_a, is_b), smaller, cases]))
+    cases = f.if_else(is_a, a, f.if_else(is_b, b, f.ZERO))
+    assert all(map(is_symmetric, [f.equal(a, b), f.add(at_a, at_b), f.or_(is_a, is_b), smaller, cases]))
     for each in (
         is_a,
         at_a,
         f.less(a, b),
         f.add(f.add(a, a), b),
         f.add(a, f.negative(b)),
-        f.choose(is_a, a, b),
-        f.choose(is_0, a, f.choose(is_1, b, f.ZERO)),
-        f.choose(is_0, f.ONE, a),
-        f.choose(is_a, a, f.choose(is_b, b, a)),
-        f.choose(is_a, a, f.choose(is_b, f.ONE, f.choose(is_b, b, f.ZERO))),
-        f.choose(is_a, smaller, f.choose(is_b, larger, f.ZERO)),
-        f.choose(f.equal(leader, leader), a, b),
-        f.choose(f.equal(unknown("n"), a), a, f.choose(f.equal(unknown("n"), b), b, f.ZERO)).args[2],
-        f.choose(f.equal(unknown("n"), a), at_a, f.choose(f.equal(unknown("n"), b), f.negative(at_b), f.ZERO)),
+        f.if_else(is_a, a, b),
+        f.if_else(is_0, a, f.if_else(is_1, b, f.ZERO)),
+        f.if_else(is_0, f.ONE, a),
+        f.if_else(is_a, a, f.if_else(is_b, b, a)),
+        f.if_else(is_a, a, f.if_else(is_b, f.ONE, f.if_else(is_b, b, f.ZERO))),
+        f.if_else(is_a, smaller, f.if_else(is_b, larger, f.ZERO)),
+        f.if_else(f.equal(leader, leader), a, b),
+        f.if_else(f.equal(unknown("n"), a), a, f.if_else(f.equal(unknown("n"), b), b, f.ZERO)).args[2],
+        f.if_else(f.equal(unknown("n"), a), at_a, f.if_else(f.equal(unknown("n"), b), f.negative(at_b), f.ZERO)),
     ):
         assert not is_symmetric(each)
         assert not is_symmetric(f.equal(a, b), each)

@@ -115,7 +115,7 @@ ERRORS = {
 @pytest.fixture
 def only_the_solver(monkeypatch):
     """Ordinary staging would find some of the faults in the audit at larger bounds."""
-    monkeypatch.setattr(audit, "_size", lambda _: 0)
+    monkeypatch.setattr(audit, "_required_size", lambda _: 0)
 
 
 def proved(found):
@@ -187,7 +187,9 @@ def test_an_interrupted_proof_proves_nothing(where, monkeypatch):
     def interrupt(*_, **__):
         raise KeyboardInterrupt
 
-    monkeypatch.setattr(*((audit.Audit, "steps") if where == "the audit" else (Induction, "failures")), interrupt)
+    monkeypatch.setattr(
+        *((audit.LargerBoundsAudit, "steps") if where == "the audit" else (Induction, "failures")), interrupt
+    )
     found = certified(FLIP + SAFE + "lemma off: ~s.x")
     assert (proved(found), found.in_domains, found.stopped is None) == (set(), False, False)
 
@@ -195,7 +197,7 @@ def test_an_interrupted_proof_proves_nothing(where, monkeypatch):
 def induction_of(text, symmetry=True):
     finite = audited(text, 3)
     claims = [finite.system.form.predicate(each) for each in finite.system.form.functions]
-    return Induction(finite, solver.Context(), claims, symmetry)
+    return Induction(finite, solver.SolverContext(), claims, symmetry)
 
 
 def failures(text, symmetry=True):
@@ -235,12 +237,12 @@ def test_a_step_that_depends_on_earlier_questions(earlier, is_proved, workers, m
         prover.asked = getattr(prover, "asked", -1) + 1
         return iter([proof.Failure("Safe", task.step)] * (task.step == "a7()" and prover.asked not in earlier))
 
-    monkeypatch.setattr(proof._Prover, "failures", moody)
+    monkeypatch.setattr(proof._TaskProver, "failures", moody)
     monkeypatch.setattr(
         Induction,
-        "_from_workers",
+        "_prove_in_workers",
         lambda self, batches, *_: {
-            number: proof._count_proved(self._setting, each) for number, each in enumerate(batches)
+            number: proof._count_proved(self._setup, each) for number, each in enumerate(batches)
         },
     )
     text = X + SAFE + "".join(f"action a{n}: size == {5 + n} -> s.y = True\n" for n in range(8))
@@ -248,7 +250,7 @@ def test_a_step_that_depends_on_earlier_questions(earlier, is_proved, workers, m
 
 
 def test_workers_complete_a_proof(monkeypatch):
-    monkeypatch.setattr(proof._Prover, "failures", lambda *_: pytest.fail("a step was left to this process"))
+    monkeypatch.setattr(proof._TaskProver, "failures", lambda *_: pytest.fail("a step was left to this process"))
     assert certified(NODES + ENTER + NONE_INSIDE, workers=2).is_proved
 
 

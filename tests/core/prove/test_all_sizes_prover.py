@@ -4,9 +4,9 @@ import pytest
 
 from tidegauge.checker._base.observer import SILENT
 from tidegauge.checker._core.prove.all_sizes import formulas as f
-from tidegauge.checker._core.prove.all_sizes.finite import Finite
+from tidegauge.checker._core.prove.all_sizes.finite import EncodingPair
 from tidegauge.checker._core.prove.all_sizes.proof import Induction
-from tidegauge.checker._core.prove.all_sizes.solver import Context
+from tidegauge.checker._core.prove.all_sizes.solver import SolverContext
 from tidegauge.checker._core.prove.all_sizes.symmetry import Symmetry
 from tidegauge.checker._core.prove.all_sizes.system import System
 from tidegauge.checker._core.prove.all_sizes.trees import Key
@@ -92,10 +92,10 @@ def attempt(fault):
     variables, start, actions, invariants = parts(3, fault)
     ordinary = protocol("marks", variables=variables, initial=start, actions=actions, invariants=invariants)
     form = Form(*parts(bound("size", 1), fault), {}, {})
-    finite = Finite(System(form), ordinary, {"size": 3})
-    finite.audit()
+    finite = EncodingPair(System(form), ordinary, {"size": 3})
+    finite.require_same_steps()
     claim = form.predicate(form.functions[0])
-    return Induction(finite, Context(), [claim], symmetry=True)
+    return Induction(finite, SolverContext(), [claim], symmetry=True)
 
 
 def test_it_is_proved_with_one_step_of_each_action():
@@ -132,14 +132,14 @@ def test_a_maximum_is_symmetric_but_not_one_with_a_minimum_inside():
     a, b, c = (f.node(f.CELL, "int", (), f.Cell((Key("Node", code),))) for code in range(3))
 
     def larger(x, y):
-        return f.choose(f.less(x, y), y, x)
+        return f.if_else(f.less(x, y), y, x)
 
     def smaller(x, y):
-        return f.choose(f.less(y, x), y, x)
+        return f.if_else(f.less(y, x), y, x)
 
     def swaps(number):
         return len(Symmetry([Node], [f.less(number, f.ONE)])._swaps)
 
     assert swaps(larger(larger(a, b), c)) == swaps(smaller(a, smaller(b, c))) == 3
     assert swaps(larger(smaller(a, b), c)) == 1
-    assert swaps(f.choose(f.less(a, b), b, c)) == 0
+    assert swaps(f.if_else(f.less(a, b), b, c)) == 0

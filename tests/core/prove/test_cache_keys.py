@@ -266,7 +266,7 @@ def test_probe_key_has_the_protocol_and_the_group():
 
 def test_a_stored_trace_that_violates_nothing_is_not_believed():
     with pytest.raises(InternalError):
-        probe._restored(tiny(MODEL), {"Safe": [tiny(MODEL).initial[0], []]})
+        probe._restore_from_cache(tiny(MODEL), {"Safe": [tiny(MODEL).initial[0], []]})
 
 
 # Machine code
@@ -292,7 +292,7 @@ def test_native_key_has_the_protocol_its_rewrites_its_group_and_its_range_checks
 
 
 def loop_key(words=1):
-    return key_asked(lambda cache: search_loop._loaded(search_loop.WalkLoop, "walk_kernels", words, cache))
+    return key_asked(lambda cache: search_loop._load_kernels(search_loop.WalkLoop, "walk_kernels", words, cache))
 
 
 def test_loop_key_has_the_width_of_a_state():
@@ -331,7 +331,7 @@ TOOLS = [
 
 @pytest.mark.parametrize(("key", "module", "function", "argument"), TOOLS, ids=[f"{t[0]}-{t[2]}-{t[3]}" for t in TOOLS])
 def test_key_has_the_tool(key, module, function, argument, monkeypatch):
-    monkeypatch.setattr(result_cache, "_versions", result_cache._versions.__wrapped__)
+    monkeypatch.setattr(result_cache, "_list_library_versions", result_cache._list_library_versions.__wrapped__)
     before = KEYS[key]()
     edit(monkeypatch, module, function, argument)
     assert KEYS[key]() != before
@@ -346,9 +346,9 @@ def test_key_has_the_tool(key, module, function, argument, monkeypatch):
     ],
 )
 def test_source_hashes_have(file, is_engine, monkeypatch):
-    source, engine, sources = caching.source_hash(), caching.engine_hash(), caching._sources()
+    source, engine, sources = caching.source_hash(), caching.engine_hash(), caching._hash_all_sources()
     assert file in sources
-    monkeypatch.setattr(caching, "_sources", lambda: {**sources, file: "edited"})
+    monkeypatch.setattr(caching, "_hash_all_sources", lambda: {**sources, file: "edited"})
     assert (caching.source_hash.__wrapped__() != source, caching.engine_hash.__wrapped__() != engine) == (
         True,
         is_engine,
@@ -368,7 +368,7 @@ def test_a_code_hash_has_what_is_imported_late_or_indirectly(module, imported, m
 def test_the_source_hash_has_the_actions_that_released_mechanisms_import(monkeypatch):
     before, read = caching.source_hash(), caching._read
     monkeypatch.setattr(caching, "_read", lambda file: read(file) + b"\n" * (Path(file).name == "_kafka_rules.py"))
-    monkeypatch.setattr(caching, "_sources", caching._sources.__wrapped__)
+    monkeypatch.setattr(caching, "_hash_all_sources", caching._hash_all_sources.__wrapped__)
     assert caching.source_hash.__wrapped__() != before
 
 
@@ -394,7 +394,7 @@ def test_result_keys_have_the_spec(other):
 def test_result_keys_have_the_options_and_the_content():
     spec = replace(KAFKA, counts=None)
     options = [Options(), Options(symmetry="off"), Options(symmetry="audit"), Options(reductions=False)]
-    modes = [gate._mode(spec, each) for each in options]
+    modes = [gate._describe_search_mode(spec, each) for each in options]
     assert len({cheap_key(spec, mode) for mode in modes}) == 4
     assert len({exact_key(spec, mode, content) for mode in modes for content in "ab"}) == 8
 
@@ -405,7 +405,7 @@ def test_the_answer_key_has_all_that_steers_a_check_and_no_resource(monkeypatch)
     keys = [answer_key(each, Options()) for each in specs] + [answer_key(KAFKA, each) for each in options]
     keys += [answer_key(KAFKA, Options(), "more")]
     assert answer_key(KAFKA, Options(time_limit=9, memory_limit=9, processes=9, workers=9)) == keys[0]
-    edit(monkeypatch, result_cache, "_stored_traces")
+    edit(monkeypatch, result_cache, "_hash_shipped_traces")
     assert len({*keys, answer_key(KAFKA, Options())}) == len(keys) + 1
 
 

@@ -8,15 +8,15 @@ import pytest
 from tiny_protocols import distances, source
 
 from tidegauge.checker._base.observer import SILENT
-from tidegauge.checker._core.prove.all_sizes import crowd_goals, goals, proof
 from tidegauge.checker._core.prove.all_sizes import formulas as f
-from tidegauge.checker._core.prove.all_sizes.audit import Audit
-from tidegauge.checker._core.prove.all_sizes.counting import Comparison, Counted
-from tidegauge.checker._core.prove.all_sizes.finite import Finite
-from tidegauge.checker._core.prove.all_sizes.naming import namings
-from tidegauge.checker._core.prove.all_sizes.outline import Outline
-from tidegauge.checker._core.prove.all_sizes.recorded import Names, Record, read_records
-from tidegauge.checker._core.prove.all_sizes.solver import Context
+from tidegauge.checker._core.prove.all_sizes import goals, parameterized_goals, proof
+from tidegauge.checker._core.prove.all_sizes.audit import LargerBoundsAudit
+from tidegauge.checker._core.prove.all_sizes.counting import CountedSet, SizeComparison
+from tidegauge.checker._core.prove.all_sizes.finite import EncodingPair
+from tidegauge.checker._core.prove.all_sizes.naming import equality_patterns
+from tidegauge.checker._core.prove.all_sizes.outline import SystemDigests
+from tidegauge.checker._core.prove.all_sizes.recorded import FormulaNames, ProofRecord, read_records
+from tidegauge.checker._core.prove.all_sizes.solver import SolverContext
 from tidegauge.checker._core.prove.all_sizes.system import System
 from tidegauge.model.errors import ModelError
 from tidegauge.model.language._symbolic import Form, bound
@@ -38,10 +38,10 @@ def staged(text, sizes=None):
 
 
 def induction(text, **advice):
-    finite = Finite(system := System(staged(text)), staged(text, SIZES), SIZES)
-    finite.audit()
+    finite = EncodingPair(system := System(staged(text)), staged(text, SIZES), SIZES)
+    finite.require_same_steps()
     claims = [*map(system.form.predicate, system.form.functions)]
-    return proof.Induction(finite, Context(), claims, True, proof.Advice(**advice))
+    return proof.Induction(finite, SolverContext(), claims, True, proof.ProofGuidance(**advice))
 
 
 @pytest.fixture
@@ -49,10 +49,10 @@ def unadvised(monkeypatch):
     """z3 gets every goal with every premise, even if SAT has refuted it."""
 
     def every_premise(own, goal, _):
-        return [*f.conjuncts(f.both(own._given, own._own(goal, "Safe")))]
+        return [*f.conjuncts(f.and_(own._given, own._own(goal, "Safe")))]
 
-    monkeypatch.setattr(goals, "ROUNDS", 12)
-    monkeypatch.setattr(crowd_goals.CrowdGoals, "_premises", every_premise)
+    monkeypatch.setattr(goals, "MAX_ROUNDS", 12)
+    monkeypatch.setattr(parameterized_goals.ParameterizedGoalProver, "_select_premises", every_premise)
 
 
 # Counting
@@ -78,9 +78,9 @@ def unknown(name):
 
 
 def counted(name, is_complement):
-    index = f.fresh("replicas")
+    index = f.fresh_variable("replicas")
     tally = name and f.bind(f.COUNT, index, f.ZERO, unknown("n"), f.node(f.CELL, "bool", (index,), f.Cell((name,))))
-    return Counted(f.ZERO, unknown("n"), tally or None, is_complement)
+    return CountedSet(f.ZERO, unknown("n"), tally or None, is_complement)
 
 
 def worlds():
@@ -96,8 +96,8 @@ def members(name, is_complement, world):
 
 @pytest.mark.parametrize("sets", [("a", False, "b", False), ("a", True, "b", False), ("", True, "a", True)], ids=str)
 def test_the_counting_rule_agrees_with_enumeration(sets):
-    move, applies = Comparison(counted(*sets[:2]), counted(*sets[2:]), (unknown("x"), unknown("y"))), 0
-    size, conclusion, fact = move.one.size_without(move.listed), move.conclusion(), move.fact()
+    move, applies = SizeComparison(counted(*sets[:2]), counted(*sets[2:]), (unknown("x"), unknown("y"))), 0
+    size, conclusion, fact = move.subset.size_without(move.exceptions), move.conclusion(), move.to_axiom()
     for world in worlds():
         one, other = (members(*each, world) - {world["x"], world["y"]} for each in (sets[:2], sets[2:]))
         assert (value_of(size, world), value_of(conclusion, world)) == (len(one), len(one) <= len(other))
@@ -114,12 +114,14 @@ def test_listed_replicas_may_be_equal_in_every_way():
 
 
 def test_the_limits_of_a_count_agree_with_enumeration():
-    definition = Context().axioms.definition(counted("a", False).tally)
+    definition = SolverContext().axioms.definition(counted("a", False).tally)
     assert all(value_of(definition, world) for world in worlds())
 
 
 def test_sets_with_other_limits_are_not_compared():
-    assert Comparison(Counted(f.MINUS_ONE, unknown("n"), None, True), counted("a", False), ()).fact() is f.TRUE
+    assert (
+        SizeComparison(CountedSet(f.MINUS_ONE, unknown("n"), None, True), counted("a", False), ()).to_axiom() is f.TRUE
+    )
 
 
 # Names
@@ -131,7 +133,7 @@ def test_every_way_to_be_equal_has_one_naming(replicas, named):
         return tuple(a == b for a, b in combinations((*range(named), *values), 2))
 
     every = {*map(pattern, product(range(replicas + named), repeat=replicas))}
-    assert sorted(map(pattern, namings(replicas, named))) == sorted(every)
+    assert sorted(map(pattern, equality_patterns(replicas, named))) == sorted(every)
 
 
 GROWS = "var a b: Set(Node)\naction join(n: Node): s.a.add(n)\n"
@@ -189,7 +191,7 @@ def test_a_fault_in_some_cluster_is_not_proved(name):
     text, cluster = WRONG[name]
     failure = next((made := induction(text)).failures(SILENT))
     if cluster:
-        assert made.smallest_cluster(failure, 7) == cluster
+        assert made.smallest_failing_cluster(failure, 7) == cluster
     assert "Safe" in distances(staged(text, SIZES | dict(zip(SIZES, cluster or (2, 1), strict=False))))
 
 
@@ -220,7 +222,7 @@ def audited_clusters(text, theirs=None):
         asked.append((bounds["replicas"], bounds["min_insync"]))
         return staged(theirs or text, SIZES | bounds), SIZES | bounds
 
-    Audit(System(staged(text)), stager, {"log_size": 2}).clusters([])
+    LargerBoundsAudit(System(staged(text)), stager, {"log_size": 2}).compare_in_clusters([])
     return asked
 
 
@@ -239,7 +241,7 @@ def test_a_number_that_is_too_large_to_audit_is_refused():
 
 def test_an_outline_has_a_number_of_nodes_that_the_formulas_have_lost():
     text = "var a: Set(Node)\naction join(n: Node): (s.a.size < {}) | True -> s.a.add(n)"
-    one, other = (Outline.of(System(staged(text.format(number)))) for number in (4, 5))
+    one, other = (SystemDigests.from_system(System(staged(text.format(number)))) for number in (4, 5))
     assert one.actions["join"] != other.actions["join"]
 
 
@@ -250,12 +252,12 @@ def every_move(text):
     """Names every formula of a search as a premise, and joins them in every way."""
     made = induction(text)
     expected = [*made.failures(SILENT)]
-    name, asked = Names().name, [each for each in f.walk(made._prover.context._made) if not each.free]
+    name, asked = FormulaNames().name, [each for each in f.walk(made._prover.context._made) if not each.free]
     quantifiers, counts = ([name(each) for each in asked if each.kind is kind] for kind in (f.ALL, f.COUNT))
     indices = [name(each) for each in asked if each.kind is f.CELL]
     moves = [[one, index, 0] for one in (*quantifiers[:20], *counts, "gone") for index in indices[:10]]
     moves += [[[*pair], [False, False], indices[:2]] for pair in product([*counts[:3], "", indices[0]], repeat=2)]
-    record = Record([*map(name, asked)], moves)
+    record = ProofRecord([*map(name, asked)], moves)
     return expected, {str(step): {"Safe": record} for step in (*made.steps, *made._starts)}
 
 
@@ -281,21 +283,21 @@ def test_records_change_no_result(name):
 def test_a_recorded_hint_is_a_premise_only_if_it_is_true(claim, is_true):
     made = induction(f"{GROWS}invariant safe: {claim}")
     hint = made._claims["Safe"]
-    name = Names().name(hint)
-    situation = goals.Situation(hints=[hint], records={name: Record(), "Goal": Record([name])})
+    name = FormulaNames().name(hint)
+    situation = goals.StepContext(hints=[hint], records={name: ProofRecord(), "Goal": ProofRecord([name])})
     with made._prover.goals({}, situation) as asked:
-        asked.recall_hints()
+        asked.prove_recorded_hints()
         assert asked.follow(hint, "Goal") is is_true
 
 
 def test_a_record_names_only_sound_moves():
-    names, tally, index = Names(), counted("a", False).tally, unknown("x")
+    names, tally, index = FormulaNames(), counted("a", False).tally, unknown("x")
     every = f.for_all("replicas", *tally.args[:2], lambda at: f.body_at(tally, at))
     count, quantifier, at = map(names.name, (tally, every, index))
     wrong = [[count, at, 0], [quantifier, quantifier, 0], [[quantifier, ""], [False, False], []]]
     right = [[quantifier, at, 0], [[count, ""], [False, True], [at]]]
-    found = [*names.moves(Record((), wrong + right), ())]
-    assert found == [(every, index), Comparison(counted("a", False), counted("", True), (index,))]
+    found = [*names.resolve_facts(ProofRecord((), wrong + right), ())]
+    assert found == [(every, index), SizeComparison(counted("a", False), counted("", True), (index,))]
 
 
 @pytest.mark.parametrize(
@@ -323,6 +325,6 @@ def damaged(value):
 
 @pytest.mark.parametrize("move", [["a", "b", 0], [["a", ""], [False, True], ["b"]]], ids=["instance", "comparison"])
 def test_a_record_of_another_shape_is_not_read(move, tmp_path):
-    assert read([["a"], [move]], tmp_path) == {"join(n=any)": {"Safe": Record(["a"], [move])}}
+    assert read([["a"], [move]], tmp_path) == {"join(n=any)": {"Safe": ProofRecord(["a"], [move])}}
     for record in damaged([["a"], [move]]):
         assert read(record, tmp_path) == {}, record

@@ -6,12 +6,12 @@ import pytest
 
 from tidegauge.checker._base.observer import SILENT
 from tidegauge.checker._core.prove.all_sizes import formulas as f
-from tidegauge.checker._core.prove.all_sizes.attempt import Attempt
-from tidegauge.checker._core.prove.all_sizes.audit import Audit
-from tidegauge.checker._core.prove.all_sizes.finite import Finite
-from tidegauge.checker._core.prove.all_sizes.solver import Context
+from tidegauge.checker._core.prove.all_sizes.attempt import AllSizesAttempt
+from tidegauge.checker._core.prove.all_sizes.audit import LargerBoundsAudit
+from tidegauge.checker._core.prove.all_sizes.finite import EncodingPair
+from tidegauge.checker._core.prove.all_sizes.solver import SolverContext
 from tidegauge.checker._core.prove.all_sizes.system import System
-from tidegauge.checker._core.prove.induction import prove_inductive, without_history
+from tidegauge.checker._core.prove.induction import erase_history, prove_inductive
 from tidegauge.checker.options import Options
 from tidegauge.model.errors import InternalError, ModelError
 from tidegauge.model.language import Bool, Range, action, invariant, lemma, protocol, require
@@ -67,7 +67,7 @@ def staged(history=None):
 def erased(history):
     plain, rich = staged(), staged(history)
     proof = prove_inductive(rich, rich.lemmas)
-    return without_history(plain, rich, proof, (*plain.invariants, *rich.lemmas))
+    return erase_history(plain, rich, proof, (*plain.invariants, *rich.lemmas))
 
 
 def test_only_what_is_implied_and_reads_no_history_is_kept():
@@ -88,7 +88,7 @@ def test_history_may_not_change_a_type():
     plain, rich = staged(), staged("honest")
     wider = replace(rich, variables={**rich.variables, "odd": Range(0, 1)})
     with pytest.raises(ModelError):
-        without_history(plain, wider, prove_inductive(replace(wider, steps=(), invariants=()), ()), ())
+        erase_history(plain, wider, prove_inductive(replace(wider, steps=(), invariants=()), ()), ())
 
 
 def test_history_that_leaves_its_domain_proves_nothing():
@@ -97,7 +97,7 @@ def test_history_that_leaves_its_domain_proves_nothing():
 
 def test_a_proof_of_another_protocol_is_refused():
     with pytest.raises(InternalError):
-        without_history(staged(), staged("honest"), prove_inductive(staged("effect"), ()), ())
+        erase_history(staged(), staged("honest"), prove_inductive(staged("effect"), ()), ())
 
 
 # For all sizes
@@ -108,20 +108,22 @@ def attempt(history=None, budget=None):
     claims = [*parts["invariants"], *parts["lemmas"]]
     system = System(Form(parts["variables"], parts["initial"], parts["actions"], claims, {}, {}))
     options = Options(workers=1, cache=False)
-    finite = Finite(system, staged(history), {"records": SIZE})
-    return Attempt(finite, ("records",), ["InRange"], options, options.clock(SILENT), Context(budget=budget))
+    finite = EncodingPair(system, staged(history), {"records": SIZE})
+    return AllSizesAttempt(
+        finite, ("records",), ["InRange"], options, options.clock(SILENT), SolverContext(budget=budget)
+    )
 
 
 def with_audit(history, budget=None):
     plain, rich = attempt(), attempt(history, budget)
-    plain.audit(Audit(plain.finite.system, None, {"records": SIZE}), has_code=False)
-    rich.take_audit(plain)
+    plain.audit(LargerBoundsAudit(plain.finite.system, None, {"records": SIZE}), has_code=False)
+    rich.inherit_encoding_check(plain)
     return rich
 
 
 def test_a_proof_for_all_sizes_is_about_the_plain_protocol():
     rich = with_audit("honest")
-    rich.at_small_bounds()
+    rich.prove_at_small_bounds()
     assert not [*rich.failed_steps()]
     assert rich.certificate.model_hash == staged().content_hash
     assert [each.name for each in rich.certificate.proved] == ["InRange"]
@@ -137,13 +139,13 @@ def test_the_model_errors_are_those_of_the_plain_form():
     plain, rich = attempt(), attempt("honest")
     system = plain.finite.system
     system.steps[0] = replace(system.steps[0], is_safe=f.FALSE)
-    rich.take_audit(plain)
-    rich.at_small_bounds()
+    rich.inherit_encoding_check(plain)
+    rich.prove_at_small_bounds()
     assert [*rich.failed_steps()] == ["count()"]
 
 
 def test_a_step_without_enough_work_fails():
     rich = with_audit("honest", budget=0)
-    rich.at_small_bounds()
+    rich.prove_at_small_bounds()
     list(rich.failed_steps())
     assert rich.certificate is None

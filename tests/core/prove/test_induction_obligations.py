@@ -141,7 +141,7 @@ def test_what_was_dropped_is_not_given():
 @pytest.mark.parametrize("state", [(0, 0, 0, 0), (1, 1, 0, 1)], ids=["breaks-nothing", "outside-the-hypothesis"])
 def test_a_refutation_that_the_evaluator_rejects_is_an_internal_error(state, monkeypatch):
     model = tiny("var x y z calm: Bool()\naction a: s.y = s.x\ninvariant p: ~s.y")
-    monkeypatch.setattr(SatSolver, "_model", lambda _: state)
+    monkeypatch.setattr(SatSolver, "_read_model", lambda _: state)
     with pytest.raises(InternalError):
         prove_inductive(model, model.invariants)
 

@@ -5,11 +5,11 @@ from pathlib import Path
 import pytest
 
 from tidegauge.checker._base.observer import SILENT
-from tidegauge.checker._core.prove.all_sizes.finite import Finite
+from tidegauge.checker._core.prove.all_sizes.finite import EncodingPair
 from tidegauge.checker._core.prove.all_sizes.proof import Induction
-from tidegauge.checker._core.prove.all_sizes.solver import Context
+from tidegauge.checker._core.prove.all_sizes.solver import SolverContext
 from tidegauge.checker._core.prove.all_sizes.system import System
-from tidegauge.checker._kafka.machine.symbolic import _unstaged
+from tidegauge.checker._kafka.machine.symbolic import _collect_form
 from tidegauge.checker.spec.user_protocol import named_source
 from tidegauge.model._internal.switches import UNSTAGED, switched
 from tidegauge.model.language._symbolic import bound
@@ -52,11 +52,11 @@ made = protocol("made", variables=State, actions=[write, read], invariants=[all_
 def failures(end):
     Path("own.py").write_text(FILE.format(end=end), encoding="utf-8")
     source = named_source("own.py:made")
-    with switched(UNSTAGED, _unstaged):
+    with switched(UNSTAGED, _collect_form):
         form = source._definition()(log_size=bound("log_size", 1))
-    finite = Finite(System(form), source.protocol(), {"log_size": 3})
+    finite = EncodingPair(System(form), source.protocol(), {"log_size": 3})
     claims = [*map(form.predicate, form.functions)]
-    return [each.step for each in Induction(finite, Context(), claims, symmetry=False).failures(SILENT)]
+    return [each.step for each in Induction(finite, SolverContext(), claims, symmetry=False).failures(SILENT)]
 
 
 @pytest.mark.usefixtures("elsewhere")

@@ -8,9 +8,9 @@ from tidegauge.checker._base.cache import NO_CACHE, Cache
 from tidegauge.checker._base.verdict import Verdict
 from tidegauge.checker._core.evidence.scope import Scope
 from tidegauge.checker._core.evidence.verdict import Exhausted, judged
-from tidegauge.checker._core.prove import recovery as certificate
+from tidegauge.checker._core.prove import recovery_proof as certificate
 from tidegauge.checker._core.prove.induction import prove_inductive
-from tidegauge.checker._core.prove.recovery import RecoveryCertificate, Unproved, certify
+from tidegauge.checker._core.prove.recovery_proof import RecoveryCertificate, RecoveryNotProved, certify_recovery
 from tidegauge.checker._core.trace import stuck
 from tidegauge.model.errors import InternalError, UndecidedTraceError
 from tidegauge.model.language import Bool, Range, action, protocol, require
@@ -51,7 +51,7 @@ def counter(
 
 def certified(plans=PLANS, own=None, cache=NO_CACHE, **changes):
     roomy = counter(**changes)
-    return certify(counter(**own) if own else roomy, roomy, prove_inductive(roomy, []), plans, cache)
+    return certify_recovery(counter(**own) if own else roomy, roomy, prove_inductive(roomy, []), plans, cache)
 
 
 def test_a_right_proof_is_accepted():
@@ -78,28 +78,28 @@ WRONG = {
 
 @pytest.mark.parametrize("case", WRONG)
 def test_a_wrong_proof_is_rejected(case):
-    with pytest.raises(Unproved):
+    with pytest.raises(RecoveryNotProved):
         certified(**WRONG[case])
 
 
 @pytest.mark.parametrize("case", [*WRONG, "other-update"])
 def test_a_stored_rung_serves_no_other_obligation(case, tmp_path):
     certified(cache=(cache := Cache(tmp_path)))
-    with pytest.raises(Unproved):
+    with pytest.raises(RecoveryNotProved):
         certified(cache=cache, **WRONG.get(case, {"by": 0}))
 
 
 def test_a_stored_rung_needs_its_lemmas_and_its_states(tmp_path):
     def proved(staged, lemmas):
-        return certify(staged, staged, prove_inductive(staged, lemmas), PLANS, Cache(tmp_path))
+        return certify_recovery(staged, staged, prove_inductive(staged, lemmas), PLANS, Cache(tmp_path))
 
     unspent = Predicate("Unspent", Formula(Shape.ATOM, ex.negate(SPENT)), None, "")
     staged = counter(counts=ex.negate(SPENT), spends=False)
     assert proved(staged, [unspent])
-    with pytest.raises(Unproved):
+    with pytest.raises(RecoveryNotProved):
         proved(staged, [])
     assert proved(counter(), [])
-    with pytest.raises(Unproved):
+    with pytest.raises(RecoveryNotProved):
         proved(counter(goals=(ex.conjunction((ONE, TWO)),)), [])
 
 
@@ -107,19 +107,19 @@ def test_a_stored_rung_has_its_target(tmp_path):
     """The same states and plan, but the state after it is no longer covered."""
     plans, start = {(at, 0): [(RISE,)] for at in (0, 1)}, {"qualifies": ex.negate(ONE)}
     assert certified(plans, cache=Cache(tmp_path), goals=(ONE,), **start)
-    with pytest.raises(Unproved):
+    with pytest.raises(RecoveryNotProved):
         certified(plans, cache=Cache(tmp_path), goals=(ONE, TWO), **start)
 
 
 def test_a_stored_rung_is_not_proved_again(tmp_path, monkeypatch):
     certified(cache=Cache(tmp_path))
-    monkeypatch.delattr(certificate, "Effects")
+    monkeypatch.delattr(certificate, "PlanEffects")
     assert certified(cache=Cache(tmp_path)).actions == {"rise"}
 
 
 def test_lemmas_of_another_protocol_are_refused():
     with pytest.raises(InternalError):
-        certify(counter(), counter(), prove_inductive(counter(start=2), []), PLANS)
+        certify_recovery(counter(), counter(), prove_inductive(counter(start=2), []), PLANS)
 
 
 def test_only_the_checker_gives_holds():

@@ -39,13 +39,13 @@ def cache(tmp_path, monkeypatch):
 @pytest.fixture
 def asked(monkeypatch):
     """The number of goals of each question that reaches a solver in this process."""
-    counts, confirms = [], inductive_step._Checker._confirms
+    counts, confirms = [], inductive_step._StepChecker._is_quickly_proved
 
     def counted(checker, step, kept, goals):
         counts.append(len(goals))
         return confirms(checker, step, kept, goals)
 
-    monkeypatch.setattr(inductive_step._Checker, "_confirms", counted)
+    monkeypatch.setattr(inductive_step._StepChecker, "_is_quickly_proved", counted)
     return counts
 
 

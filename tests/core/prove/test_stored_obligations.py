@@ -6,8 +6,8 @@ from sized_protocols import staged
 from tidegauge.checker._base.cache import NO_CACHE, Cache
 from tidegauge.checker._base.observer import SILENT
 from tidegauge.checker._core.prove.all_sizes import proof, stored
-from tidegauge.checker._core.prove.all_sizes.finite import Finite
-from tidegauge.checker._core.prove.all_sizes.solver import Context
+from tidegauge.checker._core.prove.all_sizes.finite import EncodingPair
+from tidegauge.checker._core.prove.all_sizes.solver import SolverContext
 from tidegauge.checker._core.prove.all_sizes.system import System
 from tidegauge.model.errors import ModelError
 
@@ -19,14 +19,14 @@ TWO = SAFE + "action flip: s.y = ~s.y\naction rest: size == 5 -> s.n = 0\n"
 def failures(text, cache, symmetry=True, **context):
     system = System(staged(text), cache)
     claims = list(map(system.form.predicate, system.form.functions))
-    finite = Finite(system, staged(text, 3), {"log_size": 3})
-    return list(proof.Induction(finite, Context(**context), claims, symmetry).failures(SILENT))
+    finite = EncodingPair(system, staged(text, 3), {"log_size": 3})
+    return list(proof.Induction(finite, SolverContext(**context), claims, symmetry).failures(SILENT))
 
 
 @pytest.fixture
 def asked(monkeypatch):
-    steps, ask = [], proof._Prover.failures
-    monkeypatch.setattr(proof._Prover, "failures", lambda self, task: steps.append(task.step) or ask(self, task))
+    steps, ask = [], proof._TaskProver.failures
+    monkeypatch.setattr(proof._TaskProver, "failures", lambda self, task: steps.append(task.step) or ask(self, task))
     return steps
 
 
@@ -99,7 +99,7 @@ def test_a_step_that_needs_the_skipped_questions_is_still_proved(tmp_path, monke
         prover.asked = getattr(prover, "asked", 0) + 1
         return iter([proof.Failure("Safe", task.step)] * (task.step == "rest()" and prover.asked != 3))
 
-    monkeypatch.setattr(proof._Prover, "failures", moody)
+    monkeypatch.setattr(proof._TaskProver, "failures", moody)
     assert failures(TWO, Cache(tmp_path)) == failures(TWO.replace("5", "6"), Cache(tmp_path)) == []
 
 
@@ -124,10 +124,10 @@ def test_an_upgrade_of_either_solver_starts_afresh(solver, tmp_path, asked, monk
 
 def audit(ours, theirs, cache, size=3):
     system, ordinary = System(staged(ours), cache), staged(theirs, size)
-    finite = Finite(system, ordinary, {"log_size": size})
-    finite.audit()
+    finite = EncodingPair(system, ordinary, {"log_size": size})
+    finite.require_same_steps()
     for one, other in zip(system.form.functions, ordinary.invariants, strict=True):
-        finite.audit_claim(other.name, None, system.holds(system.form.predicate(one)), other.expr)
+        finite.require_same_claim(other.name, None, system.formula_of(system.form.predicate(one)), other.expr)
 
 
 DIFFERENCES = {

@@ -35,7 +35,7 @@ EDITS = {
 
 def group(text, cache, budget=BUDGET):
     model = tiny(text.replace("s.pair[n]", "s.pair[next(each for each in 'ABC' if (n == each).expr.value)]"))
-    return symmetry_cache.symmetry_of(model, budget, arbitrary(model.cells), cache)
+    return symmetry_cache.prove_symmetry_group(model, budget, arbitrary(model.cells), cache)
 
 
 @pytest.fixture

@@ -111,7 +111,7 @@ def by_z3(model):
 
 
 def by_bit_vectors(model):
-    with mock.patch("tidegauge.checker._core.prove.equivariance._MOST_VALUES", 0):
+    with mock.patch("tidegauge.checker._core.prove.equivariance._MAX_VALUES", 0):
         return by_z3(model)
 
 

@@ -74,7 +74,7 @@ def _mutants():
 def test_seeded_mutants(number):
     original, mutant = _mutants()[number]
     spots = {(mutant.place, mutant.change, mutant.part): TRUE}
-    steps = [mutants._with_mutants(original, s, spots) if s.action == mutant.action else s for s in original.steps]
+    steps = [mutants._mutate_step(original, s, spots) if s.action == mutant.action else s for s in original.steps]
 
     def found(options):
         try:

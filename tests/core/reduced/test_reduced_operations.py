@@ -85,14 +85,14 @@ def test_a_released_checkpoint_resumes_with_its_reductions(release, name):
 @THOROUGH
 def test_a_new_checkpoint_keeps_its_reductions_when_more_can_be_proved(monkeypatch):
     spec, folder = kafka({"checkpoint": "periodic"}, SMALL), Path("kept")
-    declared = stage._declared
+    declared = stage._declared_reductions
 
     def fewer(*given):
         found = declared(*given)
         return replace(found, normalisers=tuple(each for each in found.normalisers if each.name != "old_positions"))
 
     with monkeypatch.context() as patch:
-        patch.setattr(stage, "_declared", fewer)
+        patch.setattr(stage, "_declared_reductions", fewer)
         expected = check(spec, ON)
         assert check(spec, replace(ON, checkpoint=folder, max_states=1000)).explored.stopped is Stopped.MAX_STATES
     resumed = check(spec, replace(ON, resume=folder))

@@ -13,7 +13,7 @@ from tidegauge.checker._base.observer import SILENT, Observer
 from tidegauge.checker._base.verdict import Stopped
 from tidegauge.checker._commands import library
 from tidegauge.checker._commands.suite.compare import compare
-from tidegauge.checker._core.reduced.advice import advised
+from tidegauge.checker._core.reduced.suggest_proof import advised
 from tidegauge.checker._core.reduced.unbounded import _is_proved_beyond_window
 from tidegauge.checker._core.results.outcome import unfinished
 from tidegauge.checker.options import Options
@@ -86,7 +86,7 @@ def test_other_bounds_keep_the_rules_of_the_window(monkeypatch):
     assert not _is_proved_beyond_window(just_fits, None, {}, options, options.clock(SILENT))
     merged = preset.changed({**SMALL, "replicas": 4, "log_size": 2, "records": 2})
     assert merged.window().changed({"epochs": 2}).variant != merged.variant
-    assert library._replayed_on(merged, [("epochs", 2)]).variant == merged.variant
+    assert library._resize_for_trace(merged, [("epochs", 2)]).variant == merged.variant
 
 
 def test_the_verdict_points_to_the_proof_only_where_it_can_help():

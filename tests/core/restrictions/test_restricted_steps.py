@@ -7,8 +7,8 @@ from tiny_protocols import tiny
 
 from tidegauge.checker._base.verdict import Stopped
 from tidegauge.checker._core.prove.sat import SatSolver
-from tidegauge.checker._core.restrictions.design import _replaced, design_of
-from tidegauge.checker._core.restrictions.steps import differences
+from tidegauge.checker._core.restrictions.design import _find_replacements, design_of
+from tidegauge.checker._core.restrictions.steps import compare_steps
 from tidegauge.checker._kafka.spec.traits import KafkaTraits
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
@@ -37,7 +37,7 @@ STEPS = {
 
 def kinds(step):
     design, base = (tiny(f"{VARIABLES}action {each}") for each in (step, GO))
-    return {each.kind for each in differences(design, base, KafkaTraits.bookkeeping)}
+    return {each.kind for each in compare_steps(design, base, KafkaTraits.bookkeeping)}
 
 
 @pytest.mark.parametrize(("step", "expected"), STEPS.values(), ids=STEPS)
@@ -61,7 +61,7 @@ def test_initial_states_may_be_added_but_not_dropped():
 
         return protocol("p", variables={"n": Range(0, 2)}, initial=initial, actions=[go])
 
-    found = [[each.action for each in _replaced(starting(last), starting(1), ())] for last in range(3)]
+    found = [[each.action for each in _find_replacements(starting(last), starting(1), ())] for last in range(3)]
     assert found == [["start"], [], []]
 
 

@@ -15,13 +15,13 @@ from tidegauge.checker._base.observer import SILENT
 from tidegauge.checker._commands.report.certify import certify_report
 from tidegauge.checker._commands.suite.proofs import judge_proof
 from tidegauge.checker._core.prove.all_sizes import goals, proof
-from tidegauge.checker._core.prove.all_sizes.finite import Finite
-from tidegauge.checker._core.prove.all_sizes.solver import Context
+from tidegauge.checker._core.prove.all_sizes.finite import EncodingPair
+from tidegauge.checker._core.prove.all_sizes.solver import SolverContext
 from tidegauge.checker._core.prove.all_sizes.system import System
 from tidegauge.checker._decide.proofs.all_sizes import certify_all_sizes
 from tidegauge.checker._decide.proofs.certify import certify
 from tidegauge.checker._decide.proofs.claims import certify_within_bounds
-from tidegauge.checker._decide.proofs.request import requested
+from tidegauge.checker._decide.proofs.request import choose_proof
 from tidegauge.checker._kafka.spec.bounds_table import KafkaBounds
 from tidegauge.checker.cli.certify import command
 from tidegauge.checker.options import Options
@@ -223,7 +223,7 @@ def mutant(seed, monkeypatch, restaged):
 
 def assert_z3_proves_no_false_goal(spec, actions, monkeypatch):
     """A proof stops at small bounds if it fails there. Here z3 gets the false goals too. Returns their number."""
-    follows, false = goals.Goals._follows, []
+    follows, false = goals.GoalProver._search_for_proof, []
 
     def checked(self, goal, name):
         if self._fewest(goal, self._facts(goal), set()) is not None:
@@ -232,14 +232,14 @@ def assert_z3_proves_no_false_goal(spec, actions, monkeypatch):
         assert not follows(self, goal, name)
         return False
 
-    monkeypatch.setattr(goals.Goals, "_follows", checked)
-    monkeypatch.setattr(goals.Goals, "_premises", lambda *_: [])
-    monkeypatch.setattr(goals, "ROUNDS", 15)
+    monkeypatch.setattr(goals.GoalProver, "_search_for_proof", checked)
+    monkeypatch.setattr(goals.GoalProver, "_select_premises", lambda *_: [])
+    monkeypatch.setattr(goals, "MAX_ROUNDS", 15)
     spec = spec.changed(KafkaBounds.SMALL)
     form, _ = symbolic_form(spec, {"replicas", "min_insync"})
-    finite = Finite(System(form), spec.full_protocol(), spec.all_bounds())
+    finite = EncodingPair(System(form), spec.full_protocol(), spec.all_bounds())
     lemmas = [form.predicate(each) for each in form.functions if each.role is Role.LEMMA]
-    induction = proof.Induction(finite, Context(), lemmas, symmetry=True)
+    induction = proof.Induction(finite, SolverContext(), lemmas, symmetry=True)
     induction.steps = [step for step in induction.steps if step.action.name in actions]
     assert bool(list(induction.failures(SILENT))) == bool(false)
     return len(false)
@@ -429,7 +429,7 @@ def test_a_failed_proof_names_the_replicas_and_what_is_lifted(tmp_path):
     ],
 )
 def test_a_fixed_number_of_crashes_is_in_the_headline(name, bounds, is_lifted):
-    subject, prove = requested(load_spec(name), True, bounds)
+    subject, prove = choose_proof(load_spec(name), True, bounds)
     found = prove(subject.changed(bounds), Options(workers=1, time_limit=0.001))
     assert ("crashes" in found.any_size) is is_lifted
     assert ("crash" not in next(certify_report(found, 999)).text) is is_lifted
@@ -450,7 +450,7 @@ def test_a_size_among_the_settings_is_not_lifted():
 
 def test_the_table_chooses_the_proof(tmp_path):
     def chosen(table, all_sizes=False, **bounds):
-        subject, prove = requested(load_spec(written(tmp_path, f"{HEAD}{TWO}[certify]\n{table}")), all_sizes, bounds)
+        subject, prove = choose_proof(load_spec(written(tmp_path, f"{HEAD}{TWO}[certify]\n{table}")), all_sizes, bounds)
         return prove is not certify_within_bounds, subject.all_bounds()["replicas"]
 
     assert chosen("all_sizes = true\nbounds = { replicas = 3 }") == (True, 3)

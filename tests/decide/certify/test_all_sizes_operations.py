@@ -25,7 +25,7 @@ def test_the_lemma_about_early_commits_is_one_premise():
     """Given only the part about one replica, z3 gives up on `fetch_diverging`, and a batch of steps is proved again."""
     form, _ = symbolic_form(load_spec("strong/fixed-release").changed({"replicas": 2}))
     (marked,) = (each for each in form.functions if each.name == "SuccessorsGetEarlyCommits")
-    assert len(conjuncts(System(form).holds(form.predicate(marked)))) == 1
+    assert len(conjuncts(System(form).formula_of(form.predicate(marked)))) == 1
 
 
 @pytest.mark.slow

@@ -12,11 +12,11 @@ from tidegauge.checker._base.observer import SILENT
 from tidegauge.checker._core.prove.rounds import certificates
 from tidegauge.checker._core.results.mutants import mutants_of
 from tidegauge.checker._decide.methods import learning
-from tidegauge.checker._decide.methods.induction import certified
+from tidegauge.checker._decide.methods.induction import prove_with_certificate
 from tidegauge.checker._decide.proofs.certify import certify
 from tidegauge.checker._decide.proofs.claims import for_proof
 from tidegauge.checker._heuristics.learn.learner import Learner
-from tidegauge.checker._heuristics.learn.lemmas import learned
+from tidegauge.checker._heuristics.learn.lemmas import pack_lemmas
 from tidegauge.checker.options import DEFAULTS, Options
 from tidegauge.checker.run import check_protocol
 from tidegauge.checker.spec.load import load_spec
@@ -80,14 +80,14 @@ def test_no_expected_violation_is_proved_by_planted_lemmas(name, monkeypatch):
     spec = load_spec(name).window()
     spec = replace(spec, invariants=tuple(each for each, expected in spec.expect.items() if expected.steps))
     inquiry = for_proof(spec, Options(), Options().clock(SILENT))
-    whole = inquiry.whole = replace(inquiry.whole, lemma_sources=())
+    whole = inquiry.full_protocol = replace(inquiry.full_protocol, lemma_sources=())
     goals, cells = inquiry.protocol.invariants, [each.read() for each in whole.cells]
     at_rest = ex.disjunction(
         ex.conjunction(ex.equal(cell, ex.constant(value, cell.sort)) for cell, value in zip(cells, state, strict=True))
         for state in whole.initial
     )
-    planted, asked = learned(whole, [[at_rest], *([each.expr] for each in goals)]), []
+    planted, asked = pack_lemmas(whole, [[at_rest], *([each.expr] for each in goals)]), []
     monkeypatch.setattr(Learner, "advance", lambda *_: asked.append("learner") or planted)
     monkeypatch.setattr(learning, "recall", lambda *_: planted.stored)
-    ran(inquiry, certified, learning.recalled_lemmas, (learning.learning, 1))
-    assert (inquiry.unproved, bool(asked)) == (goals, bool(goals))
+    ran(inquiry, prove_with_certificate, learning.reuse_cached_lemmas, (learning.learn_lemmas, 1))
+    assert (inquiry.unproved_invariants, bool(asked)) == (goals, bool(goals))

@@ -144,7 +144,7 @@ def test_the_gate_does_not_reuse_a_proof_of_other(text, asked):
 
 def test_the_gate_does_not_take_a_proof_at_the_bounds_of_the_search_for_a_larger_one(monkeypatch):
     monkeypatch.setattr(
-        "tidegauge.checker._commands.suite.proofs._content", lambda _: b"proved"
+        "tidegauge.checker._commands.suite.proofs._fingerprint_protocol", lambda _: b"proved"
     )  # as without custom code
     assert gate(COUNTER, "")
     assert not gate(COUNTER, "bounds = { top = 3 }")
@@ -220,7 +220,7 @@ def test_the_gate_judges_each_spec_by_its_own_proof(ending, kinds, monkeypatch):
 
     monkeypatch.setattr(suite, "side_by_side", in_this_process)
     specs = [spec_of(COUNTER, more) for more in ("", "[certify]\n", "[certify]\nbounds = { top = 3 }\n")]
-    judged = suite._with_proofs(
+    judged = suite._add_proof_findings(
         [SpecResult("own", "own.toml", (), spec) for spec in specs], Options(), SILENT, lambda: False
     )
     assert [[each.kind for each in result.findings] for result in judged] == [[], kinds[:1], kinds[1:]]

@@ -8,7 +8,7 @@ from schedule import instead_of, with_budgets
 from typed_edits import project, redesign
 
 from tidegauge.checker._decide.background import prove_recovery
-from tidegauge.checker._decide.methods.recovery import earlier_sketch
+from tidegauge.checker._decide.methods.recovery import try_earlier_proofs
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
 
@@ -22,7 +22,7 @@ ONE_SIZE = "bounds = { replicas = 2, log_size = 2, records = 2, epochs = 3, cras
 def needs_a_long_search(tmp_path, monkeypatch):
     """No earlier sketch serves, and no brief search finds one."""
     own_cache(tmp_path, monkeypatch)
-    instead_of(monkeypatch, earlier_sketch, lambda _: None)
+    instead_of(monkeypatch, try_earlier_proofs, lambda _: None)
     with_budgets(monkeypatch, BRIEF_SKETCH=1)
 
 

@@ -9,12 +9,12 @@ from stalls import BARRED, NAME, WAITS_FOR_ALL, design, pardon, recovery
 
 from tidegauge.checker._base.observer import Observer
 from tidegauge.checker._base.verdict import Verdict
-from tidegauge.checker._core.prove.recovery import Unproved
-from tidegauge.checker._core.trace.blockage import point_of_no_return
+from tidegauge.checker._core.prove.recovery_proof import RecoveryNotProved
+from tidegauge.checker._core.trace.blockage import find_point_of_no_return
 from tidegauge.checker._decide.methods import recovery as methods
 from tidegauge.checker._explain.cause import cause_of
 from tidegauge.checker._heuristics.recovery import engine
-from tidegauge.checker._heuristics.recovery.stalls import Stalls
+from tidegauge.checker._heuristics.recovery.stuck_states import StuckStateFinder
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check, check_protocol
 from tidegauge.checker.spec import load_spec
@@ -28,7 +28,7 @@ CLEARS = 'lambda state: [reset(own, "barred") for own in state.replicas.values()
 def test_a_stall_names_its_guard_and_the_step_that_it_disables():
     trace = recovery(design(BARRED)).trace
     assert all(each in cause_of(trace).heading for each in ("mine.py:9", "propose_expansion"))
-    assert trace.steps[point_of_no_return(trace._stall, trace.states)[0] - 1].action == "lose_power"
+    assert trace.steps[find_point_of_no_return(trace._stall, trace.states)[0] - 1].action == "lose_power"
     (guard,) = trace.reason().missing
     assert all(each in guard for each in ("propose_expansion", ".barred = yes", "mine.py:9"))
 
@@ -162,7 +162,7 @@ def test_code_that_differs_with_spare_epochs_is_not_proved():
 
 @pytest.mark.slow
 def test_the_proof_finds_a_stall_that_sampling_misses(monkeypatch):
-    monkeypatch.setattr(Stalls, "among", lambda *_: None)
+    monkeypatch.setattr(StuckStateFinder, "find_in_batch", lambda *_: None)
     assert recovery(design(BARRED)).verdict is Verdict.VIOLATED
 
 
@@ -175,10 +175,10 @@ def test_a_model_error_is_reported():
 
 def test_stored_plans_are_used_and_checked_again(monkeypatch):
     def give_up(*_):
-        raise Unproved("no search")
+        raise RecoveryNotProved("no search")
 
     assert recovery(design(pardon())).verdict is Verdict.HOLDS
-    monkeypatch.setattr(engine.Engine, "sketch", give_up)
+    monkeypatch.setattr(engine.RecoveryEngine, "find_proof", give_up)
     assert recovery(edited := design(pardon(also="require(state.next_epoch > 0)"))).verdict is Verdict.HOLDS
     recall = methods.recall
 

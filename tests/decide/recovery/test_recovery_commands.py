@@ -73,11 +73,11 @@ def test_a_policy_that_stalls_only_warns_if_less_is_asked():
 
 def test_a_policy_that_stalls_fails_although_all_else_holds(monkeypatch):
     nothing_found = unfinished((), Stopped.SETTLED)
-    monkeypatch.setattr("tidegauge.checker._decide.chosen_bounds.at_chosen_bounds", lambda *_: nothing_found)
+    monkeypatch.setattr("tidegauge.checker._decide.chosen_bounds.check_at_chosen_bounds", lambda *_: nothing_found)
     policy = ("--policy", str(ROOT / "tests/data/policies/asks_forever.py"))
     code, document = checked(*policy)
     assert (code, document["invariants"][NAME]["verdict"]) == (1, "violated")
-    monkeypatch.setattr("tidegauge.checker._heuristics.recovery.engine._MOST_WORK", 1)
+    monkeypatch.setattr("tidegauge.checker._heuristics.recovery.engine._MAX_WORK", 1)
     assert checked(*policy)[0] == 0
 
 

@@ -7,7 +7,7 @@ from recovery_oracle import Graph
 from stalls import BARRED, WAITS_FOR_ALL, design, pardon, recovery
 
 from tidegauge.checker._base.verdict import Verdict
-from tidegauge.checker._heuristics.recovery.stalls import Stalls
+from tidegauge.checker._heuristics.recovery.stuck_states import StuckStateFinder
 
 pytestmark = [pytest.mark.usefixtures("elsewhere"), pytest.mark.slow]
 
@@ -59,7 +59,7 @@ def compare(spec, monkeypatch):
     for taken in found.trace.steps:
         state = {(step.action, step.arguments): new for step, new in graph.after(state)}[taken.action, taken.arguments]
     assert graph.stuck([state])
-    monkeypatch.setattr(Stalls, "among", lambda *_: None)  # so that a false proof would show
+    monkeypatch.setattr(StuckStateFinder, "find_in_batch", lambda *_: None)  # so that a false proof would show
     assert recovery(spec).verdict is not Verdict.HOLDS
 
 

@@ -7,9 +7,9 @@ from source_tree import ROOT
 from tiny_protocols import tiny
 
 from tidegauge.checker._base.observer import SILENT
-from tidegauge.checker._core.prove.rounds import certificates, confirmed
+from tidegauge.checker._core.prove.rounds import certificates, extend_with_learned_lemmas
 from tidegauge.checker._heuristics.learn.learner import Learner
-from tidegauge.checker._heuristics.learn.lemmas import learned
+from tidegauge.checker._heuristics.learn.lemmas import pack_lemmas
 from tidegauge.checker._heuristics.learn.source import suggestion
 from tidegauge.checker.options import DEFAULTS
 from tidegauge.checker.spec import load_spec
@@ -54,7 +54,7 @@ def test_each_kind_of_cell_is_written(mark):
 
 def test_source_that_does_not_complete_the_proof_is_not_suggested():
     protocol, _, certificate = induction(spec := spec_of(tiny(RELAY.format(*MARKS[0]))))
-    false = learned(protocol, [[protocol.cells[0].read()]])
+    false = pack_lemmas(protocol, [[protocol.cells[0].read()]])
     assert suggestion(spec, protocol, false, certificate, DEFAULTS, DEFAULTS.clock(SILENT)) is None
 
 
@@ -62,11 +62,13 @@ def test_a_proof_vouches_only_for_source_that_says_what_it_proved(monkeypatch):
     protocol, goals, given = induction(spec := spec_of(tiny(RELAY.format(*MARKS[0]))))
     rest = DEFAULTS, DEFAULTS.clock(SILENT)
     found = Learner(protocol, goals, given, *rest).advance(20_000)
-    proof = confirmed(protocol, goals, given, found.lemmas, *rest)
+    proof = extend_with_learned_lemmas(protocol, goals, given, found.lemmas, *rest)
     with monkeypatch.context() as patched:
-        patched.delattr("tidegauge.checker._heuristics.learn.source.confirmed")
+        patched.delattr("tidegauge.checker._heuristics.learn.source.extend_with_learned_lemmas")
         assert suggestion(spec, protocol, found, given, *rest, proof).verified
-    monkeypatch.setattr("tidegauge.checker._heuristics.learn.source._Writer.body", lambda *_: "state.x.is_empty")
+    monkeypatch.setattr(
+        "tidegauge.checker._heuristics.learn.source._LemmaWriter.format_clause", lambda *_: "state.x.is_empty"
+    )
     assert suggestion(spec, protocol, found, given, *rest, proof) is None
 
 

@@ -11,12 +11,12 @@ from tidegauge.checker._base.limits import LimitReached
 from tidegauge.checker._base.observer import SILENT, Observer
 from tidegauge.checker._base.verdict import Stopped
 from tidegauge.checker._core.prove.induction import IN_DOMAINS, breaks
-from tidegauge.checker._core.prove.rounds import certificates, confirmed
+from tidegauge.checker._core.prove.rounds import certificates, extend_with_learned_lemmas
 from tidegauge.checker._decide.proofs.certify import certify
+from tidegauge.checker._heuristics.learn import batch_circuit
 from tidegauge.checker._heuristics.learn import learner as learner_module
-from tidegauge.checker._heuristics.learn import net
 from tidegauge.checker._heuristics.learn.learner import Learner
-from tidegauge.checker._heuristics.learn.lemmas import Learned, learned, restored
+from tidegauge.checker._heuristics.learn.lemmas import LearnedLemmas, pack_lemmas, restore_lemmas
 from tidegauge.checker.options import DEFAULTS, Options
 from tidegauge.checker.spec.staged import spec_of
 from tidegauge.model.errors import SourceLocation
@@ -44,7 +44,7 @@ def begun(protocol, guesses=None, options=DEFAULTS, observer=SILENT):
 def proves(protocol, lemmas):
     goals, clock = protocol.invariants, DEFAULTS.clock(SILENT)
     *_, certificate = certificates(protocol, goals, DEFAULTS, clock)
-    found = confirmed(protocol, goals, certificate, lemmas, DEFAULTS, clock)
+    found = extend_with_learned_lemmas(protocol, goals, certificate, lemmas, DEFAULTS, clock)
     return found.in_domains and {*protocol.invariant_names} <= {*found.names}
 
 
@@ -86,7 +86,7 @@ invariant safe: implies(s.seen, s.ready)
 
 @pytest.fixture
 def overlooking(monkeypatch):
-    monkeypatch.setattr(learner_module, "_WORTH_REPAIRING", 1)
+    monkeypatch.setattr(learner_module, "_MIN_LEMMAS_TO_REPAIR", 1)
     protocol, ours = tiny(TWO_WAYS), SourceLocation(ex.__file__, 1)
     return replace(protocol, actions=tuple(replace(each, place=ours) for each in protocol.actions))
 
@@ -138,10 +138,10 @@ def test_agrees_with_a_search(seed):
 def test_every_sample_has_a_run():
     learner = begun(protocol := tiny(LOCK))
     learner.advance(ENOUGH)
-    system, samples = learner._proof.system, learner._proof.samples
+    system, samples = learner._search.system, learner._search.samples
     for sample in samples.core[:20]:
         sample = samples.walker.walk([samples.core[0], sample.after(*system.swaps)], 3).sample(333)
-        state, steps = samples.walker.run_to(sample)
+        state, steps = samples.walker.path_to(sample)
         for step in steps:
             state = next(after for each, after in successors(protocol, state) if each is step)
         assert state == system.decoded(sample.bits)
@@ -166,7 +166,7 @@ def test_gives_up_on_a_model_error():
 
 
 def test_gives_up_on_too_large_a_circuit(monkeypatch):
-    monkeypatch.setattr(net, "_MOST_GATES", 20)
+    monkeypatch.setattr(batch_circuit, "_MAX_GATES", 20)
     learner = begun(tiny(LOCK))
     assert (learner.advance(ENOUGH), learner.gave_up, learner.nearest()) == (None, True, None)
 
@@ -218,22 +218,22 @@ def stored():
 
 def test_stored_lemmas_survive_an_edit(stored):
     edited = tiny("var first: Bool()\naction flip: s.first = ~s.first" + LOCK)
-    assert proves(edited, restored(edited, stored).lemmas)
+    assert proves(edited, restore_lemmas(edited, stored).lemmas)
     warm, cold = begun(edited, stored), begun(edited)
     assert all(proves(edited, each.advance(ENOUGH).lemmas) for each in (warm, cold))
     assert warm.work < cold.work
-    assert restored(tiny(TWINS), stored).lemmas == ()
+    assert restore_lemmas(tiny(TWINS), stored).lemmas == ()
 
 
 def test_false_lemmas_prove_nothing(stored):
     broken = tiny(BROKEN)
-    assert not proves(broken, restored(broken, stored).lemmas)
+    assert not proves(broken, restore_lemmas(broken, stored).lemmas)
     assert begun(broken, stored).advance(ENOUGH).is_counterexample
 
 
 def test_a_lemma_cannot_stand_in_for_a_goal():
     broken = tiny(BROKEN)
-    (true,) = learned(broken, [[ex.TRUE]]).lemmas
+    (true,) = pack_lemmas(broken, [[ex.TRUE]]).lemmas
     assert not proves(broken, [replace(true, name="Alone")])
     assert not proves(replace(broken, invariants=(replace(broken.invariants[0], name=true.name),)), [true])
 
@@ -250,6 +250,6 @@ def test_garbage_is_dropped(stored):
         return [damaged(each) for each in value] if isinstance(value, list) else value
 
     for _ in range(200):
-        found = restored(protocol, damaged(stored))
+        found = restore_lemmas(protocol, damaged(stored))
         assert all(evaluate(each.expr, protocol.initial[0]) in (0, 1) for each in found.lemmas)
-    assert isinstance(begun(protocol, damaged(stored)).advance(ENOUGH), Learned)
+    assert isinstance(begun(protocol, damaged(stored)).advance(ENOUGH), LearnedLemmas)

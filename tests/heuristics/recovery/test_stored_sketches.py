@@ -8,18 +8,18 @@ from schedule import ran
 from sketches import planned, recovery_check, text_of
 
 from tidegauge.checker._base.verdict import Verdict
-from tidegauge.checker._decide.methods.recovery import earlier_sketch, new_sketch, stuck_state
-from tidegauge.checker._heuristics.recovery.sketch import Sketch
+from tidegauge.checker._decide.methods.recovery import sample_for_stuck_state, search_for_proof, try_earlier_proofs
+from tidegauge.checker._heuristics.recovery.candidate_proof import CandidateProof
 from tidegauge.checker._kafka.machine.stamps import MESSAGES, SMALL, UNSTAMPED
 
 
 def by_earlier_sketch(check):
-    return ran(check, (stuck_state, 3), earlier_sketch).result().verdict
+    return ran(check, (sample_for_stuck_state, 3), try_earlier_proofs).result().verdict
 
 
 @pytest.mark.parametrize("original", [SMALL, MESSAGES], ids=lambda each: each.path.stem)
 def test_the_shipped_ones_have_their_shape(original):
-    assert Sketch.read(original.sketch).plans
+    assert CandidateProof.read(original.sketch).plans
 
 
 @pytest.mark.parametrize(
@@ -31,11 +31,11 @@ def test_the_shipped_ones_have_their_shape(original):
 )
 def test_a_damaged_file_is_an_empty_sketch(content, tmp_path):
     (file := tmp_path / "sketch.json").write_text(content, encoding="utf-8")
-    assert Sketch.read(file) == Sketch()
+    assert CandidateProof.read(file) == CandidateProof()
 
 
 def test_a_missing_file_is_an_empty_sketch(tmp_path):
-    assert Sketch.read(tmp_path / "sketch.json") == Sketch()
+    assert CandidateProof.read(tmp_path / "sketch.json") == CandidateProof()
 
 
 @pytest.mark.slow
@@ -48,11 +48,11 @@ def test_they_prove_an_unedited_copy(original, tmp_path):
 @pytest.mark.slow
 @pytest.mark.thorough
 def test_wrong_ones_prove_nothing_and_are_planned_anew(tmp_path, monkeypatch):
-    stored = Sketch.read(SMALL.sketch)
-    monkeypatch.setattr(Sketch, "read", lambda _: replace(stored, plans={**stored.plans, (0, 0): []}))
+    stored = CandidateProof.read(SMALL.sketch)
+    monkeypatch.setattr(CandidateProof, "read", lambda _: replace(stored, plans={**stored.plans, (0, 0): []}))
     check = recovery_check(SMALL, tmp_path)
     assert by_earlier_sketch(check) is Verdict.INCONCLUSIVE
-    assert ran(check, stuck_state, new_sketch).result().verdict is Verdict.HOLDS
+    assert ran(check, sample_for_stuck_state, search_for_proof).result().verdict is Verdict.HOLDS
 
 
 @pytest.mark.slow
@@ -60,5 +60,5 @@ def test_wrong_ones_prove_nothing_and_are_planned_anew(tmp_path, monkeypatch):
 def test_plans_from_nothing_are_read_as_they_were_written(tmp_path):
     sketch = planned(recovery_check(SMALL, tmp_path))
     (file := tmp_path / "sketch.json").write_text(text_of(sketch), encoding="utf-8")
-    assert Sketch.read(file) == sketch
+    assert CandidateProof.read(file) == sketch
     assert len(json.loads(file.read_bytes())["plans"]) == len(sketch.plans) > 0

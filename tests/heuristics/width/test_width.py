@@ -13,11 +13,11 @@ from tidegauge.checker._base.observer import SILENT, Observer
 from tidegauge.checker._base.verdict import Stopped
 from tidegauge.checker._core.search import prepare
 from tidegauge.checker._core.trace import replay
-from tidegauge.checker._heuristics.width import attempt
+from tidegauge.checker._heuristics.width import search_pass
 from tidegauge.checker._heuristics.width.frontier import Frontier
-from tidegauge.checker._heuristics.width.program import Program
-from tidegauge.checker._heuristics.width.search import Width
-from tidegauge.checker._heuristics.width.tables import FALSE_LEMMAS
+from tidegauge.checker._heuristics.width.program import LemmaProgram
+from tidegauge.checker._heuristics.width.search import WidthSearch
+from tidegauge.checker._heuristics.width.tables import FALSE_COUNT_MASK
 from tidegauge.checker.options import DEFAULTS, Options
 from tidegauge.checker.spec import load_spec
 from tidegauge.model import language as tg
@@ -37,7 +37,7 @@ TWO = GRID + "invariant low: s.n < 7\ninvariant spot: (s.n != 23) | (s.m != 17)\
 
 
 def width(protocol, options=DEFAULTS, observer=SILENT, seed=0):
-    return Width(prepare(protocol, PLAIN), options, options.clock(observer), seed)
+    return WidthSearch(prepare(protocol, PLAIN), options, options.clock(observer), seed)
 
 
 def run_of(protocol, *actions):
@@ -101,12 +101,14 @@ def test_a_second_payload_is_named_with_its_line_and_a_run(caplog):
 
 def assert_partitioned_as_by_the_evaluator(protocol, conditions, states):
     prepared, found = prepare(protocol, PLAIN), []
-    plan = attempt.Plan(Program(prepared.packing, conditions), states, (), 1, 0, range(64 * prepared.packing.words), 0)
+    plan = search_pass.PassSettings(
+        LemmaProgram(prepared.packing, conditions), states, (), 1, 0, range(64 * prepared.packing.words), 0
+    )
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(Frontier, "add", lambda _self, partitions, _entries: found.extend(partitions))
-        next(attempt.Attempt(prepared, attempt.kernels(PLAIN.kept()), plan).batches())
+        next(search_pass.SearchPass(prepared, search_pass.load_width_kernels(PLAIN.kept()), plan).run_batches())
     truths = [tuple(evaluate(each, state) for each in conditions) for state in states]
-    assert [each & FALSE_LEMMAS for each in found] == [each.count(0) for each in truths]
+    assert [each & FALSE_COUNT_MASK for each in found] == [each.count(0) for each in truths]
     assert len({*found}) == len({*truths}) == len({*zip(found, truths, strict=True)})
 
 
@@ -168,7 +170,7 @@ def test_the_last_of_64_predicates_is_met():
 
 
 def test_a_full_memory_restarts_the_search(monkeypatch):
-    monkeypatch.setattr(attempt, "MOST_BYTES", 4_000)
+    monkeypatch.setattr(search_pass, "MAX_BYTES", 4_000)
     search = width(tiny(TWO))
     assert search.advance(500, ["Spot"]) is None
     assert search.states >= 500
@@ -222,7 +224,7 @@ def test_a_deep_violation_is_found_on_the_whole_model(name, bounds, steps):
 
 
 def test_with_too_many_partitions_only_the_number_of_false_lemmas_counts(monkeypatch):
-    monkeypatch.setattr(attempt, "_MOST_PARTITIONS", 3)
+    monkeypatch.setattr(search_pass, "_MAX_PARTITIONS", 3)
     model = tiny(TWO + "invariant left: s.n < 2\ninvariant right: s.m < 2\n")
     lemmas = tuple(lambda x=each: x for each in model.invariants[2:])
     model = replace(model, invariants=model.invariants[:2], lemma_sources=lemmas)

@@ -14,18 +14,18 @@ from tidegauge.checker._base.cache import IN_USE, Cache
 from tidegauge.checker._base.limits import room_for_depth
 from tidegauge.checker._core.prove.all_sizes import formulas as f
 from tidegauge.checker._core.prove.all_sizes import goals
-from tidegauge.checker._core.prove.all_sizes.audit import Audit
-from tidegauge.checker._core.prove.all_sizes.cluster import Cluster
-from tidegauge.checker._core.prove.all_sizes.finite import Finite
-from tidegauge.checker._core.prove.all_sizes.solver import tuned
+from tidegauge.checker._core.prove.all_sizes.audit import LargerBoundsAudit
+from tidegauge.checker._core.prove.all_sizes.cluster import ClusterEncoder
+from tidegauge.checker._core.prove.all_sizes.finite import EncodingPair
+from tidegauge.checker._core.prove.all_sizes.solver import solver_tuning
 from tidegauge.checker._core.prove.all_sizes.system import System
-from tidegauge.checker._core.prove.all_sizes.trees import entry
-from tidegauge.checker._decide.methods.sizes.reach import unreached
+from tidegauge.checker._core.prove.all_sizes.trees import entry_at
+from tidegauge.checker._decide.methods.sizes.unedited_actions import find_unedited_actions
 from tidegauge.checker._kafka.machine import original, stamps
 from tidegauge.checker._kafka.spec.bounds_table import KafkaBounds
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec._internal.choice import traits_of
-from tidegauge.checker.spec._internal.symbolic import staged_at, symbolic_form
+from tidegauge.checker.spec._internal.symbolic import induction_protocol_at, symbolic_form
 from tidegauge.model._internal.switches import switched
 from tidegauge.model.errors import ModelError
 from tidegauge.model.language.marks import Role
@@ -58,23 +58,25 @@ def test_both_stagings_of_an_original_agree(name, on_fetch):
     spec = load_spec(project(name, switch, SAFETY))
     system = system_of(in_any_cluster(spec) if name == "any-cluster" else spec)
     claims = [system.form.predicate(each) for each in system.form.functions if each.name in MAIN]
-    audit = Audit(system, lambda *asked: staged_at(spec, *asked), KafkaBounds.SMALL)
+    audit = LargerBoundsAudit(system, lambda *asked: induction_protocol_at(spec, *asked), KafkaBounds.SMALL)
     if on_fetch:  # the other actions are the same
-        audit.unreached = [each.name for each in system.actions if not each.name.startswith(("fetch", "follow"))]
+        audit.unedited_actions = [each.name for each in system.actions if not each.name.startswith(("fetch", "follow"))]
     with room_for_depth():
-        Finite(system, spec.full_protocol(), spec.all_bounds()).audit(without=audit.unreached)
-        audit.steps()
+        EncodingPair(system, spec.full_protocol(), spec.all_bounds()).require_same_steps(without=audit.unedited_actions)
+        audit.compare_actions()
         for each in claims:
-            audit.claim(each)
-        if system.has_crowd:
-            audit.clusters(claims)
+            audit.compare_claim(each)
+        if system.is_parameterized:
+            audit.compare_in_clusters(claims)
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", PROOFS)
 def test_the_records_of_an_original_leave_nothing_to_search(name, tmp_path, monkeypatch):
-    monkeypatch.setattr(goals.Goals, "_follows", lambda *_: pytest.fail("they are stale: run `make records`"))
-    with tuned(), room_for_depth():
+    monkeypatch.setattr(
+        goals.GoalProver, "_search_for_proof", lambda *_: pytest.fail("they are stale: run `make records`")
+    )
+    with solver_tuning(), room_for_depth():
         attempt = attempt_for(unedited(name, tmp_path), cache=True)
         attempt._system.stored._cache = Cache(None)
         assert not [*attempt.failed_steps()]
@@ -85,9 +87,9 @@ def test_the_records_of_an_original_leave_nothing_to_search(name, tmp_path, monk
 def test_the_premises_allow_every_step_in_a_cluster_of_five():
     system = system_of(in_any_cluster(load_spec(project("", spec=SAFETY))))
     lemmas = [system.holds(system.form.predicate(each)) for each in system.form.functions if each.role is Role.LEMMA]
-    has_record = f.at_most(f.ZERO, entry(system.before["acknowledged"], f.ZERO))
-    cluster = Cluster(system.limits, TINY | {"replicas": 5, "epochs": 3})
-    with cluster.solver(system.assumed(), has_record, *lemmas) as solver:
+    has_record = f.at_most(f.ZERO, entry_at(system.before["acknowledged"], f.ZERO))
+    cluster = ClusterEncoder(system.limits, TINY | {"replicas": 5, "epochs": 3})
+    with cluster.make_solver(system.assumed(), has_record, *lemmas) as solver:
         cases = [case for step in system.steps for case in step.cases()]
         enabled = {each.action.name for each in cases if hasattr(solver.prove(-cluster(each.guard)), "state")}
     assert {each.name for each in system.actions[1:]} - enabled == {"fetch_out_of_range"}
@@ -95,11 +97,11 @@ def test_the_premises_allow_every_step_in_a_cluster_of_five():
 
 def test_an_original_from_the_cache_is_the_same(tmp_path):
     def staged():
-        return original._original.__wrapped__(stamps.SMALL, False, **TINY, min_insync=2)
+        return original._stage_original.__wrapped__(stamps.SMALL, False, **TINY, min_insync=2)
 
     with switched(IN_USE, Cache(tmp_path)):
         first, second = staged(), staged()
-        other = original._original.__wrapped__(stamps.SMALL, False, **TINY, min_insync=1)
+        other = original._stage_original.__wrapped__(stamps.SMALL, False, **TINY, min_insync=1)
     assert len([*tmp_path.glob("originals/*")]) == 2
     assert (first.steps, first.content_hash) == (second.steps, second.content_hash)
     assert other.content_hash != first.content_hash
@@ -128,12 +130,12 @@ def test_an_edit_is_found_in_the_staged_forms(name):
     spec = load_spec(project("", edit, f"{SAFETY}\n[bounds]\n" + "\n".join(f"{k} = {v}" for k, v in TINY.items())))
     system = system_of(spec)
     every = {each.name for each in system.actions}
-    assert every - unreached(spec, system, CLUSTER) == (every if reached is EVERYTHING else reached)
+    assert every - find_unedited_actions(spec, system, CLUSTER) == (every if reached is EVERYTHING else reached)
 
 
 def test_an_action_that_lacks_a_step_of_the_original_is_not_like_it():
     spec = load_spec(project("", after(JOINS, 'require(follower != "B")'), SAFETY))._resized(TINY)
-    alike = traits_of(spec.protocol_source).edits().like_the_original()
+    alike = traits_of(spec.protocol_source).edits().unchanged_actions()
     assert {"write", "propose_expansion"} & {*alike} == {"write"}
 
 
@@ -252,5 +254,5 @@ def test_a_key_with_two_numbers_has_a_form():
     spec = load_spec(project("", (*net(classes, "Messages(mark=Mark)"), *sends), SAFETY))._resized(TINY)
     for system in (system_of(spec), system_of(in_any_cluster(spec))):
         others = [each.name for each in system.actions if each.name != "mark"]
-        Finite(system, spec.full_protocol(), spec.all_bounds()).audit(without=others)
+        EncodingPair(system, spec.full_protocol(), spec.all_bounds()).require_same_steps(without=others)
         assert any(cell.indexed_by[-2:] == ("epochs", "log_size") for cell in system.limits)

@@ -10,8 +10,8 @@ from slow import every
 from source_tree import ROOT
 from typed_edits import CRASHES, NOTES, action, after, field, net, project, redesign
 
-from tidegauge.checker._core.restrictions.design import assumed_by, design_of
-from tidegauge.checker._decide.analyses.scenarios import scenario_results
+from tidegauge.checker._core.restrictions.design import describe_assumptions, design_of
+from tidegauge.checker._decide.analyses.scenarios import run_scenarios
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec._internal.meaning import assumption_of
@@ -177,7 +177,7 @@ def test_steps_that_are_not_staged_must_keep_the_guesses():
     spec = load_spec(project("", (*design(), *rewinds), TINY))
     unedited = spec.protocol().action_named.keys() - {"push", "take", "rewind"}
     part = replace(spec, protocol_source=traits_of(spec.protocol_source).edits().without_steps_of(unedited))
-    assert any("take commit" in each for each in assumed_by(part, unedited))
+    assert any("take commit" in each for each in describe_assumptions(part, unedited))
 
 
 # What a crash drops
@@ -202,7 +202,7 @@ def test_the_verdict_says_what_a_crash_drops(line):
 
 
 def test_what_a_crash_drops_is_compared_between_clusters():
-    assert any("drops" in each for each in assumed_by(load_spec(project("", crashing(CLOSES), TINY))))
+    assert any("drops" in each for each in describe_assumptions(load_spec(project("", crashing(CLOSES), TINY))))
 
 
 DROPS = {
@@ -361,4 +361,4 @@ def test_the_example_is_the_fix_of_the_late_response():
 
 
 def test_the_example_ignores_an_outdated_response():
-    assert [each.failure for each in scenario_results(example())] == [""]
+    assert [each.failure for each in run_scenarios(example())] == [""]

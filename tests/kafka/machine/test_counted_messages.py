@@ -3,7 +3,7 @@
 import pytest
 from typed_edits import action, net, project
 
-from tidegauge.checker._core.prove.all_sizes.finite import Finite
+from tidegauge.checker._core.prove.all_sizes.finite import EncodingPair
 from tidegauge.checker._core.prove.all_sizes.system import System
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec._internal.symbolic import symbolic_form
@@ -32,4 +32,6 @@ def test_both_stagings_count_alike(per_pair):
     system = System(symbolic_form(spec, ("replicas", "min_insync"))[0])
     others = [staged.name for staged in system.actions if not staged.name.startswith("count_")]
     assert len(system.actions) - len(others) == 4
-    Finite(system, spec.full_protocol(), spec.all_bounds()).audit(without=others)  # raises if they differ
+    EncodingPair(system, spec.full_protocol(), spec.all_bounds()).require_same_steps(
+        without=others
+    )  # raises if they differ

@@ -18,11 +18,11 @@ from tidegauge.checker._commands.report.one_screen.counterexample import counter
 from tidegauge.checker._commands.web.document import view_document
 from tidegauge.checker._commands.web.explorer import Explorer, Walk
 from tidegauge.checker._core.trace import WALK, replay
-from tidegauge.checker._core.trace.compact import step_named
-from tidegauge.checker._core.trace.reason import obstacle_as_written
+from tidegauge.checker._core.trace.compact import parse_step
+from tidegauge.checker._core.trace.reason import explain_guard_as_written
 from tidegauge.checker._core.trace.trace_file import StoredTrace, render, reread
 from tidegauge.checker._explain.cause import cause_of
-from tidegauge.checker._explain.cause_text import ATTEMPT
+from tidegauge.checker._explain.cause_text import RECOVERY_ATTEMPT_HEADING
 from tidegauge.checker._explain.frames import timeline_of_stored
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec._internal.choice import traits_of
@@ -92,7 +92,7 @@ def test_a_guard_that_only_blocks_steps_is_not_blamed_for_an_effect():
 def test_a_disabled_step_is_explained_by_its_false_condition_in_the_names_of_the_file():
     trace = traced(ANY, LOSS[:1], "")
     reasons = [
-        obstacle_as_written(trace.protocol, step_named(trace.protocol, each), trace.states[0]).comparison
+        explain_guard_as_written(trace.protocol, parse_step(trace.protocol, each), trace.states[0]).comparison
         for each in ("write(leader=B)", "advance_high_watermark(leader=A)")
     ]
     assert reasons[0] == "`own.leader == leader` is false: own.leader is A"
@@ -171,7 +171,7 @@ def test_an_unedited_commit_is_no_deviation():
     """It changes `visible`, which only proofs add."""
     steps = (*LOSS[:3], "fetch_record(follower=C, leader=A)", "fetch_nothing(follower=C, leader=A)", LOSS[3])
     trace = traced(PAST, steps, "")
-    assert list(traits_of(trace._spec.protocol_source).edits().causes(trace.steps, trace.states)) == []
+    assert list(traits_of(trace._spec.protocol_source).edits().find_deviations(trace.steps, trace.states)) == []
 
 
 def test_edits_that_are_all_needed_are_all_listed():
@@ -212,7 +212,7 @@ def test_a_stall_is_drawn_at_its_actor_and_explained_by_the_explorer():
     trace = traced(PAST, CRASH, "Recoverability")
     stored = StoredTrace(trace, trace._spec, "")
     assert timeline_of_stored(stored)._space_time.rows[-1][0].over == ("A",)
-    assert svg(stored).count(ATTEMPT) == 1
+    assert svg(stored).count(RECOVERY_ATTEMPT_HEADING) == 1
     explorer = Explorer(trace._spec, trace.protocol)
     stuck, start = (view_document(explorer, each) for each in (explorer.walk_of(trace), Walk()))
     assert (stuck["cause"][1], len(stuck["broken"])) == (cause_of(trace).heading, 1)
@@ -232,7 +232,7 @@ def test_a_refusal_is_traced_through_the_helper_that_was_edited():
 def test_a_stuck_state_goes_on_to_the_disabled_step():
     trace = traced(PAST, CRASH, "Recoverability")
     stored = StoredTrace(trace, trace._spec, "")
-    timeline, actions = timeline_of_stored(stored), [each.action for each in trace._attempted.steps]
+    timeline, actions = timeline_of_stored(stored), [each.action for each in trace._with_recovery_attempt.steps]
     assert {"register_uncleanly", "unfence", "fetch_nothing"} <= set(actions[1:])
     assert "lose_power" not in actions[1:]
     assert (timeline.attempt, len(timeline._space_time.rows)) == (2, len(actions) + 2)

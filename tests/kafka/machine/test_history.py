@@ -12,13 +12,13 @@ from typed_edits import COMMITS, after, field, project, redesign
 from tidegauge.checker._base.cache import Cache
 from tidegauge.checker._base.limits import room_for_depth
 from tidegauge.checker._core.prove.all_sizes import goals
-from tidegauge.checker._core.prove.all_sizes.finite import Finite
-from tidegauge.checker._core.prove.all_sizes.solver import tuned
+from tidegauge.checker._core.prove.all_sizes.finite import EncodingPair
+from tidegauge.checker._core.prove.all_sizes.solver import solver_tuning
 from tidegauge.checker._core.prove.all_sizes.system import System
-from tidegauge.checker._decide.groups.other_bounds import with_aids
+from tidegauge.checker._decide.groups.spec_variants import add_auxiliaries
 from tidegauge.checker._kafka.machine import history
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec._internal.guesses import Aids
+from tidegauge.checker.spec._internal.guesses import Auxiliaries
 from tidegauge.checker.spec._internal.symbolic import symbolic_form
 from tidegauge.checker.spec.proof import CLUSTER
 from tidegauge.checker.spec.protocol_source import sized_for_proofs
@@ -185,17 +185,21 @@ def test_its_twin_is_violated(name, most):
 
 @pytest.mark.slow
 def test_both_stagings_of_the_history_agree():
-    spec = with_aids(load_spec(project("", spec="progress = []")), Aids(has_history=True))
+    spec = add_auxiliaries(load_spec(project("", spec="progress = []")), Auxiliaries(has_history=True))
     with room_for_depth(), sized_for_proofs():
-        Finite(System(symbolic_form(spec, CLUSTER)[0]), spec.full_protocol(), spec.all_bounds()).audit()
+        EncodingPair(
+            System(symbolic_form(spec, CLUSTER)[0]), spec.full_protocol(), spec.all_bounds()
+        ).require_same_steps()
 
 
 @pytest.mark.slow
 @pytest.mark.thorough
 @pytest.mark.parametrize("name", WITH_HISTORY.values())
 def test_the_records_with_history_leave_nothing_to_search(name, tmp_path, monkeypatch):
-    monkeypatch.setattr(goals.Goals, "_follows", lambda *_: pytest.fail("they are stale: run `make records`"))
-    with tuned(), room_for_depth():
+    monkeypatch.setattr(
+        goals.GoalProver, "_search_for_proof", lambda *_: pytest.fail("they are stale: run `make records`")
+    )
+    with solver_tuning(), room_for_depth():
         attempt = attempt_for(unedited(name, tmp_path), cache=True, has_history=True)
         attempt._system.stored._cache = Cache(None)
         assert not [*attempt.failed_steps()]

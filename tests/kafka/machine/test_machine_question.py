@@ -18,9 +18,9 @@ from machine_edits import (
 )
 
 from tidegauge.checker._core.restrictions.design import design_of
-from tidegauge.checker._core.restrictions.steps import weakened
-from tidegauge.checker._kafka.machine.original import Pair
-from tidegauge.checker._kafka.machine.question import weakenings
+from tidegauge.checker._core.restrictions.steps import find_broken_assumptions
+from tidegauge.checker._kafka.machine.changed_assumptions import find_changed_assumptions
+from tidegauge.checker._kafka.machine.original import MachinePair
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec._internal.meaning import assumption_of
 from tidegauge.model.errors import ModelError
@@ -178,10 +178,10 @@ def test_other_edits_need_no_declaration(name):
 def test_the_original_obeys_the_rules():
     project()
     source = load_spec("mine/machine.py").protocol_source
-    pair = Pair(source.pair().copy, source.pair().base, source.size, None)
-    assert not pair.edited
-    pair.edited, pair.twin = set(pair.copy.action_named), lambda _: None
-    found = [each.name for each in weakened(pair.copy, weakenings(pair, source.lines()))]
+    pair = MachinePair(source.pair().copy, source.pair().base, source.size, None)
+    assert not pair.edited_actions
+    pair.edited_actions, pair.twin = set(pair.copy.action_named), lambda _: None
+    found = [each.name for each in find_broken_assumptions(pair.copy, find_changed_assumptions(pair, source.lines()))]
     assert found == ["leader_replays_partition:replicas.proposal"]  # under an outdated ISR, when no request stands
 
 

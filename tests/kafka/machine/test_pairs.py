@@ -9,12 +9,12 @@ from command_line import tidegauge
 from typed_edits import COMMITS, NOTES, action, after, field, net, project
 
 from tidegauge.checker._base.limits import room_for_depth
-from tidegauge.checker._core.prove.all_sizes.finite import Finite
+from tidegauge.checker._core.prove.all_sizes.finite import EncodingPair
 from tidegauge.checker._core.prove.all_sizes.system import System
 from tidegauge.checker._core.restrictions.design import design_of
 from tidegauge.checker._core.trace import trace_file
-from tidegauge.checker._decide.analyses.scenarios import scenario_results
-from tidegauge.checker._kafka.machine.locality import remote_uses
+from tidegauge.checker._decide.analyses.scenarios import run_scenarios
+from tidegauge.checker._kafka.machine.locality import find_non_local_uses
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check_protocol
 from tidegauge.checker.spec import Known, load_spec
@@ -57,8 +57,8 @@ def notes(most, sending=(SEND,), taking=(TAKE,)):
 
 def named(edit):
     source = load_spec(project("", edit, TINY)).protocol_source
-    found = remote_uses(source.pair(), source.lines())
-    return {f"{each.action} {each.what.split()[0]}s {each.variable}" for each in found}
+    found = find_non_local_uses(source.pair(), source.lines())
+    return {f"{each.action} {each.description.split()[0]}s {each.variable}" for each in found}
 
 
 def edits_of(spec):
@@ -184,13 +184,13 @@ def test_a_scenario_tells_two_messages_apart():
     steps = [tell, "write(leader=A)", tell, take.format(", m_overtakes=1"), take.format("")]
     scenario = f'[scenarios.late]\nsteps = {json.dumps(steps)}\nthen = "state.replicas[B].went_back"'
     spec = load_spec(project("", notes(2), f'{TINY}\ninvariants = ["NotAhead"]\n{scenario}'))
-    assert [each.failure for each in scenario_results(spec)] == [""]
+    assert [each.failure for each in run_scenarios(spec)] == [""]
 
 
 def test_a_scenario_cannot_overtake_a_message_that_is_not_there():
     steps = ["tell(me=A, other=B)", "take(m_sender=A, m_receiver=B, m_overtakes=1)"]
     spec = load_spec(project("", notes(2), f"{TINY}\n[scenarios.early]\nsteps = {json.dumps(steps)}"))
-    assert "No such message" in scenario_results(spec)[0].failure
+    assert "No such message" in run_scenarios(spec)[0].failure
 
 
 def test_guesses_are_about_fields_only():
@@ -278,7 +278,7 @@ def test_both_stagings_agree_in_any_cluster_and_with_one_more():
         system = System(symbolic_form(each, ("replicas", "min_insync"))[0])
         others = [e.name for e in system.actions if e.name not in ("tell", "take", "lose_note")]
         with room_for_depth():
-            Finite(system, spec.full_protocol(), spec.all_bounds()).audit(without=others)
+            EncodingPair(system, spec.full_protocol(), spec.all_bounds()).require_same_steps(without=others)
 
 
 @pytest.mark.slow

@@ -8,7 +8,7 @@ import pytest
 from typed_edits import COMMITS, SMALL, action, net, project
 
 from tidegauge.checker._kafka.machine import stamps
-from tidegauge.checker._kafka.machine.lines import Lines
+from tidegauge.checker._kafka.machine.source_diff import SourceDiff
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import SourceLocation, TidegaugeError
 
@@ -35,7 +35,7 @@ def refactored(*edits):
     for file, nodes in files.items():
         file.write_text("\n".join(map(ast.unparse, nodes)), encoding="utf-8")
     first, second = ((file, ast.parse(file.read_bytes())) for file in files)
-    return Lines(*first, [second])
+    return SourceDiff(*first, [second])
 
 
 def every_line():
@@ -107,4 +107,7 @@ def test_a_field_that_may_be_none_is_refused_with_a_form_that_works(value):
 
 @pytest.mark.parametrize("code", ["LIMIT = 3; OTHER = 1", "def fits(own):\n    if len(own.log) >= 3: return False"])
 def test_every_statement_of_a_line_has_its_number(code):
-    assert Lines(Path("machine.py"), ast.parse(ORIGINAL), [(Path("limits.py"), ast.parse(code))]).largest_number() == 3
+    assert (
+        SourceDiff(Path("machine.py"), ast.parse(ORIGINAL), [(Path("limits.py"), ast.parse(code))]).largest_number()
+        == 3
+    )

@@ -8,15 +8,15 @@ from command_line import own_cache, schema, tidegauge
 from typed_edits import project, redesign
 
 from tidegauge.checker._commands.suite.judgement import Kind, SpecResult, notices_of, strictly
-from tidegauge.checker._core.prove.all_sizes.finite import Finite
+from tidegauge.checker._core.prove.all_sizes.finite import EncodingPair
 from tidegauge.checker._core.prove.all_sizes.proof import Induction
-from tidegauge.checker._core.prove.all_sizes.solver import Context, tuned
+from tidegauge.checker._core.prove.all_sizes.solver import SolverContext, solver_tuning
 from tidegauge.checker._core.prove.all_sizes.system import System
 from tidegauge.checker._core.prove.answers import Proved
 from tidegauge.checker._core.prove.sat import SatSolver
 from tidegauge.checker._core.prove.symbolic import arbitrary
 from tidegauge.checker._decide.plans import conclusion
-from tidegauge.checker._kafka.machine import question
+from tidegauge.checker._kafka.machine import changed_assumptions
 from tidegauge.checker._kafka.machine.shortcuts import outdates_isr_requests
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check
@@ -38,7 +38,11 @@ ORIGINALS = [("small", ()), ("small", ON_FETCH), ("messages", ())]
 
 
 def list_rules(original):
-    return [rule for rule in question.RULES if original.has_messages or rule is not question.late_copies_stay_in_flight]
+    return [
+        rule
+        for rule in changed_assumptions.RULES
+        if original.has_messages or rule is not changed_assumptions.late_copies_stay_in_flight
+    ]
 
 
 # The originals break only the rule on ISR requests, and only in the listed actions.
@@ -61,7 +65,7 @@ def test_the_shortcuts_are_all_listed(name, edits, replicas, min_insync):
             for step in pair.original.steps:
                 if solver.prove(-state.holds(violation(step))) != Proved():
                     broken.add((rule, step.action))
-    listed = {(question.isr_requests_stay_in_flight, action) for action in pair.base.forgets_requests}
+    listed = {(changed_assumptions.isr_requests_stay_in_flight, action) for action in pair.base.forgets_requests}
     assert broken == (listed if replicas > 1 else set())
 
 
@@ -91,14 +95,14 @@ def commits_one_acknowledged_record(state, after):
 def late_copies_stay_or_a_change_is_logged(state, after):
     """The rule on late copies, with the epoch of the logged change spelled out for the solver."""
     epoch = where(after.quorum.leader_epoch < 0, 0, after.quorum.leader_epoch)
-    return ~after.unread[epoch][0].isr.is_empty | question.late_copies_stay_in_flight(state, after)
+    return ~after.unread[epoch][0].isr.is_empty | changed_assumptions.late_copies_stay_in_flight(state, after)
 
 
 FOR_ALL_SIZES = {
-    question.commits_are_acknowledged: commits_one_acknowledged_record,
-    question.only_commits_are_acknowledged: commits_one_acknowledged_record,
-    question.late_copies_stay_in_flight: late_copies_stay_or_a_change_is_logged,
-    question.isr_requests_stay_in_flight: question.keeps_isr_requests,
+    changed_assumptions.commits_are_acknowledged: commits_one_acknowledged_record,
+    changed_assumptions.only_commits_are_acknowledged: commits_one_acknowledged_record,
+    changed_assumptions.late_copies_stay_in_flight: late_copies_stay_or_a_change_is_logged,
+    changed_assumptions.isr_requests_stay_in_flight: changed_assumptions.keeps_isr_requests,
 }
 
 
@@ -112,18 +116,22 @@ def test_larger_sizes_have_no_further_shortcut(name, edits):
         spec, protocol_source=traits_of(spec.protocol_source).edits().in_any_cluster() or spec.protocol_source
     )
     system = System(symbolic_form(spec, ("replicas", "min_insync"))[0])
-    prover = Induction(Finite(system, spec.full_protocol(), spec.all_bounds()), Context(), (), symmetry=False)
+    prover = Induction(
+        EncodingPair(system, spec.full_protocol(), spec.all_bounds()), SolverContext(), (), symmetry=False
+    )
     broken = set()
     for rule in list_rules(original):
         claim = invariant(FOR_ALL_SIZES.get(rule, rule))
-        exemption = invariant(outdates_isr_requests) if rule is question.isr_requests_stay_in_flight else claim
-        with tuned():
+        exemption = (
+            invariant(outdates_isr_requests) if rule is changed_assumptions.isr_requests_stay_in_flight else claim
+        )
+        with solver_tuning():
             broken |= {
                 (rule, action.name)
                 for action in system.actions[1:]
                 if not prover.proves_rule(action.name, claim, exemption)
             }
-    assert broken == {(question.isr_requests_stay_in_flight, action) for action in original.forgets_requests}
+    assert broken == {(changed_assumptions.isr_requests_stay_in_flight, action) for action in original.forgets_requests}
 
 
 def nothing_is_written(state):
@@ -142,7 +150,9 @@ def an_epoch_has_begun(state):
 def test_a_further_lemma_counts_only_if_it_is_inductive():
     spec = load_spec(project("", (), TINY))
     system = System(symbolic_form(spec, ("replicas", "min_insync"))[0])
-    prover = Induction(Finite(system, spec.full_protocol(), spec.all_bounds()), Context(), (), symmetry=False)
+    prover = Induction(
+        EncodingPair(system, spec.full_protocol(), spec.all_bounds()), SolverContext(), (), symmetry=False
+    )
     claims = map(invariant, (nothing_is_written, something_is_written, an_epoch_has_begun))
     assert [prover.proves_rule("fence", claim, claim, lemma=claim) for claim in claims] == [False, False, True]
 

@@ -7,7 +7,7 @@ from typed_edits import WRITES, project
 
 from tidegauge.checker._base.cache import IN_USE, Cache
 from tidegauge.checker._core.prove.all_sizes.system import System
-from tidegauge.checker._decide.methods.sizes.reach import unreached
+from tidegauge.checker._decide.methods.sizes.unedited_actions import find_unedited_actions
 from tidegauge.checker._kafka.machine.stamps import SMALL, STAMPED, UNSTAMPED
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec._internal.choice import traits_of
@@ -43,5 +43,5 @@ def test_a_corrected_machine_has_its_own_outline(tmp_path, monkeypatch):
         spec = load_spec(project("", ("small 1", stamp), TINY))
         assert traits_of(spec.protocol_source).edits().in_any_cluster()
         with switched(IN_USE, Cache(tmp_path / "cache")):
-            unedited_actions[stamp] = unreached(spec, System(symbolic_form(spec, CLUSTER)[0]), CLUSTER)
+            unedited_actions[stamp] = find_unedited_actions(spec, System(symbolic_form(spec, CLUSTER)[0]), CLUSTER)
     assert unedited_actions["small 1"] - unedited_actions["small 2"] == {"write"}

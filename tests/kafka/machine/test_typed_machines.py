@@ -18,7 +18,7 @@ from studied_edits import HONEST, RIGHT, WITHOUT_FIX
 from typed_edits import SMALL, probes, project, shrink_task
 
 from tidegauge.checker._core.restrictions.design import design_of
-from tidegauge.checker._kafka.machine.original import definition_of
+from tidegauge.checker._kafka.machine.original import load_original_function
 from tidegauge.checker._kafka.machine.stamps import MESSAGES, STAMPED
 from tidegauge.checker.spec import load_spec
 from tidegauge.model._internal.seen import READ
@@ -52,7 +52,7 @@ def test_the_small_one_has_the_content_hashes_of_the_released_one(row):
     policy, fencing, on_fetch, bounds, expected = row
     sizes = dict(zip(BOUNDS, map(int, bounds.split(",")), strict=True))
     switches = {"policy": load_policy(policy), "fencing": fencing == "1", "on_fetch": on_fetch == "1"}
-    assert definition_of(STAMPED["small 1"])(**switches, **sizes).content_hash == expected
+    assert load_original_function(STAMPED["small 1"])(**switches, **sizes).content_hash == expected
 
 
 SIZES = [
@@ -65,7 +65,7 @@ SIZES = [
 
 def beside_the_full_model(bounds):
     spec = load_spec("strong/fixed-release").changed(bounds=bounds)
-    return definition_of(MESSAGES)(policy=load_policy("kip-279"), **spec.all_bounds()), spec.protocol()
+    return load_original_function(MESSAGES)(policy=load_policy("kip-279"), **spec.all_bounds()), spec.protocol()
 
 
 @pytest.mark.slow
@@ -88,7 +88,7 @@ def test_a_new_copy_has_no_edit(name):
 
 def test_an_original_is_no_file_of_the_users():
     with switched(READ, set()) as read:
-        definition_of.__wrapped__(STAMPED["small 1"])
+        load_original_function.__wrapped__(STAMPED["small 1"])
     assert read == set()
 
 

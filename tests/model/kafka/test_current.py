@@ -9,7 +9,7 @@ from shipped import CURRENT_SPECS
 from tidegauge.checker._core.results.exercise import with_situations
 from tidegauge.checker._core.search import ANYWHERE
 from tidegauge.checker._core.trace import replay
-from tidegauge.checker._decide.methods.known_runs import stored_runs
+from tidegauge.checker._decide.methods.known_runs import load_shipped_runs
 from tidegauge.checker._decide.methods.replayer import Replayer
 from tidegauge.checker._decide.proofs.certify import certify
 from tidegauge.checker.spec import load_spec
@@ -241,7 +241,7 @@ def test_a_move_may_complete_after_one_unclean_stop():
 @pytest.mark.slow
 def test_stored_runs_exercise_the_invariants_so_that_the_gate_need_not_search():
     protocol = with_situations(staged("kafka-fixed"))
-    assert len([*Replayer(protocol).traces(stored_runs(), protocol.witnesses)]) == len(protocol.witnesses)
+    assert len([*Replayer(protocol).find_traces(load_shipped_runs(), protocol.witnesses)]) == len(protocol.witnesses)
 
 
 @pytest.mark.slow

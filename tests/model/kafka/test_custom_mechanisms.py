@@ -11,7 +11,7 @@ from source_tree import ROOT
 
 from tidegauge import Verdict, check
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec._show.variables import variables_of
+from tidegauge.checker.spec._show.variables import list_variables
 from tidegauge.model.errors import ModelError, SpecError, UsageError
 from tidegauge.model.kafka import Bounds, Variant, kafka
 from tidegauge.model.kafka.hooks import HOOKS
@@ -280,7 +280,7 @@ def test_variables_may_have_a_meaning():
     model.controller_variables(a=(Bool(), "Two."))
     model.replica_variables(a=(Record(x=Bool()), "Three."))
 """
-    found = {each.path: each.meaning for each in variables_of(spec(IMPORTS + code).protocol())}
+    found = {each.path: each.meaning for each in list_variables(spec(IMPORTS + code).protocol())}
     assert [found[path] for path in ("a", "quorum.a", "replicas[Replica].a")] == ["One.", "Two.", "Three."]
     assert [path for path, meaning in found.items() if not meaning] == ["b"]
 

@@ -51,7 +51,7 @@ def test_consumers_can_read_from_a_follower_that_has_not_truncated_yet():
 def test_skipping_records_that_were_checked_before_changes_no_result(name, monkeypatch):
     def lengths():
         source = load_spec(name).protocol_source
-        protocol = build._staged(source.variant, source.size, None).selecting(READ_INVARIANTS, [])
+        protocol = build._assemble_and_stage(source.variant, source.size, None).selecting(READ_INVARIANTS, [])
         return protocol.content_hash, {key: len(trace) for key, trace in tidegauge.check(protocol).traces.items()}
 
     skipping = lengths()

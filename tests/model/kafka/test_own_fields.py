@@ -74,4 +74,4 @@ def test_a_new_field_of_an_entry_is_no_edit_of_agreement(edit, count):
 def test_a_lost_message_is_blamed_on_the_line_that_allows_it():
     file = project("small", net("class Hello(Struct):\n    sender: Replica\n", "Messages(hello=Hello).lossy()"), SMALL)
     edits = traits_of(load_spec(file.with_suffix(".toml")).protocol_source).edits()
-    assert ".lossy()" in edits.line("lose_hello", None).source()
+    assert ".lossy()" in edits.responsible_edit("lose_hello", None).source()

@@ -13,17 +13,17 @@ from typed_edits import CRASHES, JOINS, WRITES, action, after, field, net, proje
 from tidegauge.checker._base.observer import SILENT
 from tidegauge.checker._base.verdict import Stopped, Verdict
 from tidegauge.checker._commands.suite.judgement import About, Finding, Kind, SpecResult, strictly
-from tidegauge.checker._core.prove.answers import Unproved
+from tidegauge.checker._core.prove.answers import RecoveryNotProved
 from tidegauge.checker._core.restrictions.design import design_of
 from tidegauge.checker._core.results.outcome import InvariantOutcome, unfinished
 from tidegauge.checker._decide.check import decided
 from tidegauge.checker._decide.command import CHECK
-from tidegauge.checker._decide.groups.recovery import RecoveryCheck
+from tidegauge.checker._decide.groups.recovery_check import RecoveryCheck
 from tidegauge.checker._decide.methods import recovery as methods
-from tidegauge.checker._decide.methods.findings import stalls
-from tidegauge.checker._decide.methods.findings.lost_messages import with_losses
-from tidegauge.checker._decide.plans.conclusion import FINDINGS, TURN_OF_RECOVERY
-from tidegauge.checker._kafka.machine.world import World
+from tidegauge.checker._decide.methods.findings import stuck_states
+from tidegauge.checker._decide.methods.findings.lost_messages import make_lossy_check
+from tidegauge.checker._decide.plans.conclusion import FINDINGS, RECOVERY_PHASE
+from tidegauge.checker._kafka.machine.fault_model import FaultModel
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec._internal.caveats import CaveatKind
@@ -64,7 +64,7 @@ def spec_of(edits, text="", bounds=TINY):
 
 
 def world(edits):
-    return World(spec_of(edits).protocol_source.pair())
+    return FaultModel(spec_of(edits).protocol_source.pair())
 
 
 def gate(*options):
@@ -110,7 +110,10 @@ def test_own_variables_that_rule_out_every_crash(case):
 
 def test_a_stronger_assumption_is_no_blocked_crash():
     pair = spec_of((*FLUSHES, *KEEPS_FLUSHED, *SPARES_LEADERS)).protocol_source.pair()
-    assert [evaluate(each, pair.copy.initial[0]) for each in World(pair).without_crash().values()] == [False, False]
+    assert [evaluate(each, pair.copy.initial[0]) for each in FaultModel(pair).crash_blocking_states().values()] == [
+        False,
+        False,
+    ]
 
 
 @pytest.mark.slow
@@ -221,32 +224,35 @@ def test_the_advice_on_a_lost_message_can_be_followed():
 
 
 def test_a_right_design_needs_only_the_proof_with_losses(monkeypatch):
-    proved, prove = [], methods._proof
+    proved, prove = [], methods._verify_candidate
 
     def noting(check, sketch):
         found = prove(check, sketch)
         proved.append(check.spec.protocol_source.losing)
         return found
 
-    monkeypatch.setattr(methods, "_proof", noting)
+    monkeypatch.setattr(methods, "_verify_candidate", noting)
     assert recovery(greeting(is_resent=True)) == (Verdict.HOLDS, [])
     assert proved == [("hello",)]
 
 
 def without_a_lossy_proof(monkeypatch, failure):
-    prove = methods._proof
+    prove = methods._verify_candidate
 
     def failing(check, sketch):
         if check.spec.protocol_source.losing:
             raise failure
         return prove(check, sketch)
 
-    monkeypatch.setattr(methods, "_proof", failing)
+    monkeypatch.setattr(methods, "_verify_candidate", failing)
     return recovery(greeting(is_resent=True))
 
 
 def test_an_open_question_about_losses_is_a_warning(monkeypatch):
-    assert without_a_lossy_proof(monkeypatch, Unproved("it gave up")) == (Verdict.HOLDS, [CaveatKind.LOSSES_OPEN])
+    assert without_a_lossy_proof(monkeypatch, RecoveryNotProved("it gave up")) == (
+        Verdict.HOLDS,
+        [CaveatKind.LOSSES_OPEN],
+    )
 
 
 def test_a_stall_without_a_loss_is_a_violation():
@@ -259,9 +265,9 @@ def in_longer_logs(edits):
     spec = spec_of(edits, bounds="bounds = { replicas = 2, min_insync = 1, crashes = 0, losses = 0 }")
     end = concluded(spec)
     end.recovery = check = RecoveryCheck(spec, OPTIONS, end.clock)
-    check.with_losses = with_losses(check)
-    check.borrowed = check.with_losses.borrowed = InvariantOutcome("Recoverability", Verdict.HOLDS)
-    return end.run_plan(TURN_OF_RECOVERY)
+    check.lossy_check = make_lossy_check(check)
+    check.adopted_proof = check.lossy_check.adopted_proof = InvariantOutcome("Recoverability", Verdict.HOLDS)
+    return end.run_plan(RECOVERY_PHASE)
 
 
 def test_losses_are_sampled_in_longer_logs():
@@ -270,8 +276,10 @@ def test_losses_are_sampled_in_longer_logs():
 
 
 def test_a_stall_that_is_found_there_and_needs_no_loss_is_a_violation(monkeypatch):
-    instead_of(monkeypatch, stalls.in_longer_logs, lambda *_: None)  # as if the samples without losses had missed it
-    found = in_longer_logs((*greeting(is_resent=True), *after(WRITES, "require(len(own.log) < 3)"))).on_recovery
+    instead_of(
+        monkeypatch, stuck_states.search_longer_logs, lambda *_: None
+    )  # as if the samples without losses had missed it
+    found = in_longer_logs((*greeting(is_resent=True), *after(WRITES, "require(len(own.log) < 3)"))).recovery_verdict
     assert found.verdict is Verdict.VIOLATED
     assert [step.action for step in found.trace.steps if step.action.startswith("lose ")] == []
 

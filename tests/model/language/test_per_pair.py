@@ -6,7 +6,7 @@ import pytest
 
 import tidegauge
 from tidegauge.checker._commands.export.itf import itf
-from tidegauge.checker._core.trace.compact import step_named
+from tidegauge.checker._core.trace.compact import parse_step
 from tidegauge.checker._core.trace.diagram import follow
 from tidegauge.checker._core.trace.trace import WALK, replay
 from tidegauge.checker.options import Options
@@ -31,7 +31,7 @@ from tidegauge.model.language import (
     step_text,
     when,
 )
-from tidegauge.model.language._internal.variables import wide_kinds
+from tidegauge.model.language._internal.variables import warn_of_large_kinds
 from tidegauge.model.language.show import from_json, to_json
 
 Node, Number = Scalarset("Node", 2), Range(0, 3)
@@ -62,7 +62,7 @@ def counting(net, actions=(tell, hear), **more):
 
 
 def walk(staged, *texts):
-    return replay(staged, WALK, staged.initial[0], [step_named(staged, each) for each in texts])
+    return replay(staged, WALK, staged.initial[0], [parse_step(staged, each) for each in texts])
 
 
 TELLS = "tell(me=A, other=B)"
@@ -152,7 +152,7 @@ def test_a_field_may_be_a_container():
 def test_a_kind_with_hundreds_of_keys_gets_a_warning(high, most, warns):
     declare = "net = Messages(note=Record(sender=Node, receiver=Node, number=Range(0, high)))"
     exec(compile(declare, "/mine/wide.py", "exec"), names := {**globals(), "high": high})
-    found = wide_kinds({"net": names["net"].per_pair(most) if most else names["net"]})
+    found = warn_of_large_kinds({"net": names["net"].per_pair(most) if most else names["net"]})
     assert [(each.place.line, '.per_pair(2, "note")' in each.text) for each in found] == [(1, True)] * warns
 
 
@@ -230,7 +230,7 @@ def test_a_step_names_the_oldest_unless_it_overtakes(trace):
 
 def test_the_oldest_has_one_name(trace):
     with pytest.raises(UsageError) as error:
-        step_named(trace.protocol, SECOND.replace("1", "0"))
+        parse_step(trace.protocol, SECOND.replace("1", "0"))
     assert error.value.instead == "Leave out m_overtakes=0"
 
 

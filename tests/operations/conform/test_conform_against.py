@@ -17,13 +17,13 @@ from tidegauge.checker.spec import load_spec
 
 SPEC = "kraft/kafka-4"
 A, B, C = range(3)
-STAGED = against_model.Model._staged
+STAGED = against_model.Model._stage_actions
 
 
 @pytest.fixture(autouse=True)
 def _elsewhere(tmp_path, tmp_path_factory, monkeypatch):
     elsewhere(tmp_path, tmp_path_factory.getbasetemp() / "against-cache", monkeypatch)
-    monkeypatch.setattr(against_model.Model, "_staged", lambda _, bounds: staged(bounds))
+    monkeypatch.setattr(against_model.Model, "_stage_actions", lambda _, bounds: staged(bounds))
 
 
 @cache
@@ -42,7 +42,7 @@ def recorded(name):
 
 
 def compared(run):
-    return model().compare(run_files.replay_of(run))
+    return model().compare(run_files.parse_replay(run))
 
 
 def corrupted(number, path, value):
@@ -67,7 +67,7 @@ def walking(monkeypatch, *runs):
             raise KeyboardInterrupt
         return runs[request["number"]]
 
-    monkeypatch.setattr(against_model, "_BATCH", 1)
+    monkeypatch.setattr(against_model, "_WALKS_PER_BATCH", 1)
     monkeypatch.setattr(fuzzing, "cluster", lambda *_: contextlib.nullcontext(lambda asked: list(map(respond, asked))))
 
 
@@ -117,7 +117,7 @@ def test_verdicts_do_not_depend_on_the_moves_or_the_table_of_actions(monkeypatch
     for kind in run_files.KINDS:
         monkeypatch.setitem(moves.ACTIONS, kind, "")
     monkeypatch.setattr(moves, "_move", lambda *_: ())
-    runs = (run_files.replay_of(recorded(name)) for name in ("truncation", "forgotten-expansion"))
+    runs = (run_files.parse_replay(recorded(name)) for name in ("truncation", "forgotten-expansion"))
     outcomes = map(against_model.Model(load_spec(SPEC)).compare, runs)
     assert [(each.length, each.cut_short, bool(each.gap)) for each in outcomes] == [(36, None, False), (8, None, True)]
 
@@ -174,13 +174,13 @@ def test_a_walk_ends_where_it_breaks_the_assumption_and_its_violation_does_not_c
         careless["steps"].append({"event": "crash", "broker": broker, "value": 0, "error": "NONE", "state": state})
     careless["violation"] = asdict(run_files.Violation("NoAcknowledgedLoss", "unknown", [A], 0, 0, ""))
     walking(monkeypatch, within, careless)
-    monkeypatch.setattr(against_model.Model, "_staged", STAGED)
+    monkeypatch.setattr(against_model.Model, "_stage_actions", STAGED)
     spec = 'extends = "releases/kafka-4.3"\n[features]\nassumption = "careful-operation"\n'
     Path("careful.toml").write_text(spec, encoding="utf-8")
     ended, document = fuzzed(2, "--against", "careful.toml")
     counts = [document[each] for each in ("followed", "violations", "events", "assumption_broken", "cut_short")]
     assert (ended.code, counts, "unclean-stops 1" in ended.out) == (3, [2, 0, 3 + 5, {"unclean-stops": 1}, {}], True)
-    Path("run.json").write_text(json.dumps(run_files.run_document("4.3.1", run_files.replay_of(careless))), "utf-8")
+    Path("run.json").write_text(json.dumps(run_files.run_document("4.3.1", run_files.parse_replay(careless))), "utf-8")
     assert tidegauge("conform", "replay", "run.json", "--against", "careful.toml").code == 3
 
 
@@ -188,7 +188,7 @@ def test_a_stored_run_names_only_a_shipped_spec(monkeypatch):
     run = recorded("truncation")
     walking(monkeypatch, run)
     Path("own.toml").write_text(f'extends = "{SPEC}"\n', encoding="utf-8")
-    document = {**run_files.run_document("4.3.1", run_files.replay_of(run)), "against": "own.toml"}
+    document = {**run_files.run_document("4.3.1", run_files.parse_replay(run)), "against": "own.toml"}
     Path("run.json").write_text(json.dumps(document), encoding="utf-8")
     assert tidegauge("conform", "replay", "run.json").code == 2
     assert tidegauge("conform", "replay", "run.json", "--against", "own.toml").code == 0
@@ -202,7 +202,7 @@ def test_a_spec_of_another_cluster_is_refused_before_java_is_needed(spec, monkey
 
 
 def test_every_optional_event_needs_a_feature():
-    assert run_files.GROUP_OF.keys() <= mapping._NEEDS.keys()
+    assert run_files.GROUP_OF.keys() <= mapping._IS_MODELLED.keys()
     assert moves.ACTIONS.keys() <= {"start", *run_files.KINDS}
 
 
@@ -222,7 +222,7 @@ def test_a_state_that_names_only_its_changes_is_completed():
                 None if new == old else new for old, new in zip(before["brokers"], state["brokers"], strict=True)
             ]
     assert short != whole
-    assert run_files.replay_of(short) == run_files.replay_of(whole)
+    assert run_files.parse_replay(short) == run_files.parse_replay(whole)
 
 
 def test_the_last_known_leader_is_compared():
@@ -278,6 +278,8 @@ def test_a_gap_in_a_stored_run_names_the_cases_that_the_spec_leaves_out(monkeypa
         return {**run, "steps": run["steps"][1:]} if avoids else run
 
     monkeypatch.setattr(fuzzing, "cluster", lambda *_: contextlib.nullcontext(lambda asked: list(map(respond, asked))))
-    Path("run.json").write_text(json.dumps(run_files.run_document("4.3.1", run_files.replay_of(run))), encoding="utf-8")
+    Path("run.json").write_text(
+        json.dumps(run_files.run_document("4.3.1", run_files.parse_replay(run))), encoding="utf-8"
+    )
     ended = tidegauge("conform", "replay", "run.json", "--against", SPEC)
     assert (ended.code, "stale-checkpoint" in ended.out, "delayed-fetch" in ended.out) == (1, True, False)

@@ -65,7 +65,7 @@ def test_walks_have_every_kind_of_event_that_is_not_left_out(kafka):
 
 @pytest.mark.parametrize("path", sorted((ROOT / "tests/data/kafka-states").glob("*.json")), ids=lambda path: path.stem)
 def test_the_recorded_states_are_kafkas(path, kafka):
-    recorded = run_files.replay_of(json.loads(path.read_text(encoding="utf-8")))
+    recorded = run_files.parse_replay(json.loads(path.read_text(encoding="utf-8")))
     again = run_files.replay(kafka, [step.event for step in recorded.steps])
     old, new = (mapping.observations(run, 3, delays_responses=True) for run in (recorded, again))
     assert [each.compared for each in old] == [each.compared for each in new]
@@ -80,7 +80,7 @@ def scripted(kafka, events):
     parsed = [run_files.Event(kind, *map(int, numbers)) for kind, *numbers in map(str.split, events.split(","))]
     (response,) = kafka([{"do": "record", "left_out": [], "events": list(map(asdict, parsed))}])
     assert len(response["steps"]) == len(parsed)
-    return run_files.replay_of(response)
+    return run_files.parse_replay(response)
 
 
 def test_the_model_of_current_kafka_follows_each_stored_loss(kafka):
@@ -171,7 +171,7 @@ def test_a_leader_that_fetched_a_compacted_log_misses_a_divergence(first, epochs
 def test_the_model_of_current_kafka_stops_at_a_corrupted_value(number, key, value):
     run = json.loads((ROOT / "tests/data/kafka-states/truncation.json").read_text(encoding="utf-8"))
     run["steps"][number - 1]["state"]["controller"][key] = value
-    assert model(RELEASED).compare(run_files.replay_of(run), 300).stuck.observation.length == number
+    assert model(RELEASED).compare(run_files.parse_replay(run), 300).stuck.observation.length == number
 
 
 @pytest.mark.thorough

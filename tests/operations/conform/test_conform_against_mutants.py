@@ -67,7 +67,7 @@ def verdict():
                     continue
                 found, outcome = (
                     "allowed",
-                    model().compare(run_files.replay_of(response), against_model.STATES_FOR_A_WALK),
+                    model().compare(run_files.parse_replay(response), against_model.STATES_FOR_A_WALK),
                 )
                 if outcome.cut_short == "exception":
                     return "exception"

@@ -32,13 +32,13 @@ def fix(*edits):
     ],
 )
 def test_an_edit_finds_its_place(edit, expected):
-    assert patches.edited([fix(Edit(FILE, **edit))], {FILE: TEXT}.get) == {FILE: expected}
+    assert patches.apply_fixes([fix(Edit(FILE, **edit))], {FILE: TEXT}.get) == {FILE: expected}
 
 
 @pytest.mark.parametrize("edit", [Edit(FILE, before="four"), Edit(FILE, after="words"), Edit(TEST, before="one")])
 def test_an_edit_that_does_not_apply_is_named(edit):
     with pytest.raises(UsageError, match=f"edit 2 of sample .* {edit.file}"):
-        patches.edited([fix(Edit(FILE, before="one", add="x\n"), edit)], {FILE: TEXT}.get)
+        patches.apply_fixes([fix(Edit(FILE, before="one", add="x\n"), edit)], {FILE: TEXT}.get)
 
 
 @pytest.mark.parametrize("text", [TEXT, f"{TEXT}\n", f"\f{TEXT}\n"])

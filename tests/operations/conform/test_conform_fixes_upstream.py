@@ -53,7 +53,7 @@ def kafka(request, tmp_path_factory):
     try:
         jars = kafka_jars(version)
         read = functools.cache(functools.partial(sources.read, jars))
-        texts = patches.edited(fixes, read)
+        texts = patches.apply_fixes(fixes, read)
     except MissingError as error:
         pytest.skip(str(error))
     ended = tidegauge("conform", "fixes", "--kafka", version, "-o", str(folder))
@@ -86,7 +86,7 @@ def test_the_patches_apply_alone_and_together(kafka, tmp_path):
 
     subprocess.run(["git", "init", "--quiet", tmp_path], check=True)
     for fix in kafka.fixes:
-        assert patches.edited([fix], kafka.read).items() <= applied([fix]).items()
+        assert patches.apply_fixes([fix], kafka.read).items() <= applied([fix]).items()
     # Each pair of patches meets in both orders.
     assert applied(kafka.fixes) == applied(reversed(kafka.fixes)) == kafka.texts
 
@@ -111,7 +111,7 @@ def test_with_the_fixes_careful_walks_end_with_a_write(kafka):
     with fuzzing.cluster(kafka.jars.name, kafka.folder) as ask:
         walks = ask([{"do": "record-walk", "seed": 0, "number": n, "left_out": [], "careful": True} for n in range(60)])
         topics = ask([{"do": "topic-walk", "seed": 0, "number": n} for n in range(200)])
-    runs = list(map(run_files.replay_of, walks))
+    runs = list(map(run_files.parse_replay, walks))
     assert ({run.recovery for run in runs}, {walk["violation"] for walk in topics}) == ({"caught-up"}, {None})
     assert sum(against_model.Outcome(run, len(run.steps)).is_at_risk for run in runs) >= len(runs) / 3
 

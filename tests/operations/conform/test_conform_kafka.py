@@ -117,5 +117,5 @@ def test_a_mutant_of_the_model_is_found(name: str, ask: Ask, monkeypatch: pytest
     place, rule, weaker = MODEL_MUTANTS[name]
     put = monkeypatch.setitem if isinstance(place, dict) else monkeypatch.setattr
     put(place, rule, weaker)
-    monkeypatch.setattr(build, "staged_once", build._staged)
+    monkeypatch.setattr(build, "staged_once", build._assemble_and_stage)
     assert report_of(on_caches(ask) if place is epoch_cache else on_elections(ask)) == snapshot

@@ -19,8 +19,8 @@ def test_wrong_rules_differ_from_kafka(monkeypatch):
     with monkeypatch.context() as patched, running(tiers.PROGRAM, jars()) as ask:
         patched.setattr(epoch_cache, "trimmed", lambda cache, _: cache)
         patched.setattr(remote_segments, "is_in_lineage", lambda _epochs, end, _cache, log_end: end <= log_end)
-        wrong = tiers._protocol.__wrapped__()
-        patched.setattr(tiers, "_protocol", lambda: wrong)
+        wrong = tiers._build_protocol.__wrapped__()
+        patched.setattr(tiers, "_build_protocol", lambda: wrong)
         found = [each.differences[0] for each in tiers.compare(ask)]
     assert "segment" in text_of(difference_lines(DEFAULT, found, 100))
     assert ask_again(DEFAULT, found) == ()

@@ -27,7 +27,7 @@ def ask():
 def test_a_rule_that_kafka_lacks_is_a_difference(ask, monkeypatch):
     with monkeypatch.context() as patched:
         patched.setattr(consumers, "with_both_epochs", consumers.with_position_epoch)
-        patched.setattr(validation, "_protocol", cache(validation._protocol.__wrapped__))
+        patched.setattr(validation, "_build_protocol", cache(validation._build_protocol.__wrapped__))
         found = validation.compare(ask).differences
     assert {each.question["leader_epoch"] for each in found} == {-1}
     assert "validating" in text_of(difference_lines(DEFAULT, found, 80))

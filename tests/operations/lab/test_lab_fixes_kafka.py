@@ -25,7 +25,7 @@ from lab_traces import (
 from tidegauge.checker._operations.lab.nodes import find_jdk
 from tidegauge.checker._operations.lab.patch import read_patch
 from tidegauge.checker._operations.lab.plan import Plan
-from tidegauge.checker._operations.lab.run import running
+from tidegauge.checker._operations.lab.run import open_cluster
 from tidegauge.checker._operations.lab.scenarios import A, B
 from tidegauge.checker._operations.lab.settings import ACKS, CONTROLLER, ELR, MIN_ISR, Settings
 from tidegauge.model.errors import MissingError
@@ -89,7 +89,7 @@ def two_brokers(classes, *patched, elr):
     """A leads and B follows, with min ISR 1, no relay and Kafka's default timeouts."""
     patch = read_patch(classes, patched, {"controller": CONTROLLER, "A": A, "B": B}, "4.3.1")
     settings = Settings("4.3.1", {ACKS: "all", MIN_ISR: "1", ELR: elr}, {}, False, _has_relay=False, _patch=patch)
-    with running(Plan("", settings, {"replicas": ["A", "B"]}, (), ()), None) as run:
+    with open_cluster(Plan("", settings, {"replicas": ["A", "B"]}, (), ()), None) as run:
         run.create([A, B])
         yield run
 

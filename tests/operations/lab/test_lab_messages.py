@@ -168,7 +168,7 @@ def idle():
     driver = Driver(None, nodes, SimpleNamespace(held=lambda *_: None))
     driver.marks, driver.poll = [0], lambda condition: condition()
     driver.partition = lambda: SimpleNamespace(leader=1, is_reassigned=False)
-    driver._view = lambda _: None
+    driver._get_broker_view = lambda _: None
     return driver
 
 

@@ -91,7 +91,7 @@ def started(jars, monkeypatch, tmp_path):
     """Nodes of which only A is patched, and their commands. No process is started."""
     monkeypatch.setattr(nodes, "find_jdk", lambda: ("java", "javac"))
     monkeypatch.setattr(nodes, "kafka_jars", lambda _: jars)
-    monkeypatch.setattr(nodes, "_launcher", lambda *_: Path("launcher.jar"))
+    monkeypatch.setattr(nodes, "_build_launcher", lambda *_: Path("launcher.jar"))
     monkeypatch.setattr(nodes, "_has_base_archive", lambda _: True)
     monkeypatch.setattr(nodes.Nodes, "_spawn", lambda _, command, _log: command)
     write(f"fixed{os.pathsep}1")

@@ -19,7 +19,7 @@ def broker(monkeypatch):
     def responding(*fetched, deletion="accepted"):
         responses = list(fetched)
         cluster = RunningCluster(None, SimpleNamespace(ports={CONTROLLER: 0, 1: 0}))
-        monkeypatch.setattr(cluster, "_serves", lambda _: True)
+        monkeypatch.setattr(cluster, "_is_serving", lambda _: True)
         monkeypatch.setattr(cluster, "partition", lambda: SimpleNamespace(leader=-1))
         monkeypatch.setattr(wire, "fetch_as_consumer", lambda *_: responses.pop(0))
         monkeypatch.setattr(wire, "list_offset", lambda *_: "KAFKA_STORAGE_ERROR")

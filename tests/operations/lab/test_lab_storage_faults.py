@@ -8,7 +8,7 @@ from dataclasses import replace
 import pytest
 from kafka_sources import jars
 
-from tidegauge.checker._operations.lab.run import running
+from tidegauge.checker._operations.lab.run import open_cluster
 from tidegauge.checker._operations.lab.scenarios import ABANDONED_FUTURE_LOG, BROKERS, A, B, C, scenario_plan
 
 pytestmark = [pytest.mark.slow, pytest.mark.kafka, pytest.mark.thorough]
@@ -71,7 +71,7 @@ def lagging_epoch_file(run):
 def test_one_crash_of_a_follower_loses_an_acknowledged_record(fault, lost, is_control, tmp_path):
     plan = scenario_plan(ABANDONED_FUTURE_LOG, jars().name, {})
     values = plan.settings.values | ({"segment.ms": "1"} if fault is segment_hole else {})
-    with running(
+    with open_cluster(
         replace(plan, settings=replace(plan.settings, values=values, _two_disks=frozenset())), tmp_path
     ) as run:
         run.boot(BROKERS)

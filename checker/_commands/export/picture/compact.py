@@ -31,18 +31,18 @@ from tidegauge.checker._explain.diagram import Diagram
 from tidegauge.checker._explain.frames import DrawnLane, Frame, Timeline
 from tidegauge.model.language.sequence_diagram import Note
 
-EDGE: Final = 16
+MARGIN: Final = 16
 SLIDE_WIDTH: Final = 1200
 SLIDE_HEIGHT: Final = 900
-_DIFF: Final = {"- ": BAD, "+ ": GOOD}
+_DIFF_COLOURS: Final = {"- ": BAD, "+ ": GOOD}
 
 
 def compact(timeline: Timeline, diagram: Diagram) -> str:
     """Return the picture with the largest font at which it fits a slide, or with size 13 if it fits at none."""
-    pages = [_Picture(timeline, diagram, size).page() for size in (14, 13, 12, 11)]
+    pages = [_Picture(timeline, diagram, size).draw_page() for size in (14, 13, 12, 11)]
     page = next((candidate for candidate in pages if candidate.height <= SLIDE_HEIGHT), pages[1])
     sentences = " ".join(frame.sentence for frame in timeline.frames)
-    return document((page.width + 2 * EDGE, page.height), timeline.heading, sentences, [page.at(EDGE, 0)])
+    return document((page.width + 2 * MARGIN, page.height), timeline.heading, sentences, [page.render_at(MARGIN, 0)])
 
 
 class _Column:
@@ -53,12 +53,12 @@ class _Column:
         self.height = height
         self.elements: list[str] = []
 
-    def write(self, text: str, size: int, colour: str = INK, *, bold: bool = False, left: int = 6) -> None:
-        for line in fitted(text, (self.width - 6 - left) * (0.88 if bold else 1), size):
-            self.elements.append(label(left, self.height + size, line, size, colour, "bold" if bold else "normal"))
+    def write(self, text: str, size: int, colour: str = INK, *, bold: bool = False, indent: int = 6) -> None:
+        for line in fitted(text, (self.width - 6 - indent) * (0.88 if bold else 1), size):
+            self.elements.append(label(indent, self.height + size, line, size, colour, "bold" if bold else "normal"))
             self.height += size * 4 // 3
 
-    def at(self, x: int, y: int, border: str = "") -> str:
+    def render_at(self, x: int, y: int, border: str = "") -> str:
         size = f'width="{self.width}" height="{self.height + 3}"'
         box = []
         if border:
@@ -74,46 +74,46 @@ class _Picture:
         if timeline._opening:
             note = Note(diagram.participants[:1], timeline._opening)
             self._diagram = replace(diagram, rows=((note, *diagram.rows[0]), *diagram.rows[1:]))
-        self._cell = blocks.cell_width(timeline)
+        self._cell_width = blocks.measure_cell_width(timeline)
         count = len(diagram.participants)
-        gap = max(min(290, 720 // max(1, count - 1)), timeline.width * self._cell + 24, 144)
+        gap = max(min(290, 720 // max(1, count - 1)), timeline.width * self._cell_width + 24, 144)
         left_margin = max(224, gap // 2 + 30)
-        right_margin = max(SLIDE_WIDTH - 2 * EDGE - left_margin - gap * (count - 1), left_margin)
+        right_margin = max(SLIDE_WIDTH - 2 * MARGIN - left_margin - gap * (count - 1), left_margin)
         self._spacing = Spacing(gap, left_margin, right_margin, size, padding=size - 10, is_compact=True)
-        self._size = size
-        self._small = max(11, size - 2)
+        self._font_size = size
+        self._small_font_size = max(11, size - 2)
         self._width = self._spacing.width(count)
 
-    def page(self) -> _Column:
+    def draw_page(self) -> _Column:
         timeline = self._timeline
         page = _Column(self._width, 10)
-        page.write(timeline.heading, self._size + 5, bold=True)
+        page.write(timeline.heading, self._font_size + 5, bold=True)
         if timeline.cause and timeline.cause.steps and timeline.ending:
-            page.write(f"{timeline.cause.heading}.", self._size + 2, WARNING, bold=True)
+            page.write(f"{timeline.cause.heading}.", self._font_size + 2, WARNING, bold=True)
         subtitles = (timeline.title, timeline.source and f"Source: {timeline.source}")
-        page.write(" ".join(f"{subtitle}." for subtitle in subtitles if subtitle), self._size, FAINT)
+        page.write(" ".join(f"{subtitle}." for subtitle in subtitles if subtitle), self._font_size, FAINT)
         steps = sorted({timeline.turning_step or len(timeline.frames) - 1, len(timeline.frames) - 1})
         if any(drawn.lane.cells for drawn in timeline.frames[0].lanes):  # no step says where these records come from
             steps = [0, *steps]
-        states = {step: self._state(timeline.frames[step]) for step in steps}
+        states = {step: self._draw_state(timeline.frames[step]) for step in steps}
         state_heights = {step: state.height for step, state in states.items()}
         drawing = SpaceTime(self._diagram, timeline, spacing=self._spacing, below=state_heights)
         page.elements += [f'<g transform="translate(0 {page.height})">', *drawing.elements()]
         page.elements += [
-            *(state.at(0, drawing.tops[step + 1] - state.height) for step, state in states.items()),
+            *(state.render_at(0, drawing.tops[step + 1] - state.height) for step, state in states.items()),
             "</g>",
         ]
         page.height += drawing.tops[-1] + 4
-        page.write(outcome(timeline), self._size + 2, BAD, bold=True)
+        page.write(outcome(timeline), self._font_size + 2, BAD, bold=True)
         if timeline.reason and timeline.ending and not timeline.cause:
             for text in timeline.reason.missing:
-                page.write(f"Stuck at {text}", self._size)
-        page.write(timeline.summary and f"{timeline.predicate}: {timeline.summary}", self._small)
-        page.write(f"Time runs down; {'; '.join(self._legend(steps))}", 11, FAINT)
+                page.write(f"Stuck at {text}", self._font_size)
+        page.write(timeline.summary and f"{timeline.predicate}: {timeline.summary}", self._small_font_size)
+        page.write(f"Time runs down; {'; '.join(self._list_legend_entries(steps))}", 11, FAINT)
         page.height += 10
         return page
 
-    def _legend(self, steps: list[int]) -> Iterator[str]:
+    def _list_legend_entries(self, steps: list[int]) -> Iterator[str]:
         timeline = self._timeline
         flights = self._diagram.flights
         shown_timeline = replace(timeline, frames=tuple(timeline.frames[step] for step in steps))
@@ -131,7 +131,7 @@ class _Picture:
         }
         yield from (text for text, is_used in entries.items() if is_used)
 
-    def _state(self, frame: Frame) -> _Column:
+    def _draw_state(self, frame: Frame) -> _Column:
         """A card on each participant's line, and below them whatever belongs to no participant."""
         timeline = self._timeline
         state = _Column(self._width)
@@ -139,35 +139,35 @@ class _Picture:
         columns = {name.casefold(): column for column, name in enumerate(self._diagram.participants)}
         for drawn in (drawn for drawn in frame.lanes if drawn.lane.name not in self._diagram.networks):
             if (column := columns.get(drawn.lane.name.casefold())) is None:
-                self._fill(shared_card, drawn, is_named=True)
-            elif (card := self._fill(_Column(self._spacing.gap - 6, 4), drawn)).elements:
+                self._fill_card(shared_card, drawn, is_named=True)
+            elif (card := self._fill_card(_Column(self._spacing.gap - 6, 4), drawn)).elements:
                 has_lost_data = frame is timeline.frames[-1] and drawn.lane.name in self._diagram.losses
                 state.elements.append(
-                    card.at(self._spacing.x(column) - card.width // 2, 0, BAD if has_lost_data else FAINT)
+                    card.render_at(self._spacing.x(column) - card.width // 2, 0, BAD if has_lost_data else FAINT)
                 )
                 state.height = max(state.height, card.height + 7)
         if frame.number == timeline.turning_step:
             cause = timeline.cause
             shared_card.write(
-                f"◆ {cause.heading if cause else timeline.turning}", self._size + 1, WARNING, bold=bool(cause)
+                f"◆ {cause.heading if cause else timeline.turning}", self._font_size + 1, WARNING, bold=bool(cause)
             )
             prose = []
             if cause:
                 prose = [text for text in cause.sentences if "require(" not in text or cause.is_in_words]
             for text in prose if cause and cause.steps else [" ".join(prose)]:
-                depth = len(text[2:]) - len(text[2:].lstrip()) if text[:2] in _DIFF else 0
-                shared_card.write(text, self._size, _DIFF.get(text[:2], INK), left=6 + 5 * depth)
+                depth = len(text[2:]) - len(text[2:].lstrip()) if text[:2] in _DIFF_COLOURS else 0
+                shared_card.write(text, self._font_size, _DIFF_COLOURS.get(text[:2], INK), indent=6 + 5 * depth)
         if shared_card.elements:
-            state.elements.append(shared_card.at(6, state.height, RULE))
+            state.elements.append(shared_card.render_at(6, state.height, RULE))
             state.height += shared_card.height + 7
         return state
 
-    def _fill(self, card: _Column, drawn: DrawnLane, is_named: bool = False) -> _Column:
+    def _fill_card(self, card: _Column, drawn: DrawnLane, is_named: bool = False) -> _Column:
         lane = drawn.lane
         words = [badge.text for badge in lane.badges]
         if lane.cells is not None:
-            card.elements += blocks.track(drawn, 8, card.height, self._cell)
-            marks_x = 16 + self._cell * max([drawn.width, *(mark.offset for mark in lane.marks)])
+            card.elements += blocks.draw_log(drawn, 8, card.height, self._cell_width)
+            marks_x = 16 + self._cell_width * max([drawn.width, *(mark.offset for mark in lane.marks)])
             marks = [f"{mark.label} {mark.offset}" for mark in lane.marks]
             if not lane.cells:
                 marks.insert(0, "empty")
@@ -177,8 +177,10 @@ class _Picture:
                 words = marks + words
             card.height += blocks.CELL_HEIGHT + 2
         prefix = f"{lane.name}: " if is_named else ""
-        card.write(f"{lane.name}: {', '.join(words)}" if words else "", self._small, BAD if lane.dimmed else INK)
+        card.write(
+            f"{lane.name}: {', '.join(words)}" if words else "", self._small_font_size, BAD if lane.dimmed else INK
+        )
         for fact in lane.facts:
             text = f"{'' if fact.name == lane.name else prefix}{fact.name}: {fact.text}"
-            card.write(text, self._small, NEW if fact in drawn.fresh_facts else FAINT)
+            card.write(text, self._small_font_size, NEW if fact in drawn.fresh_facts else FAINT)
         return card

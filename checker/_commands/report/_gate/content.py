@@ -34,7 +34,7 @@ from tidegauge.checker.spec.shipped import shipped_name
 from tidegauge.model.errors import ExitCode, SourceLocation
 
 _AT_A_VIOLATION: Final = (Stopped.REFUTED, Stopped.FAIL_FAST, Stopped.FIRST_FOUND)
-_VALUES: Final = re.compile(r", where .*?(?=\. |\.$)")
+_WHERE_CLAUSE: Final = re.compile(r", where .*?(?=\. |\.$)")
 
 
 class Item(NamedTuple):
@@ -54,13 +54,13 @@ class Entry:
         self.status = status_label(status(judged))
         findings = sorted((*judged.surprises, *judged.notices), key=lambda finding: is_warning(judged, finding))
         self.folded = [finding for finding in findings if _follows_from_violation(judged, finding)]
-        self.items = [_item(judged, finding, repository) for finding in findings if finding not in self.folded]
+        self.items = [_make_item(judged, finding, repository) for finding in findings if finding not in self.folded]
         # Lost data matters more than a stuck state, however short the trace to that.
         traces = sorted(judged.counterexamples.values(), key=lambda trace: (bool(trace._stall), len(trace.steps)))
-        self._all = [replace(trace, _spec=judged.spec) for trace in traces]
+        self._all_traces = [replace(trace, _spec=judged.spec) for trace in traces]
         self.traces = [
             trace
-            for index, trace in enumerate(self._all)
+            for index, trace in enumerate(self._all_traces)
             if not any(same_story(trace, earlier) for earlier in traces[:index])
         ]
 
@@ -73,7 +73,7 @@ class Entry:
         from tidegauge.checker._commands.report.one_screen.counterexample import counterexample_lines, failure_lines
 
         assert self.judged.spec is not None
-        traces = [other_trace for other_trace in self._all if same_story(other_trace, trace)]
+        traces = [other_trace for other_trace in self._all_traces if same_story(other_trace, trace)]
         yield from failure_lines(self.judged.spec, traces, width)
         yield from counterexample_lines(self.judged.spec, traces, width)
 
@@ -86,7 +86,7 @@ class Entry:
         outcome = self.judged.outcome
         violated = [finding.name for finding in self.judged.surprises if finding.kind is Kind.VIOLATED]
         if spec and (
-            trace := next((candidate for candidate in self._all if candidate.predicate.name in violated), None)
+            trace := next((candidate for candidate in self._all_traces if candidate.predicate.name in violated), None)
         ):
             meaning = gloss(spec, trace.predicate)
             cause = cause_of(trace)
@@ -94,21 +94,23 @@ class Entry:
                 f"{trace.predicate.name}{meaning and f' ({meaning})'} is violated in {steps_text(len(trace.steps))}"
             )
             if trace.is_about_runs:
-                stuck = [f"Stuck at {_VALUES.sub('', text)}" for text in trace.reason().missing]
+                stuck = [f"Stuck at {_WHERE_CLAUSE.sub('', text)}" for text in trace.reason().missing]
                 stuck = stuck or [
-                    _first(item.finding.fact) for item in self.items if item.finding.kind is Kind.RESTRICTED
+                    _take_first_sentence(item.finding.fact)
+                    for item in self.items
+                    if item.finding.kind is Kind.RESTRICTED
                 ]
                 cause_lines = cause.sentences if cause else ()
                 diff = [f"`{text}`" for text in cause_lines if text[:2] in ("- ", "+ ")]
-                return " ".join((f"{violation}.", _first(trace.ending), *stuck, *diff[:2]))
+                return " ".join((f"{violation}.", _take_first_sentence(trace.ending), *stuck, *diff[:2]))
             return f"{violation}: {cause.summary}." if cause else f"{violation}."
-        if self.judged.exit_code is ExitCode.INCONCLUSIVE and (decided := self._decided()):
-            return f"{decided} {_first(self.items[0].finding.sentence)}"
+        if self.judged.exit_code is ExitCode.INCONCLUSIVE and (decided := self._describe_expected_results()):
+            return f"{decided} {_take_first_sentence(self.items[0].finding.sentence)}"
         if self.judged.surprises or not (spec and outcome):
-            return "".join(_first(item.finding.sentence) for item in self.items[:1])
-        return self._decided() or "."
+            return "".join(_take_first_sentence(item.finding.sentence) for item in self.items[:1])
+        return self._describe_expected_results() or "."
 
-    def _decided(self) -> str:
+    def _describe_expected_results(self) -> str:
         spec = self.judged.spec
         outcome = self.judged.outcome
         if not (spec and outcome):
@@ -126,7 +128,7 @@ class Entry:
         return f"{'; '.join(parts)}." if parts else ""
 
 
-def _first(sentences: str) -> str:
+def _take_first_sentence(sentences: str) -> str:
     return f"{sentences.split('. ')[0].rstrip('.')}."
 
 
@@ -139,7 +141,7 @@ def _follows_from_violation(judged: SpecResult, finding: Finding) -> bool:
     return is_over and finding.is_inconclusive and any(why in finding.fact for why in (stopped.text, "not checked"))
 
 
-def _item(judged: SpecResult, finding: Finding, repository: Repository) -> Item:
+def _make_item(judged: SpecResult, finding: Finding, repository: Repository) -> Item:
     place = place_in_spec(judged, finding)
     if shipped_name(Path(place.file)) and not shipped_name(Path(judged.file)):  # the user cannot edit that
         place = SourceLocation(judged.file, 0)

@@ -19,8 +19,8 @@ from tidegauge.checker._commands.report.one_screen.steps import step_table
 from tidegauge.checker._core.results.outcome import Outcome
 from tidegauge.checker._core.trace import Trace
 from tidegauge.checker._explain.cause import Cause, cause_of
-from tidegauge.checker._explain.cause_text import is_of_diff, paragraph
-from tidegauge.checker._explain.frames import Timeline, losses, with_attempt, without_diagram
+from tidegauge.checker._explain.cause_text import is_diff_line, wrap_cause_paragraph
+from tidegauge.checker._explain.frames import Timeline, describe_log_damage, with_recovery_attempt, without_diagram
 from tidegauge.checker._explain.story import NARROWEST, same_story
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.choice import traits_of
@@ -29,7 +29,7 @@ from tidegauge.checker.spec.wording import explaining, exporting
 from tidegauge.model.language._internal.messages import networks
 
 #: What a terminal of 24 lines has for the cause, beside the scope and the next command.
-_ROOM: Final = 17
+_MAX_CAUSE_LINES: Final = 17
 
 
 def failure_lines(spec: Spec, traces: Sequence[Trace], width: int) -> Iterator[Line]:
@@ -38,7 +38,7 @@ def failure_lines(spec: Spec, traces: Sequence[Trace], width: int) -> Iterator[L
     timeline = without_diagram(same_traces[0], spec.name)
     for trace in same_traces:
         if trace.is_counterexample:
-            yield from _failure(spec, trace, timeline, max(width, NARROWEST), is_alone=len(traces) == 1)
+            yield from _explain_failure(spec, trace, timeline, max(width, NARROWEST), is_alone=len(traces) == 1)
 
 
 def counterexample_lines(spec: Spec, traces: Sequence[Trace], width: int) -> Iterator[Line]:
@@ -47,11 +47,11 @@ def counterexample_lines(spec: Spec, traces: Sequence[Trace], width: int) -> Ite
     trace = same_traces[0]
     width = max(width, NARROWEST)
     cause = next(filter(None, map(cause_of, same_traces)), None)
-    timeline = replace(with_attempt(without_diagram(trace, spec.name), trace), cause=cause)
-    opening = traits_of(spec.protocol_source).abridged(timeline._opening)
-    yield from step_table(timeline, [opening, *_sentences(spec, trace, timeline)], width)
+    timeline = replace(with_recovery_attempt(without_diagram(trace, spec.name), trace), cause=cause)
+    opening = traits_of(spec.protocol_source).abridge_sentence(timeline._opening)
+    yield from step_table(timeline, [opening, *_describe_steps(spec, trace, timeline)], width)
     if cause:
-        yield from (BLANK, *_cause(cause, width))
+        yield from (BLANK, *_format_cause(cause, width))
     elif trace.is_about_runs:
         for text in trace.reason().missing:
             yield from (BLANK, *wrapped(f"Stuck at {text}", width, Style.WARNING))
@@ -68,7 +68,7 @@ def scenario_lines(spec: Spec, outcome: Outcome, stored: Mapping[str, Path], wid
             yield from (line("To draw its run:", Style.FAINT), line(exporting(spec, path, _to=Path("out.svg"))))
 
 
-def _cause(cause: Cause, width: int) -> list[Line]:
+def _format_cause(cause: Cause, width: int) -> list[Line]:
     """The heading and its paragraphs. Steps that do not fit are left to the heading."""
     texts: Sequence[str]
     if cause.steps:
@@ -77,12 +77,12 @@ def _cause(cause: Cause, width: int) -> list[Line]:
         texts = (" ".join(cause.sentences if cause.is_in_words else cause.texts),)
     lines = wrapped(f"◆ {cause.heading}.", width, Style.WARNING)
     step_starts = []
-    diff = [*filter(is_of_diff, texts)]
+    diff = [*filter(is_diff_line, texts)]
     for text in texts:
         if text.startswith(("Step ", "Stuck ")):
             step_starts.append(len(lines))
-        lines += paragraph(_without_common_end(text, diff, width - 4), width)
-    while len(lines) > _ROOM and step_starts[1:]:
+        lines += wrap_cause_paragraph(_without_common_end(text, diff, width - 4), width)
+    while len(lines) > _MAX_CAUSE_LINES and step_starts[1:]:
         del lines[step_starts.pop() :]
     return lines
 
@@ -95,11 +95,11 @@ def _without_common_end(text: str, diff: Sequence[str], width: int) -> str:
     return text
 
 
-def _sentences(spec: Spec, trace: Trace, timeline: Timeline) -> Iterator[str]:
+def _describe_steps(spec: Spec, trace: Trace, timeline: Timeline) -> Iterator[str]:
     """A step without a sentence of its own lists what it changes, except for messages, which it names anyway."""
     traits = traits_of(spec.protocol_source)
     messages = networks(trace.protocol.variables)
-    for frame, step in zip_longest(timeline.frames[1:], trace._attempted.steps):
+    for frame, step in zip_longest(timeline.frames[1:], trace._with_recovery_attempt.steps):
         if step and trace.protocol.action_named[step.action].describe is None and not trace.protocol._edited_step:
             changes = [
                 f"{change.path}={change.after}" for change in frame.changes if change.path.split(".")[0] not in messages
@@ -108,17 +108,17 @@ def _sentences(spec: Spec, trace: Trace, timeline: Timeline) -> Iterator[str]:
         elif timeline.cause and timeline.cause.step == frame.number and not timeline.cause.steps:
             yield frame.sentence
         else:
-            yield traits.abridged(frame.sentence)
+            yield traits.abridge_sentence(frame.sentence)
 
 
-def _failure(spec: Spec, trace: Trace, timeline: Timeline, width: int, is_alone: bool) -> Iterator[Line]:
+def _explain_failure(spec: Spec, trace: Trace, timeline: Timeline, width: int, is_alone: bool) -> Iterator[Line]:
     """Say which records are lost, or how the run is stuck, or else which condition is false. If the trace
     `is_alone`, the headline has already named its property.
     """
     name = trace.predicate.name
     reason = trace.reason()
     replicas_by_loss: dict[str, list[str]] = {}
-    for replica, loss in losses(replace(timeline, reason=reason), trace):
+    for replica, loss in describe_log_damage(replace(timeline, reason=reason), trace):
         replicas_by_loss.setdefault(loss.replace(", which was ", ", ").replace("diverges:", "has"), []).append(replica)
     lost = "; ".join(
         f"{'each of ' if len(names) > 1 else ''}{listed(names)} {loss}" for loss, names in replicas_by_loss.items()

@@ -30,7 +30,7 @@ from tidegauge.checker._core.results.account import LAST
 from tidegauge.checker._core.results.outcome import PROOF, InvariantOutcome, Outcome
 from tidegauge.checker.options import QUICK, SEARCH
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind, Shown
+from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind, CaveatPlacement
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec.proof import SIZELESS
 from tidegauge.checker.spec.shipped import shipped_specs
@@ -41,7 +41,7 @@ from tidegauge.checker.spec.wording import (
 )
 
 #: The reasons to stop at a counterexample, which leave the other properties unchecked.
-AT_FIRST: Final = (Stopped.FIRST_FOUND, Stopped.REFUTED, Stopped.SCENARIO)
+STOPS_AT_VIOLATION: Final = (Stopped.FIRST_FOUND, Stopped.REFUTED, Stopped.SCENARIO)
 
 
 def is_proof(outcome: Outcome) -> bool:
@@ -50,9 +50,11 @@ def is_proof(outcome: Outcome) -> bool:
     return is_proved and outcome.verdict is Verdict.HOLDS and not outcome.sought
 
 
-def unchecked(outcome: Outcome) -> list[InvariantOutcome]:
+def list_unchecked_properties(outcome: Outcome) -> list[InvariantOutcome]:
     """The properties that have no verdict because the check stopped at another's counterexample."""
-    has_stopped = outcome.explored.stopped in AT_FIRST and any(invariant.trace for invariant in outcome.invariants)
+    has_stopped = outcome.explored.stopped in STOPS_AT_VIOLATION and any(
+        invariant.trace for invariant in outcome.invariants
+    )
     return [invariant for invariant in outcome.invariants if has_stopped and invariant.verdict is Verdict.INCONCLUSIVE]
 
 
@@ -70,9 +72,12 @@ def scope_lines(spec: Spec, outcome: Outcome, width: int) -> Iterator[Line]:
         is_plain = has_trace and is_shipped and not spec.changed_features
         yield from labelled("built on" if spec.built_on else "changed", "" if is_plain else rules_text(spec), width)
     if has_trace:
-        yield from _of_a_trace(spec, outcome, width)
+        yield from _scope_lines_for_trace(spec, outcome, width)
     elif is_proof(outcome):
-        yield from (*conditions(spec, outcome, findings, width, ("bounds",)), *_idleness(outcome, width))
+        yield from (
+            *format_conditions(spec, outcome, findings, width, ("bounds",)),
+            *_format_vacuity_warnings(outcome, width),
+        )
         yield from labelled(
             "recovery", " ".join(text for invariant in outcome.invariants for text in invariant._provisos), width
         )
@@ -80,12 +85,14 @@ def scope_lines(spec: Spec, outcome: Outcome, width: int) -> Iterator[Line]:
     else:
         # The headline of a pass has the assumption, and each of its verdicts has the bounds.
         is_pass = outcome.verdict is Verdict.HOLDS and not outcome.sought
-        yield from conditions(spec, outcome, findings, width, ("fixes", "assumes", "bounds") if is_pass else ("fixes",))
+        yield from format_conditions(
+            spec, outcome, findings, width, ("fixes", "assumes", "bounds") if is_pass else ("fixes",)
+        )
         yield from labelled("method", method_text(outcome), width)
-        yield from (*slice_lines(outcome, width), *statistics(outcome, width, with_time=False))
+        yield from (*slice_lines(outcome, width), *format_statistics(outcome, width, with_time=False))
 
 
-def _of_a_trace(spec: Spec, outcome: Outcome, width: int) -> Iterator[Line]:
+def _scope_lines_for_trace(spec: Spec, outcome: Outcome, width: int) -> Iterator[Line]:
     """Assumptions and restrictions only qualify what holds, and declaring one would not end a violation."""
     findings = outcome._findings(spec)
     caveats = [
@@ -93,24 +100,24 @@ def _of_a_trace(spec: Spec, outcome: Outcome, width: int) -> Iterator[Line]:
         for finding in findings.found
         if isinstance(finding, Caveat) and finding.kind is not CaveatKind.UNDECLARED
     ]
-    yield from conditions(spec, outcome, Findings((*caveats,)), width, ("fixes", "merges", "assumes"))
+    yield from format_conditions(spec, outcome, Findings((*caveats,)), width, ("fixes", "merges", "assumes"))
     if any(invariant.verdict is Verdict.HOLDS for invariant in outcome.invariants) and findings.found:
         yield from labelled("assumes", "--verbose lists the limits of what holds.", width)
     if "shorter" in (method := method_text(outcome)):
         yield from labelled("method", method, width)
     yield from slice_lines(outcome, width, with_count=False)
-    if names := [invariant.name for invariant in unchecked(outcome)]:
+    if names := [invariant.name for invariant in list_unchecked_properties(outcome)]:
         yield from labelled("not checked", listed(names), width)
     elif outcome.explored.distinct and any(
         invariant.verdict is Verdict.INCONCLUSIVE for invariant in outcome.invariants
     ):
-        yield from _explored(outcome, width)
+        yield from _format_explored(outcome, width)
     if outcome.symmetry.notes:
-        yield from _symmetry(outcome, width)
-    yield from _idleness(outcome, width)
+        yield from _format_symmetry(outcome, width)
+    yield from _format_vacuity_warnings(outcome, width)
 
 
-def conditions(
+def format_conditions(
     spec: Spec, outcome: Outcome | None, findings: Findings, width: int, without: Collection[str]
 ) -> Iterator[Line]:
     """A row for each kind of finding and for the bounds, except those with the labels in `without`."""
@@ -119,7 +126,7 @@ def conditions(
         ("fixes", findings.text(CaveatKind.FIXES)),
         ("merges", findings.text(CaveatKind.MERGES)),
         ("bounds", bounds_text(spec)),
-        ("warning", findings.text(Shown.WARNING)),
+        ("warning", findings.text(CaveatPlacement.WARNING)),
         ("starts from", traits_of(spec.protocol_source).initial_text()),
         ("notes", " ".join(spec.notes.split())),
         ("warning", " ".join(findings.code_warnings)),
@@ -133,16 +140,16 @@ def conditions(
             yield from labelled(label, text, width, Style.WARNING if label == "warning" else Style.PLAIN)
 
 
-def statistics(outcome: Outcome, width: int, *, with_time: bool) -> Iterator[Line]:
+def format_statistics(outcome: Outcome, width: int, *, with_time: bool) -> Iterator[Line]:
     """What the search explored and reduced, and which witnesses it reached."""
     if outcome.method != SEARCH and not outcome.explored.distinct:
-        yield from labelled("time", _phases(outcome) if with_time else "", width)
+        yield from labelled("time", _describe_phases(outcome) if with_time else "", width)
     else:
-        yield from _explored(outcome, width)
-        yield from labelled("time", _time(outcome) if with_time else "", width)
-        yield from _symmetry(outcome, width)
+        yield from _format_explored(outcome, width)
+        yield from labelled("time", _describe_time(outcome) if with_time else "", width)
+        yield from _format_symmetry(outcome, width)
     yield from reduction_summary(outcome.reductions, width)
-    yield from _liveliness(outcome, width)
+    yield from _format_reachability(outcome, width)
 
 
 def method_text(outcome: Outcome) -> str:
@@ -185,7 +192,7 @@ def slice_lines(outcome: Outcome, width: int, with_count: bool = True) -> Iterat
         yield from labelled("warning", only_smaller_text(name, bounds), width, Style.WARNING)
 
 
-def _explored(outcome: Outcome, width: int) -> Iterator[Line]:
+def _format_explored(outcome: Outcome, width: int) -> Iterator[Line]:
     explored = outcome.explored
     unit = stored_unit(outcome)
     is_done = outcome.is_answered or explored.stopped is Stopped.SETTLED
@@ -198,15 +205,15 @@ def _explored(outcome: Outcome, width: int) -> Iterator[Line]:
     yield from labelled("explored", counts, width)
 
 
-def _time(outcome: Outcome) -> str:
+def _describe_time(outcome: Outcome) -> str:
     """`0.30 s of search, 905,000 states a second; 2.70 s in all (staging 0.19 s, …)`."""
     explored = outcome.explored
     rate = f"{rate_text(explored.states_per_second)} states a second"
     search = f"{seconds_text(explored.seconds)} of search, {rate}"
-    return f"{search}; {_phases(outcome)}" if outcome.phases else search
+    return f"{search}; {_describe_phases(outcome)}" if outcome.phases else search
 
 
-def _phases(outcome: Outcome) -> str:
+def _describe_phases(outcome: Outcome) -> str:
     phase_times = ", ".join(f"{name} {seconds_text(spent)}" for name, spent in outcome.phases.items())
     return f"{seconds_text(sum(outcome.phases.values()))} in all ({phase_times})" if phase_times else ""
 
@@ -218,7 +225,7 @@ def stored_unit(outcome: Outcome) -> str:
     return "states up to symmetry" if outcome.symmetry.order > 1 else "states"
 
 
-def _symmetry(outcome: Outcome, width: int) -> Iterator[Line]:
+def _format_symmetry(outcome: Outcome, width: int) -> Iterator[Line]:
     symmetry = outcome.symmetry
     if symmetry.order > 1:
         summary = f"{symmetry.group}, proved: each stored state represents up to {symmetry.order:,} states"
@@ -231,16 +238,16 @@ def _symmetry(outcome: Outcome, width: int) -> Iterator[Line]:
             yield line(text, Style.FAINT, " " * (LABEL_WIDTH + 2))
 
 
-def _liveliness(outcome: Outcome, width: int) -> Iterator[Line]:
+def _format_reachability(outcome: Outcome, width: int) -> Iterator[Line]:
     """Whether anything happened at all: witnesses, and actions that were never enabled."""
     witnesses = {name: steps for name, steps in outcome.witnesses.items() if name not in outcome.sought}
     reached = [f"{name} in {steps_text(steps)}" for name, steps in witnesses.items() if steps is not None]
     if reached:
         yield from labelled("reached", ", ".join(reached), width)
-    yield from _idleness(outcome, width)
+    yield from _format_vacuity_warnings(outcome, width)
 
 
-def _idleness(outcome: Outcome, width: int) -> Iterator[Line]:
+def _format_vacuity_warnings(outcome: Outcome, width: int) -> Iterator[Line]:
     if missed := [name for name, steps in outcome.witnesses.items() if steps is None and name not in outcome.sought]:
         yield from labelled("not reached", ", ".join(missed), width, Style.WARNING)
     lacking = dict.fromkeys(

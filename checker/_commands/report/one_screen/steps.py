@@ -10,32 +10,32 @@ from collections.abc import Iterator, Sequence
 from typing import Final
 
 from tidegauge.checker._base.text import Line, Piece, Style, faint, line, one_line, plain, wrap, wrapped
-from tidegauge.checker._explain.cause_text import ATTEMPT
+from tidegauge.checker._explain.cause_text import RECOVERY_ATTEMPT_HEADING
 from tidegauge.checker._explain.frames import START, Timeline
 from tidegauge.checker._explain.lanes import MARKS
 from tidegauge.model.language.drawing import Lane
 
 #: With less room than this for the sentences, the logs go below them.
-_NARROWEST: Final = 32
+_MIN_SENTENCE_WIDTH: Final = 32
 
 
 def step_table(timeline: Timeline, sentences: Sequence[str], width: int) -> Iterator[Line]:
     """`sentences` begins with that of row 0, which may be empty. Logs that stay empty are left out."""
-    logs = [{drawn.lane.name: _log(drawn.lane) for drawn in frame.lanes} for frame in timeline.frames]
+    logs = [{drawn.lane.name: _format_log(drawn.lane) for drawn in frame.lanes} for frame in timeline.frames]
     log_lanes = [drawn.lane for frame in timeline.frames for drawn in frame.lanes if drawn.lane.cells is not None]
     if not any(lane.cells for lane in log_lanes):
         log_lanes = []
     log_widths = {lane.name: max(len(lane.name), *(len(row.get(lane.name, "")) for row in logs)) for lane in log_lanes}
     margin = " " * (len(str(len(sentences) - 1)) + 3)
     room = width - sum(size + 2 for size in log_widths.values())
-    columns, room = (log_widths, room) if room - len(margin) >= _NARROWEST else ({}, width)
-    legend = _legend(timeline) if log_lanes else ""
-    room = min(room, len(margin) + max(_NARROWEST, len(legend), *map(len, sentences)))
+    columns, room = (log_widths, room) if room - len(margin) >= _MIN_SENTENCE_WIDTH else ({}, width)
+    legend = _format_legend(timeline) if log_lanes else ""
+    room = min(room, len(margin) + max(_MIN_SENTENCE_WIDTH, len(legend), *map(len, sentences)))
     if not columns or len(legend) > room:
         yield from wrapped(legend, width, Style.FAINT)
         legend = ""
     if columns:
-        yield _beside([faint(legend)], room, [(name.ljust(size), Style.HEADING) for name, size in columns.items()])
+        yield _join_row([faint(legend)], room, [(name.ljust(size), Style.HEADING) for name, size in columns.items()])
     starts_empty = not any(drawn.lane.cells for drawn in timeline.frames[0].lanes)
     # Row 0 is skipped if it has neither a record nor a sentence.
     for number, text in list(enumerate((sentences[0] or START, *sentences[1:])))[starts_empty and not sentences[0] :]:
@@ -45,29 +45,29 @@ def step_table(timeline: Timeline, sentences: Sequence[str], width: int) -> Iter
         if not (number or starts_empty):
             changed = [*log_widths]
         if timeline.loop == number - 1 or timeline.attempt == number:
-            yield line(ATTEMPT if timeline.attempt else "Cycle:", Style.HEADING)
+            yield line(RECOVERY_ATTEMPT_HEADING if timeline.attempt else "Cycle:", Style.HEADING)
         head, *rest = wrap(text, room, margin) or [""]
         label = f"{'◆' if is_cause else ' '}{number:{len(margin) - 3}}  ", Style.WARNING if is_cause else Style.FAINT
         cells = [
             (current_logs[name].ljust(size), Style.CHANGED if name in changed else Style.FAINT)
             for name, size in columns.items()
         ]
-        yield _beside([label, plain(one_line(head.lstrip()))], room, cells)
+        yield _join_row([label, plain(one_line(head.lstrip()))], room, cells)
         yield from map(line, rest)
         logs_below = log_widths if number == len(sentences) - 1 else changed
         for name in (replica for replica in logs_below if not columns):
             yield from wrapped(f"{name}  {current_logs[name] or 'empty'}", width, Style.CHANGED, f"{margin}  ")
 
 
-def _beside(left: list[Piece], room: int, cells: list[Piece]) -> Line:
-    pieces = [*left, plain(" " * (room - sum(len(text) for text, _ in left)))]
+def _join_row(sentence: list[Piece], room: int, cells: list[Piece]) -> Line:
+    pieces = [*sentence, plain(" " * (room - sum(len(text) for text, _ in sentence)))]
     pieces += [(f"  {text}", style) for text, style in cells]
     while len(pieces) > 1 and not pieces[-1][0].strip():
         pieces.pop()
     return Line((*pieces[:-1], (pieces[-1][0].rstrip(), pieces[-1][1])))
 
 
-def _log(lane: Lane) -> str:
+def _format_log(lane: Lane) -> str:
     """`m0/e0✓|m1/e1`, with the sign of each mark at its offset."""
     cells = [f"{'/'.join(filter(None, (cell.text, cell.note)))}{cell.mark}" for cell in lane.cells or ()]
     cells += "·" * (max((mark.offset for mark in lane.marks), default=0) - len(cells))
@@ -76,7 +76,7 @@ def _log(lane: Lane) -> str:
     return "".join(gap + cell for gap, cell in zip(gaps, (*cells, ""), strict=True)).strip()
 
 
-def _legend(timeline: Timeline) -> str:
+def _format_legend(timeline: Timeline) -> str:
     signs = [f"{sign} {name}" for sign, (_, name) in zip(MARKS, timeline.marks, strict=False)]
     signs += [f"{sign} {meaning}" for sign, meaning in timeline.signs]
     return f"In the logs: {', '.join(signs)}." if signs else ""

@@ -17,5 +17,5 @@ def learned_text(lemmas: int, spec: Spec | None) -> str:
     return f"The proof uses {count_text(lemmas, 'learned lemmas')}{bounds}." if lemmas else ""
 
 
-def objections(caveats: Iterable[Caveat]) -> list[str]:
+def format_objections(caveats: Iterable[Caveat]) -> list[str]:
     return [f"But {caveat.text}" for caveat in caveats]

@@ -32,7 +32,7 @@ class Value:
     signed: bool = True
 
 
-def literal(constant: Any) -> Any:
+def wrap_literal(constant: Any) -> Any:
     """Turn an integer into a `Value`. Anything else exists only during translation, and is returned as it is."""
     if not isinstance(constant, int | np.integer):
         return constant
@@ -41,36 +41,38 @@ def literal(constant: Any) -> Any:
     return Value(WORD(int(constant)), int(constant) < 2**63 and not isinstance(constant, np.unsignedinteger))
 
 
-def word(value: Any) -> Any:
+def require_word(value: Any) -> Any:
     """Return the LLVM value of a 64-bit integer. Raise `TypeError` for any other value."""
     if not isinstance(value, Value) or value.code.type != WORD:
         raise TypeError("expected an integer")
     return value.code
 
 
-def extended(builder: Builder, code: Any, signed: bool, kind: ir.Type = WORD) -> Value:
+def widen_integer(builder: Builder, code: Any, signed: bool, target_type: ir.Type = WORD) -> Value:
     """Sign-extend or zero-extend an integer to the target type. Pointers and vectors stay as they are."""
     if isinstance(code.type, ir.IntType):
-        code = builder.sext(code, kind) if signed else builder.zext(code, kind)
+        code = builder.sext(code, target_type) if signed else builder.zext(code, target_type)
     return Value(code, signed)
 
 
-def common_sign(left: Value, right: Value) -> bool:
+def require_same_sign(left: Value, right: Value) -> bool:
     """Return whether both operands are signed. Raise `TypeError` if only one operand is."""
     if left.signed != right.signed:
         raise TypeError("signed and unsigned operands; convert one with np.int64 or np.uint64")
     return left.signed
 
 
-def compare(builder: Builder, relation: str, left: Value, right: Value) -> Any:
+def emit_comparison(builder: Builder, relation: str, left: Value, right: Value) -> Any:
     """Emit a comparison. A signed and an unsigned operand are compared in 128 bits, so that the result is exact."""
-    operands = [word(left), word(right)]
+    operands = [require_word(left), require_word(right)]
     if left.signed != right.signed:
-        operands = [extended(builder, operand.code, operand.signed, ir.IntType(128)).code for operand in (left, right)]
+        operands = [
+            widen_integer(builder, operand.code, operand.signed, ir.IntType(128)).code for operand in (left, right)
+        ]
     return (builder.icmp_signed if left.signed or right.signed else builder.icmp_unsigned)(relation, *operands)
 
 
-def binary(builder: Builder, operator: Any, left: Any, right: Any) -> Value:
+def emit_binary(builder: Builder, operator: Any, left: Any, right: Any) -> Value:
     """Emit a binary operation, given the class of its operator in `ast`."""
     are_vectors = all(
         isinstance(operand, Value) and isinstance(operand.code.type, ir.VectorType) for operand in (left, right)
@@ -79,12 +81,12 @@ def binary(builder: Builder, operator: Any, left: Any, right: Any) -> Value:
         left_code = left.code
         right_code = right.code
     else:
-        left_code = word(left)
-        right_code = word(right)
+        left_code = require_word(left)
+        right_code = require_word(right)
     if operator in _WRAPPING:
         return Value(_WRAPPING[operator](builder, left_code, right_code), left.signed or right.signed)
     if operator in (ast.FloorDiv, ast.Mod):
-        quotient, remainder = _divmod(builder, left_code, right_code, common_sign(left, right))
+        quotient, remainder = _emit_divmod(builder, left_code, right_code, require_same_sign(left, right))
         return Value(remainder if operator is ast.Mod else quotient, left.signed)
     if operator not in (ast.LShift, ast.RShift):
         raise TypeError(f"kernels have no operator {operator.__name__}")
@@ -95,7 +97,7 @@ def binary(builder: Builder, operator: Any, left: Any, right: Any) -> Value:
     return Value(builder.select(is_shift_defined, shifted, WORD(0)), left.signed)
 
 
-def _divmod(builder: Builder, dividend: Any, divisor: Any, signed: bool) -> tuple[Any, Any]:
+def _emit_divmod(builder: Builder, dividend: Any, divisor: Any, signed: bool) -> tuple[Any, Any]:
     """Emit Python's `divmod`."""
     # Dividing by 0 or -1 can trap, but multiplying by either gives the quotient that is wanted. Negated and read as
     # unsigned, these two divisors are 0 and 1. An unsigned divisor can only trap if it is 0.
@@ -110,18 +112,18 @@ def _divmod(builder: Builder, dividend: Any, divisor: Any, signed: bool) -> tupl
     return quotient, builder.sub(dividend, builder.mul(quotient, divisor))
 
 
-def builtin(builder: Builder, function: Any, arguments: list[Any]) -> Any:
+def emit_builtin_call(builder: Builder, function: Any, arguments: list[Any]) -> Any:
     """Emit a call of `len`, `abs`, `min`, `max` or one of numpy's integer types."""
     match arguments:
         case [tuple(items)] if function is len:
-            return literal(len(items))
+            return wrap_literal(len(items))
         case [value] if function is abs:
-            is_negative = compare(builder, "<", value, literal(0))
+            is_negative = emit_comparison(builder, "<", value, wrap_literal(0))
             return Value(builder.select(is_negative, builder.neg(value.code), value.code), value.signed)
         case [left, right] if function in (min, max):
-            is_left = compare(builder, "<" if function is min else ">", left, right)
-            return Value(builder.select(is_left, left.code, right.code), common_sign(left, right))
+            is_left = emit_comparison(builder, "<" if function is min else ">", left, right)
+            return Value(builder.select(is_left, left.code, right.code), require_same_sign(left, right))
         case [value] if isinstance(function, type) and issubclass(function, np.integer):
             limits = np.iinfo(function)
-            return extended(builder, builder.trunc(word(value), ir.IntType(limits.bits)), limits.min < 0)
+            return widen_integer(builder, builder.trunc(require_word(value), ir.IntType(limits.bits)), limits.min < 0)
     raise TypeError("kernels cannot make this call; a function of your own needs @part")

@@ -116,7 +116,7 @@ class Whole:
     @classmethod
     def read(cls, written: str) -> Whole:
         """Parse the JSON that `written` gives."""
-        return cls(**{name: _tuples(value) for name, value in json.loads(written).items()})
+        return cls(**{name: _lists_to_tuples(value) for name, value in json.loads(written).items()})
 
     def place(self, number: int) -> tuple[int, int]:
         """Return the member that has a state from after the trunk, and that member's local number for the state."""
@@ -136,8 +136,8 @@ class Whole:
         raise IndexError(number)
 
 
-def _tuples(value: Any) -> Any:
-    return tuple(map(_tuples, value)) if isinstance(value, list) else value
+def _lists_to_tuples(value: Any) -> Any:
+    return tuple(map(_lists_to_tuples, value)) if isinstance(value, list) else value
 
 
 @dataclass(slots=True)
@@ -182,61 +182,61 @@ class ClusterStore:
         self._trunk = trunk
         self._cluster = cluster
         first_hits = (trunk.first(predicate) for predicate in range(trunk.predicates))
-        self._trunk_end = Whole(
+        self._initial_progress = Whole(
             starts=(*levels, len(trunk)),
-            shared=(_dealt(len(trunk) - levels[-1], cluster.members), ()),
+            shared=(_deal_pieces(len(trunk) - levels[-1], cluster.members), ()),
             cursor=levels[-1],
             states=len(trunk),
             kept=(0,) * cluster.members * cluster.threads,
             steps_taken=trunk.steps_taken,
             first=tuple(-1 if number is None else number for number in first_hits),
         )
-        self._due = time.monotonic() + MARK_SECONDS
-        self._losses = 0
+        self._next_mark_time = time.monotonic() + MARK_SECONDS
+        self._losses_since_mark = 0
         self._fan_out = 1.0 + functions.max_successors  # an estimate of the successors of one state
-        self._gather()
+        self._roll_back()
         # Callers see `_visible_progress`, which unlike `_progress` never goes back after a member is lost.
-        self._shown = self._at
-        self.capacity = max(self.capacity, self._at.states)  # a resumed search keeps all its states
+        self._visible_progress = self._progress
+        self.capacity = max(self.capacity, self._progress.states)  # a resumed search keeps all its states
 
-    def _gather(self) -> None:
+    def _roll_back(self) -> None:
         """Roll all members back to the last mark that every member has, or to where the search was shared."""
         while True:
-            self._pending: deque[_Round] = deque()
-            self._turned: Parcels = None  # until they are read
+            self._pending_rounds: deque[_Round] = deque()
+            self._next_level_replies: Parcels = None  # until they are read
             try:
-                self._at = self._gone_back()
+                self._progress = self._try_roll_back()
             except MemberLostError as error:
-                self._lost(error)
+                self._replace_lost_members(error)
             else:
                 # The last level is being generated, so the level before it is to be expanded.
-                self._left = deque(self._at.shared[-2])
-                self._number = 0
+                self._unsent_pieces = deque(self._progress.shared[-2])
+                self._next_round_number = 0
                 return
 
-    def _gone_back(self) -> Whole:
+    def _try_roll_back(self) -> Whole:
         """Make one attempt to roll back, and return how far the search then is."""
-        marks = self._all("marks")
+        marks = self._call_members("marks")
         # A mark is a level's number with the progress then, as text. A member may have files from an earlier start, so
         # the number alone would not show that two members have the same mark.
         common_marks = set(marks[0]).intersection(*marks)
         if common_marks:
             number, _ = max(common_marks)
-            return Whole.read(self._all("go_back", number)[0])
-        start = self._trunk_end
-        sizes_by_member = self._all("begin", self._trunk.states, start.cursor, start.shared[0])
+            return Whole.read(self._call_members("go_back", number)[0])
+        start = self._initial_progress
+        sizes_by_member = self._call_members("begin", self._trunk.states, start.cursor, start.shared[0])
         return replace(start, kept=tuple(count for shard_sizes in sizes_by_member for count in shard_sizes))
 
-    def _all(self, method: str, *arguments: object) -> list[Any]:
+    def _call_members(self, method: str, *arguments: object) -> list[Any]:
         """Call a method on all members, and wait for their results."""
         results = self._cluster.barrier(self._cluster.ask(method, *arguments))
         assert results is not None, "only a wait with a time limit has no results"
         return results
 
-    def _lost(self, error: MemberLostError) -> None:
+    def _replace_lost_members(self, error: MemberLostError) -> None:
         """Have lost members replaced. Raise `MissingError` after too many losses in a row."""
-        self._losses += 1
-        if self._losses > MOST_LOSSES:
+        self._losses_since_mark += 1
+        if self._losses_since_mark > MOST_LOSSES:
             message = f"the cluster has lost members {MOST_LOSSES} times without making progress"
             raise MissingError(message, why=f"Last error: {error}" if str(error) else "")
         self._cluster.mend()
@@ -248,10 +248,10 @@ class ClusterStore:
         faulty step.
         """
         try:
-            return self._advance()
+            return self._advance_round()
         except MemberLostError as error:
-            self._lost(error)
-            self._gather()
+            self._replace_lost_members(error)
+            self._roll_back()
             return Yielded.DONE
 
     def make_do(self, limit: int) -> bool:  # noqa: ARG002  # members look after their own memory
@@ -262,29 +262,29 @@ class ClusterStore:
         """From now on `advance` gives FULL as soon as there is a new state."""
         self.capacity = len(self)
 
-    def _advance(self) -> Yielded:
+    def _advance_round(self) -> Yielded:
         """Keep the members busy, and take in the oldest round if it is finished."""
-        if self._at.cursor == self._at.starts[-1]:
+        if self._progress.cursor == self._progress.starts[-1]:
             self._begin_level()
-        self._tell()
-        if self._turned is not None:  # a member may have failed while it turned to this level
-            self._cluster.barrier(self._turned)
-            self._turned = None
-        oldest_round = self._pending[0]
+        self._send_commands()
+        if self._next_level_replies is not None:  # a member may have failed while it turned to this level
+            self._cluster.barrier(self._next_level_replies)
+            self._next_level_replies = None
+        oldest_round = self._pending_rounds[0]
         reports = self._cluster.barrier(oldest_round.results, LOOK_UP_SECONDS)
         if reports is None:
             return Yielded.DONE
-        new_progress, new_by_piece = self._after(oldest_round.pieces, reports)
+        new_progress, new_by_piece = self._merge_reports(oldest_round.pieces, reports)
         if new_progress.states > self.capacity:
-            self._at = self._shown = self._cut(new_progress, oldest_round, new_by_piece)
+            self._progress = self._visible_progress = self._trim_to_capacity(new_progress, oldest_round, new_by_piece)
             return Yielded.FULL
-        self._at = new_progress
-        self._pending.popleft()
-        if new_progress.cursor >= self._shown.cursor:  # not while lost work is repeated
-            self._shown = new_progress
+        self._progress = new_progress
+        self._pending_rounds.popleft()
+        if new_progress.cursor >= self._visible_progress.cursor:  # not while lost work is repeated
+            self._visible_progress = new_progress
         successor_count = sum(int(report.steps_taken.sum()) for report in reports)
         # This round predicts the next. A tenth is added as a margin, and 1 so that the estimate is never zero.
-        self._fan_out = 1 + 1.1 * successor_count / max(1, _size(oldest_round.pieces))
+        self._fan_out = 1 + 1.1 * successor_count / max(1, _count_states(oldest_round.pieces))
         self.resident = sum(report.resident for report in reports)
         self.sent += sum(report.sent for report in reports)
         self.rounds += 1
@@ -296,51 +296,51 @@ class ClusterStore:
 
     def _begin_level(self) -> None:
         """Have the members turn to the next level, and write a mark if one is due."""
-        progress = self._at
-        self._at = replace(progress, starts=(*progress.starts, progress.states), shared=(*progress.shared, ()))
-        self._left = deque(self._at.shared[-2])
+        progress = self._progress
+        self._progress = replace(progress, starts=(*progress.starts, progress.states), shared=(*progress.shared, ()))
+        self._unsent_pieces = deque(self._progress.shared[-2])
         start_time = time.monotonic()
-        if start_time < self._due:
-            self._turned = self._cluster.ask("next_level", "")  # "" means no mark
+        if start_time < self._next_mark_time:
+            self._next_level_replies = self._cluster.ask("next_level", "")  # "" means no mark
             return
-        self._all("next_level", self._at.written)
-        self._losses = 0
-        self._due = time.monotonic() + max(MARK_SECONDS, (time.monotonic() - start_time) / MARK_SHARE)
+        self._call_members("next_level", self._progress.written)
+        self._losses_since_mark = 0
+        self._next_mark_time = time.monotonic() + max(MARK_SECONDS, (time.monotonic() - start_time) / MARK_SHARE)
 
-    def _tell(self) -> None:
+    def _send_commands(self) -> None:
         """Send the members their next commands.
 
         They expand a round before they insert the previous one, so that none waits for parcels that are in transit.
         """
-        while self._left and len(self._pending) < ROUNDS:
+        while self._unsent_pieces and len(self._pending_rounds) < ROUNDS:
             states_per_member = max(1, int(ROUND * self._cluster.threads / self._fan_out))
-            pieces = _taken(self._left, self._cluster.members, states_per_member)
+            pieces = _take_pieces(self._unsent_pieces, self._cluster.members, states_per_member)
             # Buffers get room for half as many successors again, since their number is only estimated.
-            parcels = self._cluster.exchange("expand", self._number, pieces, ROUND * 3 // 2)
-            self._pending.append(_Round(self._number, pieces, parcels))
-            self._number += 1
-            self._follow_up(behind=1)
-        if not self._left:
-            self._follow_up(behind=0)
+            parcels = self._cluster.exchange("expand", self._next_round_number, pieces, ROUND * 3 // 2)
+            self._pending_rounds.append(_Round(self._next_round_number, pieces, parcels))
+            self._next_round_number += 1
+            self._send_later_stages(behind=1)
+        if not self._unsent_pieces:
+            self._send_later_stages(behind=0)
 
-    def _follow_up(self, behind: int) -> None:
+    def _send_later_stages(self, behind: int) -> None:
         """Have the members insert and arrange the pending rounds that are far enough along.
 
         A round is expanded, inserted and arranged, and each stage lags `behind` rounds after the one before it. With 1,
         round 5 is expanded while round 4 is inserted and round 3 arranged. Inserting gives `answers`, and arranging
         gives `results`.
         """
-        unmet_mask = sum(1 << predicate for predicate, number in enumerate(self._at.first) if number < 0)
-        for pending in list(self._pending)[: len(self._pending) - behind]:
+        unmet_mask = sum(1 << predicate for predicate, number in enumerate(self._progress.first) if number < 0)
+        for pending in list(self._pending_rounds)[: len(self._pending_rounds) - behind]:
             if pending.answers is None:
                 pending.answers = self._cluster.exchange("insert", pending.number, unmet_mask, parcels=pending.parcels)
-        for pending in list(self._pending)[: len(self._pending) - 2 * behind]:
+        for pending in list(self._pending_rounds)[: len(self._pending_rounds) - 2 * behind]:
             if pending.results is None:
                 pending.results = self._cluster.ask("arrange", pending.number, parcels=pending.answers)
 
-    def _after(self, pieces: Pieces, reports: Sequence[Arranged]) -> tuple[Whole, list[int]]:
+    def _merge_reports(self, pieces: Pieces, reports: Sequence[Arranged]) -> tuple[Whole, list[int]]:
         """Return the progress after a round, and the number of new states from each of its pieces."""
-        progress = self._at
+        progress = self._progress
         new_by_piece = [reports[member].new.get(piece, 0) for piece, (member, _) in enumerate(pieces)]
         piece_starts = list(accumulate(new_by_piece, initial=progress.states))
         first_hits = list(progress.first)
@@ -349,10 +349,10 @@ class ClusterStore:
             if progress.first[predicate] < 0:
                 number = piece_starts[piece] + offset
                 first_hits[predicate] = number if first_hits[predicate] < 0 else min(first_hits[predicate], number)
-        expanded_states = _size(pieces)
+        expanded_states = _count_states(pieces)
         # A faulty step stops the cursor at its state.
         for piece, offset, _ in (report.faulty for report in reports if report.faulty):
-            expanded_states = _size(pieces[:piece]) + offset
+            expanded_states = _count_states(pieces[:piece]) + offset
         next_pieces = tuple((member, count) for (member, _), count in zip(pieces, new_by_piece, strict=True) if count)
         step_counts = sum((report.steps_taken for report in reports), np.array(progress.steps_taken, np.int64))
         new_progress = replace(
@@ -366,16 +366,16 @@ class ClusterStore:
         )
         return new_progress, new_by_piece
 
-    def _cut(self, after: Whole, last_round: _Round, new_by_piece: Sequence[int]) -> Whole:
+    def _trim_to_capacity(self, after: Whole, last_round: _Round, new_by_piece: Sequence[int]) -> Whole:
         """Cut back a round that passed the limit on states, to exactly what one core would have found."""
-        before = self._at
+        before = self._progress
         # Find the first piece whose new states do not all fit, and how many of them do.
         room = self.capacity - before.states
         piece = 0
         while new_by_piece[piece] <= room:
             room -= new_by_piece[piece]
             piece += 1
-        cuts = self._all("cut", last_round.number, piece, room)
+        cuts = self._call_members("cut", last_round.number, piece, room)
         shard_sizes = sum((cut.kept for cut in cuts), np.zeros(len(before.kept), np.int64))
         step_counts = sum((cut.steps_taken for cut in cuts), np.array(before.steps_taken, np.int64))
         return replace(
@@ -391,31 +391,31 @@ class ClusterStore:
         yield from ()
 
     def __len__(self) -> int:
-        return self._shown.states
+        return self._visible_progress.states
 
     @property
     def cursor(self) -> int:
         """Number of the next state to expand."""
-        return self._shown.cursor
+        return self._visible_progress.cursor
 
     @property
     def levels(self) -> tuple[int, ...]:
         """The first states of all levels up to the one being expanded."""
-        return self._shown.starts[:-1]
+        return self._visible_progress.starts[:-1]
 
     @property
     def seen(self) -> int:
         """Bit mask of the predicates that some state has met."""
-        return sum(1 << predicate for predicate, number in enumerate(self._shown.first) if number >= 0)
+        return sum(1 << predicate for predicate, number in enumerate(self._visible_progress.first) if number >= 0)
 
     @property
     def steps_taken(self) -> tuple[int, ...]:
         """How often each step was taken: successors generated by it, new or not."""
-        return self._shown.steps_taken
+        return self._visible_progress.steps_taken
 
     def first(self, predicate: int) -> int | None:
         """Number of the first state that met a predicate, None if there is none."""
-        return None if self._shown.first[predicate] < 0 else self._shown.first[predicate]
+        return None if self._visible_progress.first[predicate] < 0 else self._visible_progress.first[predicate]
 
     # Reading the results
 
@@ -423,7 +423,7 @@ class ClusterStore:
         """Return a shortest path to a state, as pairs of a state and the step that led to it (None for the first)."""
         if number < len(self._trunk):
             return self._trunk.path(number)
-        replies = self._found_again(lambda: self._all("way", *self._at.place(number)))
+        replies = self._retry_after_losses(lambda: self._call_members("way", *self._progress.place(number)))
         trunk_state, steps = next(reply for reply in replies if reply)
         path = self._trunk.path(trunk_state)
         for step in steps:
@@ -436,28 +436,28 @@ class ClusterStore:
 
     def blocks(self) -> Iterator[NDArray[np.uint64]]:
         """Yield all states in no particular order, as arrays with a row for each state and a column for each word."""
-        for shard, shard_size in enumerate(self._shown.kept):
+        for shard, shard_size in enumerate(self._visible_progress.kept):
             for first in range(0, shard_size, BLOCK):
-                request = partial(self._all, "states", shard, first, min(shard_size, first + BLOCK))
-                yield next(block for block in self._found_again(request) if block is not None)
+                request = partial(self._call_members, "states", shard, first, min(shard_size, first + BLOCK))
+                yield next(block for block in self._retry_after_losses(request) if block is not None)
 
-    def _found_again(self, ask: Callable[[], list[Any]]) -> list[Any]:
+    def _retry_after_losses(self, request: Callable[[], list[Any]]) -> list[Any]:
         """Repeat the request until no member is lost during it. After a loss, the members first redo the lost work."""
         while True:
-            while self._at.states < self._shown.states:
+            while self._progress.states < self._visible_progress.states:
                 self.advance(0)
             try:
-                return ask()
+                return request()
             except MemberLostError as error:
-                self._lost(error)
-                self._gather()
+                self._replace_lost_members(error)
+                self._roll_back()
 
 
-def _size(pieces: Pieces) -> int:
+def _count_states(pieces: Pieces) -> int:
     return sum(count for _, count in pieces)
 
 
-def _dealt(states: int, members: int) -> Pieces:
+def _deal_pieces(states: int, members: int) -> Pieces:
     """Deal this many states to the members in pieces.
 
     The order of members alternates between up and down, since one end of a level may grow faster.
@@ -470,17 +470,17 @@ def _dealt(states: int, members: int) -> Pieces:
     )
 
 
-def _taken(left: deque[tuple[int, int]], members: int, most: int) -> Pieces:
+def _take_pieces(unsent_pieces: deque[tuple[int, int]], members: int, max_states: int) -> Pieces:
     """Remove and return the next pieces, in order, until some member would get more than `max_states` states."""
     pieces = []
     loads = [0] * members
-    while left:
-        member, count = left.popleft()
-        room = most - loads[member]
+    while unsent_pieces:
+        member, count = unsent_pieces.popleft()
+        room = max_states - loads[member]
         if room:
             pieces.append((member, min(count, room)))
             loads[member] += min(count, room)
         if count > room:
-            left.appendleft((member, count - room))
+            unsent_pieces.appendleft((member, count - room))
             break
     return tuple(pieces)

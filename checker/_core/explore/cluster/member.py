@@ -35,7 +35,7 @@ from numpy.typing import NDArray
 
 from tidegauge.checker._base.cache import Cache
 from tidegauge.checker._base.limits import resident_memory
-from tidegauge.checker._core.explore.cluster.member_round import Expanded, MemberRound, between
+from tidegauge.checker._core.explore.cluster.member_round import ExpandedPart, MemberRound, clip_pieces
 from tidegauge.checker._core.explore.cluster.messages import (
     Answer,
     Answers,
@@ -59,8 +59,8 @@ ROUNDS: Final = 3
 SHARED: Final = 2**16 - 1
 """Stored in place of a step for a state from the trunk. Its parent is then its own number in the trunk."""
 
-_SPARE: Final = ROUNDS  # the slot of the worker that is used outside rounds
-_SPARE_ROOM: Final = 2**16  # successors that its outbox holds
+_SPARE_SLOT: Final = ROUNDS  # the slot of the worker that is used outside rounds
+_SPARE_CAPACITY: Final = 2**16  # successors that its outbox holds
 
 
 @dataclass(frozen=True, slots=True)
@@ -74,7 +74,7 @@ class Task:
     memory_limit: int | None = None
 
 
-def _taken(worker: Worker) -> NDArray[np.int64]:
+def _copy_step_counts(worker: Worker) -> NDArray[np.int64]:
     return np.array(worker.steps_taken, np.int64)
 
 
@@ -86,15 +86,15 @@ class Member:
 
     def __init__(self, number: int, task: Task, storage: Checkpoint, cache: Cache) -> None:
         """Create member `number`, counted from 0."""
-        self._number = number
-        self._task = task
+        self._member_number = number
+        self._settings = task
         self._cache = cache
         self._native = task.functions
         self._functions = addresses_of(task.functions)
         # These are also the numbers of its shards.
-        self._mine = range(number * task.threads, (number + 1) * task.threads)
+        self._own_lanes = range(number * task.threads, (number + 1) * task.threads)
         self._storage = storage
-        self._nowhere = Mark(
+        self._empty_progress = Mark(
             levels=(0,),
             cursor=0,
             end=0,
@@ -104,8 +104,8 @@ class Member:
             steps_taken=(),
             first=(),
         )
-        self._at = self._nowhere
-        self._map: SideBySide = ThreadPoolExecutor(task.threads).map if task.threads > 1 else map
+        self._progress = self._empty_progress
+        self._parallel_map: SideBySide = ThreadPoolExecutor(task.threads).map if task.threads > 1 else map
 
     # Where to begin
 
@@ -115,11 +115,11 @@ class Member:
         `trunk` has a row for each state. Its last level begins at `start`, and is shared in these pieces.
         """
         self._storage.go_back(0)
-        self._open(self._nowhere)
-        self._keep(trunk)
+        self._open_files(self._empty_progress)
+        self._store_own_states(trunk)
         bounds = pairwise(accumulate((count for _, count in pieces), initial=start))
         own_pieces = [
-            np.arange(*ends) for ends, (member, _) in zip(bounds, pieces, strict=True) if member == self._number
+            np.arange(*ends) for ends, (member, _) in zip(bounds, pieces, strict=True) if member == self._member_number
         ]
         numbers = np.concatenate([np.empty(0, np.int64), *own_pieces])
         end = len(numbers)
@@ -128,60 +128,60 @@ class Member:
         self._frontier.rows(0, end)[:] = trunk[numbers]
         self._parents.rows(0, end)[:, 0] = numbers
         self._steps.rows(0, end)[:] = SHARED
-        self._at = replace(self._at, end=end, states=end, kept=self._kept)
-        self._next = self._level(end)
-        return self._kept
+        self._progress = replace(self._progress, end=end, states=end, kept=self._shard_sizes)
+        self._next_frontier = self._open_frontier(end)
+        return self._shard_sizes
 
-    def _keep(self, states: NDArray[np.uint64]) -> None:
+    def _store_own_states(self, states: NDArray[np.uint64]) -> None:
         """Store those of these distinct states that belong to this member's shards."""
-        worker = self._worker(_SPARE, 0, _SPARE_ROOM)
+        worker = self._get_worker(_SPARE_SLOT, 0, _SPARE_CAPACITY)
         next_row = 0
         while next_row < len(states):
-            next_row = worker.expand(self._itself, states.ctypes.data, range(next_row, len(states)), 0)
-            for shard, number in zip(self._shards, self._mine, strict=True):
-                self._insert(shard, [worker.bucket(number)], unseen=0)
+            next_row = worker.expand(self._identity_functions, states.ctypes.data, range(next_row, len(states)), 0)
+            for shard, number in zip(self._shards, self._own_lanes, strict=True):
+                self._insert_buckets(shard, [worker.bucket(number)], unseen=0)
 
-    def _open(self, at: Mark) -> None:
+    def _open_files(self, progress: Mark) -> None:
         """Open the files, and continue from a mark."""
         words = self._native.words
         storage = self._storage
-        columns = [storage.column(f"states-{shard}", WORD, words) for shard in range(self._task.threads)]
+        columns = [storage.column(f"states-{shard}", WORD, words) for shard in range(self._settings.threads)]
         self._shards = [
-            Shard(self._native, column, self._task.predicates, self._cache, shard_size)
-            for column, shard_size in zip(columns, at.kept, strict=True)
+            Shard(self._native, column, self._settings.predicates, self._cache, shard_size)
+            for column, shard_size in zip(columns, progress.kept, strict=True)
         ]
         self._parents = storage.column("parents", INDEX)
         self._steps = storage.column("steps", STEP)
-        self._frontier = self._level(at.start)
-        self._next = self._level(at.end)
-        self._at = at
+        self._frontier = self._open_frontier(progress.start)
+        self._next_frontier = self._open_frontier(progress.end)
+        self._progress = progress
         self._cursor = 0
-        self._is_over = False
-        self._warm = [at.kept] * 2  # at the start of the last two levels
+        self._has_faulty_step = False
+        self._recent_shard_sizes = [progress.kept] * 2  # at the start of the last two levels
         self._rounds: dict[int, MemberRound] = {}
         self._workers: dict[tuple[int, int], Worker] = {}
 
-    def _level(self, start: int) -> Column:
+    def _open_frontier(self, start: int) -> Column:
         """Open the column for the level that begins with this state."""
         return self._storage.column(f"frontier-{start}", WORD, self._native.words)
 
     @property
-    def _itself(self) -> Functions:
+    def _identity_functions(self) -> Functions:
         """Functions with which each state is its own only successor, so that expanding just sorts states into
         buckets.
         """
         return self._functions._replace(expand=0, canonical=0)
 
     @property
-    def _kept(self) -> tuple[int, ...]:
+    def _shard_sizes(self) -> tuple[int, ...]:
         return tuple(map(len, self._shards))
 
-    def _worker(self, place: int, thread: int, most: int) -> Worker:
+    def _get_worker(self, slot: int, thread: int, capacity: int) -> Worker:
         """Return a thread's worker for a slot, creating it if needed. Overlapping rounds use different slots."""
-        if (place, thread) not in self._workers:
-            shards = self._task.members * self._task.threads
-            self._workers[place, thread] = Worker(self._native, shards, most, self._cache)
-        return self._workers[place, thread]
+        if (slot, thread) not in self._workers:
+            shards = self._settings.members * self._settings.threads
+            self._workers[slot, thread] = Worker(self._native, shards, capacity, self._cache)
+        return self._workers[slot, thread]
 
     # Marks
 
@@ -195,41 +195,41 @@ class Member:
         """Roll back to a mark, and return the coordinator's progress at that time, as JSON."""
         progress = self._storage.go_back(mark)
         assert progress is not None, "the coordinator names only marks that exist"
-        self._open(progress)
+        self._open_files(progress)
         return progress.whole
 
     def next_level(self, whole: str) -> None:
         """Turn to the next level. If the coordinator sends its progress as `whole`, save a checkpoint with that
         text.
         """
-        progress = self._at
-        self._at = Mark(
+        progress = self._progress
+        self._progress = Mark(
             levels=(*progress.levels, progress.end),
             cursor=progress.end,
             end=progress.states,
             states=progress.states,
             words=progress.words,
-            kept=self._kept,
+            kept=self._shard_sizes,
             steps_taken=(),
             first=(),
             whole=whole,
         )
-        new_frontier = self._level(progress.states)
-        self._frontier = self._next
-        self._next = new_frontier
+        new_frontier = self._open_frontier(progress.states)
+        self._frontier = self._next_frontier
+        self._next_frontier = new_frontier
         self._cursor = 0
         if whole:
-            self._storage.keep(self._at)
-        self._storage.tidy(self._at)
-        self._warm = [self._warm[1], self._at.kept]
+            self._storage.keep(self._progress)
+        self._storage.tidy(self._progress)
+        self._recent_shard_sizes = [self._recent_shard_sizes[1], self._progress.kept]
 
-    def _cool(self) -> None:
+    def _release_old_rows(self) -> None:
         """Release the memory of parents and steps, and of states from before the last level. They are rarely read."""
-        progress = self._at
+        progress = self._progress
         self._parents.cool(0, progress.states)
         self._steps.cool(0, progress.states)
-        self._next.cool(0, progress.states - progress.end)
-        for shard, old_rows in zip(self._shards, self._warm[0], strict=True):
+        self._next_frontier.cool(0, progress.states - progress.end)
+        for shard, old_rows in zip(self._shards, self._recent_shard_sizes[0], strict=True):
             shard.words.cool(0, old_rows)
 
     # The three tasks of a round
@@ -239,60 +239,68 @@ class Member:
 
         Return the parcels of all its threads for each member, with None for itself.
         """
-        own_pieces = list(self._own(pieces))
+        own_pieces = list(self._iter_own_pieces(pieces))
         slot = number % ROUNDS
         first = self._cursor
         end = own_pieces[-1][1].stop if own_pieces else first
-        threads = self._task.threads
+        threads = self._settings.threads
         bounds = [first + (end - first) * thread // threads for thread in range(threads + 1)]
-        shares = [between(own_pieces, *ends) for ends in pairwise(bounds)]
-        lanes = list(self._map(partial(self._expanded, slot, most), range(threads), shares))
+        shares = [clip_pieces(own_pieces, *ends) for ends in pairwise(bounds)]
+        lanes = list(self._parallel_map(partial(self._expand_on_thread, slot, most), range(threads), shares))
         workers = [self._workers[slot, thread] for thread in range(threads)]
         current_round = MemberRound(workers, lanes)
         self._rounds[slot] = current_round
         self._cursor = end
-        members = range(self._task.members)
-        return tuple(None if member == self._number else self._parcels(current_round, member) for member in members)
+        members = range(self._settings.members)
+        return tuple(
+            None if member == self._member_number else self._build_parcels(current_round, member) for member in members
+        )
 
-    def _own(self, pieces: Pieces) -> Iterator[tuple[int, range]]:
+    def _iter_own_pieces(self, pieces: Pieces) -> Iterator[tuple[int, range]]:
         """Yield this member's pieces, each as its number in the round and its rows of the frontier."""
         row = self._cursor
         for piece, (member, count) in enumerate(pieces):
-            if member == self._number:
+            if member == self._member_number:
                 yield piece, range(row, row + count)
                 row += count
 
-    def _expanded(self, place: int, most: int, thread: int, pieces: Sequence[tuple[int, range]]) -> list[Expanded]:
+    def _expand_on_thread(
+        self, slot: int, capacity: int, thread: int, pieces: Sequence[tuple[int, range]]
+    ) -> list[ExpandedPart]:
         """Expand one thread's pieces, up to a faulty step. If its outbox overflows, start again with a larger one."""
-        worker = self._worker(place, thread, most)
+        worker = self._get_worker(slot, thread, capacity)
         parts = []
         worker.expand(self._functions, 0, range(0), 0)  # only empties the outbox
         for piece, rows in pieces:
-            counts_before = _taken(worker)
-            stop_row = worker.expand_more(self._functions, self._frontier.address, rows, self._at.start + rows.start)
+            counts_before = _copy_step_counts(worker)
+            stop_row = worker.expand_more(
+                self._functions, self._frontier.address, rows, self._progress.start + rows.start
+            )
             bucket_ends = np.array(worker.filled, np.uint64)
-            parts.append(Expanded(piece, range(rows.start, stop_row), bucket_ends, _taken(worker) - counts_before))
+            parts.append(
+                ExpandedPart(piece, range(rows.start, stop_row), bucket_ends, _copy_step_counts(worker) - counts_before)
+            )
             if worker.faulty_step is not None:
                 break
             if stop_row < rows.stop:
-                del self._workers[place, thread]
-                return self._expanded(place, 2 * most, thread, pieces)
+                del self._workers[slot, thread]
+                return self._expand_on_thread(slot, 2 * capacity, thread, pieces)
         return parts
 
-    def _parcels(self, current_round: MemberRound, member: int) -> tuple[Parcel, ...]:
+    def _build_parcels(self, current_round: MemberRound, member: int) -> tuple[Parcel, ...]:
         """Return each local thread's successors for the shards of a member."""
-        all_shards = self._task.members * self._task.threads
-        shards = range(member * self._task.threads, (member + 1) * self._task.threads)
+        all_shards = self._settings.members * self._settings.threads
+        shards = range(member * self._settings.threads, (member + 1) * self._settings.threads)
         return tuple(
             Parcel(
                 pieces=tuple(part.piece for part in lane),
-                ends=np.array([part.ends for part in lane], np.uint64).reshape(-1, all_shards)[
+                ends=np.array([part.bucket_ends for part in lane], np.uint64).reshape(-1, all_shards)[
                     :, shards.start : shards.stop
                 ],
                 faulty=worker.faulty_step is not None,
                 buckets=tuple(map(worker.words_for, shards)),
             )
-            for worker, lane in zip(current_round.workers, current_round.lanes, strict=True)
+            for worker, lane in zip(current_round.workers, current_round.parts_by_thread, strict=True)
         )
 
     def insert(self, number: int, unseen: int, *parcels: tuple[Parcel, ...] | None) -> tuple[Answers, ...]:
@@ -302,23 +310,27 @@ class Member:
         the mask `unseen`, which has the predicates (invariants and conditions to reach) that no state has met yet.
         """
         current_round = self._rounds[number % ROUNDS]
-        threads = self._task.threads
+        threads = self._settings.threads
         lanes: list[Parcel] = []
         for member_parcels in parcels:
             # This member's own parcels were not sent.
-            lanes += self._parcels(current_round, self._number) if member_parcels is None else member_parcels
-        current_round.before = self._kept
+            lanes += (
+                self._build_parcels(current_round, self._member_number) if member_parcels is None else member_parcels
+            )
+        current_round.shard_sizes_before = self._shard_sizes
         current_round.parts, faulty_part = in_order(lanes)
-        if self._is_over:  # nothing counts after a faulty step
+        if self._has_faulty_step:  # nothing counts after a faulty step
             current_round.parts.clear()
-        self._is_over |= faulty_part is not None
-        shard_results = self._map(partial(self._inserted, lanes, current_round.parts, unseen), range(threads))
+        self._has_faulty_step |= faulty_part is not None
+        shard_results = self._parallel_map(
+            partial(self._insert_on_thread, lanes, current_round.parts, unseen), range(threads)
+        )
         indices_by_shard, counts_by_shard, hits_by_shard = zip(*shard_results, strict=True)
-        current_round.new = list(counts_by_shard)
+        current_round.new_counts = list(counts_by_shard)
         hits = tuple(chain(*hits_by_shard))
         # The round has counts by shard and part. A sender needs the sum over the shards, for each part of its lane.
         new_counts = [[0] * len(lane.pieces) for lane in lanes]
-        for part, *counts in zip(current_round.parts, *current_round.new, strict=True):
+        for part, *counts in zip(current_round.parts, *current_round.new_counts, strict=True):
             new_counts[part.lane][part.place] = sum(counts)
         answers = [
             Answer(tuple(new_indices[lane] for new_indices in indices_by_shard), tuple(new_counts[lane]))
@@ -329,30 +341,30 @@ class Member:
             for first in range(0, len(lanes), threads)
         )
 
-    def _inserted(
-        self, lanes: Sequence[Parcel], parts: Sequence[Part], unmet_mask: int, number: int
+    def _insert_on_thread(
+        self, lanes: Sequence[Parcel], parts: Sequence[Part], unmet_mask: int, shard_index: int
     ) -> tuple[list[NDArray[np.uint32]], list[int], list[tuple[int, tuple[int, ...]]]]:
         """Insert one local shard's buckets.
 
         Return the indices of the new states for each lane, their number for each part, and the first state that met
         each predicate.
         """
-        shard = self._shards[number]
+        shard = self._shards[shard_index]
         width = self._native.words
-        new_indices = [np.empty(len(lane.buckets[number]) // width + 1, np.uint32) for lane in lanes]
+        new_indices = [np.empty(len(lane.buckets[shard_index]) // width + 1, np.uint32) for lane in lanes]
         new_counts = np.zeros(len(lanes), np.uint64)
         buckets = []
         for _, lane, part_index in parts:
-            ends = lanes[lane].ends[:, number]
+            ends = lanes[lane].ends[:, shard_index]
             bucket = Bucket(
-                words=lanes[lane].buckets[number].ctypes.data,
+                words=lanes[lane].buckets[shard_index].ctypes.data,
                 first=int(ends[part_index - 1]) if part_index else 0,
                 end=int(ends[part_index]),
                 news=new_indices[lane].ctypes.data,
                 new_count=new_counts.ctypes.data + 8 * lane,
             )
             buckets.append(bucket)
-        new_by_part = self._insert(shard, buckets, unmet_mask)
+        new_by_part = self._insert_buckets(shard, buckets, unmet_mask)
         hits = [(predicate, shard.words.row(row)) for predicate, row in shard.met(unmet_mask)]
         return (
             [indices[:count] for indices, count in zip(new_indices, new_counts.tolist(), strict=True)],
@@ -360,13 +372,13 @@ class Member:
             hits,
         )
 
-    def _insert(self, shard: Shard, buckets: Sequence[Bucket], unseen: int) -> list[int]:
+    def _insert_buckets(self, shard: Shard, buckets: Sequence[Bucket], unseen: int) -> list[int]:
         """Insert buckets into a shard. Raise `MemoryError` if its table would pass the limit on memory."""
         shard.look_for(unseen)
         if not buckets:
             return []
         incoming_states = sum(bucket.end - bucket.first for bucket in buckets)
-        limit = self._task.memory_limit
+        limit = self._settings.memory_limit
         growth = shard.bytes_for(incoming_states) - shard.table_bytes
         if growth > 0 and limit is not None and resident_memory() + growth > limit:
             raise MemoryError
@@ -376,77 +388,83 @@ class Member:
     def arrange(self, number: int, *answers: Answers) -> Arranged:
         """Append this member's new states to the next level, and report the result of the round."""
         current_round = self._rounds[number % ROUNDS]
-        progress = self._at
+        progress = self._progress
         faulty_part = answers[0].last
         # For each own thread and each of its parts, the new states that all members together have found in it.
         new_by_lane = [
             [sum(by_member) for by_member in zip(*(answer.to_lanes[thread].new for answer in answers), strict=True)]
-            for thread in range(self._task.threads)
+            for thread in range(self._settings.threads)
         ]
         # Thread t writes the states from `bounds[t]` up to `bounds[t + 1]`.
         bounds = list(accumulate(map(sum, new_by_lane), initial=progress.states))
-        self._next.make_room(bounds[-1] - progress.end)
+        self._next_frontier.make_room(bounds[-1] - progress.end)
         self._parents.make_room(bounds[-1])
         self._steps.make_room(bounds[-1])
         # Kernels index rows by a state's number, so they get the address that state 0 would have.
-        address = self._next.address - progress.end * self._next.row_bytes
+        address = self._next_frontier.address - progress.end * self._next_frontier.row_bytes
         rows = Rows(address, self._parents.address, self._steps.address, 2**32 - 1)  # no limit on rows
-        list(self._map(partial(self._arranged, current_round, answers, rows, bounds), range(self._task.threads)))
-        self._at = replace(progress, states=bounds[-1])
-        self._cool()
+        list(
+            self._parallel_map(
+                partial(self._arrange_on_thread, current_round, answers, rows, bounds), range(self._settings.threads)
+            )
+        )
+        self._progress = replace(progress, states=bounds[-1])
+        self._release_old_rows()
         # The coordinator counts by piece, and a piece may be spread over several threads.
         new_by_piece: dict[int, int] = {}
-        for lane, new_by_part in zip(current_round.lanes, new_by_lane, strict=True):
+        for lane, new_by_part in zip(current_round.parts_by_thread, new_by_lane, strict=True):
             for part, count in zip(lane, new_by_part, strict=True):
                 new_by_piece[part.piece] = new_by_piece.get(part.piece, 0) + count
-        current_round.firsts = dict(
+        current_round.first_new_by_piece = dict(
             zip(new_by_piece, accumulate(new_by_piece.values(), initial=progress.states), strict=False)
         )
         return Arranged(
             new=new_by_piece,
-            steps_taken=self._counted(current_round, faulty_part),
-            met=tuple(self._found(current_round, new_by_piece, (hit for answer in answers for hit in answer.met))),
-            faulty=self._faulty(current_round, faulty_part),
+            steps_taken=self._count_steps(current_round, faulty_part),
+            met=tuple(
+                self._locate_hits(current_round, new_by_piece, (hit for answer in answers for hit in answer.met))
+            ),
+            faulty=self._locate_faulty_step(current_round, faulty_part),
             kept=tuple(
                 before + sum(new_by_part)
-                for before, new_by_part in zip(current_round.before, current_round.new, strict=True)
+                for before, new_by_part in zip(current_round.shard_sizes_before, current_round.new_counts, strict=True)
             ),
-            sent=self._sent(current_round, answers),
+            sent=self._count_bytes_sent(current_round, answers),
             resident=resident_memory(),
         )
 
-    def _sent(self, current_round: MemberRound, answers: Sequence[Answers]) -> int:
+    def _count_bytes_sent(self, current_round: MemberRound, answers: Sequence[Answers]) -> int:
         """Return the bytes of the states that went from here to other members, and of their answers."""
         bucket_sizes = [worker.filled for worker in current_round.workers]
-        own_shards = self._mine
+        own_shards = self._own_lanes
         local_states = sum(sum(buckets[own_shards.start : own_shards.stop]) for buckets in bucket_sizes)
         remote_states = sum(map(sum, bucket_sizes)) - local_states
-        remote_answers = (answer for member, answer in enumerate(answers) if member != self._number)
+        remote_answers = (answer for member, answer in enumerate(answers) if member != self._member_number)
         response_bytes = sum(
             indices.nbytes for answer in remote_answers for lane in answer.to_lanes for indices in lane.news
         )
         return remote_states * 8 * self._native.words + response_bytes
 
-    def _arranged(
+    def _arrange_on_thread(
         self, current_round: MemberRound, answers: Sequence[Answers], rows: Rows, bounds: Sequence[int], thread: int
     ) -> None:
         """Append the new states of one thread."""
         worker = current_round.workers[thread]
         for member, answer in enumerate(answers):
-            for shard, new_indices in enumerate(answer.to_lanes[thread].news, start=member * self._task.threads):
+            for shard, new_indices in enumerate(answer.to_lanes[thread].news, start=member * self._settings.threads):
                 worker.answer(shard, new_indices)
         worker.arrange(self._functions, rows, bounds[thread], bounds[thread + 1])
 
-    def _counted(self, current_round: MemberRound, last: Part | None) -> NDArray[np.int64]:
+    def _count_steps(self, current_round: MemberRound, faulty_part: Part | None) -> NDArray[np.int64]:
         """Count each step's successors in a round, leaving out the parts that follow a faulty step."""
         step_counts = np.zeros(self._native.steps, np.int64)
-        for lane, parts in zip(self._mine, current_round.lanes, strict=True):
+        for lane, parts in zip(self._own_lanes, current_round.parts_by_thread, strict=True):
             for part in parts:
-                if last is None or (part.piece, lane) <= (last.piece, last.lane):
-                    step_counts += part.steps
+                if faulty_part is None or (part.piece, lane) <= (faulty_part.piece, faulty_part.lane):
+                    step_counts += part.step_counts
         return step_counts
 
-    def _found(
+    def _locate_hits(
         self, current_round: MemberRound, new_by_piece: dict[int, int], hits: Iterable[tuple[int, tuple[int, ...]]]
     ) -> Iterator[tuple[int, int, int]]:
         """For each local state that met a predicate, yield the predicate, the piece and its index among the new
@@ -454,21 +472,21 @@ class Member:
         """
         for predicate, words in hits:
             for piece, count in new_by_piece.items():
-                first = current_round.firsts[piece] - self._at.end
-                rows = self._next.rows(first, first + count)
+                first = current_round.first_new_by_piece[piece] - self._progress.end
+                rows = self._next_frontier.rows(first, first + count)
                 matches = (rows == np.array(words, np.uint64)).all(axis=1).nonzero()[0]
                 if len(matches):
                     yield predicate, piece, int(matches[0])
 
-    def _faulty(self, current_round: MemberRound, last: Part | None) -> tuple[int, int, int] | None:
+    def _locate_faulty_step(self, current_round: MemberRound, faulty_part: Part | None) -> tuple[int, int, int] | None:
         """Return the piece, the state within the piece and the faulty step, if that state is this member's."""
-        if last is None or last.lane not in self._mine:
+        if faulty_part is None or faulty_part.lane not in self._own_lanes:
             return None
-        thread = last.lane - self._mine.start
+        thread = faulty_part.lane - self._own_lanes.start
         step = current_round.workers[thread].faulty_step
         assert step is not None
-        row = current_round.lanes[thread][last.place].rows.stop
-        return last.piece, row - current_round.first_row(last.piece), step
+        row = current_round.parts_by_thread[thread][faulty_part.place].rows.stop
+        return faulty_part.piece, row - current_round.first_row(faulty_part.piece), step
 
     # After the last round
 
@@ -478,45 +496,47 @@ class Member:
         """
         current_round = self._rounds[number % ROUNDS]
         step_counts = np.zeros(self._native.steps, np.int64)
-        for part in (part for lane in current_round.lanes for part in lane if part.piece < piece):
-            step_counts += part.steps
-        shard_sizes = np.zeros(self._task.members * self._task.threads, np.int64)
+        for part in (part for lane in current_round.parts_by_thread for part in lane if part.piece < piece):
+            step_counts += part.step_counts
+        shard_sizes = np.zeros(self._settings.members * self._settings.threads, np.int64)
         uncut_parts = [part_index for part_index, part in enumerate(current_round.parts) if part.piece < piece]
-        shard_sizes[self._mine.start : self._mine.stop] = [
+        shard_sizes[self._own_lanes.start : self._own_lanes.stop] = [
             before + sum(new_by_part[part_index] for part_index in uncut_parts)
-            for before, new_by_part in zip(current_round.before, current_round.new, strict=True)
+            for before, new_by_part in zip(current_round.shard_sizes_before, current_round.new_counts, strict=True)
         ]
-        if piece in current_round.firsts:
-            self._cut_piece(
-                current_round.first_row(piece), current_round.firsts[piece], count, step_counts, shard_sizes
+        if piece in current_round.first_new_by_piece:
+            self._count_partial_piece(
+                current_round.first_row(piece), current_round.first_new_by_piece[piece], count, step_counts, shard_sizes
             )
         return Cut(step_counts, shard_sizes)
 
-    def _cut_piece(self, row: int, first: int, count: int, steps: NDArray[np.int64], kept: NDArray[np.int64]) -> None:
+    def _count_partial_piece(
+        self, row: int, first: int, count: int, step_counts: NDArray[np.int64], shard_sizes: NDArray[np.int64]
+    ) -> None:
         """Add to `step_counts` and `shard_sizes` what a piece generated before its new state number `count`.
 
         The piece begins at this `row` of the frontier, and its first new state is `first`.
         """
-        worker = self._worker(_SPARE, 0, _SPARE_ROOM)
+        worker = self._get_worker(_SPARE_SLOT, 0, _SPARE_CAPACITY)
         # Count the steps again: those of the rows before that state's parent, and then the parent's own up to it.
-        parent, step = self._origin(first + count)
-        parent_row = parent - self._at.start
+        parent, step = self._get_parent_and_step(first + count)
+        parent_row = parent - self._progress.start
         while row < parent_row:
             row = worker.expand(self._functions, self._frontier.address, range(row, parent_row), 0)
-            steps += worker.steps_taken
+            step_counts += worker.steps_taken
         for enabled_step, _ in successors(self._native, self._frontier.row(row)):
             if enabled_step == step:
                 break
-            steps[enabled_step] += 1
+            step_counts[enabled_step] += 1
         # Hash the new states again, to count how many went to each shard.
-        row = first - self._at.end
+        row = first - self._progress.end
         end = row + count
         while row < end:
             worker.forget()
-            row = worker.expand(self._itself, self._next.address, range(row, end), 0)
-            kept += worker.filled
+            row = worker.expand(self._identity_functions, self._next_frontier.address, range(row, end), 0)
+            shard_sizes += worker.filled
 
-    def _origin(self, state: int) -> tuple[int, int]:
+    def _get_parent_and_step(self, state: int) -> tuple[int, int]:
         return self._parents.row(state)[0], self._steps.row(state)[0]
 
     def way(self, member: int, state: int) -> tuple[int, list[int]] | None:
@@ -524,17 +544,17 @@ class Member:
 
         Every member gets this request, so return None if it is meant for another member.
         """
-        if member != self._number:
+        if member != self._member_number:
             return None
         steps: list[int] = []
         while True:
-            state, step = self._origin(state)
+            state, step = self._get_parent_and_step(state)
             if step == SHARED:
                 return state, steps[::-1]
             steps.append(step)
 
     def states(self, shard: int, first: int, end: int) -> NDArray[np.uint64] | None:
         """Return a range of a shard's rows, or None if another member has that shard."""
-        if shard not in self._mine:
+        if shard not in self._own_lanes:
             return None
-        return self._shards[shard - self._mine.start].words.rows(first, end).copy()
+        return self._shards[shard - self._own_lanes.start].words.rows(first, end).copy()

@@ -76,9 +76,9 @@ class MemberConfig:
         )
         memory_limit = self.memory_limit or most_memory(sharing)
         settings = Task(self.members, self.threads, functions, self.predicates, memory_limit)
-        return Member(number, settings, self._storage(number, replacing), cache)
+        return Member(number, settings, self._open_checkpoint(number, replacing), cache)
 
-    def _storage(self, number: int, replacing: bool) -> Checkpoint:
+    def _open_checkpoint(self, number: int, replacing: bool) -> Checkpoint:
         """Open the member's checkpoint. A replacement waits for its predecessor to release the lock."""
         folder = self._folder / f"member-{number}"
         identity = {**self.identity, "part": f"{number + 1} of {self.members}, with {self.threads} threads"}

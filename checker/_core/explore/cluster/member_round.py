@@ -18,13 +18,13 @@ from tidegauge.checker._core.explore.threads.shards import Worker
 
 
 @dataclass(slots=True)
-class Expanded:
+class ExpandedPart:
     """One thread's part of a piece, after `expand`. `rows` are its rows of the frontier."""
 
     piece: int
     rows: range
-    ends: NDArray[np.uint64]  # where its successors end in each bucket
-    steps: NDArray[np.int64]  # how many successors each step generated
+    bucket_ends: NDArray[np.uint64]  # where its successors end in each bucket
+    step_counts: NDArray[np.int64]  # how many successors each step generated
 
 
 @dataclass(slots=True)
@@ -33,20 +33,22 @@ class MemberRound:
 
     # From `expand`: each thread's worker, and what it generated.
     workers: list[Worker]
-    lanes: list[list[Expanded]]
+    parts_by_thread: list[list[ExpandedPart]]
     # From `insert`: the shards' earlier sizes, all processes' parts in order, and new states by shard and part.
-    before: tuple[int, ...] = ()
+    shard_sizes_before: tuple[int, ...] = ()
     parts: list[Part] = field(default_factory=list)
-    new: list[list[int]] = field(default_factory=list)
+    new_counts: list[list[int]] = field(default_factory=list)
     # From `arrange`: the number of each piece's first new state.
-    firsts: dict[int, int] = field(default_factory=dict)
+    first_new_by_piece: dict[int, int] = field(default_factory=dict)
 
     def first_row(self, piece: int) -> int:
         """Return the row of the frontier at which a piece of this process begins."""
-        return next(part.rows.start for thread_parts in self.lanes for part in thread_parts if part.piece == piece)
+        return next(
+            part.rows.start for thread_parts in self.parts_by_thread for part in thread_parts if part.piece == piece
+        )
 
 
-def between(pieces: Iterable[tuple[int, range]], first: int, end: int) -> list[tuple[int, range]]:
+def clip_pieces(pieces: Iterable[tuple[int, range]], first: int, end: int) -> list[tuple[int, range]]:
     """Return the parts of these pieces that lie in the rows from `first` up to `end`."""
     clipped_pieces = ((piece, range(max(rows.start, first), min(rows.stop, end))) for piece, rows in pieces)
     return [(piece, rows) for piece, rows in clipped_pieces if rows]

@@ -70,27 +70,27 @@ class ClusterProxy:
 
     def __init__(self, connection: Connection) -> None:
         self._connection = connection
-        self._number = 0
-        self._talking = ThreadPoolExecutor(1)
-        self.members, self.threads = self._talking.submit(self._reply).result()
+        self._request_number = 0
+        self._io_thread = ThreadPoolExecutor(1)
+        self.members, self.threads = self._io_thread.submit(self._receive_reply).result()
 
     def recruit(self, recruits: MemberConfig) -> Callable[[], ClusterProxy]:
         """Start members for a search. Return a function that waits until they are ready."""
-        self._tell("recruit", recruits)
+        self._send_request("recruit", recruits)
 
         def wait_until_ready() -> ClusterProxy:
-            self._ask("join")
+            self._send_and_wait("join")
             return self
 
         return wait_until_ready
 
     def exchange(self, part: str, *given: object, parcels: Parcels = None) -> Parcels:
         """Have every member call a method whose results are for the other members. Do not wait."""
-        return self._tell("exchange", part, given, parcels)
+        return self._send_request("exchange", part, given, parcels)
 
     def ask(self, part: str, *given: object, parcels: Parcels = None) -> Parcels:
         """Have every member call a method whose result is for the coordinator. Do not wait."""
-        return self._tell("ask", part, given, parcels)
+        return self._send_request("ask", part, given, parcels)
 
     def barrier(self, results: Parcels, seconds: float | None = None) -> list[Any] | None:
         """Wait for all members' results, or return None after `seconds`.
@@ -98,25 +98,27 @@ class ClusterProxy:
         The proxy is only asked to wait briefly, so that it notices if the coordinator is gone.
         """
         while True:
-            replies: list[Any] | None = self._ask("barrier", results, LOOK_UP_SECONDS if seconds is None else seconds)
+            replies: list[Any] | None = self._send_and_wait(
+                "barrier", results, LOOK_UP_SECONDS if seconds is None else seconds
+            )
             if replies is not None or seconds is not None:
                 return replies
 
     def mend(self) -> None:
         """Replace the members that are lost."""
-        self._ask("mend")
+        self._send_and_wait("mend")
 
-    def _tell(self, *request: object) -> int:
+    def _send_request(self, *request: object) -> int:
         """Send a request without waiting, and return its number."""
-        self._number += 1
-        self._talking.submit(self._connection.send, (self._number, *request))
-        return self._number
+        self._request_number += 1
+        self._io_thread.submit(self._connection.send, (self._request_number, *request))
+        return self._request_number
 
-    def _ask(self, *request: object) -> Any:
-        self._tell(*request)
-        return self._talking.submit(self._reply).result()
+    def _send_and_wait(self, *request: object) -> Any:
+        self._send_request(*request)
+        return self._io_thread.submit(self._receive_reply).result()
 
-    def _reply(self) -> Any:
+    def _receive_reply(self) -> Any:
         """Receive the next response. Raise the error that it carries, if any."""
         try:
             value, error = self._connection.recv()

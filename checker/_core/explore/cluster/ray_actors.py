@@ -34,7 +34,7 @@ from tidegauge.checker._core.explore.cluster.member_config import MemberConfig
 from tidegauge.checker._core.explore.cluster.proxy import SOCKETS_VARIABLE, Reply, answer, starts_cluster
 from tidegauge.model.errors import MissingError
 
-STORE_BYTES: Final = 300 * 2**20
+OBJECT_STORE_BYTES: Final = 300 * 2**20
 """The size of the object store of a cluster that we start, for data in transit; in /dev/shm."""
 
 #: The first version of Ray that authenticates local clusters by default.
@@ -45,7 +45,7 @@ SECONDS_TO_ANSWER: Final = 30.0
 SECONDS_TO_LEAVE: Final = 5.0
 
 
-class _Host:
+class _MemberActor:
     """The Ray actor that holds a `Member`. It is reused for one search after another."""
 
     def __init__(self) -> None:
@@ -75,7 +75,7 @@ class _Host:
 
 
 @dataclass(frozen=True, slots=True)
-class _Place:
+class _Node:
     """A host of the cluster, with Ray's node ID and its network address."""
 
     node: str
@@ -85,57 +85,61 @@ class _Place:
 class RayCluster:
     """The members of a search as Ray actors. It implements the interface `proxy.Engine`."""
 
-    def __init__(self, nodes: Sequence[_Place], threads: int) -> None:
+    def __init__(self, nodes: Sequence[_Node], threads: int) -> None:
         """Create an actor for each entry of `nodes`. It becomes a member when a search recruits it."""
         self.members = len(nodes)
         self.threads = threads
-        self._places = nodes
-        self._actors = [self._actor(number, cores=threads) for number in range(self.members)]
+        self._nodes = nodes
+        self._actors = [self._start_actor(number, cores=threads) for number in range(self.members)]
         self._config: MemberConfig | None = None
 
     def recruit(self, recruits: MemberConfig) -> None:
         """Start to make the actors members of a search. Those that are in another search leave it."""
         self._config = recruits
-        self._joining = self._start_joining(range(self.members), replacing=False)
+        self._join_calls = self._start_joining(range(self.members), replacing=False)
 
     def join(self) -> None:
         """Wait until the members are ready. An actor that dies meanwhile is lost, which the next request reveals."""
         # `ray.wait` returns the calls that are finished, and then those that are not.
-        if ray.wait(self._joining, num_returns=len(self._joining), timeout=SECONDS_TO_JOIN)[1]:
+        if ray.wait(self._join_calls, num_returns=len(self._join_calls), timeout=SECONDS_TO_JOIN)[1]:
             message = f"the cluster had no free resources for {SECONDS_TO_JOIN:.0f} seconds"
             raise MissingError(message, instead="Check it with `ray status`")
         with contextlib.suppress(MemberLostError):
-            self.barrier(self._joining)
+            self.barrier(self._join_calls)
 
     def _start_joining(self, numbers: Iterable[int], replacing: bool) -> list[Any]:
-        hosts = [node.address for node in self._places]
+        hosts = [node.address for node in self._nodes]
         return [
             self._actors[number].join.remote(self._config, number, hosts.count(hosts[number]), replacing)
             for number in numbers
         ]
 
-    def _actor(self, number: int, cores: int) -> Any:
+    def _start_actor(self, number: int, cores: int) -> Any:
         """Start the actor for a member on its host, or on another host if that is gone."""
-        strategy = NodeAffinitySchedulingStrategy(node_id=self._places[number].node, soft=True)
-        actor_class = ray.remote(_Host).options(num_cpus=cores, scheduling_strategy=strategy, max_restarts=0)
+        strategy = NodeAffinitySchedulingStrategy(node_id=self._nodes[number].node, soft=True)
+        actor_class = ray.remote(_MemberActor).options(num_cpus=cores, scheduling_strategy=strategy, max_restarts=0)
         return actor_class.remote()
 
     def exchange(self, part: str, *arguments: object, parcels: Parcels = None) -> Parcels:
         """Have every member call a method that returns a parcel for each member. Do not wait."""
-        references_by_actor = self._tell("exchange", self.members, part, arguments, parcels)
+        references_by_actor = self._call_actors("exchange", self.members, part, arguments, parcels)
         return [references if isinstance(references, list) else [references] for references in references_by_actor]
 
     def ask(self, part: str, *arguments: object, parcels: Parcels = None) -> Parcels:
         """Have every member call a method whose result is for the coordinator. Do not wait."""
-        return self._tell("do", 1, part, arguments, parcels)
+        return self._call_actors("do", 1, part, arguments, parcels)
 
-    def _tell(self, method: str, returns: int, part: str, given: Sequence[object], parcels: Parcels) -> list[Any]:
+    def _call_actors(
+        self, method: str, return_count: int, part: str, arguments: Sequence[object], parcels: Parcels
+    ) -> list[Any]:
         """Call a method on every actor, and return each one's references. Arrays are sent only once to each host."""
-        remote_arguments = [ray.put(argument) if isinstance(argument, np.ndarray) else argument for argument in given]
+        remote_arguments = [
+            ray.put(argument) if isinstance(argument, np.ndarray) else argument for argument in arguments
+        ]
         # `parcels` has a row for each sender, so each receiver gets a column.
         columns = zip(*parcels, strict=True) if parcels else [()] * self.members
         return [
-            getattr(actor, method).options(num_returns=returns).remote(part, *remote_arguments, *column)
+            getattr(actor, method).options(num_returns=return_count).remote(part, *remote_arguments, *column)
             for actor, column in zip(self._actors, columns, strict=True)
         ]
 
@@ -157,18 +161,18 @@ class RayCluster:
         """Replace the members that are lost. One that does not respond for a long time counts as lost too."""
         pings = [actor.do.remote("marks") for actor in self._actors]
         ray.wait(pings, num_returns=len(pings), timeout=SECONDS_TO_ANSWER)
-        lost_members = [number for number, ping in enumerate(pings) if not self._is_there(ping)]
+        lost_members = [number for number, ping in enumerate(pings) if not self._is_alive(ping)]
         for number in lost_members:
             ray.kill(self._actors[number])
-            self._actors[number] = self._actor(number, cores=0)  # its new host may have no free core
+            self._actors[number] = self._start_actor(number, cores=0)  # its new host may have no free core
         if lost_members:
-            self._joining = self._start_joining(lost_members, replacing=True)
+            self._join_calls = self._start_joining(lost_members, replacing=True)
             self.join()
 
-    def _is_there(self, answer: Any) -> bool:
+    def _is_alive(self, ping: Any) -> bool:
         """Return whether a member has responded to a request, even if with an error of its own."""
         try:
-            ray.get(answer, timeout=0)
+            ray.get(ping, timeout=0)
         except RayTaskError as error:
             return not isinstance(error.cause, RayError)
         except RayError:
@@ -185,13 +189,13 @@ class RayCluster:
 
 def serve(connection: Connection, where: str) -> None:
     """Connect to a cluster, and serve the coordinator's requests; see `proxy.py`."""
-    with _connected(where) as cluster:
+    with _open_cluster(where) as cluster:
         connection.send(Reply((cluster.members, cluster.threads)))
         answer(connection, cluster)
 
 
 @contextlib.contextmanager
-def _connected(where: str) -> Iterator[RayCluster]:
+def _open_cluster(where: str) -> Iterator[RayCluster]:
     """Connect to a cluster for the duration of a `with` block. Raise `MissingError` if there is none.
 
     An address, or `auto`, uses a running cluster, with a member on each host. A number starts a cluster here with that
@@ -200,7 +204,7 @@ def _connected(where: str) -> Iterator[RayCluster]:
     local_members = int(where) if where.isdecimal() else 0
     try:
         _connect(where, local_members)
-        cluster = RayCluster(*_places(local_members))
+        cluster = RayCluster(*_choose_nodes(local_members))
         try:
             yield cluster
         finally:
@@ -218,7 +222,7 @@ def _connect(where: str, local_members: int) -> None:
             raise MissingError(message, instead="Upgrade it: pip install 'ray[client]>=2.59'")
         local_settings = {
             "num_cpus": local_members or None,
-            "object_store_memory": STORE_BYTES,
+            "object_store_memory": OBJECT_STORE_BYTES,
             "include_dashboard": False,
         }
         local_settings["_temp_dir"] = os.environ.get(SOCKETS_VARIABLE) or tempfile.gettempdir()
@@ -257,13 +261,13 @@ def _require_listener(where: str) -> None:
         socket.create_connection((host, int(port)), SECONDS_TO_ANSWER).close()
 
 
-def _places(local_members: int) -> tuple[list[_Place], int]:
+def _choose_nodes(local_members: int) -> tuple[list[_Node], int]:
     """Return the host of each member, always in the same order, and the number of threads that every member has."""
     nodes = [node for node in ray.nodes() if node["Alive"] and node["Resources"].get("CPU", 0) >= 1]
     if not nodes:
         raise MissingError("no node of the cluster has a CPU")
     nodes.sort(key=lambda node: (node["NodeManagerAddress"], node["NodeManagerPort"]))
-    member_nodes = [_Place(node["NodeID"], node["NodeManagerAddress"]) for node in nodes]
+    member_nodes = [_Node(node["NodeID"], node["NodeManagerAddress"]) for node in nodes]
     return (
         (member_nodes * local_members, 1)
         if local_members

@@ -323,10 +323,10 @@ Arrays = TypeVar("Arrays", Rows, Table, Batch, Outbox, Round, Links, Choice, Way
 
 def addresses(arrays: Arrays) -> Arrays:
     """Return the tuple with addresses in place of arrays, as kernels take it. The arrays must outlive the call."""
-    return type(arrays)(*map(_address, arrays))
+    return type(arrays)(*map(_get_address, arrays))
 
 
-def _address(array: Any) -> int:
+def _get_address(array: Any) -> int:
     """Return the address of a ctypes or numpy array. An integer stays as it is.
 
     A short search uses only ctypes, because importing numpy would take as long as the whole search.

@@ -1,6 +1,6 @@
 """Counts how often each action and each condition of its guard is true, over all states of a finished search.
 
-`_decide/methods/counts.py` uses this for `--coverage`, with the machine code from `compile/coverage.py`.
+`_decide/methods/search_statistics.py` uses this for `--coverage`, with the machine code from `compile/coverage.py`.
 
 Under symmetry, the search stores only one representative of each orbit, the states that differ only in the names of
 replicas. Counting only representatives would be wrong, since the proof of symmetry covers whole guards, and a single
@@ -29,8 +29,8 @@ CHUNK: Final = 4_096
 
 _States: TypeAlias = NDArray[np.uint64]
 
-_COUNT: Final = ctypes.CFUNCTYPE(None, ctypes.c_void_p, ctypes.c_uint64, ctypes.c_void_p)
-_SWAP: Final = ctypes.CFUNCTYPE(None, ctypes.c_void_p, ctypes.c_uint64)
+_COUNT_SIGNATURE: Final = ctypes.CFUNCTYPE(None, ctypes.c_void_p, ctypes.c_uint64, ctypes.c_void_p)
+_SWAP_SIGNATURE: Final = ctypes.CFUNCTYPE(None, ctypes.c_void_p, ctypes.c_uint64)
 
 
 class Cover:
@@ -38,74 +38,80 @@ class Cover:
 
     def __init__(self, native: NativeCoverage, counters: int) -> None:
         self._native = native
-        self._length = counters
-        self._count: Callable[..., Any] = _COUNT(native.count)
-        self._swaps = [[_SWAP(address) for address in component_swaps] for component_swaps in native.swaps]
+        self._counter_count = counters
+        self._native_count: Callable[..., Any] = _COUNT_SIGNATURE(native.count)
+        self._swaps = [[_SWAP_SIGNATURE(address) for address in component_swaps] for component_swaps in native.swaps]
         # For each repetition, the counters over all images, and the number of those images.
-        self._by_repetition: dict[int, _States] = {}
-        self._images: dict[int, int] = {}
+        self._counters_by_repetition: dict[int, _States] = {}
+        self._images_by_repetition: dict[int, int] = {}
 
     def add(self, blocks: Iterable[_States]) -> Iterator[None]:
         """Count over these blocks of stored states. Yield now and then, so that the caller can stop."""
         for states in blocks:
             for first in range(0, len(states), CHUNK):
-                self._add(states[first : first + CHUNK])
+                self._count_chunk(states[first : first + CHUNK])
                 yield
 
     @property
     def states(self) -> int:
         """How many states were counted, including the states that symmetry left out of the search."""
-        return sum(image_count // repetition for repetition, image_count in self._images.items())
+        return sum(image_count // repetition for repetition, image_count in self._images_by_repetition.items())
 
     @property
     def counters(self) -> list[int]:
         """The counts over those states."""
-        sums = [0] * self._length
-        for repetition, image_counters in self._by_repetition.items():
+        sums = [0] * self._counter_count
+        for repetition, image_counters in self._counters_by_repetition.items():
             for number, value in enumerate(image_counters.tolist()):
                 count, remainder = divmod(value, repetition)
                 assert remainder == 0, "the images of an orbit do not come up equally often"
                 sums[number] += count
         return sums
 
-    def _add(self, states: _States) -> None:
+    def _count_chunk(self, states: _States) -> None:
         """Count over all images of these stored states, separately for each repetition."""
-        images = self._all_images(states)
+        images = self._permute_in_all_ways(states)
         # For each state, how many permutations leave it as it is. `images[0]` has the states themselves.
         repetitions = sum((image == images[0]).all(axis=1).astype(np.int64) for image in images)
         for repetition in np.unique(repetitions).tolist():
-            counters = self._by_repetition.setdefault(repetition, np.zeros(self._length, np.uint64))
+            counters = self._counters_by_repetition.setdefault(repetition, np.zeros(self._counter_count, np.uint64))
             for image in images:
-                self._add_to(counters, image[repetitions == repetition])
+                self._run_counter(counters, image[repetitions == repetition])
             state_count = int((repetitions == repetition).sum())
-            self._images[repetition] = self._images.get(repetition, 0) + state_count * len(images)
+            self._images_by_repetition[repetition] = self._images_by_repetition.get(repetition, 0) + state_count * len(
+                images
+            )
 
-    def _add_to(self, counters: _States, states: _States) -> None:
+    def _run_counter(self, counters: _States, states: _States) -> None:
         """Run the compiled counter on these states, padded to whole vectors."""
         length = len(states)
         vector_count = -(-length // LANES)  # rounded up
         padded = np.zeros((vector_count * LANES, self._native.words), np.uint64)
         padded[:length] = states
-        self._count(padded.ctypes.data, length, counters.ctypes.data)
+        self._native_count(padded.ctypes.data, length, counters.ctypes.data)
 
-    def _all_images(self, states: _States) -> list[_States]:
+    def _permute_in_all_ways(self, states: _States) -> list[_States]:
         """Return the states under each permutation of the symmetry group, beginning with the identity."""
         images = [np.array(states)]
         for swaps in self._swaps:
             for last_swap in range(len(swaps)):
-                images += [image for layer in self._layers(images, swaps[: last_swap + 1]) for image in layer]
+                images += [
+                    image for layer in self._insert_next_member(images, swaps[: last_swap + 1]) for image in layer
+                ]
         return images
 
-    def _layers(self, images: list[_States], swaps: Sequence[Callable[..., Any]]) -> Iterator[list[_States]]:
+    def _insert_next_member(
+        self, images: list[_States], swaps: Sequence[Callable[..., Any]]
+    ) -> Iterator[list[_States]]:
         """Extend the permutations of the first members to one more member, as ABC gives ACB and then CAB.
 
         Each list that is yielded has the new member one place further to the left.
         """
         for swap in reversed(swaps):
-            images = [self._swapped(image, swap) for image in images]
+            images = [self._apply_swap(image, swap) for image in images]
             yield images
 
-    def _swapped(self, states: _States, swap: Callable[..., Any]) -> _States:
+    def _apply_swap(self, states: _States, swap: Callable[..., Any]) -> _States:
         swapped_states = states.copy()
         swap(swapped_states.ctypes.data, len(swapped_states))
         return swapped_states

@@ -14,7 +14,7 @@ import sys
 from typing import Any, Final
 
 HUGE_PAGE: Final = 2**21
-_NOT_COUNTED: Final = 0x4000 if sys.platform == "linux" else 0  # Python's mmap has no name for it yet
+_MAP_NORESERVE: Final = 0x4000 if sys.platform == "linux" else 0  # Python's mmap has no name for it yet
 
 
 def memory_of_machine() -> int:
@@ -28,7 +28,7 @@ def reserve(size: int, *, sparse: bool = False) -> mmap.mmap:
     `MAP_NORESERVE` keeps the system from counting untouched pages. Otherwise a process with more addresses than the
     host has memory could not fork.
     """
-    area = mmap.mmap(-1, size, flags=mmap.MAP_PRIVATE | mmap.MAP_ANONYMOUS | _NOT_COUNTED)
+    area = mmap.mmap(-1, size, flags=mmap.MAP_PRIVATE | mmap.MAP_ANONYMOUS | _MAP_NORESERVE)
     if size >= HUGE_PAGE and hasattr(mmap, "MADV_HUGEPAGE"):
         advise(area, mmap.MADV_NOHUGEPAGE if sparse else mmap.MADV_HUGEPAGE, 0, size)
     return area

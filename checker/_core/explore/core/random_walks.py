@@ -108,7 +108,7 @@ class Ground:
         try:
             with ThreadPoolExecutor(len(walkers)) as pool:  # which waits for all of them, whatever happens
                 while walks_done < walks and stop_reason is None:
-                    counted_steps = self._count_work(walkers, counted_steps)
+                    counted_steps = self._notify_optimiser(walkers, counted_steps)
                     round_start = time.perf_counter()
                     round_end = min(walks, walks_done + round_size)
                     # Each walker takes an equal share of the round's walks.
@@ -116,25 +116,27 @@ class Ground:
                         walks_done + (round_end - walks_done) * i // len(walkers) for i in range(len(walkers) + 1)
                     ]
                     tracks_before = [walker.track for walker in walkers]
-                    ends = list(pool.map(_Walker.go, walkers, bounds, bounds[1:]))
+                    ends = list(pool.map(_Walker.run_walks, walkers, bounds, bounds[1:]))
                     # The register `AT_FAULT` is not zero if the walker stopped at a model error.
-                    faulty_walks = [end for end, walker in zip(ends, walkers, strict=True) if walker.register(AT_FAULT)]
+                    faulty_walks = [
+                        end for end, walker in zip(ends, walkers, strict=True) if walker.read_register(AT_FAULT)
+                    ]
                     if faulty_walks:
-                        return _up_to_fault(
+                        return _collect_up_to_error(
                             walkers, tracks_before, walks_done, faulty_walks[0], time.perf_counter() - start_time
                         )
                     walks_done = round_end
-                    round_size = _paced(round_size, time.perf_counter() - round_start)
+                    round_size = _choose_round_size(round_size, time.perf_counter() - round_start)
                     progress(walks_done)
-                    if any(walker.met & stop_mask for walker in walkers):
+                    if any(walker.met_mask & stop_mask for walker in walkers):
                         stop_reason = Stopped.FAIL_FAST
                     elif walks_done < walks:
-                        stop_reason = _why_over(interrupted, deadline)
+                        stop_reason = _check_limits(interrupted, deadline)
         except KeyboardInterrupt as interruption:
             stop_reason = reason_of(interruption)
-        return _together(walkers, time.perf_counter() - start_time, stop_reason)
+        return _merge_results(walkers, time.perf_counter() - start_time, stop_reason)
 
-    def _count_work(self, walkers: Sequence[_Walker], counted_steps: int) -> int:
+    def _notify_optimiser(self, walkers: Sequence[_Walker], counted_steps: int) -> int:
         """Have the code optimised once that pays off. Return the number of steps so far."""
         total_steps = sum(int(walker.track.taken.sum()) for walker in walkers)
         if optimiser := optimiser_of(self.functions.code):
@@ -144,11 +146,11 @@ class Ground:
     def path(self, way: Way) -> tuple[int, tuple[int, ...]]:
         """Repeat a walk, and return the index of the path's initial state and the path's steps."""
         walker = _Walker(self, 0)
-        walker.go(way.walk, way.walk + 1)
-        return walker.register(START), tuple(walker.track.path[: way.steps].tolist())
+        walker.run_walks(way.walk, way.walk + 1)
+        return walker.read_register(START), tuple(walker.track.path[: way.steps].tolist())
 
 
-def _up_to_fault(
+def _collect_up_to_error(
     walkers: Sequence[_Walker], tracks_before: Sequence[Track], walks_done: int, faulty_walk: int, seconds: float
 ) -> Walked:
     """Return the results up to a model error. Later walks must not count, so the last round is rerun up to that
@@ -156,18 +158,18 @@ def _up_to_fault(
     """
     for walker, track in zip(walkers, tracks_before, strict=True):
         walker.track = track
-    walkers[0].go(walks_done, faulty_walk + 1)
-    steps_before_fault = walkers[0].register(BEFORE)
+    walkers[0].run_walks(walks_done, faulty_walk + 1)
+    steps_before_fault = walkers[0].read_register(BEFORE)
     fault = Way(faulty_walk, steps_before_fault)
-    return replace(_together(walkers, seconds, Stopped.FAULT), fault=fault)
+    return replace(_merge_results(walkers, seconds, Stopped.FAULT), fault=fault)
 
 
-def _paced(size: int, seconds: float) -> int:
+def _choose_round_size(size: int, seconds: float) -> int:
     """Return the number of walks in the next round, which should take `ROUND_SECONDS`. It at most doubles."""
     return max(1, min(2 * size, int(size * ROUND_SECONDS / max(seconds, 1e-9))))
 
 
-def _why_over(interrupted: Callable[[], bool], deadline: float | None) -> Stopped | None:
+def _check_limits(interrupted: Callable[[], bool], deadline: float | None) -> Stopped | None:
     """Return the interruption or the time limit that ends the walks, if any."""
     if interrupted():
         return Stopped.INTERRUPTED
@@ -184,7 +186,7 @@ class _Walker:
         depth = settings.depth
         self._loop = walk_loop(functions.words, settings.cache)
         self._functions = addresses_of(functions)
-        self._walks = Walks(
+        self._kernel_settings = Walks(
             initial=np.array(settings.initial, np.uint64),
             starts=len(settings.initial),
             actions=np.array(settings.actions, np.uint16),
@@ -204,27 +206,27 @@ class _Walker:
             registers=np.zeros(arrays.WALK_REGISTERS, np.uint64),
         )
 
-    def go(self, first: int, end: int) -> int:
+    def run_walks(self, first: int, end: int) -> int:
         """Run the walks from `first` up to `end`, and return the number of the first walk that was not completed.
 
         The counts go to a copy of `track`, so that a caller who holds the old track can undo them.
         """
         self.track = Track(*(array.copy() for array in self.track))
-        return self._loop.walk(self._functions, addresses(self._walks), addresses(self.track), first, end)
+        return self._loop.walk(self._functions, addresses(self._kernel_settings), addresses(self.track), first, end)
 
     @property
-    def met(self) -> int:
+    def met_mask(self) -> int:
         """The predicates that some state has met, one bit each."""
         return sum(1 << predicate for predicate, steps in enumerate(self.track.shortest.tolist()) if steps != NOT_MET)
 
-    def register(self, place: int) -> int:
+    def read_register(self, index: int) -> int:
         """Return a counter of the machine code, such as the walks that were run (`GONE`) or that got stuck
         (`ENDED`).
         """
-        return int(self.track.registers[place])
+        return int(self.track.registers[index])
 
 
-def _together(walkers: Sequence[_Walker], seconds: float, stopped: Stopped | None) -> Walked:
+def _merge_results(walkers: Sequence[_Walker], seconds: float, stop_reason: Stopped | None) -> Walked:
     """Combine the results of all walkers. Among paths of equal length, the path of the earliest walk counts."""
     # For each walker and predicate: the length of its shortest path, and the number of that walk.
     paths_by_walker = [
@@ -233,10 +235,10 @@ def _together(walkers: Sequence[_Walker], seconds: float, stopped: Stopped | Non
     shortest_paths = (min(paths) for paths in zip(*paths_by_walker, strict=True))
     step_counts = sum((walker.track.taken for walker in walkers[1:]), walkers[0].track.taken)
     return Walked(
-        walks=sum(walker.register(GONE) for walker in walkers),
+        walks=sum(walker.read_register(GONE) for walker in walkers),
         steps_taken=tuple(step_counts.tolist()),
         met=tuple(None if steps == NOT_MET else Way(walk, steps) for steps, walk in shortest_paths),
-        ended=sum(walker.register(ENDED) for walker in walkers),
+        ended=sum(walker.read_register(ENDED) for walker in walkers),
         seconds=seconds,
-        stopped=stopped,
+        stopped=stop_reason,
     )

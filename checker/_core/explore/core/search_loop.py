@@ -29,7 +29,7 @@ CACHE_KIND = "loop"
 SPEED_LEVEL = 2
 
 #: A call through ctypes releases the GIL, so other threads run meanwhile.
-_ENTRY = ctypes.CFUNCTYPE(ctypes.c_int64, ctypes.c_void_p)
+_KERNEL_SIGNATURE = ctypes.CFUNCTYPE(ctypes.c_int64, ctypes.c_void_p)
 
 
 @dataclass(frozen=True, slots=True)
@@ -88,40 +88,40 @@ _Loop = TypeVar("_Loop")
 @cache
 def search_loop(words: int, kept: Cache) -> SearchLoop:
     """Return the loop for states of this many words, loaded once in a process."""
-    return _loaded(SearchLoop, "kernels", words, kept)
+    return _load_kernels(SearchLoop, "kernels", words, kept)
 
 
 @cache
 def shard_loop(words: int, kept: Cache) -> ShardLoop:
     """Return the kernels for shards, loaded once in a process."""
-    return _loaded(ShardLoop, "round_kernels", words, kept)
+    return _load_kernels(ShardLoop, "round_kernels", words, kept)
 
 
 @cache
 def link_loop(words: int, kept: Cache) -> LinkLoop:
     """Return the kernels for edges, loaded once in a process."""
-    return _loaded(LinkLoop, "link_kernels", words, kept)
+    return _load_kernels(LinkLoop, "link_kernels", words, kept)
 
 
 @cache
 def walk_loop(words: int, kept: Cache) -> WalkLoop:
     """Return the kernel for random walks, loaded once in a process."""
-    return _loaded(WalkLoop, "walk_kernels", words, kept)
+    return _load_kernels(WalkLoop, "walk_kernels", words, kept)
 
 
 @cache
 def beam_loop(kept: Cache) -> _BeamLoop:
     """Load the kernel of beam search, which only programs written for earlier releases use."""
-    return _loaded(_BeamLoop, "beam_kernels", 0, kept)
+    return _load_kernels(_BeamLoop, "beam_kernels", 0, kept)
 
 
-def _loaded(loop_class: Callable[..., _Loop], module: str, words: int, kept: Cache) -> _Loop:
+def _load_kernels(loop_class: Callable[..., _Loop], module: str, words: int, disk_cache: Cache) -> _Loop:
     """Compile a module of kernels, or take it from the cache. The fields of `loop_class` name its functions."""
     identity = code_hash(MODULES[module]), code_hash(__name__), module, str(words)
-    object_file, _ = kept_object(kept, CACHE_KIND, identity, lambda: loop_ir(module, words), SPEED_LEVEL)
+    object_file, _ = kept_object(disk_cache, CACHE_KIND, identity, lambda: loop_ir(module, words), SPEED_LEVEL)
     names = [name for name in loop_class.__annotations__ if name != "loaded"]
     loaded = load_object(object_file, names)
-    return loop_class(**{name: _called(loaded.addresses[name]) for name in names}, loaded=loaded)
+    return loop_class(**{name: _wrap_kernel(loaded.addresses[name]) for name in names}, loaded=loaded)
 
 
 def compiled(words: int, module: str = "kernels", written: str | None = None) -> bytes:
@@ -129,9 +129,9 @@ def compiled(words: int, module: str = "kernels", written: str | None = None) ->
     return compile_object(written or loop_ir(module, words), speed_level=SPEED_LEVEL)
 
 
-def _called(address: int) -> Callable[..., int]:
+def _wrap_kernel(address: int) -> Callable[..., int]:
     """Wrap the kernel at an address as a Python function, which passes its arguments as one array of words."""
-    entry = _ENTRY(address)
+    entry = _KERNEL_SIGNATURE(address)
 
     def call(*arguments: object) -> int:
         words = list(leaves(arguments))

@@ -63,10 +63,10 @@ SWEEP: Final = 2**19
 
 SLOTS_OF_A_LINE: Final = 8
 
-_EXPAND: Final = ctypes.CFUNCTYPE(ctypes.c_int64, ctypes.c_void_p, ctypes.c_void_p, ctypes.c_void_p)
-_CANONICAL: Final = ctypes.CFUNCTYPE(None, ctypes.c_void_p, ctypes.c_void_p)
+_EXPAND_SIGNATURE: Final = ctypes.CFUNCTYPE(ctypes.c_int64, ctypes.c_void_p, ctypes.c_void_p, ctypes.c_void_p)
+_CANONICAL_SIGNATURE: Final = ctypes.CFUNCTYPE(None, ctypes.c_void_p, ctypes.c_void_p)
 
-_COUNT: Final = ctypes.c_int64
+_COUNTER_TYPE: Final = ctypes.c_int64
 
 
 @dataclass(frozen=True, slots=True)
@@ -117,10 +117,10 @@ def successors(functions: NativeFunctions, state: Sequence[int]) -> Iterator[tup
     packed = (ctypes.c_uint64 * words)(*state)
     successor_buffer = (ctypes.c_uint64 * (words * max_successors))()
     step_ids = (ctypes.c_uint16 * max_successors)()
-    for number in range(_EXPAND(functions.expand)(packed, successor_buffer, step_ids)):
+    for number in range(_EXPAND_SIGNATURE(functions.expand)(packed, successor_buffer, step_ids)):
         successor = (ctypes.c_uint64 * words)(*successor_buffer[number * words : (number + 1) * words])
         if functions.canonical:
-            _CANONICAL(functions.canonical)(successor, successor)
+            _CANONICAL_SIGNATURE(functions.canonical)(successor, successor)
         yield step_ids[number], tuple(successor)
 
 
@@ -144,13 +144,13 @@ class Slots:
         area = self._area
         postponed_slots = []
         self.table, self._area = empty_table(2 * len(old_slots))
-        for slots in side_by_side(partial(self._sweep, move, old_slots, area), range(0, len(old_slots), SWEEP)):
+        for slots in side_by_side(partial(self._move_range, move, old_slots, area), range(0, len(old_slots), SWEEP)):
             postponed_slots += slots
             yield
         for slot in postponed_slots:
             self.enter(slot)
 
-    def _sweep(self, move: Callable[..., int], old_slots: Any, area: mmap.mmap, first: int) -> list[int]:
+    def _move_range(self, move: Callable[..., int], old_slots: Any, area: mmap.mmap, first: int) -> list[int]:
         """Move a range of old slots to the new table, and release their memory.
 
         Return the slots that were not moved, because their new place is where another sweep may be writing.
@@ -185,28 +185,28 @@ class VisitedStore:
     ) -> None:
         """Make an empty store for at most `most_states` states; MemoryError if not even one can be reserved."""
         self._cache = cache
-        self._words = functions.words
-        self._initial = functions.steps  # the step number that is stored for an initial state
+        self._word_count = functions.words
+        self._initial_step = functions.steps  # the step number that is stored for an initial state
         self._functions = addresses_of(functions)
         self.native = functions  # keeps the machine code alive
         self._rows = _reserve_rows(functions.words, min(most_states, MOST_STATES))
         self._batch_size = BATCH
         self._batch = empty_batch(functions.words, BATCH + functions.max_successors)
         self._slots = Slots(slots_for(self._batch.longest))
-        self._tally = empty_tally(functions.steps, predicates)
+        self._counters = empty_tally(functions.steps, predicates)
 
     def compile(self) -> None:
         """Compile or load the search loop before timing starts."""
-        self._loop  # noqa: B018  # asking for it is enough
+        self._kernels  # noqa: B018  # asking for it is enough
 
     def admit(self, states: Sequence[Sequence[int]]) -> Yielded:
         """Store the initial states, or their representatives, once each. Return FULL if no row is left, else DONE."""
         for first in range(0, len(states), self._batch_size):
             chunk = states[first : first + self._batch_size]
-            self._batch.words[: len(chunk) * self._words] = [word for state in chunk for word in state]
-            self._batch.steps[: len(chunk)] = [self._initial] * len(chunk)
+            self._batch.words[: len(chunk) * self._word_count] = [word for state in chunk for word in state]
+            self._batch.steps[: len(chunk)] = [self._initial_step] * len(chunk)
             self._batch.parents[: len(chunk)] = [arrays.NO_PARENT] * len(chunk)
-            while (status := self._advance(len(chunk), 0)) is Yielded.CROWDED:
+            while (status := self._run_kernel(len(chunk), 0)) is Yielded.CROWDED:
                 for _ in self.grow():
                     pass
             if status is Yielded.FULL:
@@ -218,15 +218,17 @@ class VisitedStore:
 
         After FAULT the cursor is at the faulty state. Its successors, and the new state that met FULL, are not counted.
         """
-        return self._advance(0, end)
+        return self._run_kernel(0, end)
 
-    def _advance(self, given: int, end: int) -> Yielded:
+    def _run_kernel(self, initial_count: int, end: int) -> Yielded:
         """Store the `initial_count` states that are already in the batch, and expand the rows up to `end`."""
         table = addresses(self._slots.table)
         rows = addresses(self._rows)
-        counters = addresses(self._tally)
+        counters = addresses(self._counters)
         batch = addresses(self._batch)
-        return Yielded(self._loop.advance(self._functions, table, rows, batch, given, self._batch_size, counters, end))
+        return Yielded(
+            self._kernels.advance(self._functions, table, rows, batch, initial_count, self._batch_size, counters, end)
+        )
 
     def make_do(self, limit: int) -> bool:  # noqa: ARG002  # other stores can
         """Always False: this store cannot shrink to stay within a limit on memory."""
@@ -237,8 +239,8 @@ class VisitedStore:
         self._rows = self._rows._replace(most=len(self))
 
     @cached_property
-    def _loop(self) -> SearchLoop:
-        return search_loop(self._words, self._cache)
+    def _kernels(self) -> SearchLoop:
+        return search_loop(self._word_count, self._cache)
 
     @property
     def growth(self) -> int:
@@ -250,10 +252,10 @@ class VisitedStore:
 
         If the caller stops iterating halfway, the store can still be read, but not advanced.
         """
-        return self._slots.grow(self._loop.move)
+        return self._slots.grow(self._kernels.move)
 
     def __len__(self) -> int:
-        return int(self._tally.registers[arrays.COUNT])
+        return int(self._counters.registers[arrays.COUNT])
 
     @property
     def capacity(self) -> int:
@@ -263,31 +265,31 @@ class VisitedStore:
     @property
     def predicates(self) -> int:
         """How many predicates are looked for."""
-        return len(self._tally.first)
+        return len(self._counters.first)
 
     @property
     def cursor(self) -> int:
         """Index of the next state to expand."""
-        return int(self._tally.registers[arrays.CURSOR])
+        return int(self._counters.registers[arrays.CURSOR])
 
     @property
     def seen(self) -> int:
         """Bit mask of the predicates that some state has met."""
-        return ((1 << self.predicates) - 1) & ~int(self._tally.registers[arrays.UNSEEN])
+        return ((1 << self.predicates) - 1) & ~int(self._counters.registers[arrays.UNSEEN])
 
     @property
     def faulty_step(self) -> int:
         """After FAULT: the step that is enabled in the state at the cursor and leaves the domains."""
-        return int(self._tally.registers[arrays.FAULTY])
+        return int(self._counters.registers[arrays.FAULTY])
 
     @property
     def steps_taken(self) -> tuple[int, ...]:
         """How often each step was taken: successors generated by it, new or not."""
-        return tuple(self._tally.steps[: self._initial])
+        return tuple(self._counters.steps[: self._initial_step])
 
     def first(self, predicate: int) -> int | None:
         """Index of the first state that met a predicate, None if there is none."""
-        return int(self._tally.first[predicate]) if (self.seen >> predicate) & 1 else None
+        return int(self._counters.first[predicate]) if (self.seen >> predicate) & 1 else None
 
     def path(self, index: int) -> list[tuple[tuple[int, ...], int | None]]:
         """Return a shortest path to a state, as pairs of a state and the step that led to it (None for the first)."""
@@ -310,7 +312,7 @@ class VisitedStore:
 
     def state(self, index: int) -> tuple[int, ...]:
         """Return the words of a state."""
-        return tuple(self._rows.words[index * self._words : (index + 1) * self._words])
+        return tuple(self._rows.words[index * self._word_count : (index + 1) * self._word_count])
 
     def origin(self, index: int) -> tuple[int, int] | None:
         """The index of the state that a state was first reached from, and the step; None for an initial state."""
@@ -320,17 +322,17 @@ class VisitedStore:
     @property
     def states(self) -> NDArray[np.uint64]:
         """A read-only view of all states, with a row for each state and a column for each word."""
-        return _rows_of(self._rows.words, len(self) * self._words).reshape(-1, self._words)
+        return _view_as_numpy(self._rows.words, len(self) * self._word_count).reshape(-1, self._word_count)
 
     @property
     def parents(self) -> NDArray[np.uint32]:
         """The state that each state was first reached from, 2**32 - 1 for an initial state. Read-only, no copy."""
-        return _rows_of(self._rows.parents, len(self))
+        return _view_as_numpy(self._rows.parents, len(self))
 
     @property
     def steps(self) -> NDArray[np.uint16]:
         """The step by which each state was first reached, `NativeFunctions.steps` for an initial state. Read-only."""
-        return _rows_of(self._rows.steps, len(self))
+        return _view_as_numpy(self._rows.steps, len(self))
 
 
 def addresses_of(functions: NativeFunctions) -> Functions:
@@ -359,17 +361,17 @@ def slots_for(states: int) -> int:
 def empty_batch(words: int, length: int) -> Batch:
     """Return a batch with room for `length` successors of `words` words each."""
     batch = Batch(
-        steps=_zeros(STEP, length),
+        steps=_allocate_zeros(STEP, length),
         # `canonical_many` works on whole vectors, and may write past the last state.
-        words=_zeros(WORD, (length + VECTOR_LANES) * words),
-        parents=_zeros(INDEX, length),
-        places=_zeros(WORD, length),
-        hashes=_zeros(WORD, length),
-        lines=_zeros(WORD, length),
-        rows=_zeros(WORD, length),
-        tagged=_zeros(WORD, length),
-        fresh=_zeros(WORD, length),
-        recent=_zeros(WORD, words << arrays.RECENT_BITS),
+        words=_allocate_zeros(WORD, (length + VECTOR_LANES) * words),
+        parents=_allocate_zeros(INDEX, length),
+        places=_allocate_zeros(WORD, length),
+        hashes=_allocate_zeros(WORD, length),
+        lines=_allocate_zeros(WORD, length),
+        rows=_allocate_zeros(WORD, length),
+        tagged=_allocate_zeros(WORD, length),
+        fresh=_allocate_zeros(WORD, length),
+        recent=_allocate_zeros(WORD, words << arrays.RECENT_BITS),
         longest=length,
     )
     forget_recent(batch)
@@ -390,7 +392,7 @@ def empty_tally(steps: int, predicates: int) -> Counters:
     registers = reserved(WORD, arrays.REGISTERS)  # a page of its own, to avoid false sharing between threads
     registers[arrays.UNSEEN] = (1 << predicates) - 1
     # One more step than there are: the one that "leads" to the initial states.
-    return Counters(_zeros(_COUNT, steps + 1), _zeros(_COUNT, predicates), registers)
+    return Counters(_allocate_zeros(_COUNTER_TYPE, steps + 1), _allocate_zeros(_COUNTER_TYPE, predicates), registers)
 
 
 def empty_table(slots: int) -> tuple[Table, mmap.mmap]:
@@ -406,10 +408,10 @@ def empty_table(slots: int) -> tuple[Table, mmap.mmap]:
     return table, area
 
 
-def _reserve_rows(words: int, most: int) -> Rows:
+def _reserve_rows(words: int, max_states: int) -> Rows:
     """Reserve rows for `max_states` states, or for as many as this host has memory for."""
     row_bytes = 8 * words + 6  # a parent takes 4 bytes, and a step 2
-    row_count = max(1, min(most, memory_of_machine() // row_bytes))
+    row_count = max(1, min(max_states, memory_of_machine() // row_bytes))
     while row_count:
         try:
             return Rows(
@@ -423,11 +425,11 @@ def _reserve_rows(words: int, most: int) -> Rows:
     raise MemoryError
 
 
-def _zeros(kind: Any, count: int) -> Any:
-    return (kind * count)()
+def _allocate_zeros(item_type: Any, count: int) -> Any:
+    return (item_type * count)()
 
 
-def _rows_of(numbers: Any, count: int) -> NDArray[Any]:
+def _view_as_numpy(numbers: Any, count: int) -> NDArray[Any]:
     """Return the first `count` items of a ctypes array, as a read-only numpy array."""
     from numpy import ctypeslib
 

@@ -47,26 +47,26 @@ class Column:
         self.kind = kind
         self.width = width
         self._file = file
-        self._order = mmap.MADV_SEQUENTIAL
+        self._access_advice = mmap.MADV_SEQUENTIAL
         self.row_bytes = ctypes.sizeof(kind) * width
         if file is None:
             max_rows = memory_of_machine() // 4 * 3 // self.row_bytes  # a system may refuse more than it has
             self._area = reserve(max_rows * min(UNEVEN, parts) // parts * self.row_bytes)
         else:
-            self._area = self._mapped(file, max(os.fstat(file).st_size, STEP))
+            self._area = self._map_file(file, max(os.fstat(file).st_size, STEP))
 
     def __del__(self) -> None:
         if self._file is not None:
             os.close(self._file)
 
-    def _mapped(self, file: int, size: int) -> mmap.mmap:
+    def _map_file(self, file: int, size: int) -> mmap.mmap:
         """Map the file, after allocating its blocks, so that a later write to memory cannot fail on a full disk."""
         if hasattr(os, "posix_fallocate"):
             os.posix_fallocate(file, 0, size)
         else:
             os.truncate(file, size)
         area = mmap.mmap(file, size)
-        advise(area, self._order, 0, size)
+        advise(area, self._access_advice, 0, size)
         return area
 
     @property
@@ -79,9 +79,9 @@ class Column:
 
     def scatter(self) -> None:
         """Tell the system that rows will be read at random. Reading ahead would evict more than it gains."""
-        self._order = mmap.MADV_RANDOM
+        self._access_advice = mmap.MADV_RANDOM
         if self._file is not None:
-            advise(self._area, self._order, 0, len(self._area))
+            advise(self._area, self._access_advice, 0, len(self._area))
 
     def make_room(self, rows: int) -> None:
         """Reserve capacity for this many rows, which may change `address`. Raise `OSError` or `MemoryError` if full."""
@@ -91,7 +91,7 @@ class Column:
         if self._file is None:
             raise MemoryError
         size = max(needed_bytes, len(self._area) * 9 // 8)
-        self._area = self._mapped(self._file, -(-size // STEP) * STEP)  # rounded up
+        self._area = self._map_file(self._file, -(-size // STEP) * STEP)  # rounded up
 
     @property
     def address(self) -> int:
@@ -137,7 +137,7 @@ class Column:
             offset = first_page * mmap.PAGESIZE
             size = (end_page - first_page) * mmap.PAGESIZE
             give_back(self._area, offset, size)
-            if self._order == mmap.MADV_SEQUENTIAL and hasattr(os, "posix_fadvise"):
+            if self._access_advice == mmap.MADV_SEQUENTIAL and hasattr(os, "posix_fadvise"):
                 os.posix_fadvise(self._file, offset, size, os.POSIX_FADV_DONTNEED)
 
     def sync(self) -> None:

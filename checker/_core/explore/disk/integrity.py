@@ -16,7 +16,7 @@ from typing import Any, Final
 
 from tidegauge.checker._core.explore.disk.marks import Mark
 
-_CHUNK: Final = 2**20
+_CHUNK_BYTES: Final = 2**20
 
 
 def checksums(folder: Path, mark: Mark, seed: int, previous: Mark | None = None) -> tuple[int, ...]:
@@ -31,16 +31,16 @@ def checksums(folder: Path, mark: Mark, seed: int, previous: Mark | None = None)
     crcs = []
     for name, size in mark.sizes.items():
         start, crc = previous_by_file.get(name, (0, seed))
-        crcs.append(_extended(folder / name, start, crc, size))
+        crcs.append(_extend_crc(folder / name, start, crc, size))
     return tuple(crcs)
 
 
-def _extended(path: Path, start: int, crc: int, end: int) -> int:
+def _extend_crc(path: Path, start: int, crc: int, end: int) -> int:
     """Extend a CRC by the file's bytes from `start` up to `end`."""
     with path.open("rb") as file:
         file.seek(start)
-        for position in range(start, end, _CHUNK):
-            crc = zlib.crc32(file.read(min(_CHUNK, end - position)), crc)
+        for position in range(start, end, _CHUNK_BYTES):
+            crc = zlib.crc32(file.read(min(_CHUNK_BYTES, end - position)), crc)
     return crc
 
 

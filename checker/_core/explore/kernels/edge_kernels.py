@@ -30,15 +30,15 @@ from tidegauge.checker._core.explore.kernels.intrinsics import (
     write_32,
 )
 from tidegauge.checker._core.explore.kernels.kernels import (
-    AHEAD,
     EMPTY,
-    INDEX,
+    LOOKAHEAD,
+    LOW_HALF,
     ONE,
-    are_equal,
+    are_states_equal,
     as_candidates,
     canonicalise,
     examples,
-    find_state,
+    find_slot,
     prefetch_rows,
 )
 
@@ -47,19 +47,19 @@ _read_8, _write_8 = memory(8)
 
 
 @part
-def _row_of(table: Any, rows: Any, batch: Any, candidate: Any, width: Any) -> Any:
+def _find_row(table: Any, rows: Any, batch: Any, candidate: Any, width: Any) -> Any:
     """Return the row in which the search stored a successor, given its index `candidate` in the batch.
 
     That is nearly always the row that was prefetched because its hash matched (`tagged`).
     """
     word_count = np.uint64(len(width))
     row = read(batch.rows, candidate)
-    if read(batch.tagged, candidate) == EMPTY or not are_equal(
+    if read(batch.tagged, candidate) == EMPTY or not are_states_equal(
         rows.words, row * word_count, batch.words, candidate * word_count, width
     ):
-        slot_index = find_state(table, rows, batch, candidate, width)
+        slot_index = find_slot(table, rows, batch, candidate, width)
         # The lower half of a slot has the state's row plus one.
-        row = (read(table.slots, slot_index) & INDEX) - ONE
+        row = (read(table.slots, slot_index) & LOW_HALF) - ONE
     return row
 
 
@@ -87,12 +87,12 @@ def find_edges(
             batch_size += successor_count
             first += 1
         canonicalise(functions, batch, batch_size)
-        prefetch_rows(table, rows, as_candidates(batch, batch.words, batch_size, width), batch_size, width, AHEAD)
+        prefetch_rows(table, rows, as_candidates(batch, batch.words, batch_size, width), batch_size, width, LOOKAHEAD)
         for i in range(batch_size):
             candidate = np.uint64(i)
             edge = np.uint64(edge_count)
             parent = np.uint64(read_32(batch.parents, candidate))
-            target = _row_of(table, rows, batch, candidate, width)
+            target = _find_row(table, rows, batch, candidate, width)
             write_32(links.targets, edge, target)
             write_16(links.steps, edge, read_16(batch.steps, candidate))
             # A self-loop is not counted, so the next edge overwrites it. That needs no branch.

@@ -18,8 +18,8 @@ from tidegauge.checker._core.compile.translator.functions import as_intrinsic
 _WORD: Final = ir.IntType(64)
 
 
-def _pointer(builder: Any, array: Any, index: Any, kind: ir.Type) -> Any:
-    return builder.gep(builder.inttoptr(array, kind.as_pointer()), [index])
+def _item_pointer(builder: Any, array: Any, index: Any, item_type: ir.Type) -> Any:
+    return builder.gep(builder.inttoptr(array, item_type.as_pointer()), [index])
 
 
 def memory(bits: int, sign: str = "uint") -> tuple[Any, Any]:
@@ -28,11 +28,11 @@ def memory(bits: int, sign: str = "uint") -> tuple[Any, Any]:
 
     @as_intrinsic(signed=sign == "int")
     def read(builder: Any, array: Any, index: Any) -> Any:
-        return builder.load(_pointer(builder, array, index, item_type))
+        return builder.load(_item_pointer(builder, array, index, item_type))
 
     @as_intrinsic()
     def write(builder: Any, array: Any, index: Any, value: Any) -> Any:
-        builder.store(builder.trunc(value, item_type), _pointer(builder, array, index, item_type))
+        builder.store(builder.trunc(value, item_type), _item_pointer(builder, array, index, item_type))
 
     return read, write
 
@@ -42,7 +42,7 @@ read_32, write_32 = memory(32)
 read_16, write_16 = memory(16)
 
 
-def _call(builder: Any, return_type: ir.Type, function: Any, *pointers: Any) -> Any:
+def _emit_call(builder: Any, return_type: ir.Type, function: Any, *pointers: Any) -> Any:
     """Emit a call of the C function at an address."""
     function_type = ir.FunctionType(return_type, [pointer.type for pointer in pointers])
     return builder.call(builder.inttoptr(function, function_type.as_pointer()), pointers)
@@ -51,29 +51,29 @@ def _call(builder: Any, return_type: ir.Type, function: Any, *pointers: Any) -> 
 @as_intrinsic(signed=True)
 def call_expand(builder: Any, expand: Any, state: Any, successors: Any, steps: Any) -> Any:
     """Write a state's successors and return their number, which is negative if a step assigns outside a domain."""
-    return _call(builder, _WORD, expand, state, successors, steps)
+    return _emit_call(builder, _WORD, expand, state, successors, steps)
 
 
 @as_intrinsic()
 def call_violated(builder: Any, violated: Any, words: Any, start: Any) -> Any:
     """Return the mask of the violated invariants and reached conditions for the state at index `start` of the words."""
-    return _call(builder, _WORD, violated, _pointer(builder, words, start, _WORD))
+    return _emit_call(builder, _WORD, violated, _item_pointer(builder, words, start, _WORD))
 
 
 @as_intrinsic()
 def call_canonical(builder: Any, canonical: Any, words: Any, start: Any) -> Any:
     """Replace the state at index `start` of the words by its representative under symmetry."""
-    state = _pointer(builder, words, start, _WORD)
-    _call(builder, ir.VoidType(), canonical, state, state)
+    state = _item_pointer(builder, words, start, _WORD)
+    _emit_call(builder, ir.VoidType(), canonical, state, state)
 
 
 @as_intrinsic()
-def call_many(builder: Any, canonical_many: Any, words: Any, count: Any) -> Any:
+def call_canonical_many(builder: Any, canonical_many: Any, words: Any, count: Any) -> Any:
     """Replace each of the first `count` states by its representative under symmetry."""
-    _call(builder, ir.VoidType(), canonical_many, words, count)
+    _emit_call(builder, ir.VoidType(), canonical_many, words, count)
 
 
-def _prefetching(to_write: int) -> Any:
+def _make_prefetch(to_write: int) -> Any:
     """Return the intrinsic that prefetches a word's cache line, to read or to write. An invalid address is harmless."""
 
     @as_intrinsic()
@@ -82,15 +82,15 @@ def _prefetching(to_write: int) -> Any:
         int32 = ir.IntType(32)
         function_type = ir.FunctionType(ir.VoidType(), [byte_pointer, int32, int32, int32])
         llvm_prefetch = builder.module.declare_intrinsic("llvm.prefetch", [byte_pointer], function_type)
-        address = builder.bitcast(_pointer(builder, words, index, _WORD), byte_pointer)
+        address = builder.bitcast(_item_pointer(builder, words, index, _WORD), byte_pointer)
         # LLVM's last two arguments: keep it in all levels of cache (3), and it is data, not code (1).
         builder.call(llvm_prefetch, [address, int32(to_write), int32(3), int32(1)])
 
     return prefetch
 
 
-prefetch = _prefetching(0)
-prefetch_to_write = _prefetching(1)
+prefetch = _make_prefetch(0)
+prefetch_to_write = _make_prefetch(1)
 
 
 @as_intrinsic()
@@ -102,7 +102,7 @@ def compare(builder: Any, slots: Any, line: Any, hashed: Any) -> Any:
     """
     vector = ir.VectorType(_WORD, 8)
     int32 = ir.IntType(32)
-    line_slots = builder.load(_pointer(builder, slots, line, vector), align=64)
+    line_slots = builder.load(_item_pointer(builder, slots, line, vector), align=64)
     # Copy the hash to all eight lanes.
     first_lane = builder.insert_element(vector(ir.Undefined), hashed, int32(0))
     hashes = builder.shuffle_vector(first_lane, vector(ir.Undefined), ir.VectorType(int32, 8)([0] * 8))

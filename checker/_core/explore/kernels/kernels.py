@@ -57,8 +57,8 @@ from tidegauge.checker._core.explore.core.arrays import (
 )
 from tidegauge.checker._core.explore.kernels.intrinsics import (
     call_canonical,
+    call_canonical_many,
     call_expand,
-    call_many,
     call_violated,
     compare,
     lowest,
@@ -74,25 +74,25 @@ from tidegauge.checker._core.explore.kernels.intrinsics import (
 # Typed, because an operation on an unsigned and a plain integer has a signed result.
 EMPTY: Final = np.uint64(0)
 ONE: Final = np.uint64(1)
-HALF: Final = np.uint64(32)  # the bits in half a word
-INDEX: Final = np.uint64(2**32 - 1)  # the mask of the lower half
-_SLOTS: Final = np.uint64(8)  # and so also the bits in each half of the result of `compare`
+HALF_BITS: Final = np.uint64(32)  # the bits in half a word
+LOW_HALF: Final = np.uint64(2**32 - 1)  # the mask of the lower half
+_LINE_SLOTS: Final = np.uint64(8)  # and so also the bits in each half of the result of `compare`
 _ROWS_AT_ONCE: Final = np.uint64(8)  # rows checked by `violated_by_any`
 _BYTE_MASK: Final = np.uint64(2**8 - 1)
 _LAST_SLOT: Final = np.uint64(2**7)  # its bit in the result of `compare`
-_RECENT: Final = np.uint64(64 - RECENT_BITS)  # from a hash to its entry among the recent states
-NONE: Final = np.int64(0)  # if the home lines are already prefetched
-AHEAD: Final = np.int64(32)  # how many states in advance a home line is prefetched
+_RECENT_SHIFT: Final = np.uint64(64 - RECENT_BITS)  # from a hash to its entry among the recent states
+NO_LOOKAHEAD: Final = np.int64(0)  # if the home lines are already prefetched
+LOOKAHEAD: Final = np.int64(32)  # how many states in advance a home line is prefetched
 # How far ahead to prefetch in buckets and the frontier, since another thread may have had that memory last.
-SOON: Final = np.uint64(24)
+PREFETCH_WORDS: Final = np.uint64(24)
 # Odd numbers without a pattern: the fractions of the golden ratio, of the square root of 3 and of the square root of 5.
-_SEED: Final = np.uint64(0x9E3779B97F4A7C15)
-_MIX: Final = np.uint64(0xBB67AE8584CAA73B)
-_LAST: Final = np.uint64(0x3C6EF372FE94F82B)
+_HASH_SEED: Final = np.uint64(0x9E3779B97F4A7C15)
+_HASH_FACTOR: Final = np.uint64(0xBB67AE8584CAA73B)
+_FINAL_FACTOR: Final = np.uint64(0x3C6EF372FE94F82B)
 
 
 @part
-def _after(table: Any, line: Any) -> Any:
+def _next_line(table: Any, line: Any) -> Any:
     """Return the line into which a full line overflows."""
     return (line + ONE) & table.last
 
@@ -101,33 +101,33 @@ def _after(table: Any, line: Any) -> Any:
 
 
 @part
-def hash_of(words: Any, start: Any, width: Any) -> Any:
+def hash_state(words: Any, start: Any, width: Any) -> Any:
     """Mix the words of a state so that each bit of them reaches the upper half."""
-    mixed = _SEED
+    mixed = _HASH_SEED
     for word in range(len(width)):
-        mixed = (mixed ^ read(words, start + np.uint64(word))) * _MIX
-        mixed ^= mixed >> HALF
-    return mixed * _LAST
+        mixed = (mixed ^ read(words, start + np.uint64(word))) * _HASH_FACTOR
+        mixed ^= mixed >> HALF_BITS
+    return mixed * _FINAL_FACTOR
 
 
 @part
-def are_equal(words: Any, start: Any, others: Any, other_start: Any, width: Any) -> Any:
+def are_states_equal(words: Any, start: Any, other_words: Any, other_start: Any, width: Any) -> Any:
     difference = EMPTY
     for word in range(len(width)):
-        difference |= read(words, start + np.uint64(word)) ^ read(others, other_start + np.uint64(word))
+        difference |= read(words, start + np.uint64(word)) ^ read(other_words, other_start + np.uint64(word))
     return difference == EMPTY
 
 
 @part
-def copy_state(words: Any, source: Any, others: Any, target: Any, width: Any) -> None:
+def copy_state(words: Any, source: Any, target_words: Any, target: Any, width: Any) -> None:
     """Copy the state at index `source` of `words` to index `target` of `target_words`."""
     for word in range(len(width)):
-        write(others, target + np.uint64(word), read(words, source + np.uint64(word)))
+        write(target_words, target + np.uint64(word), read(words, source + np.uint64(word)))
 
 
 @part
-def ask_for_home(table: Any, hashed: Any) -> None:
-    prefetch(table.slots, (hashed >> table.shift) * _SLOTS)
+def prefetch_home_line(table: Any, hashed: Any) -> None:
+    prefetch(table.slots, (hashed >> table.shift) * _LINE_SLOTS)
 
 
 # From a state to its candidates
@@ -140,7 +140,7 @@ def seen_recently(batch: Any, hashed: Any, start: Any, width: Any) -> Any:
     The first bits of the hash choose an entry, which holds the hash and all words except the last. If those are equal
     then so is the last word, because each step of the hash is invertible.
     """
-    entry = (hashed >> _RECENT) * np.uint64(len(width))
+    entry = (hashed >> _RECENT_SHIFT) * np.uint64(len(width))
     difference = read(batch.recent, entry) ^ hashed
     write(batch.recent, entry, hashed)
     for word in range(len(width) - 1):
@@ -155,14 +155,14 @@ def canonicalise(functions: Any, batch: Any, count: Any) -> None:
     """Replace the first `count` states of the batch by their representatives. The next few may be overwritten."""
     if functions.canonical != 0 and count > 0:
         if functions.canonical_many != 0:
-            call_many(functions.canonical_many, batch.words, count)
+            call_canonical_many(functions.canonical_many, batch.words, count)
         else:
             for i in range(count):
                 call_canonical(functions.canonical, batch.words, np.uint64(i * len(functions.width)))
 
 
 @part
-def _generate(functions: Any, table: Any, batch: Any, count: Any) -> Any:
+def _select_candidates(functions: Any, table: Any, batch: Any, count: Any) -> Any:
     """Compact the batch to the successors that were not seen recently, and return their number.
 
     Each is canonicalised and hashed, and its home line is prefetched. `batch.places` gets its original index.
@@ -174,17 +174,17 @@ def _generate(functions: Any, table: Any, batch: Any, count: Any) -> Any:
     for i in range(count):
         target = candidate_count * word_count
         copy_state(batch.words, np.uint64(i) * word_count, batch.words, target, width)
-        hashed = hash_of(batch.words, target, width)
+        hashed = hash_state(batch.words, target, width)
         write(batch.hashes, candidate_count, hashed)
         write(batch.places, candidate_count, i)
-        ask_for_home(table, hashed)
+        prefetch_home_line(table, hashed)
         # Adds 1 unless it is recent, without a branch.
         candidate_count += ONE - np.uint64(seen_recently(batch, hashed, target, width))
     return np.int64(candidate_count)
 
 
 @part
-def fill(functions: Any, states: Any, batch: Any, count: Any, first: Any, end: Any, most: Any) -> Any:
+def fill_batch(functions: Any, states: Any, batch: Any, count: Any, first: Any, end: Any, batch_size: Any) -> Any:
     """Append the successors of the states from `first` on to the `count` in the batch, until it reaches `batch_size`.
 
     Without `expand`, each state is its own successor. Return the new count, the next state to expand, and the step that
@@ -192,11 +192,11 @@ def fill(functions: Any, states: Any, batch: Any, count: Any, first: Any, end: A
     """
     width = functions.width
     successor_count = 1
-    while first < end and count < most:
+    while first < end and count < batch_size:
         # These are addresses: a word has 8 bytes, and the number of a step 2.
         state = states + first * len(width) * 8
         target = batch.words + count * len(width) * 8
-        prefetch(state, SOON)
+        prefetch(state, PREFETCH_WORDS)
         if functions.expand == 0:
             copy_state(state, EMPTY, target, EMPTY, width)
         else:
@@ -214,7 +214,7 @@ def fill(functions: Any, states: Any, batch: Any, count: Any, first: Any, end: A
 def as_candidates(batch: Any, words: Any, count: Any, width: Any) -> Any:
     """Hash `count` states at the address `words`, and return the batch with these as its candidates."""
     for i in range(count):
-        write(batch.hashes, i, hash_of(words, np.uint64(i * len(width)), width))
+        write(batch.hashes, i, hash_state(words, np.uint64(i * len(width)), width))
     return batch._replace(words=words)
 
 
@@ -232,10 +232,10 @@ def prefetch_rows(table: Any, rows: Any, batch: Any, size: Any, width: Any, ahea
     line is given row 0, so as to need no branch.
     """
     for i in range(min(ahead, size)):
-        ask_for_home(table, read(batch.hashes, i))
+        prefetch_home_line(table, read(batch.hashes, i))
     for i in range(size):
         if ahead != 0:
-            ask_for_home(table, read(batch.hashes, min(i + ahead, size - 1)))
+            prefetch_home_line(table, read(batch.hashes, min(i + ahead, size - 1)))
         hashed = read(batch.hashes, i)
         line = hashed >> table.shift
         # Bits 0 to 7 mark the slots with this tag, and bits 8 to 15 the empty slots.
@@ -243,11 +243,11 @@ def prefetch_rows(table: Any, rows: Any, batch: Any, size: Any, width: Any, ahea
         tag_bits = match_bits & _BYTE_MASK
         has_tag = np.uint64(tag_bits != EMPTY)
         # The first slot with the tag, or the last slot if there is none.
-        slot = read(table.slots, line * _SLOTS + lowest(tag_bits | _LAST_SLOT))
+        slot = read(table.slots, line * _LINE_SLOTS + lowest(tag_bits | _LAST_SLOT))
         # A slot has its row plus one. `EMPTY - has_tag` is all ones if the tag was found, and otherwise zero.
-        row = (slot & INDEX & (EMPTY - has_tag)) - has_tag
+        row = (slot & LOW_HALF & (EMPTY - has_tag)) - has_tag
         line = (line + np.uint64(match_bits == EMPTY)) & table.last  # a full line without the tag overflows
-        prefetch(table.slots, line * _SLOTS)  # to read it now would wait for memory
+        prefetch(table.slots, line * _LINE_SLOTS)  # to read it now would wait for memory
         write(batch.lines, i, line)
         write(batch.rows, i, row)
         write(batch.tagged, i, has_tag)
@@ -256,13 +256,15 @@ def prefetch_rows(table: Any, rows: Any, batch: Any, size: Any, width: Any, ahea
 
 
 @part
-def _keep_unknown(rows: Any, batch: Any, size: Any, width: Any) -> Any:
+def _list_unmatched(rows: Any, batch: Any, size: Any, width: Any) -> Any:
     """List in `batch.fresh` the candidates that differ from their prefetched rows, and return their number."""
     word_count = np.uint64(len(width))
     unmatched_count = EMPTY
     for i in range(size):
         candidate = np.uint64(i)
-        is_equal = are_equal(rows.words, read(batch.rows, i) * word_count, batch.words, candidate * word_count, width)
+        is_equal = are_states_equal(
+            rows.words, read(batch.rows, i) * word_count, batch.words, candidate * word_count, width
+        )
         write(batch.fresh, unmatched_count, candidate)
         # Adds 1 unless its row has both its tag and its words, without a branch.
         unmatched_count += ONE - (read(batch.tagged, i) & np.uint64(is_equal))
@@ -270,7 +272,7 @@ def _keep_unknown(rows: Any, batch: Any, size: Any, width: Any) -> Any:
 
 
 @part
-def find_state(table: Any, rows: Any, batch: Any, candidate: Any, width: Any) -> Any:
+def find_slot(table: Any, rows: Any, batch: Any, candidate: Any, width: Any) -> Any:
     """Return the index of the slot that holds a candidate, or of the empty slot where it belongs."""
     line = read(batch.lines, candidate)
     hashed = read(batch.hashes, candidate)
@@ -279,18 +281,18 @@ def find_state(table: Any, rows: Any, batch: Any, candidate: Any, width: Any) ->
         match_bits = compare(table.slots, line, hashed)
         tag_bits = match_bits & _BYTE_MASK
         while tag_bits != EMPTY:
-            slot_index = line * _SLOTS + lowest(tag_bits)
-            row = (read(table.slots, slot_index) & INDEX) - ONE
-            if are_equal(rows.words, row * word_count, batch.words, candidate * word_count, width):
+            slot_index = line * _LINE_SLOTS + lowest(tag_bits)
+            row = (read(table.slots, slot_index) & LOW_HALF) - ONE
+            if are_states_equal(rows.words, row * word_count, batch.words, candidate * word_count, width):
                 return slot_index
             tag_bits &= tag_bits - ONE  # clears the lowest bit
-        if (match_bits >> _SLOTS) != EMPTY:  # the line has an empty slot
-            return line * _SLOTS + lowest(match_bits >> _SLOTS)
-        line = _after(table, line)
+        if (match_bits >> _LINE_SLOTS) != EMPTY:  # the line has an empty slot
+            return line * _LINE_SLOTS + lowest(match_bits >> _LINE_SLOTS)
+        line = _next_line(table, line)
 
 
 @part
-def keep_new(table: Any, rows: Any, batch: Any, size: Any, width: Any, ahead: Any, tally: Any) -> Any:
+def store_new_states(table: Any, rows: Any, batch: Any, size: Any, width: Any, ahead: Any, tally: Any) -> Any:
     """Store those of the first `size` candidates that are new, in order, and list them in `batch.fresh`.
 
     Return the candidate for which no row is left, or -1. The table must have more than `size` empty slots.
@@ -299,9 +301,9 @@ def keep_new(table: Any, rows: Any, batch: Any, size: Any, width: Any, ahead: An
     word_count = np.uint64(len(width))
     count = read(tally.registers, COUNT)
     first_new_row = count
-    for i in range(_keep_unknown(rows, batch, size, width)):
+    for i in range(_list_unmatched(rows, batch, size, width)):
         candidate = read(batch.fresh, i)
-        slot_index = find_state(table, rows, batch, candidate, width)
+        slot_index = find_slot(table, rows, batch, candidate, width)
         if read(table.slots, slot_index) == EMPTY:
             if count == rows.most:
                 return np.int64(candidate)
@@ -309,13 +311,13 @@ def keep_new(table: Any, rows: Any, batch: Any, size: Any, width: Any, ahead: An
             write(batch.fresh, count - first_new_row, candidate)
             count += ONE
             # The slot gets the tag and the row plus one, which `count` now is.
-            write(table.slots, slot_index, (read(batch.hashes, candidate) & ~INDEX) | count)
+            write(table.slots, slot_index, (read(batch.hashes, candidate) & ~LOW_HALF) | count)
             write(tally.registers, COUNT, count)
     return -1
 
 
 @part
-def _note_origins(rows: Any, batch: Any, first: Any, end: Any) -> None:
+def _store_parents(rows: Any, batch: Any, first: Any, end: Any) -> None:
     """Store the parents and steps of the rows from `first` up to `end`, which are the candidates listed in `fresh`."""
     for i in range(end - first):
         successor = read(batch.places, read(batch.fresh, i))
@@ -324,7 +326,7 @@ def _note_origins(rows: Any, batch: Any, first: Any, end: Any) -> None:
 
 
 @part
-def judge_states(functions: Any, rows: Any, first: Any, end: Any, tally: Any) -> None:
+def check_predicates(functions: Any, rows: Any, first: Any, end: Any, tally: Any) -> None:
     """Test the predicates on the rows from `first` up to `end`, and record the first row that meets each.
 
     Rows are tested eight at a time, as long as there is nothing to record.
@@ -359,16 +361,16 @@ def count_steps(batch: Any, successors: Any, tally: Any) -> None:
 
 
 @part
-def _settle(functions: Any, table: Any, rows: Any, batch: Any, size: Any, successors: Any, tally: Any) -> Any:
+def _store_batch(functions: Any, table: Any, rows: Any, batch: Any, size: Any, successors: Any, tally: Any) -> Any:
     """Look up and store `size` candidates, which came from so many `successors`. Return False if the rows run out.
 
     Every successor up to that point counts for its step, new or not.
     """
     first = read(tally.registers, COUNT)
-    rejected_candidate = keep_new(table, rows, batch, size, functions.width, NONE, tally)
+    rejected_candidate = store_new_states(table, rows, batch, size, functions.width, NO_LOOKAHEAD, tally)
     end = read(tally.registers, COUNT)
-    _note_origins(rows, batch, first, end)
-    judge_states(functions, rows, first, end, tally)
+    _store_parents(rows, batch, first, end)
+    check_predicates(functions, rows, first, end, tally)
     if rejected_candidate >= 0:
         successors = np.int64(read(batch.places, rejected_candidate))
     count_steps(batch, successors, tally)
@@ -386,9 +388,9 @@ def advance(functions: Any, table: Any, rows: Any, batch: Any, given: Any, most:
     while given > 0 or cursor < end:
         if np.int64(read(tally.registers, COUNT)) + batch.longest > table.most:
             return CROWDED  # the caller must grow the table
-        successor_count, cursor, faulty_step = fill(functions, rows.words, batch, given, cursor, end, most)
-        candidate_count = _generate(functions, table, batch, successor_count)
-        if not _settle(functions, table, rows, batch, candidate_count, successor_count, tally):
+        successor_count, cursor, faulty_step = fill_batch(functions, rows.words, batch, given, cursor, end, most)
+        candidate_count = _select_candidates(functions, table, batch, successor_count)
+        if not _store_batch(functions, table, rows, batch, candidate_count, successor_count, tally):
             return FULL
         write(tally.registers, CURSOR, cursor)
         if faulty_step >= 0:
@@ -402,31 +404,31 @@ def advance(functions: Any, table: Any, rows: Any, batch: Any, given: Any, most:
 
 
 @part
-def _taken(slots: Any, line: Any) -> Any:
+def _count_used_slots(slots: Any, line: Any) -> Any:
     """Count the used slots of a line, which is filled in order."""
-    empty_slots = compare(slots, line, EMPTY) >> _SLOTS
+    empty_slots = compare(slots, line, EMPTY) >> _LINE_SLOTS
     return lowest(empty_slots | (_BYTE_MASK + ONE))  # the added bit gives 8 for a full line
 
 
 @part
-def _taken_in_pair(table: Any, line: Any) -> Any:
+def _count_used_in_pair(table: Any, line: Any) -> Any:
     """Count the used slots of a line and of the next line, and return the counts in a byte each."""
-    return _taken(table.slots, line) | (_taken(table.slots, line + ONE) << _SLOTS)
+    return _count_used_slots(table.slots, line) | (_count_used_slots(table.slots, line + ONE) << _LINE_SLOTS)
 
 
 @part
-def enter_state(table: Any, slot: Any, first: Any, lines: Any) -> Any:
+def place_slot(table: Any, slot: Any, first: Any, lines: Any) -> Any:
     """Put a slot into the first line with room, from its home line on.
 
     Return False if that would leave the `lines` lines that begin at `first`.
     """
     line = slot >> table.shift
     while line - first < lines:
-        used_slots = _taken(table.slots, line)
-        if used_slots < _SLOTS:
-            write(table.slots, line * _SLOTS + used_slots, slot)
+        used_slots = _count_used_slots(table.slots, line)
+        if used_slots < _LINE_SLOTS:
+            write(table.slots, line * _LINE_SLOTS + used_slots, slot)
             return True
-        line = _after(table, line)
+        line = _next_line(table, line)
     return False
 
 
@@ -446,19 +448,19 @@ def move(old: Any, first: Any, end: Any, table: Any) -> Any:
     for i in range(first, end):
         line = np.uint64(i)
         home = line + line  # the slots of old line n belong in new lines 2n and 2n + 1
-        pair_counts = _taken_in_pair(table, home)
-        for j in range(np.int64(_taken(old, line))):
-            slot = read(old, line * _SLOTS + np.uint64(j))
+        pair_counts = _count_used_in_pair(table, home)
+        for j in range(np.int64(_count_used_slots(old, line))):
+            slot = read(old, line * _LINE_SLOTS + np.uint64(j))
             side = (slot >> table.shift) - home  # 0 or 1, unless the slot had overflowed
-            used_slots = (pair_counts >> (side * _SLOTS)) & _BYTE_MASK
-            if side > ONE or used_slots == _SLOTS:
-                if not enter_state(table, slot, start + start, lines + lines):
-                    write(old, start * _SLOTS + postponed_count, slot)
+            used_slots = (pair_counts >> (side * _LINE_SLOTS)) & _BYTE_MASK
+            if side > ONE or used_slots == _LINE_SLOTS:
+                if not place_slot(table, slot, start + start, lines + lines):
+                    write(old, start * _LINE_SLOTS + postponed_count, slot)
                     postponed_count += ONE
-                pair_counts = _taken_in_pair(table, home)
+                pair_counts = _count_used_in_pair(table, home)
             else:
-                write(table.slots, (home + side) * _SLOTS + used_slots, slot)
-                pair_counts += ONE << (side * _SLOTS)
+                write(table.slots, (home + side) * _LINE_SLOTS + used_slots, slot)
+                pair_counts += ONE << (side * _LINE_SLOTS)
     return postponed_count
 
 

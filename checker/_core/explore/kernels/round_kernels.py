@@ -39,7 +39,7 @@ _MOST_IDLE_TRIES: Final = 100
 """How often a thread looks for something to do before it lets the system run another one."""
 
 # The kinds of task.
-_NOTHING: Final = 0
+_NO_TASK: Final = 0
 _EXPAND: Final = 1
 _INSERT: Final = 2
 _ARRANGE: Final = 3
@@ -60,12 +60,12 @@ _END_OF_BUCKET: Final = np.uint64(Bucket._fields.index("end"))
 
 
 @part
-def _add(words: Any, place: Any, count: Any) -> None:
-    write(words, place, read(words, place) + count)
+def _add_to_word(words: Any, position: Any, count: Any) -> None:
+    write(words, position, read(words, position) + count)
 
 
 @part
-def _clear(words: Any, count: Any) -> None:
+def _clear_words(words: Any, count: Any) -> None:
     for i in range(count):
         write(words, np.uint64(i), EMPTY)
 
@@ -74,23 +74,23 @@ def _clear(words: Any, count: Any) -> None:
 
 
 @part
-def _number(words: Any, place: Any) -> Any:
+def _read_signed(words: Any, position: Any) -> Any:
     """Read a word as a signed integer, which is the type of addresses and of some counts."""
-    return np.int64(read(words, np.uint64(place)))
+    return np.int64(read(words, np.uint64(position)))
 
 
 @part
-def _outbox(given: Any) -> Any:
-    words = _number(given, 0)
-    filled = _number(given, 1)
-    origins = _number(given, 2)
-    new_indices = _number(given, 3)
-    new_count = _number(given, 4)
-    counts_read = _number(given, 5)
-    registers = _number(given, 6)
-    shard_count = read(given, np.uint64(7))
-    bucket_capacity = read(given, np.uint64(8))
-    max_successors = _number(given, 9)
+def _load_outbox(record: Any) -> Any:
+    words = _read_signed(record, 0)
+    filled = _read_signed(record, 1)
+    origins = _read_signed(record, 2)
+    new_indices = _read_signed(record, 3)
+    new_count = _read_signed(record, 4)
+    counts_read = _read_signed(record, 5)
+    registers = _read_signed(record, 6)
+    shard_count = read(record, np.uint64(7))
+    bucket_capacity = read(record, np.uint64(8))
+    max_successors = _read_signed(record, 9)
     return Outbox(
         words,
         filled,
@@ -106,40 +106,42 @@ def _outbox(given: Any) -> Any:
 
 
 @part
-def _table(given: Any) -> Any:
-    return Table(_number(given, 0), read(given, np.uint64(1)), read(given, np.uint64(2)), _number(given, 3))
+def _load_table(record: Any) -> Any:
+    return Table(
+        _read_signed(record, 0), read(record, np.uint64(1)), read(record, np.uint64(2)), _read_signed(record, 3)
+    )
 
 
 @part
-def _rows(given: Any) -> Any:
-    return Rows(_number(given, 0), _number(given, 1), _number(given, 2), read(given, np.uint64(3)))
+def _load_rows(record: Any) -> Any:
+    return Rows(_read_signed(record, 0), _read_signed(record, 1), _read_signed(record, 2), read(record, np.uint64(3)))
 
 
 @part
-def _counters(given: Any) -> Any:
-    return Counters(_number(given, 0), _number(given, 1), _number(given, 2))
+def _load_counters(record: Any) -> Any:
+    return Counters(_read_signed(record, 0), _read_signed(record, 1), _read_signed(record, 2))
 
 
 # These need the lock. Each returns the kind of task, the piece, and the shard or the first row.
 
 
 @part
-def _to_arrange(shared: Any, shard_count: Any) -> Any:
+def _claim_arrange(shared: Any, shard_count: Any) -> Any:
     """Claim the next piece for arranging, and reserve its rows, if all shards have responded to it."""
     piece = read(shared.registers, arrays.ARRANGING)
     for shard in range(shard_count):
         if read(shared.next, np.uint64(shard)) <= piece:
-            return _NOTHING, piece, EMPTY
-    outbox = _outbox(shared.outboxes + np.int64(piece % shared.slots) * _SLOT_WORDS * _WORD_BYTES)
+            return _NO_TASK, piece, EMPTY
+    outbox = _load_outbox(shared.outboxes + np.int64(piece % shared.slots) * _SLOT_WORDS * _WORD_BYTES)
     row = read(shared.registers, arrays.ROW)
     for shard in range(shard_count):
-        _add(shared.registers, arrays.ROW, read(outbox.new_count, np.uint64(shard)))
+        _add_to_word(shared.registers, arrays.ROW, read(outbox.new_count, np.uint64(shard)))
     write(shared.registers, arrays.ARRANGING, piece + ONE)
     return _ARRANGE, piece, row
 
 
 @part
-def _to_insert(shared: Any, shard_count: Any, start: Any) -> Any:
+def _claim_insert(shared: Any, shard_count: Any, start: Any) -> Any:
     """Claim the first idle shard, from `start` on, whose next piece is expanded."""
     for i in range(shard_count):
         shard = (start + np.uint64(i)) % shard_count
@@ -149,11 +151,11 @@ def _to_insert(shared: Any, shard_count: Any, start: Any) -> Any:
         if is_ready and read(shared.busy, shard) == EMPTY:
             write(shared.busy, shard, ONE)
             return _INSERT, piece, shard
-    return _NOTHING, EMPTY, EMPTY
+    return _NO_TASK, EMPTY, EMPTY
 
 
 @part
-def _to_expand(shared: Any, shard_count: Any, shard_capacity: Any) -> Any:
+def _claim_expand(shared: Any, shard_count: Any, shard_capacity: Any) -> Any:
     """Claim the next piece for expanding, if its slot is free and no shard can overflow.
 
     If one could, and no thread is still expanding a piece that would refine the estimate, the round ends here.
@@ -161,29 +163,29 @@ def _to_expand(shared: Any, shard_count: Any, shard_capacity: Any) -> Any:
     piece = read(shared.registers, arrays.EXPANDING)
     is_past_end = piece >= read(shared.registers, arrays.PIECES)
     if is_past_end or read(shared.stages, piece % shared.slots) != piece + piece:
-        return _NOTHING, piece, EMPTY
+        return _NO_TASK, piece, EMPTY
     max_posted = EMPTY
     expanders = read(shared.registers, arrays.EXPANDERS)
     for shard in range(shard_count):
         max_posted = max(max_posted, read(shared.posted, np.uint64(shard)))
     # At worst, each piece that is being expanded, and this one, adds a whole bucket to the fullest shard.
-    if max_posted + (expanders + ONE) * _outbox(shared.outboxes).room <= np.uint64(shard_capacity):
+    if max_posted + (expanders + ONE) * _load_outbox(shared.outboxes).room <= np.uint64(shard_capacity):
         write(shared.registers, arrays.EXPANDING, piece + ONE)
         write(shared.registers, arrays.EXPANDERS, expanders + ONE)
         return _EXPAND, piece, EMPTY
     if expanders == EMPTY:
         write(shared.registers, arrays.PIECES, piece)
-    return _NOTHING, piece, EMPTY
+    return _NO_TASK, piece, EMPTY
 
 
 @part
-def _choose(shared: Any, shard_count: Any, shard_capacity: Any, start: Any) -> Any:
+def _claim_task(shared: Any, shard_count: Any, shard_capacity: Any, start: Any) -> Any:
     """Claim a task. Those nearest to completion come first, since they free space for others."""
-    task, piece, shard_or_row = _to_arrange(shared, shard_count)
-    if task == _NOTHING:
-        task, piece, shard_or_row = _to_insert(shared, shard_count, start)
-    if task == _NOTHING:
-        task, piece, shard_or_row = _to_expand(shared, shard_count, shard_capacity)
+    task, piece, shard_or_row = _claim_arrange(shared, shard_count)
+    if task == _NO_TASK:
+        task, piece, shard_or_row = _claim_insert(shared, shard_count, start)
+    if task == _NO_TASK:
+        task, piece, shard_or_row = _claim_expand(shared, shard_count, shard_capacity)
     return task, piece, shard_or_row
 
 
@@ -191,55 +193,57 @@ def _choose(shared: Any, shard_count: Any, shard_capacity: Any, start: Any) -> A
 
 
 @part
-def _expand(
-    functions: Any, frontier: Any, pieces: Any, shared: Any, batch: Any, most: Any, piece: Any, given: Any
+def _run_expand(
+    functions: Any, frontier: Any, pieces: Any, shared: Any, batch: Any, batch_size: Any, piece: Any, record: Any
 ) -> None:
     """Expand a piece into the outbox that `record` describes, and offer its buckets to the shards."""
-    outbox = _outbox(given)
-    step_counts = _number(given, _SLOT_WORDS - 1)
-    _clear(outbox.filled, outbox.shards)
-    _clear(outbox.new_count, outbox.shards)
-    _clear(outbox.read, outbox.shards + outbox.shards)
-    _clear(outbox.registers, arrays.REGISTERS)
-    _clear(step_counts, pieces.steps)
+    outbox = _load_outbox(record)
+    step_counts = _read_signed(record, _SLOT_WORDS - 1)
+    _clear_words(outbox.filled, outbox.shards)
+    _clear_words(outbox.new_count, outbox.shards)
+    _clear_words(outbox.read, outbox.shards + outbox.shards)
+    _clear_words(outbox.registers, arrays.REGISTERS)
+    _clear_words(step_counts, pieces.steps)
     first = pieces.first + np.int64(piece) * pieces.each  # a piece has `each` states
     end = min(first + pieces.each, pieces.end)
-    expand(functions, frontier, first, end, first, batch, most, outbox, Counters(step_counts, 0, 0))
+    expand(functions, frontier, first, end, first, batch, batch_size, outbox, Counters(step_counts, 0, 0))
     lock(shared.registers)
     buckets = shared.buckets + np.int64(piece % shared.slots * outbox.shards) * _BUCKET_WORDS * _WORD_BYTES
     for i in range(outbox.shards):  # tell each shard how full its bucket is
         shard = np.uint64(i)
         bucket_size = read(outbox.filled, shard)
-        _add(shared.posted, shard, bucket_size)
+        _add_to_word(shared.posted, shard, bucket_size)
         write(buckets + np.int64(i) * _BUCKET_WORDS * _WORD_BYTES, _END_OF_BUCKET, bucket_size)
     # A model error or a full outbox stopped the piece early, so it is the last piece of the round.
-    if _number(outbox.registers, arrays.CURSOR) != end:
+    if _read_signed(outbox.registers, arrays.CURSOR) != end:
         write(shared.registers, arrays.PIECES, min(read(shared.registers, arrays.PIECES), piece + ONE))
     write(shared.registers, arrays.EXPANDERS, read(shared.registers, arrays.EXPANDERS) - ONE)
     write(shared.stages, piece % shared.slots, piece + piece + ONE)  # stage 2p + 1: it is expanded
 
 
 @part
-def _insert(functions: Any, shared: Any, batch: Any, most: Any, piece: Any, shard: Any, shard_count: Any) -> None:
+def _run_insert(
+    functions: Any, shared: Any, batch: Any, batch_size: Any, piece: Any, shard: Any, shard_count: Any
+) -> None:
     """Insert a piece's bucket into its shard."""
     bucket = shared.buckets + np.int64(piece % shared.slots * shard_count + shard) * _BUCKET_WORDS * _WORD_BYTES
     shard_record = shared.shards + np.int64(shard) * _SHARD_WORDS * _WORD_BYTES
-    table = _table(shard_record)
-    rows = _rows(shard_record + _ROWS_OFFSET * _WORD_BYTES)
-    counters = _counters(shard_record + _COUNTERS_OFFSET * _WORD_BYTES)
-    insert(functions, table, rows, batch, bucket, 1, most, counters)
+    table = _load_table(shard_record)
+    rows = _load_rows(shard_record + _ROWS_OFFSET * _WORD_BYTES)
+    counters = _load_counters(shard_record + _COUNTERS_OFFSET * _WORD_BYTES)
+    insert(functions, table, rows, batch, bucket, 1, batch_size, counters)
     lock(shared.registers)
     write(shared.next, shard, piece + ONE)
     write(shared.busy, shard, EMPTY)
 
 
 @part
-def _arrange(
-    functions: Any, pieces: Any, shared: Any, rows: Any, total_step_counts: Any, piece: Any, row: Any, given: Any
+def _run_arrange(
+    functions: Any, pieces: Any, shared: Any, rows: Any, total_step_counts: Any, piece: Any, row: Any, record: Any
 ) -> None:
     """Write a piece's new states from `row` on, add up its counts of steps, and free its outbox."""
-    outbox = _outbox(given)
-    step_counts = _number(given, _SLOT_WORDS - 1)
+    outbox = _load_outbox(record)
+    step_counts = _read_signed(record, _SLOT_WORDS - 1)
     end = row
     for shard in range(outbox.shards):
         end += read(outbox.new_count, np.uint64(shard))
@@ -248,7 +252,7 @@ def _arrange(
     else:
         arrange(functions, outbox, rows, np.int64(row), np.int64(end))
     for i in range(pieces.steps):
-        _add(total_step_counts, np.uint64(i), read(step_counts, np.uint64(i)))
+        _add_to_word(total_step_counts, np.uint64(i), read(step_counts, np.uint64(i)))
     lock(shared.registers)
     # Reserve the slot for the next piece that uses it.
     write(shared.stages, piece % shared.slots, (piece + shared.slots) * np.uint64(2))
@@ -263,21 +267,21 @@ def share(
     Work on `most` states at a time, and prefer the shards from `start` on. `taken` counts the successors of each step,
     over the pieces that this thread arranges.
     """
-    shard_count = _outbox(shared.outboxes).shards
+    shard_count = _load_outbox(shared.outboxes).shards
     idle_tries = 0
     tasks_done = 0
     while idle_tries < _MOST_IDLE_TRIES:
         if tasks_done == pieces.at_a_time:
             return arrays.MORE
         lock(shared.registers)
-        task, piece, shard_or_row = _choose(shared, shard_count, pieces.room, start)
-        if task != _NOTHING:
-            _add(shared.registers, arrays.AT_WORK, ONE)
+        task, piece, shard_or_row = _claim_task(shared, shard_count, pieces.room, start)
+        if task != _NO_TASK:
+            _add_to_word(shared.registers, arrays.AT_WORK, ONE)
         are_all_idle = read(shared.registers, arrays.AT_WORK) == EMPTY
         is_over = read(shared.registers, arrays.ARRANGING) >= read(shared.registers, arrays.PIECES)
         unlock(shared.registers)
         idle_tries += 1
-        if task == _NOTHING:
+        if task == _NO_TASK:
             if are_all_idle or is_over:
                 return arrays.OVER
             continue
@@ -285,11 +289,11 @@ def share(
         tasks_done += 1
         outbox_record = shared.outboxes + np.int64(piece % shared.slots) * _SLOT_WORDS * _WORD_BYTES
         if task == _EXPAND:
-            _expand(functions, frontier, pieces, shared, batch, most, piece, outbox_record)
+            _run_expand(functions, frontier, pieces, shared, batch, most, piece, outbox_record)
         elif task == _INSERT:
-            _insert(functions, shared, batch, most, piece, shard_or_row, shard_count)
+            _run_insert(functions, shared, batch, most, piece, shard_or_row, shard_count)
         else:
-            _arrange(functions, pieces, shared, rows, taken, piece, shard_or_row, outbox_record)
+            _run_arrange(functions, pieces, shared, rows, taken, piece, shard_or_row, outbox_record)
         # The task has returned with the lock held.
         write(shared.registers, arrays.AT_WORK, read(shared.registers, arrays.AT_WORK) - ONE)
         unlock(shared.registers)

@@ -38,44 +38,44 @@ from tidegauge.checker._core.explore.kernels.intrinsics import (
     write_32,
 )
 from tidegauge.checker._core.explore.kernels.kernels import (
-    AHEAD,
     EMPTY,
-    HALF,
-    INDEX,
+    HALF_BITS,
+    LOOKAHEAD,
+    LOW_HALF,
     ONE,
-    SOON,
+    PREFETCH_WORDS,
     as_candidates,
-    ask_for_home,
     canonicalise,
+    check_predicates,
     copy_state,
     count_steps,
-    enter_state,
-    fill,
-    hash_of,
-    judge_states,
-    keep_new,
+    fill_batch,
+    hash_state,
+    place_slot,
+    prefetch_home_line,
     seen_recently,
+    store_new_states,
 )
 
 _END_OF_RESPONSE: Final = np.uint32(NO_PARENT)  # it equals no index
 # Where an origin has the step and the shard, above the parent.
 _STEP_SHIFT: Final = np.uint64(32)
-_OWNER_SHIFT: Final = np.uint64(48)
+_SHARD_SHIFT: Final = np.uint64(48)
 _STEP_MASK: Final = np.uint64(2**16 - 1)
 
 # `insert` gets each bucket as a record of words: the fields of `Bucket`, and a field in which it returns the number of
 # new states. These are their indices, after the address of the states at 0.
-_FIRST: Final = np.uint64(1)
-_END: Final = np.uint64(2)
-_NEWS: Final = np.uint64(3)
-_NEW_COUNT: Final = np.uint64(4)
-_NEW: Final = np.uint64(5)
-_FIELDS: Final = np.uint64(6)
+_FIELD_FIRST: Final = np.uint64(1)
+_FIELD_END: Final = np.uint64(2)
+_FIELD_RESPONSE: Final = np.uint64(3)
+_FIELD_RESPONSE_LENGTH: Final = np.uint64(4)
+_FIELD_ADDED: Final = np.uint64(5)
+_FIELD_COUNT: Final = np.uint64(6)
 _INDEX_BYTES: Final = np.uint64(4)  # of one entry in a response
 
 
 @part
-def _post(
+def _post_to_buckets(
     functions: Any, batch: Any, outbox: Any, size: Any, largest_bucket: Any, count: Any, frontier_start: Any
 ) -> Any:
     """Put `count` successors into their shards' buckets, except those that a small cache knows to be duplicates.
@@ -88,16 +88,16 @@ def _post(
     total = np.uint64(size)
     for i in range(count):
         start = np.uint64(i) * word_count
-        hashed = hash_of(batch.words, start, width)
+        hashed = hash_state(batch.words, start, width)
         # The lower half of the hash, scaled to the number of shards. The shard's table uses the upper half.
-        shard = ((hashed & INDEX) * outbox.shards) >> HALF
+        shard = ((hashed & LOW_HALF) * outbox.shards) >> HALF_BITS
         position = read(outbox.filled, shard)
         target = (shard * outbox.room + position) * word_count
         copy_state(batch.words, start, outbox.words, target, width)
-        prefetch_to_write(outbox.words, target + SOON)
+        prefetch_to_write(outbox.words, target + PREFETCH_WORDS)
         parent = np.uint64(frontier_start) + np.uint64(read_32(batch.parents, i))
         step = np.uint64(read_16(batch.steps, i))
-        write(outbox.origins, total, parent | (step << _STEP_SHIFT) | (shard << _OWNER_SHIFT))
+        write(outbox.origins, total, parent | (step << _STEP_SHIFT) | (shard << _SHARD_SHIFT))
         # A recent state is not counted, so the next one overwrites it. That needs no branch.
         is_kept = ONE - np.uint64(seen_recently(batch, hashed, start, width))
         write(outbox.filled, shard, position + is_kept)
@@ -128,9 +128,9 @@ def expand(
         and size < outbox.most
         and largest_bucket + np.uint64(batch.longest) <= outbox.room
     ):
-        count, first, faulty_step = fill(functions, frontier, batch, 0, first, end, most)
+        count, first, faulty_step = fill_batch(functions, frontier, batch, 0, first, end, most)
         canonicalise(functions, batch, count)
-        size, largest_bucket = _post(functions, batch, outbox, size, largest_bucket, count, frontier_start)
+        size, largest_bucket = _post_to_buckets(functions, batch, outbox, size, largest_bucket, count, frontier_start)
         count_steps(batch, count, tally)
     write(outbox.registers, COUNT, size)
     write(outbox.registers, CURSOR, first)
@@ -139,22 +139,22 @@ def expand(
 
 
 @part
-def _insert(
-    functions: Any, table: Any, rows: Any, batch: Any, bucket: Any, response: Any, most: Any, tally: Any
+def _insert_bucket(
+    functions: Any, table: Any, rows: Any, batch: Any, bucket: Any, response: Any, batch_size: Any, tally: Any
 ) -> Any:
     """Store the new states of one bucket, list their indices in `response`, and return their number."""
     width = functions.width
     new_count = EMPTY
     words = np.int64(read(bucket, EMPTY))
-    position = np.int64(read(bucket, _FIRST))
-    end = np.int64(read(bucket, _END))
+    position = np.int64(read(bucket, _FIELD_FIRST))
+    end = np.int64(read(bucket, _FIELD_END))
     while position < end:
-        count = min(most, end - position)
+        count = min(batch_size, end - position)
         candidates = as_candidates(batch, words + position * len(width) * 8, count, width)
         rows_before = read(tally.registers, COUNT)
-        keep_new(table, rows, candidates, count, width, AHEAD, tally)
+        store_new_states(table, rows, candidates, count, width, LOOKAHEAD, tally)
         rows_after = read(tally.registers, COUNT)
-        judge_states(functions, rows, rows_before, rows_after, tally)
+        check_predicates(functions, rows, rows_before, rows_after, tally)
         for i in range(rows_after - rows_before):
             write_32(response, new_count + i, read(batch.fresh, i) + np.uint64(position))
         new_count += rows_after - rows_before
@@ -170,14 +170,14 @@ def insert(functions: Any, table: Any, rows: Any, batch: Any, buckets: Any, coun
     It takes `most` states at a time. The table and the rows must have room for all of them.
     """
     for i in range(count):
-        bucket = buckets + i * np.int64(_FIELDS) * 8  # a word has 8 bytes
+        bucket = buckets + i * np.int64(_FIELD_COUNT) * 8  # a word has 8 bytes
         # A bucket may come in several parts, so append to the response that it has so far.
-        length_address = np.int64(read(bucket, _NEW_COUNT))
+        length_address = np.int64(read(bucket, _FIELD_RESPONSE_LENGTH))
         length_before = read(length_address, EMPTY)
-        response = np.int64(read(bucket, _NEWS) + _INDEX_BYTES * length_before)
-        added_count = _insert(functions, table, rows, batch, bucket, response, most, tally)
+        response = np.int64(read(bucket, _FIELD_RESPONSE) + _INDEX_BYTES * length_before)
+        added_count = _insert_bucket(functions, table, rows, batch, bucket, response, most, tally)
         write(length_address, EMPTY, length_before + added_count)
-        write(bucket, _NEW, added_count)
+        write(bucket, _FIELD_ADDED, added_count)
     return 0
 
 
@@ -194,13 +194,13 @@ def arrange(functions: Any, outbox: Any, rows: Any, first: Any, end: Any) -> Any
     i = EMPTY
     while row < np.uint64(end):
         origin = read(outbox.origins, i)
-        shard = origin >> _OWNER_SHIFT
+        shard = origin >> _SHARD_SHIFT
         # Each bucket has two counters: how many of its states were read, and how many of those were new.
         counters = shard + shard
         position = read(outbox.read, counters)
         new_so_far = read(outbox.read, counters + ONE)
         copy_state(outbox.words, (shard * outbox.room + position) * word_count, rows.words, row * word_count, width)
-        write_32(rows.parents, row, origin & INDEX)
+        write_32(rows.parents, row, origin & LOW_HALF)
         write_16(rows.steps, row, (origin >> _STEP_SHIFT) & _STEP_MASK)
         # The state is new if it is the next one that the shard's response lists.
         is_new = np.uint64(read_32(outbox.news, shard * response_length + new_so_far) == position)
@@ -217,7 +217,7 @@ def note_origins(outbox: Any, rows: Any, first: Any, end: Any) -> None:
     for i in range(end - first):
         origin = read(outbox.origins, np.uint64(read_32(outbox.news, i)))
         row = first + i
-        write_32(rows.parents, row, origin & INDEX)
+        write_32(rows.parents, row, origin & LOW_HALF)
         write_16(rows.steps, row, (origin >> _STEP_SHIFT) & _STEP_MASK)
 
 
@@ -229,8 +229,8 @@ def index(functions: Any, table: Any, words: Any, first: Any, end: Any) -> Any:
     for i in range(first, end):
         row = np.uint64(i)
         # Prefetch for a later row, so that its line has arrived by the time it is entered.
-        later_row = min(row + np.uint64(AHEAD), np.uint64(end) - ONE)
-        ask_for_home(table, hash_of(words, later_row * word_count, width))
-        tag = hash_of(words, row * word_count, width) & ~INDEX
-        enter_state(table, tag | (row + ONE), EMPTY, table.last + ONE)
+        later_row = min(row + np.uint64(LOOKAHEAD), np.uint64(end) - ONE)
+        prefetch_home_line(table, hash_state(words, later_row * word_count, width))
+        tag = hash_state(words, row * word_count, width) & ~LOW_HALF
+        place_slot(table, tag | (row + ONE), EMPTY, table.last + ONE)
     return 0

@@ -30,7 +30,7 @@ from tidegauge.checker._core.explore.kernels.intrinsics import (
     write,
     write_16,
 )
-from tidegauge.checker._core.explore.kernels.kernels import EMPTY, HALF, INDEX, ONE, copy_state, examples
+from tidegauge.checker._core.explore.kernels.kernels import EMPTY, HALF_BITS, LOW_HALF, ONE, copy_state, examples
 
 # splitmix64 (Steele, Lea and Flood: Fast Splittable Pseudorandom Number Generators, 2014).
 _INCREMENT: Final = np.uint64(0x9E3779B97F4A7C15)
@@ -47,7 +47,7 @@ _ALL_ONES: Final = np.uint64(2**64 - 1)
 
 
 @part
-def _rolled(rng_state: Any) -> Any:
+def _splitmix64(rng_state: Any) -> Any:
     mixed = rng_state + _INCREMENT
     mixed = (mixed ^ (mixed >> _FIRST_SHIFT)) * _FIRST_FACTOR
     mixed = (mixed ^ (mixed >> _SECOND_SHIFT)) * _SECOND_FACTOR
@@ -55,7 +55,7 @@ def _rolled(rng_state: Any) -> Any:
 
 
 @part
-def _chosen(walks: Any, track: Any, count: Any, rng_state: Any) -> Any:
+def _choose_successor(walks: Any, track: Any, count: Any, rng_state: Any) -> Any:
     """Return the index of a randomly chosen successor, among `count`.
 
     Each action draws the high half of a random number, and each step the low half. The lowest number wins, so all
@@ -67,8 +67,8 @@ def _chosen(walks: Any, track: Any, count: Any, rng_state: Any) -> Any:
     for i in range(count):
         step = np.uint64(read_16(track.steps, i))
         action = np.uint64(read_16(walks.actions, step))
-        high_half = _rolled(rng_state ^ ((action + _ACTION_OFFSET) * _ACTION_STRIDE)) & ~INDEX
-        low_half = _rolled(rng_state ^ (step + ONE)) >> HALF
+        high_half = _splitmix64(rng_state ^ ((action + _ACTION_OFFSET) * _ACTION_STRIDE)) & ~LOW_HALF
+        low_half = _splitmix64(rng_state ^ (step + ONE)) >> HALF_BITS
         draw = high_half | low_half
         if draw < lowest_draw or (draw == lowest_draw and step < winning_step):
             lowest_draw = draw
@@ -78,7 +78,7 @@ def _chosen(walks: Any, track: Any, count: Any, rng_state: Any) -> Any:
 
 
 @part
-def _judge(functions: Any, track: Any, walks: Any, number: Any, depth: Any) -> Any:
+def _check_predicates(functions: Any, track: Any, walks: Any, walk_number: Any, depth: Any) -> Any:
     """Return the predicates that the current state meets. Record this walk for each that it meets in the fewest
     steps.
     """
@@ -88,7 +88,7 @@ def _judge(functions: Any, track: Any, walks: Any, number: Any, depth: Any) -> A
         predicate = lowest(remaining_mask)
         if depth < read(track.shortest, predicate):
             write(track.shortest, predicate, depth)
-            write(track.found, predicate, number)
+            write(track.found, predicate, walk_number)
         remaining_mask &= remaining_mask - ONE  # clears the lowest bit
     return met_mask
 
@@ -108,12 +108,12 @@ def walk(functions: Any, walks: Any, track: Any, first: Any, end: Any) -> Any:
     for walk_number in range(first, end):
         number = np.uint64(walk_number)
         depth = EMPTY  # steps of this walk
-        rng_state = _rolled(_rolled(np.uint64(walks.seed)) ^ number)
+        rng_state = _splitmix64(_splitmix64(np.uint64(walks.seed)) ^ number)
         # 32 random bits, scaled to the number of initial states.
-        initial_index = ((rng_state >> HALF) * np.uint64(walks.starts)) >> HALF
+        initial_index = ((rng_state >> HALF_BITS) * np.uint64(walks.starts)) >> HALF_BITS
         write(track.registers, START, initial_index)
         copy_state(walks.initial, initial_index * word_count, track.state, EMPTY, functions.width)
-        met_mask = _judge(functions, track, walks, number, depth)
+        met_mask = _check_predicates(functions, track, walks, number, depth)
         while depth < max_depth:
             count = call_expand(functions.expand, track.state, track.successors, track.steps)
             if count < 0:
@@ -123,14 +123,14 @@ def walk(functions: Any, walks: Any, track: Any, first: Any, end: Any) -> Any:
             if count == 0:
                 write(track.registers, ENDED, read(track.registers, ENDED) + ONE)
                 break
-            rng_state = _rolled(rng_state)
-            chosen_index = _chosen(walks, track, count, rng_state)
+            rng_state = _splitmix64(rng_state)
+            chosen_index = _choose_successor(walks, track, count, rng_state)
             step = read_16(track.steps, chosen_index)
             copy_state(track.successors, chosen_index * word_count, track.state, EMPTY, functions.width)
             write_16(track.path, depth, step)
             write(track.taken, np.uint64(step), read(track.taken, np.uint64(step)) + ONE)
             depth += ONE
-            met_mask |= _judge(functions, track, walks, number, depth)
+            met_mask |= _check_predicates(functions, track, walks, number, depth)
         write(track.registers, GONE, read(track.registers, GONE) + ONE)
         if (met_mask & walks.stop) != EMPTY:
             return walk_number + 1

@@ -14,7 +14,7 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from typing import Final
 
-from tidegauge.checker._core.explore.origin.subject import Subject
+from tidegauge.checker._core.explore.origin.model_choices import ModelChoices
 
 
 @dataclass(frozen=True, slots=True)
@@ -27,8 +27,8 @@ class Correction:
 
     name: str
     release: str  # the first release with the fix
-    sentence: str  # what was wrong
-    concerns: Callable[[Subject], bool]  # must be true of every search whose model it changes
+    description: str  # what was wrong
+    affects: Callable[[ModelChoices], bool]  # must be true of every search whose model it changes
     changes_layout: bool = False
     changes_steps: bool = False
 
@@ -36,13 +36,15 @@ class Correction:
 # Each of these functions says whether a fix in the list below affects a search.
 
 
-def _reads_before_truncation(choices: Subject) -> bool:
+def _is_hit_by_reads_fix(choices: ModelChoices) -> bool:
     # Only with these settings, or with custom rules, does the correction change the two invariants.
-    is_affected = choices.initial or choices.sets("reads") or choices.features.get("answer_fencing") == "none"
-    return choices.checks("NoVisibleRollback", "OnlyCommittedIsRead") and bool(is_affected or choices.customises())
+    is_affected = choices.initial or choices.sets_any("reads") or choices.features.get("answer_fencing") == "none"
+    return choices.checks_any("NoVisibleRollback", "OnlyCommittedIsRead") and bool(
+        is_affected or choices.has_custom_rule()
+    )
 
 
-def _deletion_exemptions(choices: Subject) -> bool:
+def _is_hit_by_deletion_fix(choices: ModelChoices) -> bool:
     changed_invariants = (
         "NoDivergenceBelowHighWatermark",
         "QuietReplicasAgree",
@@ -50,17 +52,19 @@ def _deletion_exemptions(choices: Subject) -> bool:
         "StrongIsr",
         "LossIsCertain",
     )
-    return choices.sets("retention", "compaction", "batches") and choices.checks(*changed_invariants, "LogIsReadable")
+    return choices.sets_any("retention", "compaction", "batches") and choices.checks_any(
+        *changed_invariants, "LogIsReadable"
+    )
 
 
-def _compaction_exemptions(choices: Subject) -> bool:
+def _is_hit_by_compaction_fix(choices: ModelChoices) -> bool:
     changed_invariants = ("NoAcknowledgedLoss", "NoVisibleRollback", "WeakIsr", "StrongIsr", "LossIsCertain")
-    return choices.sets("compaction") and (choices.sets("retention") or choices.checks(*changed_invariants))
+    return choices.sets_any("compaction") and (choices.sets_any("retention") or choices.checks_any(*changed_invariants))
 
 
-def _consumer_exemptions(choices: Subject) -> bool:
+def _is_hit_by_consumer_fix(choices: ModelChoices) -> bool:
     changed_invariants = ("NoUndetectedTruncation", "ConsumerNeverRewinds")
-    return choices.sets("retention") and choices.sets("consumer") and choices.checks(*changed_invariants)
+    return choices.sets_any("retention") and choices.sets_any("consumer") and choices.checks_any(*changed_invariants)
 
 
 CORRECTIONS: Final = (
@@ -74,7 +78,7 @@ CORRECTIONS: Final = (
         "custom-rules",
         "0.2.0",
         "Custom acks, election, restart, crash and positions rules lost behaviour.",
-        lambda choices: choices.customises("acks", "election", "restart", "crash", "positions"),
+        lambda choices: choices.has_custom_rule("acks", "election", "restart", "crash", "positions"),
         changes_layout=True,
         changes_steps=True,
     ),
@@ -82,13 +86,13 @@ CORRECTIONS: Final = (
         "reads-before-truncation",
         "0.2.0",
         "NoVisibleRollback and OnlyCommittedIsRead skipped followers that had yet to truncate.",
-        _reads_before_truncation,
+        _is_hit_by_reads_fix,
     ),
     Correction(
         "min-insync-without-producers",
         "0.2.0",
         "min_insync was ignored with acks=unobserved.",
-        lambda choices: not choices.sets("acks") and choices.is_kafka and choices.bounds.get("min_insync", 1) != 1,
+        lambda choices: not choices.sets_any("acks") and choices.is_kafka and choices.bounds.get("min_insync", 1) != 1,
     ),
     Correction(
         "values-of-different-domains",
@@ -100,44 +104,44 @@ CORRECTIONS: Final = (
         "retry-acknowledgements",
         "0.3.0",
         "A success response to a retry did not count as an acknowledgement.",
-        lambda choices: choices.sets("retries"),
+        lambda choices: choices.sets_any("retries"),
     ),
     Correction(
         "deletion-exemptions",
         "0.3.0",
         "Invariants that compare or read logs excused missing records that were not deleted on purpose.",
-        _deletion_exemptions,
+        _is_hit_by_deletion_fix,
     ),
     Correction(
         "compaction-exemptions",
         "0.3.0",
         "Invariants excused a compacted record even if the record that superseded it was lost.",
-        _compaction_exemptions,
+        _is_hit_by_compaction_fix,
         changes_layout=True,
     ),
     Correction(
         "consumer-exemptions",
         "0.3.0",
         "The consumer's invariants excused every offset below the log start.",
-        _consumer_exemptions,
+        _is_hit_by_consumer_fix,
     ),
     Correction(
         "deletion-during-a-fetch",
         "0.3.0",
         "With tiered storage, a DeleteRecords during a fetch did not count as one.",
-        lambda choices: choices.sets("tiering") and choices.sets("response_log_start"),
+        lambda choices: choices.sets_any("tiering") and choices.sets_any("response_log_start"),
     ),
     Correction(
         "custom-handlers",
         "0.3.0",
         "The handlers of custom mechanisms missed some events, or ran before an event was finished.",
-        lambda choices: choices.mechanisms > 0 or choices.customises("positions"),
+        lambda choices: choices.mechanisms > 0 or choices.has_custom_rule("positions"),
     ),
     Correction(
         "custom-crash-bound",
         "0.3.0",
         "A custom crash rule that did not count its crashes ignored the bound crashes.",
-        lambda choices: choices.customises("crash"),
+        lambda choices: choices.has_custom_rule("crash"),
     ),
     Correction(
         "python-semantics",

@@ -19,7 +19,7 @@ from typing import Any, Final
 
 from tidegauge.checker._base.text import listed
 from tidegauge.checker._core.explore.origin.corrections import CORRECTIONS, Correction
-from tidegauge.checker._core.explore.origin.subject import Subject
+from tidegauge.checker._core.explore.origin.model_choices import ModelChoices
 from tidegauge.checker._core.prove.reductions.certificate import ReductionCertificate
 from tidegauge.model.errors import UsageError
 from tidegauge.model.language.protocol import Protocol
@@ -43,7 +43,7 @@ def recorded(origin: Mapping[str, Any] | None, searched: Protocol, certificate: 
     return {"origin": {**origin, "reductions": reductions, "revised": True, "predicates": predicates}}
 
 
-def begun_with(checkpoint: Path) -> tuple[bool, list[str] | None]:
+def read_recorded_reductions(checkpoint: Path) -> tuple[bool, list[str] | None]:
     """Return whether the search began with the revised declarations of reductions, and the reductions that it used.
 
     A later release revised which reductions a model declares, and older searches need the earlier declarations. If the
@@ -70,18 +70,16 @@ def explained(folder: Path, stored: Mapping[str, Any], wanted: Mapping[str, Any]
         return UsageError(
             message, instead=use_same_release if is_upgraded and current_origin["reductions"] else _SAME_OPTIONS
         )
-    choices = Subject(**current_origin["subject"])
-    if differences := choices.differences(stored_origin["subject"]):
+    choices = ModelChoices(**current_origin["subject"])
+    if differences := choices.describe_differences(stored_origin["subject"]):
         return UsageError(
             f"{folder} has a search of {stored_origin['spec']} with {listed(differences)}", instead=_SAME_OPTIONS
         )
     # The spec is the same, so a correction is the likely cause. But without a digest of the user's code
     # (`choices.code`), that code may be what has changed.
-    missed_fixes = [
-        fix for fix in CORRECTIONS if fix.name not in stored_origin["corrections"] and fix.concerns(choices)
-    ]
+    missed_fixes = [fix for fix in CORRECTIONS if fix.name not in stored_origin["corrections"] and fix.affects(choices)]
     if missed_fixes:
-        return _corrected(folder, missed_fixes, is_certain=choices.code is not None)
+        return _make_correction_error(folder, missed_fixes, is_certain=choices.code is not None)
     if is_upgraded and choices.code is not None:
         return UsageError(
             f"{folder} has a search of this spec as another release modelled it", instead=use_same_release
@@ -97,8 +95,8 @@ def inferred(
     `steps` is the number of steps in the checkpoint's protocol. Return None if it seems to belong to another spec.
     """
     current_origin = wanted["origin"]
-    later_fixes = (fix for fix in CORRECTIONS if _version(fix.release) > _version(release))
-    missed_fixes = [fix for fix in later_fixes if fix.concerns(Subject(**current_origin["subject"]))]
+    later_fixes = (fix for fix in CORRECTIONS if _parse_version(fix.release) > _parse_version(release))
+    missed_fixes = [fix for fix in later_fixes if fix.affects(ModelChoices(**current_origin["subject"]))]
     # A difference that none of these corrections explains shows another spec.
     if not missed_fixes or stored.get("symmetry") != wanted["symmetry"]:
         return None
@@ -106,13 +104,13 @@ def inferred(
         return None
     if steps not in (None, current_origin["steps"]) and not any(fix.changes_steps for fix in missed_fixes):
         return None
-    return _corrected(folder, missed_fixes, is_certain=False)
+    return _make_correction_error(folder, missed_fixes, is_certain=False)
 
 
-def _corrected(folder: Path, corrections: Sequence[Correction], *, is_certain: bool) -> UsageError:
+def _make_correction_error(folder: Path, corrections: Sequence[Correction], *, is_certain: bool) -> UsageError:
     """Return the error for a search from before these corrections. Unless that is certain, it names other causes."""
     message = f"{folder} has a search from before this model was corrected"
-    explanation = " ".join(f"Correction {fix.name} ({fix.release}): {fix.sentence}" for fix in corrections)
+    explanation = " ".join(f"Correction {fix.name} ({fix.release}): {fix.description}" for fix in corrections)
     if is_certain:
         return UsageError(message, why=explanation, instead=_START_AGAIN)
     return UsageError(
@@ -122,5 +120,5 @@ def _corrected(folder: Path, corrections: Sequence[Correction], *, is_certain: b
     )
 
 
-def _version(release: str) -> tuple[int, ...]:
+def _parse_version(release: str) -> tuple[int, ...]:
     return tuple(map(int, release.split(".")))

@@ -20,7 +20,7 @@ from typing import Any, Final
 
 from tidegauge.checker._base.cache import key_of, version_of
 from tidegauge.checker._core.explore.origin.corrections import CORRECTIONS
-from tidegauge.checker._core.explore.origin.subject import Subject
+from tidegauge.checker._core.explore.origin.model_choices import ModelChoices
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec.protocol_source import prints_aside
@@ -29,11 +29,13 @@ from tidegauge.checker.spec.user_protocol import UserSource
 from tidegauge.model.language.protocol import Protocol
 
 # Notes for the report of a search that resumes under earlier rules.
-_KEPT: Final = "This began with an earlier tidegauge, and keeps its ISR messages, which bypass the custom code."
-_KEPT_FILE: Final = "This began with an earlier tidegauge, and keeps that release's version of the example."
+_ISR_MESSAGES_NOTE: Final = (
+    "This began with an earlier tidegauge, and keeps its ISR messages, which bypass the custom code."
+)
+_EARLIER_FILE_NOTE: Final = "This began with an earlier tidegauge, and keeps that release's version of the example."
 
 #: The folder among the shipped specs that has earlier versions of their files, byte for byte.
-_EARLIER: Final = "_earlier"
+_EARLIER_FOLDER: Final = "_earlier"
 
 
 def origin_of(spec: Spec | None, protocol: Protocol, watched: Protocol) -> dict[str, Any]:
@@ -46,7 +48,7 @@ def origin_of(spec: Spec | None, protocol: Protocol, watched: Protocol) -> dict[
         "release": version_of("tidegauge"),
         "corrections": [correction.name for correction in CORRECTIONS],
         "spec": spec.name if spec else protocol.name,
-        "subject": asdict(_subject_of(spec, protocol)),
+        "subject": asdict(_collect_model_choices(spec, protocol)),
         "steps": len(protocol.steps),
         # Hashed again, because an identity that contains the hash itself is taken for that of an unreduced search.
         "unreduced": key_of(watched.content_hash),
@@ -61,7 +63,7 @@ def as_begun(spec: Spec, checkpoint: Path | None) -> Spec:
         files = (*checkpoint.glob("identity"), *checkpoint.glob("*/identity"))
         identities = [json.loads(file.read_bytes()) for file in files if file.is_file()]
         if any("origin" not in identity for identity in identities):  # from before 0.3.0, which added the messages
-            return _uncorrected(spec._before_messages())
+            return _with_0_4_model(spec._before_messages())
         origin = identities[0]["origin"]
         spec = _with_earlier_file(spec, origin["subject"]["code"] or ())  # None if no file defines the protocol
         features = origin["subject"]["features"]
@@ -70,7 +72,7 @@ def as_begun(spec: Spec, checkpoint: Path | None) -> Spec:
         if earlier_features := traits_of(spec.protocol_source).narrowed_features(features):
             spec = spec.changed(features=earlier_features)
         if "custom-commits" not in origin["corrections"]:
-            spec = _uncorrected(spec)
+            spec = _with_0_4_model(spec)
     return spec
 
 
@@ -79,13 +81,13 @@ def _with_earlier_file(spec: Spec, digests: Sequence[str]) -> Spec:
     source = spec.protocol_source
     if not isinstance(source, UserSource) or not source.path.resolve().is_relative_to(specs_folder()):
         return spec
-    earlier_path = specs_folder() / _EARLIER / source.path.name
-    if earlier_path == source.path or not earlier_path.is_file() or _digest(earlier_path) not in digests:
+    earlier_path = specs_folder() / _EARLIER_FOLDER / source.path.name
+    if earlier_path == source.path or not earlier_path.is_file() or _digest_file(earlier_path) not in digests:
         return spec
-    return replace(spec, protocol_source=replace(source, path=earlier_path), notes=_KEPT_FILE)
+    return replace(spec, protocol_source=replace(source, path=earlier_path), notes=_EARLIER_FILE_NOTE)
 
 
-def _uncorrected(spec: Spec) -> Spec:
+def _with_0_4_model(spec: Spec) -> Spec:
     """Return the spec with the model of 0.4.0, if that differs. Its expected results are then dropped."""
     source = spec.protocol_source
     with prints_aside():
@@ -108,22 +110,22 @@ def _with_isr_messages(spec: Spec, features: Mapping[str, str]) -> Spec:
     if isinstance(source, UserSource):
         older_source = replace(source, _as_in_0_3=True)
         if feature not in traits_of(older_source).fallback():
-            return replace(spec, protocol_source=older_source, notes=_KEPT, expect={}, counts=None)
+            return replace(spec, protocol_source=older_source, notes=_ISR_MESSAGES_NOTE, expect={}, counts=None)
     if feature in features:
-        return replace(spec.changed(features={feature: features[feature]}), notes=_KEPT)
+        return replace(spec.changed(features={feature: features[feature]}), notes=_ISR_MESSAGES_NOTE)
     return spec
 
 
-def _subject_of(spec: Spec | None, protocol: Protocol) -> Subject:
+def _collect_model_choices(spec: Spec | None, protocol: Protocol) -> ModelChoices:
     """Return what the user chose about the model. `protocol` is that of the spec, if there is a spec."""
     properties = [checked_property.name for checked_property in (*protocol.invariants, *protocol.progress)]
     if spec is None:
-        return Subject(properties, list(protocol.witness_names), protocol.name)
+        return ModelChoices(properties, list(protocol.witness_names), protocol.name)
     traits = traits_of(spec.protocol_source)
     is_shipped = traits.is_shipped
     defaults = traits.default_features()
     document = json.loads(json.dumps(spec.model_document()))  # so that it equals what is read back from a checkpoint
-    return Subject(
+    return ModelChoices(
         properties,
         list(protocol.witness_names),
         protocol="" if is_shipped else protocol.name,
@@ -132,9 +134,9 @@ def _subject_of(spec: Spec | None, protocol: Protocol) -> Subject:
         initial=document.get("initial"),
         mechanisms=len(document.get("mechanisms", ())),
         queries=[query.name for query in spec.queries],
-        code=[_digest(path) for path in spec.code] if is_shipped or spec.code else None,
+        code=[_digest_file(path) for path in spec.code] if is_shipped or spec.code else None,
     )
 
 
-def _digest(path: Path) -> str:
+def _digest_file(path: Path) -> str:
     return key_of(path.read_bytes().hex())

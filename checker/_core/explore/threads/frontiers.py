@@ -58,47 +58,49 @@ class LevelsInColumns:
         self._storage = storage
         self._start = at.start
         self._end = at.end
-        self._this, self._next = (storage.column(_name(start), WORD, words) for start in (at.start, at.end))
+        self._current_level, self._next_level = (
+            storage.column(_name_column(start), WORD, words) for start in (at.start, at.end)
+        )
 
     def write(self, states: int, words: int) -> None:
         """Fill the first frontier with this many states, copied from the address `words`."""
-        self._this.write(states, words)
+        self._current_level.write(states, words)
 
     @property
     def expanded(self) -> int:
         """The address of state 0, for the level that is being expanded."""
-        return self._this.address - self._start * self._this.row_bytes
+        return self._current_level.address - self._start * self._current_level.row_bytes
 
     def found(self, states: int) -> int:
         """The address of state 0 for the next level, with room up to state number `states`. May raise `OSError`."""
-        self._next.make_room(states - self._end)
-        return self._next.address - self._end * self._next.row_bytes
+        self._next_level.make_room(states - self._end)
+        return self._next_level.address - self._end * self._next_level.row_bytes
 
     def state(self, number: int) -> tuple[int, ...]:
         """Return the words of a state that is being expanded."""
-        return self._this.row(number - self._start)
+        return self._current_level.row(number - self._start)
 
     def number(self, rows: Column, row: int, found: range) -> int:
         """The number of the state in a shard's row, which must be among the states `found` for the next level."""
-        return self._end + self._next.find(rows.row(row), found.start - self._end, found.stop - self._end)
+        return self._end + self._next_level.find(rows.row(row), found.start - self._end, found.stop - self._end)
 
     def begin(self, end: int) -> None:
         """Begin to expand the next level. The states that it finds are numbered from `end`."""
-        fresh_column = self._storage.renewed(self._this, _name(end))
-        self._this = self._next
-        self._next = fresh_column
+        fresh_column = self._storage.renewed(self._current_level, _name_column(end))
+        self._current_level = self._next_level
+        self._next_level = fresh_column
         self._start = self._end
         self._end = end
 
     def cool(self, at: Mark) -> None:
         """Release the memory of the states that are already expanded, and of those found for the next level."""
-        self._this.cool(0, at.cursor - at.start)
-        self._next.cool(0, at.states - at.end)
+        self._current_level.cool(0, at.cursor - at.start)
+        self._next_level.cool(0, at.states - at.end)
 
 
 Levels: TypeAlias = "LevelsInShard | LevelsInColumns"
 
 
-def _name(start: int) -> str:
+def _name_column(start: int) -> str:
     """Return the name of the column for the level that begins with this state."""
     return f"frontier-{start}"

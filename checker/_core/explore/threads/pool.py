@@ -55,7 +55,7 @@ class Done:
 
 # Placeholders for addresses that the kernel will not use.
 _NO_ROWS: Final = Rows(0, 0, 0, 0)
-_NO_PARTS: Final = (0,) * sum(len(part._fields) for part in (Table, Rows, Counters))
+_NO_SHARD_ADDRESSES: Final = (0,) * sum(len(part._fields) for part in (Table, Rows, Counters))
 
 
 class WorkerPool:
@@ -68,29 +68,31 @@ class WorkerPool:
 
         `side_by_side` is the `map` function that runs its calls on the threads.
         """
-        self._loop = shard_loop(functions.words, cache)
-        self._map = side_by_side
-        self._piece = piece
-        self._steps = functions.steps
-        self._most_successors = functions.max_successors
+        self._kernels = shard_loop(functions.words, cache)
+        self._parallel_map = side_by_side
+        self._successors_per_piece = piece
+        self._step_count = functions.steps
+        self._max_successors = functions.max_successors
         self._fan_out = 1.0 + functions.max_successors  # an estimate of the successors of one state
         self._batches = [empty_batch(functions.words, BATCH + functions.max_successors) for _ in range(threads)]
-        self._taken = [self._no_steps() for _ in range(threads)]
+        self._steps_by_thread = [self._allocate_step_counts() for _ in range(threads)]
         batch_capacity = self._batches[0].longest
         self._outboxes = [
             empty_outbox(functions.words, shards, 2 * piece, batch_capacity) for _ in range(threads * SLOTS)
         ]
-        self._taken_by_piece = [self._no_steps() for _ in self._outboxes]
+        self._steps_by_outbox = [self._allocate_step_counts() for _ in self._outboxes]
         # The kernel reads the outboxes and their buckets as flat arrays of words; see `round_kernels.py`.
-        self._given = _flat(
-            zip(map(addresses, self._outboxes), map(ctypes.addressof, self._taken_by_piece), strict=True)
+        self._outbox_records = _flatten_to_words(
+            zip(map(addresses, self._outboxes), map(ctypes.addressof, self._steps_by_outbox), strict=True)
         )
-        self._buckets = _flat((bucket_of(outbox, shard), 0) for outbox in self._outboxes for shard in range(shards))
+        self._bucket_records = _flatten_to_words(
+            (bucket_of(outbox, shard), 0) for outbox in self._outboxes for shard in range(shards)
+        )
         self.bytes = len(self._outboxes) * piece * outbox_bytes(functions.words)
         self.bucket = int(self._outboxes[0].room)  # the capacity of a bucket, in states
 
-    def _no_steps(self) -> Any:
-        return reserved(WORD, self._steps)
+    def _allocate_step_counts(self) -> Any:
+        return reserved(WORD, self._step_count)
 
     def work(
         self,
@@ -109,7 +111,7 @@ class WorkerPool:
         threads = len(self._batches)
         shard_count = len(shards.each)
         # Pieces are smaller if there would be fewer than four for each thread, so that the work is spread evenly.
-        piece_states = max(1, min(int(self._piece / self._fan_out), len(states) // (4 * threads)))
+        piece_states = max(1, min(int(self._successors_per_piece / self._fan_out), len(states) // (4 * threads)))
         piece_count = -(-len(states) // piece_states)  # rounded up
         if shards.take_turns:  # then each piece keeps its outbox until the last shard has had its turn
             piece_count = min(piece_count, len(self._outboxes))
@@ -117,40 +119,40 @@ class WorkerPool:
             first=states.start,
             end=states.stop,
             each=piece_states,
-            steps=self._steps,
+            steps=self._step_count,
             room=shards.room,
             at_a_time=1 if shards.take_turns else 2**32,  # 2**32 is no limit
         )
-        round_state = self._round(shard_count)
+        round_state = self._create_round_state(shard_count)
         round_state.registers[arrays.PIECES] = piece_count
         round_state.registers[arrays.ROW] = first  # the row for the next new state
         # For each shard, the most new states that it can get.
-        max_new_states = [min(shards.room, len(states) * self._most_successors)] * shard_count
+        max_new_states = [min(shards.room, len(states) * self._max_successors)] * shard_count
         for loaded_shards in shards.in_turn():
             # A shard whose table is not in memory counts as busy, so that no thread takes it.
             round_state.busy[:] = [number not in loaded_shards for number in range(shard_count)]
             # Nothing is arranged until the last shards have their turn.
             rows = room_for(sum(max_new_states)) if loaded_shards.stop == shard_count else _NO_ROWS
-            shard_records = _flat(
-                shard.parts(max_new_states[i]) if i in loaded_shards else _NO_PARTS
+            shard_records = _flatten_to_words(
+                shard.parts(max_new_states[i]) if i in loaded_shards else _NO_SHARD_ADDRESSES
                 for i, shard in enumerate(shards.each)
             )
             owners = shards, room_for
             task = partial(
-                self._share, owners, functions, frontier, layout, round_state._replace(shards=shard_records), rows
+                self._run_thread, owners, functions, frontier, layout, round_state._replace(shards=shard_records), rows
             )
             try:
-                list(self._map(task, range(threads)))
+                list(self._parallel_map(task, range(threads)))
             except BaseException:
                 round_state.registers[arrays.PIECES] = 0  # after Ctrl-C, threads only finish their current task
                 raise
             max_new_states = round_state.posted[:]  # the states that each shard's buckets really got
         last_piece = states.start + (round_state.registers[arrays.PIECES] - 1) * piece_states
-        return self._done(round_state, last_piece)
+        return self._read_result(round_state, last_piece)
 
-    def _round(self, shards: int) -> Round:
+    def _create_round_state(self, shards: int) -> Round:
         """Return the shared data for a new round, in which nothing is done and every outbox is free."""
-        for step_counts in self._taken:
+        for step_counts in self._steps_by_thread:
             ctypes.memset(step_counts, 0, ctypes.sizeof(step_counts))
         # Stage 2p reserves an outbox for piece p. At first, outbox p is reserved for piece p.
         first_stages = range(0, 2 * len(self._outboxes), 2)
@@ -160,13 +162,13 @@ class WorkerPool:
             busy=(WORD * shards)(),
             posted=(WORD * shards)(),
             stages=(WORD * len(self._outboxes))(*first_stages),
-            outboxes=self._given,
-            buckets=self._buckets,
+            outboxes=self._outbox_records,
+            buckets=self._bucket_records,
             shards=None,
             slots=len(self._outboxes),
         )
 
-    def _share(
+    def _run_thread(
         self,
         _owners: object,
         functions: Functions,
@@ -182,10 +184,10 @@ class WorkerPool:
         `_owners` keeps the memory behind the addresses alive, since after Ctrl-C there may be no other reference to it.
         """
         batch = addresses(self._batches[thread])
-        step_counts = ctypes.addressof(self._taken[thread])
+        step_counts = ctypes.addressof(self._steps_by_thread[thread])
         first_shard = thread * len(round_state.next) // len(self._batches)
         while True:
-            status = self._loop.share(
+            status = self._kernels.share(
                 functions, frontier, layout, addresses(round_state), batch, BATCH, rows, step_counts, first_shard
             )
             if status == arrays.OVER:  # this thread has nothing left to do
@@ -193,7 +195,7 @@ class WorkerPool:
             if status == arrays.WAIT:
                 time.sleep(0)  # lets the system run another thread
 
-    def _done(self, round_state: Round, last_piece: int) -> Done:
+    def _read_result(self, round_state: Round, last_piece: int) -> Done:
         """Read the result of a round. `last_piece` is the first state of the last piece that counts."""
         assert round_state.registers[arrays.ARRANGING] == round_state.registers[arrays.PIECES], (
             "every shard had its turn"
@@ -211,12 +213,12 @@ class WorkerPool:
         return Done(
             cursor=last_registers[arrays.CURSOR],
             states=round_state.registers[arrays.ROW],
-            steps_taken=tuple(map(sum, zip(*self._taken, strict=True))),
+            steps_taken=tuple(map(sum, zip(*self._steps_by_thread, strict=True))),
             faulty_step=last_registers[arrays.FAULTY] - 1 if last_registers[arrays.FAULTY] else None,
         )
 
 
-def _flat(numbers: Iterable[Any]) -> Any:
+def _flatten_to_words(numbers: Iterable[Any]) -> Any:
     """Flatten nested tuples into an array of words, for the kernels to read."""
     words = list(leaves(numbers))
     return (WORD * len(words))(*words)

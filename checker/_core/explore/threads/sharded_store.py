@@ -94,7 +94,7 @@ class ShardedStore:
         self.capacity = min(most_states, MOST_STATES)
         self.predicates = visited.predicates
         self.faulty_step = 0
-        self._map: SideBySide = ThreadPoolExecutor(threads).map if threads > 1 else map
+        self._parallel_map: SideBySide = ThreadPoolExecutor(threads).map if threads > 1 else map
         if storage.folder:
             shard_count = SHARDS_IN_FILES
         elif threads == 2:
@@ -110,54 +110,56 @@ class ShardedStore:
             Shard(functions, column, visited.predicates, cache, shard_size)
             for column, shard_size in zip(columns, shard_sizes, strict=True)
         ]
-        self._shards = Shards(shards, self._map, threads)
+        self._shards = Shards(shards, self._parallel_map, threads)
         self._storage = storage
         self._parents = storage.column("parents", INDEX)
         self._steps = storage.column("steps", STEP)
         first_level_end = levels[1] if len(levels) > 1 else len(visited)
-        self._initial = [visited.state(number) for number in range(first_level_end)]
+        self._initial_states = [visited.state(number) for number in range(first_level_end)]
         self._threads = threads
         pieces = max(4, min(PIECES, BUCKETS // len(shard_sizes)))  # each has a bucket for every shard
         self._start_pool(ROUND, pieces)
-        self._others: int | None = None  # measured when memory first got short
-        self._warm = [self._shards.kept] * 2  # at the start of the last two levels
-        progress = storage.last or self._taken_over(visited, tuple(levels))
+        self._non_table_bytes: int | None = None  # measured when memory first got short
+        self._recent_shard_sizes = [self._shards.kept] * 2  # at the start of the last two levels
+        progress = storage.last or self._take_over(visited, tuple(levels))
         # `visited.parts[2]` has the arrays of the old store's states.
-        self._levels = self._levels_at(progress, addresses(visited.parts[2]).words)
+        self._frontiers = self._open_frontiers(progress, addresses(visited.parts[2]).words)
         if storage.last is None:
             storage.mark(progress)
-        self._at = progress
+        self._progress = progress
         self.capacity = max(self.capacity, progress.states)  # a resumed search keeps all its states
 
-    def _start_pool(self, most: int, pieces: int) -> None:
+    def _start_pool(self, max_successors: int, pieces: int) -> None:
         """Create a pool for rounds in which each thread generates `max_successors`, in this many pieces."""
         shards = len(self._shards.each)
-        self._pool = WorkerPool(self._native, shards, self._threads, self._map, -(-most // pieces), self._cache)
-        self._plan(most * self._threads)
+        self._pool = WorkerPool(
+            self._native, shards, self._threads, self._parallel_map, -(-max_successors // pieces), self._cache
+        )
+        self._set_round_size(max_successors * self._threads)
 
-    def _plan(self, successors: int) -> None:
+    def _set_round_size(self, successors: int) -> None:
         """Size the next rounds to generate this many successors."""
         # A shard's even share, and a margin: a piece starts only if a whole bucket from each busy thread still fits.
         self._shards.room = successors // len(self._shards.each) + (self._threads + 1) * self._pool.bucket
 
-    def _levels_at(self, at: Mark, words: int) -> Levels:
+    def _open_frontiers(self, progress: Mark, states_address: int) -> Levels:
         """Open the current and the next frontier. Unless the search is resumed, copy the current one from the old
         store.
         """
         if self._shards.is_one:
             return LevelsInShard(self._shards.each[0].words)
-        frontiers = LevelsInColumns(self._storage, self._native.words, at)
+        frontiers = LevelsInColumns(self._storage, self._native.words, progress)
         if self._storage.last is None:
-            frontiers.write(at.end - at.start, words + at.start * 8 * self._native.words)
+            frontiers.write(progress.end - progress.start, states_address + progress.start * 8 * self._native.words)
         return frontiers
 
-    def _taken_over(self, visited: VisitedStore, levels: tuple[int, ...]) -> Mark:
+    def _take_over(self, visited: VisitedStore, levels: tuple[int, ...]) -> Mark:
         """Copy all states from the single-threaded store, and return the mark at which it stands."""
         state_count = len(visited)
         rows = addresses(visited.parts[2])
         self._parents.write(state_count, rows.parents)
         self._steps.write(state_count, rows.steps)
-        self._keep(rows.words, state_count)
+        self._distribute_to_shards(rows.words, state_count)
         return Mark(
             levels=levels,
             cursor=levels[-1],
@@ -169,17 +171,17 @@ class ShardedStore:
             first=tuple(-1 if row is None else row for row in map(visited.first, range(visited.predicates))),
         )
 
-    def _keep(self, words: int, state_count: int) -> None:
+    def _distribute_to_shards(self, states_address: int, state_count: int) -> None:
         """Hand this many distinct states, whose words are at an address, to the shards."""
         if self._shards.is_one:
-            self._shards.each[0].have(words, state_count)
+            self._shards.each[0].have(states_address, state_count)
             return
         # Without `expand`, each state is its own only successor.
         identity_functions = self._functions._replace(expand=0, canonical=0)
         next_row = 0
         worker = Worker(self._native, len(self._shards.each), ROUND, self._cache)
         while next_row < state_count:
-            next_row = worker.expand(identity_functions, words, range(next_row, state_count), 0)
+            next_row = worker.expand(identity_functions, states_address, range(next_row, state_count), 0)
             self._shards.grow()
             self._shards.insert(worker)
 
@@ -191,67 +193,67 @@ class ShardedStore:
         """
         if self.growth:
             return Yielded.CROWDED
-        if self._at.cursor == self._at.end:
+        if self._progress.cursor == self._progress.end:
             self._begin_level()
         for shard in self._shards.each:
-            shard.look_for(self._at.unseen)
-        self._cool()
+            shard.look_for(self._progress.unseen)
+        self._release_old_rows()
         # If evicted tables have to be rebuilt in every round, the round is made as long as possible.
-        round_result = self._work(self._at.end if self._shards.take_turns else min(end, self._at.end))
+        round_result = self._run_round(self._progress.end if self._shards.take_turns else min(end, self._progress.end))
         new_progress = replace(
-            self._at,
+            self._progress,
             cursor=round_result.cursor,
             states=round_result.states,
             kept=self._shards.kept,
-            steps_taken=_summed(self._at.steps_taken, round_result.steps_taken),
-            first=self._first(round_result.states),
+            steps_taken=_add_step_counts(self._progress.steps_taken, round_result.steps_taken),
+            first=self._find_first_hits(round_result.states),
         )
         if new_progress.states > self.capacity:
-            self._at = self._cut(new_progress)
+            self._progress = self._trim_to_capacity(new_progress)
             return Yielded.FULL
-        self._at = new_progress
-        if self._others is None:
+        self._progress = new_progress
+        if self._non_table_bytes is None:
             # Until memory gets short, rounds grow with the search: to an eighth of its states, within limits.
             min_round_size = self._threads * ROUND
-            self._plan(min(LONGER * min_round_size, max(min_round_size, new_progress.states // 8)))
+            self._set_round_size(min(LONGER * min_round_size, max(min_round_size, new_progress.states // 8)))
         if round_result.faulty_step is None:
             return Yielded.DONE
         self.faulty_step = round_result.faulty_step
         return Yielded.FAULT
 
-    def _work(self, end: int) -> Done:
-        states = range(self._at.cursor, end)
+    def _run_round(self, end: int) -> Done:
+        states = range(self._progress.cursor, end)
         return self._pool.work(
-            self._functions, self._levels.expanded, states, self._at.states, self._shards, self._room_for
+            self._functions, self._frontiers.expanded, states, self._progress.states, self._shards, self._reserve_rows
         )
 
-    def _room_for(self, new_states: int) -> Rows:
+    def _reserve_rows(self, new_states: int) -> Rows:
         """Reserve rows for this many more states. Raise `OSError` if there is no space."""
-        total_states = self._at.states + new_states
+        total_states = self._progress.states + new_states
         self._parents.make_room(total_states)
         self._steps.make_room(total_states)
         return Rows(
-            self._levels.found(total_states), self._parents.address, self._steps.address, 2**32 - 1
+            self._frontiers.found(total_states), self._parents.address, self._steps.address, 2**32 - 1
         )  # no limit on rows
 
     def close(self) -> None:
         """From now on `advance` gives FULL as soon as it meets a new state."""
-        self.capacity = self._at.states
+        self.capacity = self._progress.states
 
     def _begin_level(self) -> None:
         """Turn to the next level, and give the storage a chance to write a checkpoint."""
-        progress = self._at
-        self._levels.begin(progress.states)
-        self._at = replace(progress, levels=(*progress.levels, progress.end), end=progress.states)
-        self._storage.mark(self._at)
-        self._warm = [self._warm[1], self._at.kept]
+        progress = self._progress
+        self._frontiers.begin(progress.states)
+        self._progress = replace(progress, levels=(*progress.levels, progress.end), end=progress.states)
+        self._storage.mark(self._progress)
+        self._recent_shard_sizes = [self._recent_shard_sizes[1], self._progress.kept]
 
-    def _cool(self) -> None:
+    def _release_old_rows(self) -> None:
         """Release the memory of parents and steps, and of states from before the last level. They are rarely read."""
-        self._parents.cool(0, self._at.states)
-        self._steps.cool(0, self._at.states)
-        self._levels.cool(self._at)
-        for shard, old_rows in zip(self._shards.each, self._warm[0], strict=True):
+        self._parents.cool(0, self._progress.states)
+        self._steps.cool(0, self._progress.states)
+        self._frontiers.cool(self._progress)
+        for shard, old_rows in zip(self._shards.each, self._recent_shard_sizes[0], strict=True):
             shard.words.cool(0, old_rows)
 
     @property
@@ -274,46 +276,48 @@ class ShardedStore:
         """
         if not self.on_disk:
             return False
-        self._cool()
-        if self._others is None:
+        self._release_old_rows()
+        if self._non_table_bytes is None:
             del self._pool  # another one takes its memory
-            self._others = resident_memory() - self._shards.table_bytes
-            successors_per_thread = (limit - self._others) // 4 // self._threads // outbox_bytes(self._native.words)
+            self._non_table_bytes = resident_memory() - self._shards.table_bytes
+            successors_per_thread = (
+                (limit - self._non_table_bytes) // 4 // self._threads // outbox_bytes(self._native.words)
+            )
             self._start_pool(max(ROUND // 4, successors_per_thread), SLOTS)
         non_table_bytes = resident_memory() - self._shards.table_bytes
-        return self._shards.make_do(limit - max(non_table_bytes, self._others + self._pool.bytes))
+        return self._shards.make_do(limit - max(non_table_bytes, self._non_table_bytes + self._pool.bytes))
 
-    def _first(self, states: int) -> tuple[int, ...]:
+    def _find_first_hits(self, states: int) -> tuple[int, ...]:
         """Return the first state that met each predicate, or -1, after a round that ended with `states` states."""
-        progress = self._at
+        progress = self._progress
         first_hits = list(progress.first)
         for shard in self._shards.each:
             for predicate, row in shard.met(progress.unseen):
-                number = self._number(shard, row, states)
+                number = self._find_state_number(shard, row, states)
                 first_hits[predicate] = number if first_hits[predicate] < 0 else min(first_hits[predicate], number)
         return tuple(first_hits)
 
-    def _number(self, shard: Shard, row: int, states: int) -> int:
+    def _find_state_number(self, shard: Shard, row: int, states: int) -> int:
         """Return the number of the state in a shard's row. It must be new in this round, which ended at `states`."""
-        return self._levels.number(shard.words, row, range(self._at.states, states))
+        return self._frontiers.number(shard.words, row, range(self._progress.states, states))
 
-    def _cut(self, new_progress: Mark) -> Mark:
+    def _trim_to_capacity(self, new_progress: Mark) -> Mark:
         """Cut back a round that passed the limit on states, to exactly what a single worker would have found.
 
         Nothing counts that was generated from the first state beyond the limit on.
         """
-        progress = self._at
+        progress = self._progress
         # Count the steps again: those of all states before the parent of the first state that does not fit, and then
         # the parent's own, up to the step that led there.
         first_beyond = self.capacity
-        parent, step = self._stored_origin(first_beyond)
+        parent, step = self._get_parent_and_step(first_beyond)
         step_counts = progress.steps_taken
         worker = Worker(self._native, 1, ROUND, self._cache)
         row = progress.cursor
         while row < parent:
-            row = worker.expand(self._functions, self._levels.expanded, range(row, parent), row)
-            step_counts = _summed(step_counts, worker.steps_taken)
-        enabled_steps = [taken for taken, _ in successors(self._native, self._levels.state(parent))]
+            row = worker.expand(self._functions, self._frontiers.expanded, range(row, parent), row)
+            step_counts = _add_step_counts(step_counts, worker.steps_taken)
+        enabled_steps = [taken for taken, _ in successors(self._native, self._frontiers.state(parent))]
         earlier_steps = Counter(enabled_steps[: enabled_steps.index(step)])
         # A shard's rows are in the order of their numbers, so bisection finds how many of them stay.
         return replace(
@@ -324,7 +328,7 @@ class ShardedStore:
                     range(new_size),
                     first_beyond,
                     lo=old_size,
-                    key=partial(self._number, shard, states=new_progress.states),
+                    key=partial(self._find_state_number, shard, states=new_progress.states),
                 )
                 for shard, old_size, new_size in zip(self._shards.each, progress.kept, new_progress.kept, strict=True)
             ),
@@ -334,9 +338,9 @@ class ShardedStore:
 
     def origin(self, number: int) -> tuple[int, int] | None:
         """The number of the state that a state was first reached from, and the step; None for an initial state."""
-        return None if number < len(self._initial) else self._stored_origin(number)
+        return None if number < len(self._initial_states) else self._get_parent_and_step(number)
 
-    def _stored_origin(self, number: int) -> tuple[int, int]:
+    def _get_parent_and_step(self, number: int) -> tuple[int, int]:
         return self._parents.row(number)[0], self._steps.row(number)[0]
 
     @property
@@ -350,31 +354,31 @@ class ShardedStore:
         yield
 
     def __len__(self) -> int:
-        return self._at.states
+        return self._progress.states
 
     @property
     def cursor(self) -> int:
         """Number of the next state to expand."""
-        return self._at.cursor
+        return self._progress.cursor
 
     @property
     def levels(self) -> tuple[int, ...]:
         """The first states of all levels up to the one being expanded."""
-        return self._at.levels
+        return self._progress.levels
 
     @property
     def seen(self) -> int:
         """Bit mask of the predicates that some state has met."""
-        return ((1 << self.predicates) - 1) & ~self._at.unseen
+        return ((1 << self.predicates) - 1) & ~self._progress.unseen
 
     @property
     def steps_taken(self) -> tuple[int, ...]:
         """How often each step was taken: successors generated by it, new or not."""
-        return self._at.steps_taken
+        return self._progress.steps_taken
 
     def first(self, predicate: int) -> int | None:
         """Number of the first state that met a predicate, None if there is none."""
-        return None if self._at.first[predicate] < 0 else self._at.first[predicate]
+        return None if self._progress.first[predicate] < 0 else self._progress.first[predicate]
 
     def path(self, number: int) -> list[tuple[tuple[int, ...], int | None]]:
         """Return a shortest path to a state, as pairs of a state and the step that led to it (None for the first)."""
@@ -382,7 +386,7 @@ class ShardedStore:
         while (origin := self.origin(number)) is not None:
             number, step = origin
             steps.append(step)
-        path: list[tuple[tuple[int, ...], int | None]] = [(self._initial[number], None)]
+        path: list[tuple[tuple[int, ...], int | None]] = [(self._initial_states[number], None)]
         for step in reversed(steps):
             # Shards cannot find a state by its number, so the step is taken again.
             path.append((dict(successors(self._native, path[-1][0]))[step], step))
@@ -394,9 +398,9 @@ class ShardedStore:
 
     def blocks(self) -> Iterator[NDArray[np.uint64]]:
         """Yield a read-only view of each shard's states, with a row for each state and a column for each word."""
-        for shard, shard_size in zip(self._shards.each, self._at.kept, strict=True):
+        for shard, shard_size in zip(self._shards.each, self._progress.kept, strict=True):
             yield frozen(shard.words.rows(0, shard_size))
 
 
-def _summed(*counts: Sequence[int]) -> tuple[int, ...]:
+def _add_step_counts(*counts: Sequence[int]) -> tuple[int, ...]:
     return tuple(map(sum, zip(*counts, strict=True)))

@@ -74,26 +74,26 @@ class Shard:
         """Begin with the first `kept` rows of the column, which must be distinct states."""
         self.words = words
         words.scatter()  # tells the system to expect random reads
-        self._loop = shard_loop(functions.words, cache)
+        self._kernels = shard_loop(functions.words, cache)
         # A shard only tests predicates, so it gets no `expand` and no `canonical`.
-        self._judging = addresses_of(functions)._replace(expand=0, canonical=0)
+        self._predicate_functions = addresses_of(functions)._replace(expand=0, canonical=0)
         self._batch = empty_batch(functions.words, BATCH)
-        self._slots: Slots | None = None
-        self._tally = empty_tally(0, predicates)
-        self._tally.registers[arrays.COUNT] = kept
+        self._hash_table: Slots | None = None
+        self._counters = empty_tally(0, predicates)
+        self._counters.registers[arrays.COUNT] = kept
 
     def __len__(self) -> int:
-        return int(self._tally.registers[arrays.COUNT])
+        return int(self._counters.registers[arrays.COUNT])
 
     def have(self, words: int, states: int) -> None:
         """Begin with this many distinct states, copied from the address `words`."""
         self.words.write(states, words)
-        self._tally.registers[arrays.COUNT] = states
+        self._counters.registers[arrays.COUNT] = states
 
     @property
     def table_bytes(self) -> int:
         """The bytes that the table takes now."""
-        return self._slots.growth if self._slots else 0  # a table doubles, so its growth is its size
+        return self._hash_table.growth if self._hash_table else 0  # a table doubles, so its growth is its size
 
     def bytes_for(self, more: int) -> int:
         """Return the size of a table with capacity for this many more states."""
@@ -101,33 +101,33 @@ class Shard:
 
     def open(self, more: int) -> Slots:
         """Return the table. If it was evicted, rebuild it with room for this many more states. May raise `OSError`."""
-        if self._slots is None:
-            self._slots = Slots(slots_for(len(self) + more))
+        if self._hash_table is None:
+            self._hash_table = Slots(slots_for(len(self) + more))
             self.words.expect(len(self))  # prefetches the rows from disk
-            table = addresses(self._slots.table)
-            self._loop.index(self._judging, table, self.words.address, 0, len(self))
-        return self._slots
+            table = addresses(self._hash_table.table)
+            self._kernels.index(self._predicate_functions, table, self.words.address, 0, len(self))
+        return self._hash_table
 
     def grow(self, more: int, side_by_side: SideBySide = map) -> None:
         """Grow the table to hold this many more states; OSError if the system refuses."""
         hash_table = self.open(more)
         while self.table_bytes < self.bytes_for(more):
-            for _ in hash_table.grow(self._loop.move, side_by_side):
+            for _ in hash_table.grow(self._kernels.move, side_by_side):
                 pass
 
     def close(self) -> None:
         """Evict the table, and page out the states."""
-        self._slots = None
+        self._hash_table = None
         self.words.cool(0, len(self))
 
     def look_for(self, unseen: int) -> None:
         """Test new states only against the predicates in the mask `unseen`."""
-        self._tally.registers[arrays.UNSEEN] = unseen
+        self._counters.registers[arrays.UNSEEN] = unseen
 
     def met(self, unseen: int) -> Iterator[tuple[int, int]]:
         """Yield each predicate in the mask `unseen` that was met since `look_for`, with the first row that met it."""
-        newly_met = unseen & ~int(self._tally.registers[arrays.UNSEEN])
-        for predicate, row in enumerate(self._tally.first):
+        newly_met = unseen & ~int(self._counters.registers[arrays.UNSEEN])
+        for predicate, row in enumerate(self._counters.first):
             if (newly_met >> predicate) & 1:
                 yield predicate, row
 
@@ -136,27 +136,29 @@ class Shard:
 
         The table must be open. Raise `OSError` if there is no space for the words.
         """
-        return tuple(leaves(self._with_room(more)))
+        return tuple(leaves(self._prepare_insert(more)))
 
-    def _with_room(self, more: int) -> tuple[Table, Rows, Counters]:
+    def _prepare_insert(self, extra_states: int) -> tuple[Table, Rows, Counters]:
         """Reserve rows for this many more states, and return the arguments of the kernel that inserts them."""
-        assert self._slots is not None
-        self.words.make_room(len(self) + more)
+        assert self._hash_table is not None
+        self.words.make_room(len(self) + extra_states)
         rows = Rows(self.words.address, parents=0, steps=0, most=2**32 - 1)
-        return addresses(self._slots.table), rows, addresses(self._tally)
+        return addresses(self._hash_table.table), rows, addresses(self._counters)
 
     def insert(self, buckets: Sequence[Bucket]) -> list[int]:
         """Store the new states of these buckets, in order, and return how many each bucket had.
 
         The table must be open, with room for all of them. Raise `OSError` if there is no space for their words.
         """
-        table, rows, counters = self._with_room(sum(bucket.end - bucket.first for bucket in buckets))
+        table, rows, counters = self._prepare_insert(sum(bucket.end - bucket.first for bucket in buckets))
         batch = addresses(self._batch)
         record_words = len(Bucket._fields) + 1  # the last one is how many states were new
         bucket_records = (WORD * (len(buckets) * record_words))(
             *(number for bucket in buckets for number in (*bucket, 0))
         )
-        self._loop.insert(self._judging, table, rows, batch, addressof(bucket_records), len(buckets), BATCH, counters)
+        self._kernels.insert(
+            self._predicate_functions, table, rows, batch, addressof(bucket_records), len(buckets), BATCH, counters
+        )
         return bucket_records[record_words - 1 :: record_words]
 
 
@@ -171,9 +173,9 @@ class Shards:
         self.each = shards
         self.room = 0
         """The most states that a round may bring to each."""
-        self._map = side_by_side
+        self._parallel_map = side_by_side
         self._threads = threads
-        self._budget: int | None = None
+        self._table_byte_budget: int | None = None
 
     @property
     def is_one(self) -> bool:
@@ -193,39 +195,39 @@ class Shards:
     def make_do(self, budget: int) -> bool:
         """Keep all tables together within this many bytes from now on. Return False if that is impossible."""
         # Each thread needs room for the table of one shard that takes its turn.
-        self._budget = budget - self._threads * max(shard.bytes_for(self.room) for shard in self.each)
-        for shard in self.each[self._staying :]:
+        self._table_byte_budget = budget - self._threads * max(shard.bytes_for(self.room) for shard in self.each)
+        for shard in self.each[self._resident_count :]:
             shard.close()
-        return self._budget >= 0
+        return self._table_byte_budget >= 0
 
     @property
-    def _staying(self) -> int:
+    def _resident_count(self) -> int:
         """How many shards, counting from the first, always keep their tables in memory."""
-        if self._budget is None:
+        if self._table_byte_budget is None:
             return len(self.each)
         sizes = accumulate(shard.bytes_for(self.room) for shard in self.each)
-        return sum(size <= self._budget for size in sizes)
+        return sum(size <= self._table_byte_budget for size in sizes)
 
     @property
     def take_turns(self) -> bool:
         """Whether there is not memory for all tables at once."""
-        return self._staying < len(self.each)
+        return self._resident_count < len(self.each)
 
     @property
     def growth(self) -> int:
         """The bytes by which the tables in memory must grow before the next round."""
-        resident_shards = self.each[: self._staying]
+        resident_shards = self.each[: self._resident_count]
         return sum(max(0, shard.bytes_for(self.room) - shard.table_bytes) for shard in resident_shards)
 
     def grow(self) -> None:
         """Grow those tables. Raise `OSError` if the system refuses."""
-        self._open(range(self._staying))
+        self._load_tables(range(self._resident_count))
 
-    def _open(self, numbers: range) -> None:
+    def _load_tables(self, numbers: range) -> None:
         """Rebuild these tables in parallel, and then grow them one at a time, with all threads on each."""
-        list(self._map(lambda number: self.each[number].open(self.room), numbers))
+        list(self._parallel_map(lambda number: self.each[number].open(self.room), numbers))
         for shard in self.each[numbers.start : numbers.stop]:
-            shard.grow(self.room, self._map)
+            shard.grow(self.room, self._parallel_map)
 
     def in_turn(self) -> Iterator[range]:
         """Yield the shards' numbers in groups, each group while its tables are in memory.
@@ -233,19 +235,21 @@ class Shards:
         First come the shards that are never evicted, which must already have grown. The others follow, as many at a
         time as there are threads.
         """
-        resident_count = self._staying
+        resident_count = self._resident_count
         count = len(self.each)
         yield range(resident_count)
         for first in range(resident_count, count, self._threads):
             numbers = range(first, min(first + self._threads, count))
-            self._open(numbers)
+            self._load_tables(numbers)
             yield numbers
             for shard in self.each[numbers.start : numbers.stop]:
                 shard.close()
 
     def insert(self, worker: Worker) -> None:
         """Store the new states of a worker's outbox. All tables must be open, with room for them."""
-        list(self._map(lambda number: self.each[number].insert([worker.bucket(number)]), range(len(self.each))))
+        list(
+            self._parallel_map(lambda number: self.each[number].insert([worker.bucket(number)]), range(len(self.each)))
+        )
 
 
 class Worker:
@@ -253,16 +257,16 @@ class Worker:
 
     def __init__(self, functions: NativeFunctions, shards: int, most: int, cache: Cache) -> None:
         """Allocate an outbox for `most` successors, after which the worker stops."""
-        self._loop = shard_loop(functions.words, cache)
-        self._width = functions.words
+        self._kernels = shard_loop(functions.words, cache)
+        self._word_count = functions.words
         self._batch = empty_batch(functions.words, BATCH + functions.max_successors)
-        self._tally = empty_tally(functions.steps, 0)
+        self._counters = empty_tally(functions.steps, 0)
         self._outbox = empty_outbox(functions.words, shards, most, self._batch.longest)
 
     @property
     def steps_taken(self) -> list[int]:
         """How often each step was taken in the last piece."""
-        step_counts: list[int] = self._tally.steps[:-1]
+        step_counts: list[int] = self._counters.steps[:-1]
         return step_counts
 
     @property
@@ -276,7 +280,7 @@ class Worker:
 
         Return the row at which it stopped, which is early if a step is faulty or the outbox is full.
         """
-        for array in (self._outbox.filled, self._outbox.new_count, self._outbox.registers, self._tally.steps):
+        for array in (self._outbox.filled, self._outbox.new_count, self._outbox.registers, self._counters.steps):
             memset(array, 0, sizeof(array))
         return self.expand_more(functions, frontier, piece, number)
 
@@ -284,8 +288,8 @@ class Worker:
         """Like `expand`, but append to the outbox."""
         batch = addresses(self._batch)
         outbox = addresses(self._outbox)
-        counters = addresses(self._tally)
-        self._loop.expand(functions, frontier, piece.start, piece.stop, number, batch, BATCH, outbox, counters)
+        counters = addresses(self._counters)
+        self._kernels.expand(functions, frontier, piece.start, piece.stop, number, batch, BATCH, outbox, counters)
         return int(self._outbox.registers[arrays.CURSOR])
 
     def forget(self) -> None:
@@ -306,9 +310,9 @@ class Worker:
         """Return the words of the states for a remote shard. They are valid until the outbox is filled again."""
         from numpy import ctypeslib
 
-        start = shard * self._outbox.room * self._width
+        start = shard * self._outbox.room * self._word_count
         words = ctypeslib.as_array(self._outbox.words)
-        return words[start : start + self._outbox.filled[shard] * self._width]
+        return words[start : start + self._outbox.filled[shard] * self._word_count]
 
     def answer(self, shard: int, news: NDArray[np.uint32]) -> None:
         """Record a remote shard's response: the indices of the new states in its bucket."""
@@ -322,7 +326,7 @@ class Worker:
     def arrange(self, functions: Functions, rows: Rows, first: int, end: int) -> None:
         """Write the new states to these rows, once all shards have answered."""
         memset(self._outbox.read, 0, sizeof(self._outbox.read))
-        self._loop.arrange(functions, addresses(self._outbox), rows, first, end)
+        self._kernels.arrange(functions, addresses(self._outbox), rows, first, end)
 
 
 def bucket_of(outbox: Outbox, shard: int) -> Bucket:

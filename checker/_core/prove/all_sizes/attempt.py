@@ -16,14 +16,14 @@ from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass, replace
 
 from tidegauge.checker._base.observer import Clock
-from tidegauge.checker._core.prove.all_sizes.audit import Audit
-from tidegauge.checker._core.prove.all_sizes.finite import Finite
-from tidegauge.checker._core.prove.all_sizes.proof import Advice, Failure, Induction
-from tidegauge.checker._core.prove.all_sizes.solver import Context
+from tidegauge.checker._core.prove.all_sizes.audit import LargerBoundsAudit
+from tidegauge.checker._core.prove.all_sizes.finite import EncodingPair
+from tidegauge.checker._core.prove.all_sizes.proof import Failure, Induction, ProofGuidance
+from tidegauge.checker._core.prove.all_sizes.solver import SolverContext
 from tidegauge.checker._core.prove.answers import Proved
-from tidegauge.checker._core.prove.erasure import align
+from tidegauge.checker._core.prove.erasure import align_history_steps
 from tidegauge.checker._core.prove.induction import IN_DOMAINS, InductionCertificate
-from tidegauge.checker._core.prove.places import is_ours
+from tidegauge.checker._core.prove.places import is_library_code
 from tidegauge.checker._core.prove.rounds import certificates
 from tidegauge.checker._core.prove.sat import SatSolver
 from tidegauge.checker._core.prove.symbolic import arbitrary
@@ -37,7 +37,7 @@ from tidegauge.model.language.protocol import Protocol
 
 
 @dataclass(frozen=True)
-class SizelessCertificate:
+class AllSizesCertificate:
     """Certifies that the `proved` claims hold for all values of the symbolic bounds, and that no value leaves its
     domain.
 
@@ -46,12 +46,12 @@ class SizelessCertificate:
     """
 
     model_hash: str
-    unknown: tuple[str, ...]
+    symbolic_bounds: tuple[str, ...]
     proved: tuple[Staged, ...]
 
 
-def _redundant(
-    protocol: Protocol, first_round: InductionCertificate, last: InductionCertificate, goals: Sequence[Staged]
+def _find_redundant_claims(
+    protocol: Protocol, first_round: InductionCertificate, last_round: InductionCertificate, goals: Sequence[Staged]
 ) -> set[str]:
     """Return the names of the claims that the last round added, and that would only cost time in the hypothesis.
 
@@ -59,7 +59,7 @@ def _redundant(
     """
     state = arbitrary(protocol.cells)
     redundant: set[str] = set()
-    added_claims = [claim for claim in last.proved if claim.name not in first_round.names]
+    added_claims = [claim for claim in last_round.proved if claim.name not in first_round.names]
     with SatSolver(state) as solver:
         solver.assume(state.holds(first_round.invariant))
         for claim in added_claims:
@@ -70,19 +70,19 @@ def _redundant(
             ]
             # A goal may follow from any of the lemmas, but a variant only from variants of the same lemma.
             if claim not in goals:
-                other_lemmas = [lemma for lemma in other_lemmas if _lemma_of(lemma) == _lemma_of(claim)]
+                other_lemmas = [lemma for lemma in other_lemmas if _base_lemma_name(lemma) == _base_lemma_name(claim)]
             premises = (state.holds(lemma.expr) for lemma in other_lemmas)
             if solver.prove_each(state.holds(claim.expr), premises) == Proved():
                 redundant.add(claim.name)
     return redundant
 
 
-def _lemma_of(variant: Staged) -> str:
+def _base_lemma_name(variant: Staged) -> str:
     """Return the name of the lemma that this is a variant of, which is the first word of the variant's name."""
     return variant.name.partition(" ")[0]
 
 
-class Attempt:
+class AllSizesAttempt:
     """One attempt to prove goals for all sizes. Call `check_encodings`, `prove_at_small_bounds` and `failed_steps`, in
     order.
 
@@ -91,57 +91,57 @@ class Attempt:
     """
 
     #: The latest proof at small bounds, and the protocol without the dropped claims.
-    small: tuple[InductionCertificate, Protocol]
-    advice = Advice()
+    small_bounds_proof: tuple[InductionCertificate, Protocol]
+    advice = ProofGuidance()
     #: The actions of a user's edited model that equal those of the shipped original.
-    unreached: Collection[str] = ()
+    unedited_actions: Collection[str] = ()
     #: The latest claim that a step was not shown to preserve.
     failure: Failure
 
     def __init__(
         self,
-        encodings: Finite,
+        encodings: EncodingPair,
         symbolic_bounds: tuple[str, ...],
         goals: Sequence[str],
         options: Options,
         clock: Clock,
-        context: Context,
+        context: SolverContext,
     ) -> None:
-        self._unknown = symbolic_bounds
+        self._symbolic_bounds = symbolic_bounds
         self._options = options
         self._clock = clock
         self._context = context
-        self._finite = encodings
+        self._encodings = encodings
         self._system = encodings.system
         self.protocol = protocol = encodings.protocol
         self._goals = protocol.selecting(goals).invariants
         # A goal without a symbolic form is an error. Any other claim without that form is only dropped.
-        self._symbolic: dict[str, Predicate] = {goal.name: self._staged(goal) for goal in self._goals}
+        self._symbolic_claims: dict[str, Predicate] = {goal.name: self._translate_claim(goal) for goal in self._goals}
         self.failures: dict[str, str] = {}
-        self.steps = (0, 0)
-        self.certificate: SizelessCertificate | None = None
-        self._audited: set[str] = set()  # the claims whose two encodings agree
-        self._plain = self  # the attempt whose protocol the certificate is about
+        self.step_counts = (0, 0)
+        self.certificate: AllSizesCertificate | None = None
+        self._equivalent_names: set[str] = set()  # the claims whose two encodings agree
+        self._without_history = self  # the attempt whose protocol the certificate is about
         for claim in (*protocol.lemmas, *protocol.invariants):
-            self._has_form(claim)
-        self.formless_lemmas = [lemma.name for lemma in protocol.lemmas if lemma.name in self.failures]
+            self._translate_or_drop(claim)
+        self.untranslatable_lemmas = [lemma.name for lemma in protocol.lemmas if lemma.name in self.failures]
 
     @property
-    def finite(self) -> Finite:
+    def encodings(self) -> EncodingPair:
         """The two encodings that were compared. They have no history variables."""
-        return self._plain._finite
+        return self._without_history._encodings
 
-    def _has_form(self, claim: Staged) -> bool:
+    def _translate_or_drop(self, claim: Staged) -> bool:
         """Give the claim a symbolic form, or drop it if that fails. Return whether the claim can still be used."""
-        if claim.name not in self._symbolic:
+        if claim.name not in self._symbolic_claims:
             try:
-                self._symbolic[claim.name] = self._staged(claim)
+                self._symbolic_claims[claim.name] = self._translate_claim(claim)
             except ModelError as error:
                 location = f" at {error.where.portable}" if error.where else ""
                 self.failures[claim.name] = f"needs bounds{location}"
         return claim.name not in self.failures
 
-    def _staged(self, bounded_claim: Staged) -> Predicate:
+    def _translate_claim(self, bounded_claim: Staged) -> Predicate:
         """Return the symbolic form of a claim. Raises `ModelError` if it has none."""
         form = self._system.form
         claims = (function for function in form.functions if function.role is not Role.WITNESS)
@@ -156,68 +156,78 @@ class Attempt:
             )
             raise ModelError(message, where=bounded_claim.place, instead="Select others with --invariant")
         predicate = replace(form.predicate(definition), name=bounded_claim.name)
-        self._system.holds(predicate)  # raises now if it has no formula
+        self._system.formula_of(predicate)  # raises now if it has no formula
         return predicate
 
-    def audit(self, larger_check: Audit, has_code: bool, with_lemmas: bool = True) -> None:
+    def check_encodings(self, larger_check: LargerBoundsAudit, has_user_code: bool, with_lemmas: bool = True) -> None:
         """Check that the symbolic form agrees with the bounded encoding, and for a user's code at larger bounds too.
 
         A lemma that differs is dropped. Any other difference raises `ModelError`. A lemma that is not compared still
         serves the proof, since its symbolic form is proved inductive, but the certificate leaves it out.
         """
-        if has_code:
-            larger_check.steps()
-        self._finite.audit(without=larger_check.unreached)
+        if has_user_code:
+            larger_check.compare_actions()
+        self._encodings.require_same_steps(without=larger_check.unedited_actions)
         for claim in self._goals:
-            self._audit(claim)
+            self._compare_claim(claim)
             # Unedited actions are known only for a model that was compared with its shipped original.
-            is_unedited = larger_check.unreached and is_ours(claim.place)
-            if has_code and not is_unedited:
-                larger_check.claim(self._symbolic[claim.name])
-        if self._system.has_crowd:
-            larger_check.clusters([self._symbolic[goal.name] for goal in self._goals if not is_ours(goal.place)])
+            is_unedited = larger_check.unedited_actions and is_library_code(claim.place)
+            if has_user_code and not is_unedited:
+                larger_check.compare_claim(self._symbolic_claims[claim.name])
+        if self._system.is_parameterized:
+            larger_check.compare_in_clusters(
+                [self._symbolic_claims[goal.name] for goal in self._goals if not is_library_code(goal.place)]
+            )
         if not with_lemmas:
             return
         for claim in self.protocol.lemmas:
             if claim.name in self.failures:
                 continue
             try:
-                self._audit(claim)
-                if not is_ours(claim.place):
-                    larger_check.claim(self._symbolic[claim.name])
+                self._compare_claim(claim)
+                if not is_library_code(claim.place):
+                    larger_check.compare_claim(self._symbolic_claims[claim.name])
             except ModelError:
                 self.failures[claim.name] = "differs between the stagings"
 
-    def take_audit(self, plain: Attempt) -> None:
+    def inherit_encoding_check(self, without_history: AllSizesAttempt) -> None:
         """Replace `check_encodings` for a protocol with history variables, which record the past for the lemmas to use.
 
         The argument is the attempt without those variables, whose encodings are already compared. The certificate is
         then about that attempt's protocol, and has only the goals.
         """
-        align(plain._system, self._system)
+        align_history_steps(without_history._system, self._system)
         for goal in self._goals:
-            if plain._meaning(goal.name) != self._meaning(goal.name):
+            if without_history._digest_claim(goal.name) != self._digest_claim(goal.name):
                 raise ModelError(f"the history that the proof adds changes {goal.name}")
-        self._audited = plain._audited & {goal.name for goal in self._goals}
-        self._plain = plain
-        self.unreached = plain.unreached
+        self._equivalent_names = without_history._equivalent_names & {goal.name for goal in self._goals}
+        self._without_history = without_history
+        self.unedited_actions = without_history.unedited_actions
 
-    def _meaning(self, name: str) -> str:
+    def _digest_claim(self, name: str) -> str:
         """Return a digest of a claim's formula, and of the condition under which it is defined."""
-        claim = self._symbolic[name]
+        claim = self._symbolic_claims[name]
         system = self._system
-        return system.stored.of(system.holds(claim), system.holds(replace(claim, term=claim.is_defined)))
+        return system.proof_cache.digest_parts(
+            system.formula_of(claim), system.formula_of(replace(claim, term=claim.is_defined))
+        )
 
-    def _audit(self, claim: Staged) -> None:
-        self._finite.audit_claim(claim.name, claim.place, self._system.holds(self._symbolic[claim.name]), claim.expr)
-        self._audited.add(claim.name)
+    def _compare_claim(self, claim: Staged) -> None:
+        self._encodings.require_same_claim(
+            claim.name, claim.place, self._system.formula_of(self._symbolic_claims[claim.name]), claim.expr
+        )
+        self._equivalent_names.add(claim.name)
 
-    def _readings(self) -> list[Staged]:
+    def _translatable_variants(self) -> list[Staged]:
         """Return the lemma variants that have a symbolic form. A variant is tried if its lemma fails."""
         names = self._system.form.readings()
-        return [variant for variant in self.protocol._readings() if variant.name in names and self._has_form(variant)]
+        return [
+            variant
+            for variant in self.protocol._readings()
+            if variant.name in names and self._translate_or_drop(variant)
+        ]
 
-    def at_small_bounds(self) -> None:
+    def prove_at_small_bounds(self) -> None:
         """Prove the remaining claims at small bounds, and choose the induction hypothesis among them."""
         protocol = self.protocol
         failures = self.failures
@@ -227,7 +237,7 @@ class Attempt:
                 make_lemma for make_lemma in protocol.lemma_sources if make_lemma().name not in failures
             ),
             invariants=tuple(invariant for invariant in protocol.invariants if invariant.name not in failures),
-            _readings=self._readings,
+            _readings=self._translatable_variants,
         )
         goals = [goal for goal in self._goals if goal.name not in failures]
         rounds = list(certificates(remaining_protocol, goals, self._options, self._clock))
@@ -236,8 +246,8 @@ class Attempt:
         # What other claims imply stays out of the hypothesis. `failed_steps` shows that such a goal follows from it.
         implied_names = {goal.name for goal in goals if goal.name in first_round.names}
         if first_round.dropped and self._system.form.readings():
-            implied_names |= _redundant(remaining_protocol, first_round, last_round, goals)
-        self.small = last_round, remaining_protocol
+            implied_names |= _find_redundant_claims(remaining_protocol, first_round, last_round, goals)
+        self.small_bounds_proof = last_round, remaining_protocol
         self._hypothesis = [name for name in last_round.names if name not in implied_names]
 
     def failed_steps(self) -> Iterator[str]:
@@ -247,26 +257,28 @@ class Attempt:
         If that ends in a proof, `certificate` is set.
         """
         step = ""  # the step that failed last, which is tried first
-        bounded_proof = self.small[0]
+        bounded_proof = self.small_bounds_proof[0]
         hypothesis = self._hypothesis
         while bounded_proof.in_domains and IN_DOMAINS not in self.failures:
             with self._clock.phase("proving for all sizes"):
-                claims = [self._symbolic[name] for name in hypothesis]
+                claims = [self._symbolic_claims[name] for name in hypothesis]
                 symmetry = self._options.symmetry != "off"
-                self.induction = induction = Induction(self._finite, self._context, claims, symmetry, self.advice)
-                goals = self._covered_goals(bounded_proof, hypothesis)
+                self.induction = induction = Induction(self._encodings, self._context, claims, symmetry, self.advice)
+                goals = self._select_implied_goals(bounded_proof, hypothesis)
                 if not goals:
                     return
                 failure = next(induction.failures(self._clock.observer, step, self._options.workers), None)
                 if failure is None:
-                    self.steps = len(induction.steps), len(self._system.steps)
+                    self.step_counts = len(induction.steps), len(self._system.steps)
                     names = [name for name in (*hypothesis, *goals) if name not in self.failures]
                     proved = tuple(
-                        claim for claim in bounded_proof.proved if claim.name in names and claim.name in self._audited
+                        claim
+                        for claim in bounded_proof.proved
+                        if claim.name in names and claim.name in self._equivalent_names
                     )
-                    without_history = self._plain
-                    self.certificate = SizelessCertificate(
-                        without_history.protocol.content_hash, without_history._unknown, proved
+                    without_history = self._without_history
+                    self.certificate = AllSizesCertificate(
+                        without_history.protocol.content_hash, without_history._symbolic_bounds, proved
                     )
                     return
             step = failure.step
@@ -275,22 +287,22 @@ class Attempt:
             yield step
             # Other claims may have needed the dropped claim, so choose the hypothesis again.
             if failure.name != IN_DOMAINS:
-                self.at_small_bounds()
-                bounded_proof = self.small[0]
+                self.prove_at_small_bounds()
+                bounded_proof = self.small_bounds_proof[0]
                 hypothesis = self._hypothesis
                 for name in goals:
                     if name not in bounded_proof.names:
                         self.failures.setdefault(name, f"needs {failure.name}")
 
-    def _covered_goals(self, bounded_proof: InductionCertificate, hypothesis: Sequence[str]) -> list[str]:
+    def _select_implied_goals(self, bounded_proof: InductionCertificate, hypothesis: Sequence[str]) -> list[str]:
         """Return the goals that hold for all sizes if the hypothesis is inductive.
 
         Any other goal that is proved at small bounds is dropped.
         """
         goals = [goal.name for goal in self._goals if goal.name in bounded_proof.names]
         for name in goals:
-            if name not in hypothesis and not self.induction.implies(self._symbolic[name]):
+            if name not in hypothesis and not self.induction.implies(self._symbolic_claims[name]):
                 self.failures[name] = "not shown to follow from the lemmas"
-            elif not self.induction.defines(self._symbolic[name]):
+            elif not self.induction.are_well_defined(self._symbolic_claims[name]):
                 self.failures[name] = "may read a missing key or offset"
         return [name for name in goals if name not in self.failures]

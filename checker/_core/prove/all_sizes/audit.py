@@ -12,24 +12,24 @@ from collections.abc import Callable, Collection, Mapping, Sequence
 from functools import cache
 from typing import Final, TypeAlias
 
-from tidegauge.checker._core.prove.all_sizes.finite import Finite
-from tidegauge.checker._core.prove.all_sizes.goals import TINY
+from tidegauge.checker._core.prove.all_sizes.finite import EncodingPair
+from tidegauge.checker._core.prove.all_sizes.goals import TINY_BOUNDS
 from tidegauge.checker._core.prove.all_sizes.system import System
 from tidegauge.model.errors import ModelError
 from tidegauge.model.language._symbolic import Action, Predicate
-from tidegauge.model.language._symbolic.terms import CROWD, QUORUM
+from tidegauge.model.language._symbolic.terms import MIN_ISR_BOUND, REPLICAS_BOUND
 from tidegauge.model.language.protocol import Protocol
 
 #: The limit on constants. The time of a comparison grows with the cube of the bounds.
 LARGEST_CONSTANT: Final = 30
 #: The most replicas that the bounded encoding of an edited model can have.
-MOST_REPLICAS: Final = 8
+MAX_REPLICAS: Final = 8
 
 #: Takes changed bounds and the actions that are needed. Returns the bounded encoding, and all of its bounds.
-Stager: TypeAlias = Callable[[Mapping[str, int], Collection[str]], tuple[Protocol, Mapping[str, int]]]
+ProtocolBuilder: TypeAlias = Callable[[Mapping[str, int], Collection[str]], tuple[Protocol, Mapping[str, int]]]
 
 
-class Audit:
+class LargerBoundsAudit:
     """Compares the encodings at larger bounds. Raises `ModelError` where they differ, or if a constant is too large.
 
     `sizes` has the symbolic bounds, other than the number of replicas and min ISR, with the values at which the
@@ -37,75 +37,78 @@ class Audit:
     """
 
     #: Whether an action with too large a constant is skipped, and is no error. The verdict must then say so.
-    stops = False
+    skips_large_constants = False
     #: The actions that equal those of the shipped model, and so need no comparison.
-    unreached: Collection[str] = ()
+    unedited_actions: Collection[str] = ()
 
-    def __init__(self, system: System, staged: Stager, sizes: Mapping[str, int]) -> None:
+    def __init__(self, system: System, build_protocol: ProtocolBuilder, sizes: Mapping[str, int]) -> None:
         self._system = system
-        self._staged = staged
+        self._build_protocol = build_protocol
         self._sizes = sizes
-        self._done = min(sizes.values())  # only larger sizes need a comparison
-        self._at = cache(self._above)
+        self._compared_size = min(sizes.values())  # only larger sizes need a comparison
+        self._encodings_at = cache(self._build_encodings)
 
-    def _above(self, size: int, actions: tuple[str, ...] = ()) -> Finite:
+    def _build_encodings(self, size: int, actions: tuple[str, ...] = ()) -> EncodingPair:
         """Encode these actions with every symbolic bound raised to at least `size`."""
         bounds = {name: max(current_size, size) for name, current_size in self._sizes.items()}
-        return Finite(self._system, *self._staged(bounds, actions))
+        return EncodingPair(self._system, *self._build_protocol(bounds, actions))
 
-    def steps(self, without: Collection[str] = ()) -> None:
+    def compare_actions(self, without: Collection[str] = ()) -> None:
         """Compare each action, except those in `without`, at the size that its largest constant calls for."""
-        skipped_actions = {*without, *self.unreached}
-        if self.stops:
+        skipped_actions = {*without, *self.unedited_actions}
+        if self.skips_large_constants:
             skipped_actions.update(
                 action.name for action in self._system.actions if action.largest[0] > LARGEST_CONSTANT
             )
         # Actions that need the same size are compared together. Size 0 means no comparison.
-        sizes = {action.name: 0 if action.name in skipped_actions else _size(action) for action in self._system.actions}
-        for size in sorted({size for size in sizes.values() if size > self._done}):
+        sizes = {
+            action.name: 0 if action.name in skipped_actions else _required_size(action)
+            for action in self._system.actions
+        }
+        for size in sorted({size for size in sizes.values() if size > self._compared_size}):
             actions = tuple(name for name in sizes if sizes[name] == size)
-            self._at(size, actions).audit(without=sizes.keys() - actions)
+            self._encodings_at(size, actions).require_same_steps(without=sizes.keys() - actions)
 
-    def claim(self, symbolic_claim: Predicate) -> None:
+    def compare_claim(self, symbolic_claim: Predicate) -> None:
         """Compare an invariant or a lemma at the size that its largest constant calls for."""
-        size = _size(symbolic_claim)
-        if size > self._done:
-            self._claim(self._at(size), symbolic_claim)
+        size = _required_size(symbolic_claim)
+        if size > self._compared_size:
+            self._compare_claim_in(self._encodings_at(size), symbolic_claim)
 
-    def _claim(self, encodings: Finite, symbolic_claim: Predicate) -> None:
+    def _compare_claim_in(self, encodings: EncodingPair, symbolic_claim: Predicate) -> None:
         """Compare a symbolic claim with the bounded invariant of the same name, or else with the lemma of that name."""
         invariants = [claim for claim in encodings.protocol.invariants if claim.name == symbolic_claim.name]
         bounded_claim = next(
             claim for claim in invariants or encodings.protocol.lemmas if claim.name == symbolic_claim.name
         )
-        encodings.audit_claim(
-            symbolic_claim.name, symbolic_claim.place, self._system.holds(symbolic_claim), bounded_claim.expr
+        encodings.require_same_claim(
+            symbolic_claim.name, symbolic_claim.place, self._system.formula_of(symbolic_claim), bounded_claim.expr
         )
 
-    def clusters(self, claims: Sequence[Predicate]) -> None:
+    def compare_in_clusters(self, claims: Sequence[Predicate]) -> None:
         """Compare the actions and these claims in the smallest cluster, and in a large cluster.
 
         The large cluster is tried with the lowest and the highest min ISR. It has two replicas more than any constant
         that the code compares with a number of replicas.
         """
-        actions = [action for action in self._system.actions if action.name not in self.unreached]
+        actions = [action for action in self._system.actions if action.name not in self.unedited_actions]
         functions: list[Action | Predicate] = [*actions, *claims]
         if not functions:
             return
         most_demanding = max(functions, key=lambda function: function.most_members)
         max_replicas = max(most_demanding.most_members, 2) + 2
-        if max_replicas > MOST_REPLICAS:
+        if max_replicas > MAX_REPLICAS:
             message = f"{most_demanding.name} compares a number of replicas with {most_demanding.most_members}"
-            raise ModelError(f"{message}, and the limit is {MOST_REPLICAS - 2}", where=most_demanding.place)
+            raise ModelError(f"{message}, and the limit is {MAX_REPLICAS - 2}", where=most_demanding.place)
         for replicas, min_isr in ((1, 1), (max_replicas, 1), (max_replicas, max_replicas)):
-            bounds = {**TINY, CROWD: replicas, QUORUM: min_isr}
-            encodings = Finite(self._system, *self._staged(bounds, [action.name for action in actions]))
-            encodings.audit(without=self.unreached)
+            bounds = {**TINY_BOUNDS, REPLICAS_BOUND: replicas, MIN_ISR_BOUND: min_isr}
+            encodings = EncodingPair(self._system, *self._build_protocol(bounds, [action.name for action in actions]))
+            encodings.require_same_steps(without=self.unedited_actions)
             for claim in claims:
-                self._claim(encodings, claim)
+                self._compare_claim_in(encodings, claim)
 
 
-def _size(function: Action | Predicate) -> int:
+def _required_size(function: Action | Predicate) -> int:
     """Return the bound at which to compare a function. Raises `ModelError` if its largest constant is too large."""
     largest_constant, location = function.largest
     if largest_constant > LARGEST_CONSTANT:

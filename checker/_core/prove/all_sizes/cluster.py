@@ -13,13 +13,13 @@ from typing import Any
 
 from tidegauge.checker._core.prove import circuit as c
 from tidegauge.checker._core.prove.all_sizes import formulas as f
-from tidegauge.checker._core.prove.all_sizes.finite import Circuits
+from tidegauge.checker._core.prove.all_sizes.finite import CircuitEncoder
 from tidegauge.checker._core.prove.all_sizes.formulas import Cell, Formula
 from tidegauge.checker._core.prove.answers import Refuted
-from tidegauge.model.language._symbolic.terms import CROWD, QUORUM
+from tidegauge.model.language._symbolic.terms import MIN_ISR_BOUND, REPLICAS_BOUND
 
 
-class Cluster(Circuits):
+class ClusterEncoder(CircuitEncoder):
     """Encodes formulas with min ISR left free, and with Skolem constant number n standing for replica n.
 
     Calling the encoder with a formula returns a literal, or an integer whose possible `values` are in ascending order.
@@ -28,7 +28,7 @@ class Cluster(Circuits):
 
     def __init__(self, limits: Mapping[Cell, tuple[Formula, Formula]], sizes: Mapping[str, int]) -> None:
         super().__init__({}, (), sizes)
-        self._quorum = self._circuit.integer(1, sizes[CROWD])
+        self._min_isr = self._circuit.integer(1, sizes[REPLICAS_BOUND])
         # Each unknown function gets a free integer for each tuple of indices, over the widest range that it can have.
         for cell, (low, high) in limits.items():
             lowest = self(low).values[0]
@@ -37,22 +37,22 @@ class Cluster(Circuits):
             index_ranges = (range(sizes.get(bound_name, max(sizes.values()))) for bound_name in cell.indexed_by)
             self._cells[cell] = {key: self._circuit.integer(lowest, highest) for key in product(*index_ranges)}
 
-    def _plain(self, formula: Formula, given: Mapping[Formula, int]) -> Any:
+    def _encode_operation(self, formula: Formula, bindings: Mapping[Formula, int]) -> Any:
         """Encode a formula that is no quantifier. Only min ISR and Skolem constants differ from the base class."""
-        if formula.kind is f.BOUND and formula.value.name == QUORUM:
-            return self._quorum
-        if f.is_name(formula):
+        if formula.kind is f.BOUND and formula.value.name == MIN_ISR_BOUND:
+            return self._min_isr
+        if f.is_skolem_replica(formula):
             return c.constant(formula.value.path[1])  # the constant's number
-        return super()._plain(formula, given)
+        return super()._encode_operation(formula, bindings)
 
-    def least_quorum(self, assumptions: Iterable[Formula], goal: Formula) -> int | None:
+    def least_failing_min_isr(self, assumptions: Iterable[Formula], goal: Formula) -> int | None:
         """Return the least min.insync.replicas with which the goal does not follow, if there is one."""
-        with self.solver(*assumptions) as solver:
+        with self.make_solver(*assumptions) as solver:
             goal_literal = self(goal)
             if not isinstance(solver.prove_each(goal_literal), Refuted):
                 return None
-            for min_isr in self._quorum.values:
-                at_most = -self._quorum.at_least(min_isr + 1)
+            for min_isr in self._min_isr.values:
+                at_most = -self._min_isr.at_least(min_isr + 1)
                 if isinstance(solver.prove_each(goal_literal, [at_most]), Refuted):
                     return min_isr
         return None

@@ -16,10 +16,10 @@ from typing import NamedTuple
 
 from tidegauge.checker._core.prove.all_sizes import formulas as f
 from tidegauge.checker._core.prove.all_sizes.formulas import Formula
-from tidegauge.model.language._symbolic.terms import CROWD
+from tidegauge.model.language._symbolic.terms import REPLICAS_BOUND
 
 
-class Counted(NamedTuple):
+class CountedSet(NamedTuple):
     """A subset of `low <= i < high`: the indices that `count_formula` counts, or their complement.
 
     Without a `count_formula`, it is the empty set or the whole range.
@@ -27,41 +27,41 @@ class Counted(NamedTuple):
 
     low: Formula
     high: Formula
-    tally: Formula | None = None
+    count_formula: Formula | None = None
     is_complement: bool = False
 
-    def has(self, index: Formula) -> Formula:
+    def contains(self, index: Formula) -> Formula:
         """Return the formula that the set has this index, which must be within the limits."""
-        is_counted = f.body_at(self.tally, index) if self.tally else f.FALSE
+        is_counted = f.body_at(self.count_formula, index) if self.count_formula else f.FALSE
         return f.negate(is_counted) if self.is_complement else is_counted
 
     def size_without(self, exceptions: Sequence[Formula]) -> Formula:
         """Return the size of the set without the exceptions, which may repeat or lie outside the limits."""
-        size = self.tally or f.ZERO
+        size = self.count_formula or f.ZERO
         if self.is_complement:  # high - low - size
             size = f.add(self.high, f.negative(f.add(self.low, size)))
         for position, exception in enumerate(exceptions):
-            is_new = f.both(*(f.negate(f.equal(exception, earlier)) for earlier in exceptions[:position]))
-            is_member = f.both(is_new, f.within(exception, self.low, self.high), self.has(exception))
-            size = f.add(size, f.choose(is_member, f.MINUS_ONE, f.ZERO))
+            is_new = f.and_(*(f.negate(f.equal(exception, earlier)) for earlier in exceptions[:position]))
+            is_member = f.and_(is_new, f.within(exception, self.low, self.high), self.contains(exception))
+            size = f.add(size, f.if_else(is_member, f.MINUS_ONE, f.ZERO))
         return size
 
 
-class Comparison(NamedTuple):
+class SizeComparison(NamedTuple):
     """The fact that a subset is no larger than its superset, with some exceptions.
 
     If `subset` is part of `superset` apart from the `exceptions`, then it is no larger once they are taken from both
     sets.
     """
 
-    one: Counted
-    other: Counted
-    listed: tuple[Formula, ...]
+    subset: CountedSet
+    superset: CountedSet
+    exceptions: tuple[Formula, ...]
 
     def conclusion(self) -> Formula:
-        return f.at_most(self.one.size_without(self.listed), self.other.size_without(self.listed))
+        return f.at_most(self.subset.size_without(self.exceptions), self.superset.size_without(self.exceptions))
 
-    def fact(self) -> Formula:
+    def to_axiom(self) -> Formula:
         """Return the whole implication. It is valid for any sets and integers, so the solver may always assume it."""
         subset, superset, exceptions = self
         if (subset.low, subset.high) != (superset.low, superset.high):  # the rule is only about subsets of one range
@@ -69,6 +69,6 @@ class Comparison(NamedTuple):
 
         def inclusion_holds_at(index: Formula) -> Formula:
             equals_exception = (f.equal(index, exception) for exception in exceptions)
-            return f.either(f.negate(subset.has(index)), superset.has(index), *equals_exception)
+            return f.or_(f.negate(subset.contains(index)), superset.contains(index), *equals_exception)
 
-        return f.implies(f.for_all(CROWD, subset.low, subset.high, inclusion_holds_at), self.conclusion())
+        return f.implies(f.for_all(REPLICAS_BOUND, subset.low, subset.high, inclusion_holds_at), self.conclusion())

@@ -22,9 +22,9 @@ from typing import Any
 from tidegauge.checker._core.prove import circuit as c
 from tidegauge.checker._core.prove.all_sizes import formulas as f
 from tidegauge.checker._core.prove.all_sizes.formulas import Formula
-from tidegauge.checker._core.prove.all_sizes.lowering import limits
+from tidegauge.checker._core.prove.all_sizes.lowering import domain_limits
 from tidegauge.checker._core.prove.all_sizes.system import Step, System
-from tidegauge.checker._core.prove.all_sizes.trees import HOLE, LENGTH, Key, Tree, hole_above
+from tidegauge.checker._core.prove.all_sizes.trees import HOLE, LENGTH, Key, Tree, key_placeholder
 from tidegauge.checker._core.prove.answers import Proved
 from tidegauge.checker._core.prove.normal_form import normal_form
 from tidegauge.checker._core.prove.sat import SatSolver
@@ -36,7 +36,7 @@ from tidegauge.model.language.expr import Expr
 from tidegauge.model.language.protocol import Cell, Protocol
 
 
-def _leaf(state: Tree, cell: Cell) -> tuple[Formula, dict[Formula, int], Formula]:
+def _find_leaf(state: Tree, cell: Cell) -> tuple[Formula, dict[Formula, int], Formula]:
     """Find a cell of the bounded encoding in a symbolic state.
 
     Return the leaf's formula, the index for each placeholder in it, and the condition that every sequence on the path
@@ -50,76 +50,78 @@ def _leaf(state: Tree, cell: Cell) -> tuple[Formula, dict[Formula, int], Formula
         elif isinstance(part, domains.Length):
             state = state[LENGTH]
         elif isinstance(part, domains.Slot):
-            is_used = f.both(is_used, f.less(f.constant(part.index), state[LENGTH]))
+            is_used = f.and_(is_used, f.less(f.constant(part.index), state[LENGTH]))
             state = state[HOLE]
-            indices[hole_above(state)] = part.index
+            indices[key_placeholder(state)] = part.index
         elif HOLE in state:
             state = state[HOLE]
-            indices[hole_above(state)] = part.code
+            indices[key_placeholder(state)] = part.code
         else:
             state = state[Key(part.domain.sort, part.code)]
     return state, indices, is_used
 
 
-def _differs(model_part: str, place: SourceLocation | None) -> ModelError:
+def _mismatch_error(model_part: str, location: SourceLocation | None) -> ModelError:
     return ModelError(
         f"{model_part} is not shown to mean the same with unknown bounds as with small ones",
-        where=place,
+        where=location,
         why="A proof for all sizes or an export to TLA+ would be about another model",
         instead="Remove Python code that tests the type of a value, or keeps something between calls. If a custom "
         "producer.committed reads what it assigned for an earlier offset, commit one offset in each step",
     )
 
 
-class Circuits:
+class CircuitEncoder:
     """Encodes formulas about the symbolic state `before` as circuits, over the `cells` that it has at the bounds
     `sizes`.
     """
 
     def __init__(self, before: Tree, cells: Sequence[Cell], sizes: Mapping[str, int]) -> None:
         self.sizes = sizes
-        self.now = arbitrary(cells)
-        self._circuit = self.now.circuit
-        self._normal = self.now.holds(normal_form(cells))
+        self.state = arbitrary(cells)
+        self._circuit = self.state.circuit
+        self._in_normal_form = self.state.holds(normal_form(cells))
         self._memo: dict[object, Any] = {}
         # For each unknown function, its value at each tuple of indices
         self._cells: dict[f.Cell, dict[tuple[int, ...], c.Integer]] = {}
-        for cell, value in zip(cells, self.now.values, strict=True):
+        for cell, value in zip(cells, self.state.values, strict=True):
             try:
-                leaf, indices, _ = _leaf(before, cell)
+                leaf, indices, _ = _find_leaf(before, cell)
             except KeyError:
-                raise _differs(f"the variable {cell.path}", None) from None
+                raise _mismatch_error(f"the variable {cell.path}", None) from None
             unknown = next(node.value for node in f.walk([leaf]) if node.kind is f.CELL)
             self._cells.setdefault(unknown, {})[tuple(indices.values())] = value
 
-    def __call__(self, formula: Formula, given: Mapping[Formula, int] | None = None) -> Any:
+    def __call__(self, formula: Formula, bindings: Mapping[Formula, int] | None = None) -> Any:
         """Return the literal or the integer of a formula. `bindings` has the values of its free variables."""
         key: object = formula  # for the memo
-        if given and formula.free:
-            key = (formula, *[given[variable] for variable in formula.free])
+        if bindings and formula.free:
+            key = (formula, *[bindings[variable] for variable in formula.free])
         encoded = self._memo.get(key)
         if encoded is None:
-            encode = self._bound if formula.kind >= f.ALL else self._plain  # the kinds from `ALL` on are binders
-            encoded = self._memo[key] = encode(formula, given or {})
+            encode = (
+                self._encode_binder if formula.kind >= f.ALL else self._encode_operation
+            )  # the kinds from `ALL` on are binders
+            encoded = self._memo[key] = encode(formula, bindings or {})
         return encoded
 
-    def _plain(self, formula: Formula, given: Mapping[Formula, int]) -> Any:
+    def _encode_operation(self, formula: Formula, bindings: Mapping[Formula, int]) -> Any:
         """Encode a formula whose root binds no variable."""
         circuit = self._circuit
         kind = formula.kind
-        args = [self(arg, given) for arg in formula.args]
+        args = [self(arg, bindings) for arg in formula.args]
         if kind is f.CONSTANT:
             if formula.sort == BOOL:
                 return c.TRUE if formula.value else c.FALSE
             return c.constant(formula.value)
         if kind is f.VARIABLE:
-            return c.constant(given[formula])
+            return c.constant(bindings[formula])
         if kind is f.BOUND:
             return c.constant(self.sizes[formula.value.name])
         if kind is f.CELL:
             if formula.value not in self._cells:  # no part of the state, but an argument of a step, say
                 return circuit.integer(-1, max(self.sizes.values()) + 1)
-            value = self._read(self._cells[formula.value], (), args)
+            value = self._select_entry(self._cells[formula.value], (), args)
             return value.at_least(1) if formula.sort == BOOL else value
         if kind is f.NOT:
             return -args[0]
@@ -135,31 +137,33 @@ class Circuits:
             return circuit.add(*args)
         return circuit.equal(*args)
 
-    def _read(
-        self, entries: Mapping[tuple[int, ...], c.Integer], known: tuple[int, ...], indices: Sequence[c.Integer]
+    def _select_entry(
+        self, entries: Mapping[tuple[int, ...], c.Integer], fixed_indices: tuple[int, ...], indices: Sequence[c.Integer]
     ) -> c.Integer:
         """Select the entry at the `fixed_indices` followed by the symbolic `indices`, or 0 if there is no such
         entry.
         """
         if not indices:
-            return entries.get(known, c.constant(0))
+            return entries.get(fixed_indices, c.constant(0))
         value = c.constant(0)
         for index, is_reached in indices[0].rungs():  # each value with "at least that", so the highest true wins
-            value = self._circuit.choose(is_reached, self._read(entries, (*known, index), indices[1:]), value)
+            value = self._circuit.choose(
+                is_reached, self._select_entry(entries, (*fixed_indices, index), indices[1:]), value
+            )
         return value
 
-    def _bound(self, binder: Formula, given: Mapping[Formula, int]) -> Any:
+    def _encode_binder(self, binder: Formula, bindings: Mapping[Formula, int]) -> Any:
         """Encode a quantifier, a count or a choice of index, by unrolling it over every index that may be in its
         range.
         """
         circuit = self._circuit
-        low = self(binder.args[0], given)
-        high = self(binder.args[1], given)
+        low = self(binder.args[0], bindings)
+        high = self(binder.args[1], bindings)
         in_range = {
             index: circuit.both(-low.at_least(index + 1), high.at_least(index + 1))  # low <= index < high
             for index in reversed(range(low.values[0], high.values[-1]))
         }
-        bodies = {index: self(binder.args[2], {**given, binder.value: index}) for index in in_range}
+        bodies = {index: self(binder.args[2], {**bindings, binder.value: index}) for index in in_range}
         if binder.kind is f.ALL:
             return circuit.all_of([circuit.implies(in_range[index], body) for index, body in bodies.items()])
         if binder.kind is f.COUNT:
@@ -175,21 +179,21 @@ class Circuits:
             chosen_index = circuit.choose(circuit.both(in_range[index], fits), c.constant(index), chosen_index)
         return chosen_index
 
-    def solver(self, *assumptions: Formula) -> SatSolver:
+    def make_solver(self, *assumptions: Formula) -> SatSolver:
         """Return a SAT solver that assumes these formulas, and that unused slots of sequences hold the lowest value."""
-        solver = SatSolver(self.now)
-        solver.assume(self._normal, *map(self, assumptions))
+        solver = SatSolver(self.state)
+        solver.assume(self._in_normal_form, *map(self, assumptions))
         return solver
 
-    def premises(self, solver: SatSolver, candidates: Sequence[Formula], goal: Formula) -> list[Formula] | None:
+    def select_premises(self, solver: SatSolver, candidates: Sequence[Formula], goal: Formula) -> list[Formula] | None:
         """Return a minimal set of the candidates that implies the goal at these sizes, or None if there is none."""
         # Reversed, so that of two candidates with the same literal the earlier one is kept.
         by_literal = {self(candidate): candidate for candidate in reversed(candidates)}
-        needed_literals = solver._fewest(self(goal), list(by_literal)[::-1])
+        needed_literals = solver._minimal_premises(self(goal), list(by_literal)[::-1])
         return None if needed_literals is None else [by_literal[literal] for literal in needed_literals]
 
 
-class Finite(Circuits):
+class EncodingPair(CircuitEncoder):
     """Compares a symbolic `system` with `protocol`, its bounded encoding at these `sizes`. Successes are cached."""
 
     def __init__(self, system: System, protocol: Protocol, sizes: Mapping[str, int]) -> None:
@@ -197,57 +201,62 @@ class Finite(Circuits):
         self.system = system
         self.protocol = protocol
         # The numbers that are tried as members of a set outside its domain. They extend past the bounds on both sides.
-        self._numbers = tuple(map(f.constant, range(-2, 2 * max(sizes.values()) + 2)))
+        self._possible_members = tuple(map(f.constant, range(-2, 2 * max(sizes.values()) + 2)))
         # This covers the state in both encodings, and is part of every cache key.
         cells = [(str(cell.path), cell.domain.low, cell.domain.high) for cell in protocol.cells]
-        self._state = system.stored.key(dict(sizes), cells, system.before, system.in_domains(system.before))
+        self._state_digest = system.proof_cache.make_key(
+            dict(sizes), cells, system.before, system.in_domains(system.before)
+        )
 
-    def audit_claim(
-        self, name: str, place: SourceLocation | None, symbolic_claim: Formula, bounded_claim: Expr
+    def require_same_claim(
+        self, name: str, location: SourceLocation | None, symbolic_claim: Formula, bounded_claim: Expr
     ) -> None:
         """Raise `ModelError` unless both encodings of a lemma or invariant have the same truth in every state."""
-        key = self.system.stored.key(self._state, symbolic_claim, bounded_claim)
-        if key in self.system.stored:
+        key = self.system.proof_cache.make_key(self._state_digest, symbolic_claim, bounded_claim)
+        if key in self.system.proof_cache:
             return
-        with self.solver() as solver:
-            if solver.prove_each(self._circuit.iff(self(symbolic_claim), self.now.holds(bounded_claim))) != Proved():
-                raise _differs(name, place)
-        self.system.stored.add(key)
+        with self.make_solver() as solver:
+            if solver.prove_each(self._circuit.iff(self(symbolic_claim), self.state.holds(bounded_claim))) != Proved():
+                raise _mismatch_error(name, location)
+        self.system.proof_cache.add(key)
 
-    def audit(self, without: Collection[str] = ()) -> None:
+    def require_same_steps(self, without: Collection[str] = ()) -> None:
         """Raise `ModelError` unless both encodings have the same initial states and the same steps.
 
         Steps are compared in every state in which the symbolic step has no model error, such as a value outside its
         domain. The induction rules out such errors. The actions in `without` are skipped.
         """
-        self._audit_initial_states()
+        self._require_same_initial_states()
         bounded_steps = {
             (step.action, step.arguments): step for step in self.protocol.steps if step.action not in without
         }
         symbolic_steps = (step for step in self.system.steps if step.action.name not in without)
         for name, steps in groupby(symbolic_steps, lambda step: step.action.name):
-            instances = chain.from_iterable(map(self._instances, steps))
-            self._audit_action([(step, bounded_steps.pop((name, arguments), None)) for arguments, step in instances])
+            instances = chain.from_iterable(map(self._enumerate_arguments, steps))
+            self._require_same_action(
+                [(step, bounded_steps.pop((name, arguments), None)) for arguments, step in instances]
+            )
         # The steps that are left have no counterpart in the symbolic form, so they must never be enabled.
-        with self.solver() as solver:
+        with self.make_solver() as solver:
             for unmatched_step in bounded_steps.values():
-                if solver.prove(-self.now.holds(unmatched_step.enabled)) != Proved():
-                    raise _differs(f"the action {unmatched_step.action}", None)
+                if solver.prove(-self.state.holds(unmatched_step.enabled)) != Proved():
+                    raise _mismatch_error(f"the action {unmatched_step.action}", None)
 
-    def _audit_initial_states(self) -> None:
+    def _require_same_initial_states(self) -> None:
         """Raise `ModelError` unless the symbolic initial steps give exactly the initial states of the bounded
         encoding.
         """
-        instances = (instance for step in self.system.starts for _, instance in self._instances(step))
+        instances = (instance for step in self.system.initial_steps for _, instance in self._enumerate_arguments(step))
         initial_steps = [instance for instance in instances if self(instance.guard) != c.FALSE]
         # A cell that is not constant adds several values, so that the tuple matches no state.
         initial_states = {
-            tuple(value for integer in self._values(step.after) for value in integer.values) for step in initial_steps
+            tuple(value for integer in self._encode_cells(step.after) for value in integer.values)
+            for step in initial_steps
         }
         if initial_states != set(self.protocol.initial) or any(self(step.guard) != c.TRUE for step in initial_steps):
-            raise _differs("the initial state", None)
+            raise _mismatch_error("the initial state", None)
 
-    def _audit_action(self, pairs: Sequence[tuple[Step, Any]]) -> None:
+    def _require_same_action(self, pairs: Sequence[tuple[Step, Any]]) -> None:
         """Compare each symbolic step of one action with its bounded step, which is None if that encoding left it
         out.
         """
@@ -255,36 +264,40 @@ class Finite(Circuits):
         bounded_parts = [
             step and [step.enabled, {update.cell: update.value for update in step.updates}] for _, step in pairs
         ]
-        key = self.system.stored.key(self._state, [step.meaning for step, _ in pairs], bounded_parts)
-        if key in self.system.stored:
+        key = self.system.proof_cache.make_key(
+            self._state_digest, [step.cache_key_parts for step, _ in pairs], bounded_parts
+        )
+        if key in self.system.proof_cache:
             return
-        with self.solver() as solver:
+        with self.make_solver() as solver:
             for symbolic_step, bounded_step in pairs:
-                if not self._agrees(solver, symbolic_step, bounded_step):
-                    raise _differs(f"the action {symbolic_step.action.name}", symbolic_step.action.place)
-        self.system.stored.add(key)
+                if not self._are_equivalent(solver, symbolic_step, bounded_step):
+                    raise _mismatch_error(f"the action {symbolic_step.action.name}", symbolic_step.action.place)
+        self.system.proof_cache.add(key)
 
-    def _agrees(self, solver: SatSolver, symbolic_step: Step, bounded_step: Any) -> bool:
+    def _are_equivalent(self, solver: SatSolver, symbolic_step: Step, bounded_step: Any) -> bool:
         """Whether the two steps are proved to have the same guard and, where it holds, the same effect."""
         circuit = self._circuit
         guard = self(symbolic_step.guard)
-        equivalences = [circuit.iff(guard, self.now.holds(bounded_step.enabled) if bounded_step else c.FALSE)]
+        equivalences = [circuit.iff(guard, self.state.holds(bounded_step.enabled) if bounded_step else c.FALSE)]
         if bounded_step:
-            pairs = zip(self._values(symbolic_step.after), self.now.after(bounded_step.updates).values, strict=True)
+            pairs = zip(
+                self._encode_cells(symbolic_step.after), self.state.after(bounded_step.updates).values, strict=True
+            )
             equivalences += [circuit.implies(guard, circuit.equal(a, b)) for a, b in pairs if a != b]
         claim = circuit.all_of(equivalences)
         # It usually holds even without the assumption that there is no model error, which takes long to encode.
         if solver.prove(claim) == Proved():
             return True
-        in_domains = circuit.implies(guard, self(self.system.in_domains(symbolic_step.after, self._numbers)))
+        in_domains = circuit.implies(guard, self(self.system.in_domains(symbolic_step.after, self._possible_members)))
         return solver.prove(claim, [self(symbolic_step.has_no_error), in_domains]) == Proved()
 
-    def _instances(self, step: Step) -> Iterator[tuple[tuple[int, ...], Step]]:
+    def _enumerate_arguments(self, step: Step) -> Iterator[tuple[tuple[int, ...], Step]]:
         """Yield each choice of arguments that the step has at these sizes, and the step with those arguments."""
         choices: list[Sequence[int]] = []
         for parameter, argument in zip(step.action.parameters, step.arguments, strict=True):
             if isinstance(argument, Formula):
-                low, high = (self(limit).values[0] for limit in limits(parameter.domain))
+                low, high = (self(limit).values[0] for limit in domain_limits(parameter.domain))
                 choices.append(range(low, high))
             else:
                 choices.append([argument])
@@ -292,12 +305,14 @@ class Finite(Circuits):
             pairs = zip(step.arguments, codes, strict=True)
             yield (
                 codes,
-                step.given({argument: f.constant(code) for argument, code in pairs if isinstance(argument, Formula)}),
+                step.with_arguments(
+                    {argument: f.constant(code) for argument, code in pairs if isinstance(argument, Formula)}
+                ),
             )
 
-    def _values(self, state: Tree) -> Iterator[c.Integer]:
+    def _encode_cells(self, state: Tree) -> Iterator[c.Integer]:
         """Yield the value that a symbolic state gives each cell. An unused slot of a sequence has the lowest value."""
         for cell in self.protocol.cells:
-            leaf, indices, is_used = _leaf(state, cell)
-            value = self(f.choose(is_used, leaf, f.constant(cell.domain.low, leaf.sort)), indices)
+            leaf, indices, is_used = _find_leaf(state, cell)
+            value = self(f.if_else(is_used, leaf, f.constant(cell.domain.low, leaf.sort)), indices)
             yield c.zero_or_one(value) if leaf.sort == BOOL else value

@@ -19,7 +19,7 @@ from typing import Any, Final, NamedTuple
 from weakref import WeakValueDictionary
 
 from tidegauge.model.errors import InternalError
-from tidegauge.model.language._symbolic.terms import CROWD
+from tidegauge.model.language._symbolic.terms import REPLICAS_BOUND
 from tidegauge.model.language.domains import BOOL, INT
 
 
@@ -46,7 +46,7 @@ class Kind(enum.IntEnum):
 
 CONSTANT, BOUND, VARIABLE, CELL, NOT, AND, ADD, NEGATIVE, LESS, EQUAL, IF, ALL, LEAST, BEST, COUNT = Kind
 #: The start of the path of each unknown that `skolem_replica` makes.
-_NAME: Final = "a name"
+_SKOLEM_TAG: Final = "a name"
 
 
 class Cell(NamedTuple):
@@ -72,14 +72,14 @@ class Formula:
     that it ranges up to. Bound variables have positive numbers, and fresh variables have negative numbers.
     """
 
-    __slots__ = ("__weakref__", "args", "free", "height", "kind", "level", "sort", "value")
+    __slots__ = ("__weakref__", "args", "binder_depth", "free", "kind", "level", "sort", "value")
 
     kind: Kind
     args: tuple[Formula, ...]
     value: Any
     sort: str
     free: frozenset[Formula]
-    height: int
+    binder_depth: int
     level: int
 
     def __reduce__(self) -> tuple[Any, ...]:
@@ -88,13 +88,13 @@ class Formula:
 
 
 _nodes: WeakValueDictionary[object, Formula] = WeakValueDictionary()
-_results: dict[tuple[Formula, Formula, Formula], Formula] = {}
-_numbers = count(1)
-_CLOSED: Final[frozenset[Formula]] = frozenset()
+_substitution_cache: dict[tuple[Formula, Formula, Formula], Formula] = {}
+_fresh_numbers = count(1)
+_NO_VARIABLES: Final[frozenset[Formula]] = frozenset()
 
 
-def forget() -> None:
-    _results.clear()
+def clear_substitution_cache() -> None:
+    _substitution_cache.clear()
 
 
 def node(kind: Kind, sort: str, args: tuple[Formula, ...] = (), value: Any = None) -> Formula:
@@ -103,19 +103,19 @@ def node(kind: Kind, sort: str, args: tuple[Formula, ...] = (), value: Any = Non
     if (formula := _nodes.get(key)) is None:
         formula = _nodes[key] = Formula()
         formula.kind, formula.sort, formula.args, formula.value = key
-        free = frozenset([formula]) if kind is VARIABLE else _CLOSED
+        free = frozenset([formula]) if kind is VARIABLE else _NO_VARIABLES
         height = level = 0
         for arg in args:
             free = free | arg.free if free else arg.free  # shares the argument's set where it can
-            if arg.height:
-                height = max(height, arg.height)
+            if arg.binder_depth:
+                height = max(height, arg.binder_depth)
                 level = max(level, arg.level)
         if kind >= ALL:
             free = free - {value}
             height += 1
             level = max(level, value.value[0])  # the number of the binder's variable
         formula.free = free
-        formula.height = height
+        formula.binder_depth = height
         formula.level = level
     return formula
 
@@ -131,9 +131,9 @@ ONE = constant(1)
 MINUS_ONE = constant(-1)
 
 
-def fresh(bound_name: str = "") -> Formula:
+def fresh_variable(bound_name: str = "") -> Formula:
     """Return a new variable, which ranges up to the bound of that name."""
-    return node(VARIABLE, INT, (), (-next(_numbers), bound_name))
+    return node(VARIABLE, INT, (), (-next(_fresh_numbers), bound_name))
 
 
 def unknown(cell: Cell) -> Formula:
@@ -141,36 +141,36 @@ def unknown(cell: Cell) -> Formula:
     return node(CELL, INT, (), cell)
 
 
-def name(number: int) -> Formula:
+def skolem_replica(number: int) -> Formula:
     """Return a Skolem constant for a replica. Constants with different numbers stand for different replicas."""
-    return unknown(Cell((_NAME, number), up_to=CROWD, distance=0))
+    return unknown(Cell((_SKOLEM_TAG, number), up_to=REPLICAS_BOUND, distance=0))
 
 
-def is_name(a: Formula) -> bool:
-    return a.kind is CELL and a.value.path[0] == _NAME
+def is_skolem_replica(formula: Formula) -> bool:
+    return formula.kind is CELL and formula.value.path[0] == _SKOLEM_TAG
 
 
-def sort_of(binder: Formula) -> str:
+def bound_name_of(binder: Formula) -> str:
     """Return the name of the bound that the binder's variable ranges up to."""
     bound_name: str = binder.value.value[1]
     return bound_name
 
 
-def negate(a: Formula) -> Formula:
-    if a.kind is CONSTANT:
-        return FALSE if a.value else TRUE
-    return a.args[0] if a.kind is NOT else node(NOT, BOOL, (a,))
+def negate(formula: Formula) -> Formula:
+    if formula.kind is CONSTANT:
+        return FALSE if formula.value else TRUE
+    return formula.args[0] if formula.kind is NOT else node(NOT, BOOL, (formula,))
 
 
-def conjuncts(a: Formula) -> tuple[Formula, ...]:
-    if a.kind is AND:
-        return a.args
-    if a is TRUE:
+def conjuncts(formula: Formula) -> tuple[Formula, ...]:
+    if formula.kind is AND:
+        return formula.args
+    if formula is TRUE:
         return ()
-    return (a,)
+    return (formula,)
 
 
-def both(*args: Formula) -> Formula:
+def and_(*args: Formula) -> Formula:
     """Return the conjunction, flattened and without repeats. Its parts keep their order."""
     parts = dict.fromkeys([part for arg in args for part in conjuncts(arg)])
     for part in parts:
@@ -181,27 +181,27 @@ def both(*args: Formula) -> Formula:
     return next(iter(parts), TRUE)
 
 
-def either(*args: Formula) -> Formula:
-    return negate(both(*map(negate, args)))
+def or_(*args: Formula) -> Formula:
+    return negate(and_(*map(negate, args)))
 
 
 def implies(a: Formula, b: Formula) -> Formula:
-    return negate(both(a, negate(b)))
+    return negate(and_(a, negate(b)))
 
 
-def split(a: Formula) -> tuple[Formula, int]:
+def split_offset(number: Formula) -> tuple[Formula, int]:
     """Split a number into a formula and a constant, whose sum it is."""
-    if a.kind is ADD and a.args[1].kind is CONSTANT:
-        return a.args[0], a.args[1].value
-    if a.kind is CONSTANT:
-        return ZERO, a.value
-    return a, 0
+    if number.kind is ADD and number.args[1].kind is CONSTANT:
+        return number.args[0], number.args[1].value
+    if number.kind is CONSTANT:
+        return ZERO, number.value
+    return number, 0
 
 
 def add(a: Formula, b: Formula) -> Formula:
     """Return the sum, with its constants gathered into one last argument, where `split_offset` finds them."""
-    a, a_offset = split(a)
-    b, b_offset = split(b)
+    a, a_offset = split_offset(a)
+    b, b_offset = split_offset(b)
     if a is ZERO:
         variable_part = b
     elif b is ZERO:
@@ -220,8 +220,8 @@ def negative(a: Formula) -> Formula:
 
 def less(a: Formula, b: Formula) -> Formula:
     """Return `a < b`. It is decided at once if the two differ by a constant, or by a bound's least value."""
-    a_base, a_offset = split(a)
-    b_base, b_offset = split(b)
+    a_base, a_offset = split_offset(a)
+    b_base, b_offset = split_offset(b)
     if a_base is b_base:  # only the offsets differ
         return TRUE if a_offset < b_offset else FALSE
     if (
@@ -241,39 +241,39 @@ def at_most(a: Formula, b: Formula) -> Formula:
 
 def within(a: Formula, low: Formula, high: Formula) -> Formula:
     """Return `low <= a < high`."""
-    return both(at_most(low, a), less(a, high))
+    return and_(at_most(low, a), less(a, high))
 
 
 def equal(a: Formula, b: Formula) -> Formula:
     if a is b:
         return TRUE
     # Two distinct constants differ, and so do two distinct Skolem constants for replicas.
-    if a.kind is b.kind is CONSTANT or (is_name(a) and is_name(b)):
+    if a.kind is b.kind is CONSTANT or (is_skolem_replica(a) and is_skolem_replica(b)):
         return FALSE
     if a.sort == BOOL:
-        return choose(a, b, negate(b))
+        return if_else(a, b, negate(b))
     if a.sort == INT and TRUE in (less(a, b), less(b, a)):  # one is known to be less, as in x and x + 1
         return FALSE
     return node(EQUAL, BOOL, (a, b))
 
 
-def choose(condition: Formula, a: Formula, b: Formula) -> Formula:
+def if_else(condition: Formula, a: Formula, b: Formula) -> Formula:
     """Return `a if condition else b`. A choice between Booleans needs no `IF` node."""
     if condition.kind is CONSTANT or a is b:
         return b if condition is FALSE else a
     if a.sort == BOOL:
-        return both(implies(condition, a), either(condition, b))
+        return and_(implies(condition, a), or_(condition, b))
     return node(IF, a.sort, (condition, a, b))
 
 
 def bind(kind: Kind, variable: Formula, low: Formula, high: Formula, body: Formula) -> Formula:
     """Return the binder of this kind, in which the variable ranges over `low <= variable < high`."""
     if kind is ALL and body.kind is AND:  # each conjunct gets its own quantifier, and so its own instances
-        return both(*(bind(ALL, variable, low, high, part) for part in body.args))
+        return and_(*(bind(ALL, variable, low, high, part) for part in body.args))
     if kind is ALL and variable not in body.free:  # it is also true if the range is empty
         return implies(less(low, high), body)
     if kind is COUNT and variable not in body.free:
-        return choose(body, add(high, negative(low)), ZERO)
+        return if_else(body, add(high, negative(low)), ZERO)
     # The variable gets the first number that is above every binder inside, and that no free variable has. So it
     # captures nothing, and formulas that differ only in the names of bound variables are one object.
     used_numbers = {other.value[0] for other in low.free | high.free | body.free if other is not variable}
@@ -281,52 +281,54 @@ def bind(kind: Kind, variable: Formula, low: Formula, high: Formula, body: Formu
     while level in used_numbers:
         level += 1
     bound_variable = node(VARIABLE, INT, (), (level, variable.value[1]))
-    return node(kind, BOOL if kind is ALL else INT, (low, high, put(body, variable, bound_variable)), bound_variable)
+    return node(
+        kind, BOOL if kind is ALL else INT, (low, high, substitute(body, variable, bound_variable)), bound_variable
+    )
 
 
 def for_all(bound_name: str, low: Formula, high: Formula, body: Callable[[Formula], Formula]) -> Formula:
     """Return the formula that `body(i)` holds for each `low <= i < high`."""
-    variable = fresh(bound_name)
+    variable = fresh_variable(bound_name)
     return bind(ALL, variable, low, high, body(variable))
 
 
 #: For each operation, the function that builds and simplifies it.
-_BUILD: Final[dict[Kind, Callable[..., Formula]]] = {
+_BUILDERS: Final[dict[Kind, Callable[..., Formula]]] = {
     NOT: negate,
-    AND: both,
+    AND: and_,
     ADD: add,
     NEGATIVE: negative,
     LESS: less,
     EQUAL: equal,
-    IF: choose,
+    IF: if_else,
 }
 
 
-def put(formula: Formula, variable: Formula, value: Formula) -> Formula:
+def substitute(formula: Formula, variable: Formula, value: Formula) -> Formula:
     """Substitute a value for a free variable, and simplify the result."""
     if variable not in formula.free:
         return formula
     if formula is variable:
         return value
-    if (new_formula := _results.get((formula, variable, value))) is None:
+    if (new_formula := _substitution_cache.get((formula, variable, value))) is None:
         kind = formula.kind
-        args = [put(arg, variable, value) for arg in formula.args]
+        args = [substitute(arg, variable, value) for arg in formula.args]
         if kind >= ALL and (formula.value in value.free or formula.value is variable):
             raise InternalError("a binder would capture a variable")
-        if kind in _BUILD:
-            new_formula = _BUILD[kind](*args)
+        if kind in _BUILDERS:
+            new_formula = _BUILDERS[kind](*args)
         # A Skolem constant decides many equations, so inner binders may be gone.
-        elif kind >= ALL and is_name(value):
+        elif kind >= ALL and is_skolem_replica(value):
             new_formula = bind(kind, formula.value, *args)
         else:
             new_formula = node(kind, formula.sort, tuple(args), formula.value)
-        _results[formula, variable, value] = new_formula
+        _substitution_cache[formula, variable, value] = new_formula
     return new_formula
 
 
 def body_at(binder: Formula, index: Formula) -> Formula:
     """Return the binder's body with this index in place of its variable."""
-    return put(binder.args[2], binder.value, index)
+    return substitute(binder.args[2], binder.value, index)
 
 
 def walk(roots: Iterable[Formula]) -> Iterator[Formula]:

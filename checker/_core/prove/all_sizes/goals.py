@@ -20,29 +20,29 @@ from itertools import chain
 from typing import Final, NamedTuple
 
 from tidegauge.checker._core.prove.all_sizes import formulas as f
-from tidegauge.checker._core.prove.all_sizes.cluster import Cluster
-from tidegauge.checker._core.prove.all_sizes.finite import Circuits
+from tidegauge.checker._core.prove.all_sizes.cluster import ClusterEncoder
+from tidegauge.checker._core.prove.all_sizes.finite import CircuitEncoder
 from tidegauge.checker._core.prove.all_sizes.formulas import Formula
-from tidegauge.checker._core.prove.all_sizes.instances import opened
-from tidegauge.checker._core.prove.all_sizes.naming import Split
-from tidegauge.checker._core.prove.all_sizes.recorded import Names, Record, Records
-from tidegauge.checker._core.prove.all_sizes.solver import Context, Solver
+from tidegauge.checker._core.prove.all_sizes.instances import skolemise_goal
+from tidegauge.checker._core.prove.all_sizes.naming import CaseSplitter
+from tidegauge.checker._core.prove.all_sizes.recorded import FormulaNames, ProofRecord, Records
+from tidegauge.checker._core.prove.all_sizes.solver import Solver, SolverContext
 from tidegauge.checker._core.prove.all_sizes.symmetry import Symmetry
 from tidegauge.checker._core.prove.all_sizes.trees import Tree
 from tidegauge.checker._core.prove.sat import SatSolver
-from tidegauge.model.language._symbolic.terms import CROWD
+from tidegauge.model.language._symbolic.terms import REPLICAS_BOUND
 from tidegauge.model.language.domains import Scalarset
 from tidegauge.model.language.protocol import Cell
 
 #: Rounds of instances for one attempt at a goal.
-ROUNDS: Final = 400
+MAX_ROUNDS: Final = 400
 #: Premises with more nested quantifiers than this are tried last.
-_SHALLOW: Final = 2
+_MAX_SHALLOW_DEPTH: Final = 2
 #: Induction starts from any state, so these are enough to see whether a step fails in some cluster.
-TINY: Final = {"log_size": 2, "records": 2, "epochs": 2}
+TINY_BOUNDS: Final = {"log_size": 2, "records": 2, "epochs": 2}
 
 
-class Setting(NamedTuple):
+class ProofSetup(NamedTuple):
     """What all steps of a proof have in common. Worker processes get these formulas, and run no user's code.
 
     `claims` and `in_domains` are the induction hypothesis. `small_model` has the state as formulas, and the scalar
@@ -52,14 +52,14 @@ class Setting(NamedTuple):
     claims: Mapping[str, Formula]
     in_domains: Formula
     scalarsets: Sequence[Scalarset]
-    small: tuple[Tree, Sequence[Cell], Mapping[str, int]]
+    small_model: tuple[Tree, Sequence[Cell], Mapping[str, int]]
     seed: int
     # The range of each state variable. It is set only if the number of replicas is unknown.
     limits: Mapping[f.Cell, tuple[Formula, Formula]] | None = None
     budget: int | None = None
 
 
-class Situation(NamedTuple):
+class StepContext(NamedTuple):
     """What is known about one step beside the claims, and guidance for its proof.
 
     `condition` is the step's guard, in which `skolem_count` Skolem constants stand for replicas. `hints` are small
@@ -70,42 +70,42 @@ class Situation(NamedTuple):
     condition: Formula = f.TRUE
     hints: Sequence[Formula] = ()
     records: Records | None = None
-    named: int = 0
-    most_members: int = 0
+    skolem_count: int = 0
+    max_replica_constant: int = 0
     has_history: bool = False
 
 
-class Shared:
+class SharedProofState:
     """The solver context and caches that consecutive steps share. `premises` has what each claim has needed so far."""
 
-    def __init__(self, setup: Setting, context: Context) -> None:
-        self.setting = setup
+    def __init__(self, setup: ProofSetup, context: SolverContext) -> None:
+        self.setup = setup
         self.claims = setup.claims
         self.in_domains = setup.in_domains
         self.context = context
         self.symmetry = Symmetry(setup.scalarsets, [self.in_domains, *self.claims.values()])
         self.premises: dict[str, set[Formula]] = {}
-        self.names = Names()
-        self.split = Split()
-        self.cluster = cache(self._cluster)
+        self.names = FormulaNames()
+        self.case_splitter = CaseSplitter()
+        self.cluster_encoder = cache(self._make_cluster_encoder)
 
     @cached_property
-    def finite(self) -> Circuits:
+    def small_encoder(self) -> CircuitEncoder:
         """The encoder for selecting premises. An earlier encoder is not reused, since its gates depend on cache
         hits.
         """
-        return Circuits(*self.setting.small)
+        return CircuitEncoder(*self.setup.small_model)
 
-    def _cluster(self, replicas: int, is_tiny: bool = False) -> Cluster:
+    def _make_cluster_encoder(self, replicas: int, is_tiny: bool = False) -> ClusterEncoder:
         """Return a SAT encoder for this many replicas, at the small bounds or at `TINY_BOUNDS`."""
-        sizes = {**self.setting.small[2]}
+        sizes = {**self.setup.small_model[2]}
         if is_tiny:
-            sizes |= TINY
-        sizes[CROWD] = replicas
-        return Cluster(self.setting.limits or {}, sizes)
+            sizes |= TINY_BOUNDS
+        sizes[REPLICAS_BOUND] = replicas
+        return ClusterEncoder(self.setup.limits or {}, sizes)
 
 
-class Goals(ExitStack):
+class GoalProver(ExitStack):
     """Proves consequences of some claims and a step's guard. Use it in a `with` block, which frees its SAT solvers.
 
     A premise is costly if each of its instances calls for another instance. The hints are tried once a goal needs such
@@ -115,172 +115,184 @@ class Goals(ExitStack):
     #: Whether SAT has shown that the latest goal does not follow, so that no other attempt could prove it.
     is_refuted = False
 
-    def __init__(self, shared: Shared, claims: Mapping[str, Formula], step_context: Situation) -> None:
+    def __init__(self, shared: SharedProofState, claims: Mapping[str, Formula], step_context: StepContext) -> None:
         super().__init__()
         self._shared = shared
         self._claims = claims
-        self._situation = step_context
+        self._step_context = step_context
         self._condition = step_context.condition
         self._hints = step_context.hints
         self._records = step_context.records
-        self._given = f.both(*claims.values())
+        self._hypothesis = f.and_(*claims.values())
         self._is_costly = shared.context.axioms.is_costly
         # Goals that need no proof. Without claims, as for an initial step, there are none.
-        self._known = {*f.conjuncts(self._given), *f.conjuncts(shared.in_domains)} if claims else set()
-        self._proved: list[Formula] = []
+        self._assumed_conjuncts = {*f.conjuncts(self._hypothesis), *f.conjuncts(shared.in_domains)} if claims else set()
+        self._proved_goals: list[Formula] = []
         self._lemmas: list[Formula] = []  # proved goals that may replace a costly premise
 
-    def follow(self, claim: Formula, name: str = "") -> bool:
+    def prove_claim(self, claim: Formula, name: str = "") -> bool:
         """Return whether every goal of the claim is proved. For a hint, `name` is empty."""
-        for goals in self._groups(claim, name):
-            if self._recalled(goals, name):
+        for goals in self._split_into_goals(claim, name):
+            if self._prove_from_record(goals, name):
                 continue
             for goal in goals:
-                is_replayed = len(goals) > 1 and self._recalled([goal], name)  # the record may still fit some
-                if not (is_replayed or self._follows(goal, name)):
+                is_replayed = len(goals) > 1 and self._prove_from_record([goal], name)  # the record may still fit some
+                if not (is_replayed or self._search_for_proof(goal, name)):
                     return False
-                self._proved.append(goal)
+                self._proved_goals.append(goal)
         return True
 
-    def recall_hints(self) -> None:
+    def prove_recorded_hints(self) -> None:
         """Prove the parts of the hints that have records, since other records may name them as premises."""
         if not self._records:
             return
         for hint in self._hints:
-            for goal in chain.from_iterable(self._groups(hint, "")):
+            for goal in chain.from_iterable(self._split_into_goals(hint, "")):
                 name = self._shared.names.name(goal)
-                if name in self._records and self._recalled([goal], name):
+                if name in self._records and self._prove_from_record([goal], name):
                     self._lemmas.append(goal)
 
-    def _recalled(self, goals: Sequence[Formula], name: str) -> bool:
+    def _prove_from_record(self, goals: Sequence[Formula], name: str) -> bool:
         """Whether z3 proves the goals in one question, with the premises and instances that were recorded.
 
         A claim without a record has needed nothing but its own instances at the goals.
         """
         if self._records is None or not name:
             return False
-        record = self._records.get(name, Record())
+        record = self._records.get(name, ProofRecord())
         names = self._shared.names
-        claim_before = self._before(goals, name)
+        claim_before = self._matching_premises(goals, name)
         premises = []
         if record.premises:
-            premises = [premise for premise in self._available(goals[0]) if names.name(premise) in record.premises]
-        question = f.both(self._condition, f.negate(opened(f.both(*goals))), *claim_before, *premises)
-        is_proved = self._solver(goals[0]).refutes_by(question, claim_before, partial(names.moves, record))
+            premises = [
+                premise for premise in self._recordable_premises(goals[0]) if names.name(premise) in record.premises
+            ]
+        question = f.and_(self._condition, f.negate(skolemise_goal(f.and_(*goals))), *claim_before, *premises)
+        is_proved = self._solver_for(goals[0]).refutes_with_facts(
+            question, claim_before, partial(names.resolve_facts, record)
+        )
         if is_proved:
-            self._proved += goals
+            self._proved_goals += goals
         return is_proved
 
-    def _follows(self, goal: Formula, name: str) -> bool:
+    def _search_for_proof(self, goal: Formula, name: str) -> bool:
         """Search for a proof of one goal, by refuting its negation."""
         self.is_refuted = False
-        solver = self._solver(goal)
-        question = f.both(self._condition, f.negate(opened(goal)))
+        solver = self._solver_for(goal)
+        question = f.and_(self._condition, f.negate(skolemise_goal(goal)))
         # Most goals follow at once from what the same claim says before the step.
-        matching_premises = self._before([goal], name)
-        if name and solver.refutes(f.both(question, *matching_premises), matching_premises, f.TRUE, rounds=1):
+        matching_premises = self._matching_premises([goal], name)
+        if name and solver.refutes(f.and_(question, *matching_premises), matching_premises, f.TRUE, rounds=1):
             return True
 
-        claim_before = self._own(goal, name)
+        claim_before = self._claim_before_step(goal, name)
         # The premises that this claim has needed so far, also in other steps, are tried first.
         preferred_premises = self._shared.premises.setdefault(name, set())
         preferred_premises.update(f.conjuncts(claim_before))
-        selected_premises = self._premises(goal, preferred_premises)
+        selected_premises = self._select_premises(goal, preferred_premises)
         if selected_premises is None:
             return False
-        question = f.both(
+        question = f.and_(
             question, *selected_premises
         )  # each follows from the claims, or was proved under this condition
         # What is enough at small bounds may not be for all sizes. So the second attempt may use every claim.
-        is_proved = solver.refutes(question, selected_premises, claim_before, ROUNDS)
-        if not (is_proved or solver.refutes(question, selected_premises, self._given, ROUNDS, unfolds=True)):
+        is_proved = solver.refutes(question, selected_premises, claim_before, MAX_ROUNDS)
+        if not (
+            is_proved or solver.refutes(question, selected_premises, self._hypothesis, MAX_ROUNDS, expands_folds=True)
+        ):
             return False
         if any(map(self._is_costly, selected_premises)):
             self._lemmas.append(goal)
         return True
 
-    def _premises(self, goal: Formula, usual: set[Formula]) -> list[Formula] | None:
+    def _select_premises(self, goal: Formula, preferred_premises: set[Formula]) -> list[Formula] | None:
         """Return premises that imply the goal at small bounds, or None if there are none.
 
         They come from the first set that is enough: this claim's preferred premises, all cheap premises, or all
         premises.
         """
-        cheap_premises = [premise for premise in self._facts(goal) if not self._is_costly(premise)]
-        for candidates in ([premise for premise in cheap_premises if premise in usual], cheap_premises):
-            selected_premises = self._fewest(goal, candidates, usual)
+        cheap_premises = [premise for premise in self._candidate_premises(goal) if not self._is_costly(premise)]
+        for candidates in ([premise for premise in cheap_premises if premise in preferred_premises], cheap_premises):
+            selected_premises = self._minimise_premises(goal, candidates, preferred_premises)
             if selected_premises is not None:
                 return selected_premises
         hints = self._hints
         if not hints:
-            return self._costly_premises(goal, usual)
+            return self._select_costly_premises(goal, preferred_premises)
         self._hints = ()  # they are tried only once, and their own proofs come through here
         for hint in hints:
-            self.follow(hint)
-        return self._premises(goal, usual)
+            self.prove_claim(hint)
+        return self._select_premises(goal, preferred_premises)
 
-    def _costly_premises(self, goal: Formula, preferred_premises: set[Formula]) -> list[Formula] | None:
+    def _select_costly_premises(self, goal: Formula, preferred_premises: set[Formula]) -> list[Formula] | None:
         """Select among all premises, costly or not.
 
         Lemmas about the history of epochs nest quantifiers deeply. If the proof has such lemmas, what is already proved
         of this step is preferred to the claims, and shallow premises are preferred to deep premises.
         """
-        if not self._situation.has_history:
-            return self._fewest(goal, self._facts(goal), preferred_premises)
-        proved_premises = (premise for premise in self._available(goal) if premise.height)
-        candidates = [*dict.fromkeys((*proved_premises, *self._facts(goal)))]
-        shallow_premises = self._fewest(
-            goal, [premise for premise in candidates if premise.height <= _SHALLOW], preferred_premises
+        if not self._step_context.has_history:
+            return self._minimise_premises(goal, self._candidate_premises(goal), preferred_premises)
+        proved_premises = (premise for premise in self._recordable_premises(goal) if premise.binder_depth)
+        candidates = [*dict.fromkeys((*proved_premises, *self._candidate_premises(goal)))]
+        shallow_premises = self._minimise_premises(
+            goal, [premise for premise in candidates if premise.binder_depth <= _MAX_SHALLOW_DEPTH], preferred_premises
         )
-        return self._fewest(goal, candidates, preferred_premises) if shallow_premises is None else shallow_premises
+        return (
+            self._minimise_premises(goal, candidates, preferred_premises)
+            if shallow_premises is None
+            else shallow_premises
+        )
 
     # The methods below are for a known number of replicas. `ParameterizedGoalProver` overrides them.
 
-    def _groups(self, claim: Formula, _name: str, /) -> Iterator[list[Formula]]:
+    def _split_into_goals(self, claim: Formula, _name: str, /) -> Iterator[list[Formula]]:
         """Yield goals that imply the claim, in groups that can be asked together."""
-        goals = [goal for goal in f.conjuncts(claim) if goal not in self._known]
-        distinct_goals = [*self._shared.symmetry.distinct(goals, self._condition)]
+        goals = [goal for goal in f.conjuncts(claim) if goal not in self._assumed_conjuncts]
+        distinct_goals = [*self._shared.symmetry.distinct_goals(goals, self._condition)]
         if distinct_goals:
             yield distinct_goals
 
-    def _own(self, _goal: Formula, name: str, /) -> Formula:
+    def _claim_before_step(self, _goal: Formula, name: str, /) -> Formula:
         """Return what the claim of that name says before the step."""
         return self._claims.get(name, f.TRUE)
 
-    def _before(self, goals: Sequence[Formula], name: str) -> list[Formula]:
+    def _matching_premises(self, goals: Sequence[Formula], name: str) -> list[Formula]:
         """Return the parts of the claim before the step that are most like these goals."""
-        return [self._own(goals[0], name)]
+        return [self._claim_before_step(goals[0], name)]
 
-    def _solver(self, _goal: Formula, /) -> Solver:
+    def _solver_for(self, _goal: Formula, /) -> Solver:
         return self._only_solver
 
     @cached_property
     def _only_solver(self) -> Solver:
-        return Solver(self._shared.context, self._given, self._shared.in_domains)
+        return Solver(self._shared.context, self._hypothesis, self._shared.in_domains)
 
-    def _available(self, _goal: Formula, /) -> Collection[Formula]:
+    def _recordable_premises(self, _goal: Formula, /) -> Collection[Formula]:
         """Return the formulas that a record may name as premises. Each is assumed or proved."""
-        return self._proved
+        return self._proved_goals
 
-    def _facts(self, _goal: Formula, /) -> list[Formula]:
+    def _candidate_premises(self, _goal: Formula, /) -> list[Formula]:
         """Return the formulas that a search may take as premises, the simplest first.
 
         Formulas without a quantifier are left out, since the solver always assumes them.
         """
-        quantified = (premise for premise in f.conjuncts(self._given) if premise.height)
-        return [*sorted(quantified, key=lambda premise: premise.height), *self._lemmas]
+        quantified = (premise for premise in f.conjuncts(self._hypothesis) if premise.binder_depth)
+        return [*sorted(quantified, key=lambda premise: premise.binder_depth), *self._lemmas]
 
     @cached_property
-    def _adviser(self) -> SatSolver:
+    def _premise_selector(self) -> SatSolver:
         """The SAT solver that selects premises. It assumes what z3 has without any instance."""
-        ground_premises = (premise for premise in f.conjuncts(self._given) if not premise.height)
+        ground_premises = (premise for premise in f.conjuncts(self._hypothesis) if not premise.binder_depth)
         return self.enter_context(
-            self._shared.finite.solver(self._condition, self._shared.in_domains, *ground_premises)
+            self._shared.small_encoder.make_solver(self._condition, self._shared.in_domains, *ground_premises)
         )
 
-    def _fewest(self, goal: Formula, candidates: Sequence[Formula], usual: set[Formula]) -> list[Formula] | None:
+    def _minimise_premises(
+        self, goal: Formula, candidates: Sequence[Formula], preferred_premises: set[Formula]
+    ) -> list[Formula] | None:
         """Return a minimal set of candidates that implies the goal at small bounds, and add it to the preferred
         premises.
         """
-        selected_premises = self._shared.finite.premises(self._adviser, candidates, goal)
-        usual.update(selected_premises or ())
+        selected_premises = self._shared.small_encoder.select_premises(self._premise_selector, candidates, goal)
+        preferred_premises.update(selected_premises or ())
         return selected_premises

@@ -26,7 +26,7 @@ from functools import cache
 from typing import Any, Final, NamedTuple, TypeAlias
 
 from tidegauge.checker._core.prove.all_sizes import formulas as f
-from tidegauge.checker._core.prove.all_sizes.counting import Comparison
+from tidegauge.checker._core.prove.all_sizes.counting import SizeComparison
 from tidegauge.checker._core.prove.all_sizes.formulas import (
     ALL,
     AND,
@@ -38,10 +38,10 @@ from tidegauge.checker._core.prove.all_sizes.formulas import (
     NOT,
     Cell,
     Formula,
-    sort_of,
+    bound_name_of,
 )
 from tidegauge.checker._core.prove.all_sizes.trees import LENGTH
-from tidegauge.model.language._symbolic.terms import CROWD
+from tidegauge.model.language._symbolic.terms import REPLICAS_BOUND
 
 # The binders that pick an index: the first with a property, or an index at which a number is largest.
 _FOLDS: Final = (f.LEAST, f.BEST)
@@ -51,11 +51,11 @@ class Instance(NamedTuple):
     """A universal quantifier, and an index at which to assert its body."""
 
     quantifier: Formula
-    at: Formula
+    index_term: Formula
 
 
 #: A fact that is given to the solver. It is valid whatever its parts are, so no choice of facts is unsound.
-Move: TypeAlias = Instance | Comparison
+ValidFact: TypeAlias = Instance | SizeComparison
 
 
 class Axioms:
@@ -67,67 +67,67 @@ class Axioms:
 
     def __init__(self) -> None:
         self.instance = cache(self._instance)
-        self.witness = cache(self._witness)
+        self.witness_axiom = cache(self._witness_axiom)
         self.definition = cache(self._definition)
         self.nested_instance = cache(self._nested_instance)
-        self.counted = cache(Comparison.fact)
-        self.unknown_for = cache(self._unknown_for)
+        self.size_axiom = cache(SizeComparison.to_axiom)
+        self.witness_for = cache(self._witness_for)
         self.generation: Callable[[Formula], int] = cache(self._generation)
         self.rank: Callable[[Formula], int] = cache(self._rank)
         self.depth: Callable[[Formula], int] = cache(self._depth)
         self.is_costly = cache(self._is_costly)
-        self.points = cache(_points)
+        self.special_indices = cache(_special_indices)
 
     def _instance(self, quantifier: Formula, index: Formula) -> Formula:
         """Return the instance at an index. It holds if the quantifier does."""
         return f.implies(f.within(index, *quantifier.args[:2]), f.body_at(quantifier, index))
 
-    def _witness(self, quantifier: Formula) -> Formula:
+    def _witness_axiom(self, quantifier: Formula) -> Formula:
         """Return the formula that the body is false at the witness. It may be assumed if the quantifier is false."""
-        return f.negate(self.instance(quantifier, self.unknown_for(quantifier)))
+        return f.negate(self.instance(quantifier, self.witness_for(quantifier)))
 
-    def _definition(self, choice: Formula) -> Formula:
+    def _definition(self, binder: Formula) -> Formula:
         """Return what is known about the value of a `COUNT`, `BEST` or `LEAST`.
 
         Such a value always exists, because the range is finite. It has a first index with a property if it has any,
         and an index at which a number is largest unless it is empty.
         """
-        low, high, _ = choice.args
-        if choice.kind is f.COUNT:  # 0 <= count <= high - low
-            return f.both(f.at_most(f.ZERO, choice), f.at_most(f.add(low, choice), high))
-        in_range = f.within(choice, low, high)
-        body_at_choice = f.body_at(choice, choice)
-        bound_name = sort_of(choice)
-        if choice.kind is f.BEST:
-            is_best = f.for_all(bound_name, low, high, lambda i: f.at_most(f.body_at(choice, i), body_at_choice))
-            return f.implies(f.less(low, high), f.both(in_range, is_best))
+        low, high, _ = binder.args
+        if binder.kind is f.COUNT:  # 0 <= count <= high - low
+            return f.and_(f.at_most(f.ZERO, binder), f.at_most(f.add(low, binder), high))
+        in_range = f.within(binder, low, high)
+        body_at_choice = f.body_at(binder, binder)
+        bound_name = bound_name_of(binder)
+        if binder.kind is f.BEST:
+            is_best = f.for_all(bound_name, low, high, lambda i: f.at_most(f.body_at(binder, i), body_at_choice))
+            return f.implies(f.less(low, high), f.and_(in_range, is_best))
         # `LEAST`: no index before it has the property, and it has the property itself unless it is low - 1.
         is_first = f.for_all(
-            bound_name, low, high, lambda i: f.implies(f.body_at(choice, i), f.within(choice, low, f.add(i, f.ONE)))
+            bound_name, low, high, lambda i: f.implies(f.body_at(binder, i), f.within(binder, low, f.add(i, f.ONE)))
         )
-        is_none = f.equal(choice, f.add(low, f.MINUS_ONE))
-        return f.both(f.either(is_none, f.both(in_range, body_at_choice)), is_first)
+        is_none = f.equal(binder, f.add(low, f.MINUS_ONE))
+        return f.and_(f.or_(is_none, f.and_(in_range, body_at_choice)), is_first)
 
-    def _nested_instance(self, holds: Formula, indices: tuple[Formula, ...]) -> Formula:
+    def _nested_instance(self, formula: Formula, indices: tuple[Formula, ...]) -> Formula:
         """Return an instance of quantifiers that stand directly inside each other, with an index for each."""
-        if holds.kind is not ALL or not indices:
-            return holds
-        inner: Formula = self.nested_instance(f.body_at(holds, indices[0]), indices[1:])
-        return f.implies(f.within(indices[0], *holds.args[:2]), inner)
+        if formula.kind is not ALL or not indices:
+            return formula
+        inner: Formula = self.nested_instance(f.body_at(formula, indices[0]), indices[1:])
+        return f.implies(f.within(indices[0], *formula.args[:2]), inner)
 
-    def _unknown_for(self, quantifier: Formula) -> Formula:
+    def _witness_for(self, quantifier: Formula) -> Formula:
         """Return the quantifier's witness: a Skolem constant for an index at which the body is false, if there is any.
 
         The constant's path contains the quantifier, so no other quantifier shares it.
         """
-        bound_name = sort_of(quantifier)
-        if bound_name == CROWD:
+        bound_name = bound_name_of(quantifier)
+        if bound_name == REPLICAS_BOUND:
             role = "found"
             # A replica witness of the first generation is as near to the goal as the goal's own replicas.
             distance = 2 * self.generation(quantifier)
         else:
             # `_may_start_chain` reads the role. "inner" marks a quantifier over epochs with no binder inside it.
-            role = "inner" if quantifier.height == 1 and bound_name == "epochs" else "outer"
+            role = "inner" if quantifier.binder_depth == 1 and bound_name == "epochs" else "outer"
             distance = self.depth(quantifier) + 1
         return f.unknown(Cell((role, quantifier), up_to=bound_name, distance=distance))
 
@@ -136,7 +136,9 @@ class Axioms:
         if formula.kind is CELL:
             origin = formula.value.path[-1]
             if isinstance(origin, Formula):  # the formula is the witness of that quantifier
-                return self.generation(origin) + 1 if sort_of(origin) == CROWD else self.generation(origin)
+                return (
+                    self.generation(origin) + 1 if bound_name_of(origin) == REPLICAS_BOUND else self.generation(origin)
+                )
         return max(map(self.generation, formula.args), default=0)
 
     def _rank(self, formula: Formula) -> int:
@@ -150,11 +152,13 @@ class Axioms:
         if formula.kind is CELL:
             if not formula.args:
                 return formula.value.distance or 0  # a variable of the state has no distance, and needs no lookup
-            is_lookup = not formula.free and any(bound_name != CROWD for bound_name in formula.value.indexed_by)
+            is_lookup = not formula.free and any(
+                bound_name != REPLICAS_BOUND for bound_name in formula.value.indexed_by
+            )
             return argument_depth + 1 if is_lookup else argument_depth
         if formula.kind in _FOLDS and not formula.free:
             # A fold over epochs usually comes from the step itself, and one over the log from an instance of a lemma.
-            return 0 if sort_of(formula) == "epochs" else argument_depth + 1
+            return 0 if bound_name_of(formula) == "epochs" else argument_depth + 1
         return argument_depth
 
     def _is_costly(self, premise: Formula) -> bool:
@@ -169,49 +173,49 @@ class Axioms:
         return any(node.kind is CELL and node.free for node in indices)
 
 
-def _points(quantifier: Formula) -> list[Formula]:
+def _special_indices(quantifier: Formula) -> list[Formula]:
     """Return the indices that the quantifier's body singles out, such as `end - 1` by `end == index + 1`."""
     indices = []
     for node in f.walk(quantifier.args[2:]):
         if node.kind is EQUAL and node.free:
             for side, other_side in (node.args, node.args[::-1]):
-                base, shift = f.split(side)
+                base, shift = f.split_offset(side)
                 is_shifted_index = shift and base is quantifier.value
                 if is_shifted_index and not other_side.free:
                     indices.append(f.add(other_side, f.constant(-shift)))
     return indices
 
 
-def opened(goal: Formula, level: int = 0) -> Formula:
+def skolemise_goal(goal: Formula, level: int = 0) -> Formula:
     """Replace the goal's outer quantifiers by arbitrary indices. To prove the result is to prove the goal.
 
     Nested quantifiers get different indices. All goals use the same ones, and so share the instances that they need.
     """
     if goal.kind is AND:
-        return f.both(*(opened(part, level) for part in goal.args))
+        return f.and_(*(skolemise_goal(part, level) for part in goal.args))
     if goal.kind is not ALL:
         return goal
-    index = _arbitrary(goal, level)
-    return f.implies(f.within(index, *goal.args[:2]), opened(f.body_at(goal, index), level + 1))
+    index = _goal_index(goal, level)
+    return f.implies(f.within(index, *goal.args[:2]), skolemise_goal(f.body_at(goal, index), level + 1))
 
 
-def _arbitrary(quantifier: Formula, level: int) -> Formula:
+def _goal_index(quantifier: Formula, level: int) -> Formula:
     """Return the unknown that `skolemise_goal` puts in place of a quantifier's variable, at this level of nesting."""
-    return f.unknown(Cell(("any", level), up_to=sort_of(quantifier), distance=0))
+    return f.unknown(Cell(("any", level), up_to=bound_name_of(quantifier), distance=0))
 
 
-def at_goal(premise: Formula, unknowns: Collection[Formula], level: int = 0) -> Iterator[Instance]:
+def instances_at_goal(premise: Formula, unknowns: Collection[Formula], level: int = 0) -> Iterator[Instance]:
     """Yield the premise's instances at the indices of the skolemised goal. Most goals need no other instances."""
     for conjunct in f.conjuncts(premise):
         if conjunct.kind is not ALL:
             continue
-        index = _arbitrary(conjunct, level)
+        index = _goal_index(conjunct, level)
         if index in unknowns:  # the goal has such an index
             yield Instance(conjunct, index)
-            yield from at_goal(f.body_at(conjunct, index), unknowns, level + 1)
+            yield from instances_at_goal(f.body_at(conjunct, index), unknowns, level + 1)
 
 
-class Round:
+class InstanceChooser:
     """Chooses the next instances from one model. Call `collect_relevant` for each asserted formula, then
     `choose_facts`.
 
@@ -230,22 +234,22 @@ class Round:
         self._axioms = axioms
         self._unknowns = unknowns
         self._model = model
-        self._used = instantiated_at
-        self._unfolds = expands_folds
+        self._instantiated_at = instantiated_at
+        self._expands_folds = expands_folds
         self._values: dict[Formula, Any] = {}
         # For each unknown function, the reads that the solver has seen, by the values of their arguments
-        self._tables: dict[Cell, dict[tuple[int, ...], Formula]] = {}
+        self._function_tables: dict[Cell, dict[tuple[int, ...], Formula]] = {}
         self._visited: set[Formula] = set()
         # For each true quantifier that the model relies on, its distance from the goal and its used indices by value
-        self._active: dict[Formula, tuple[int, dict[int, Formula]]] = {}
+        self._true_quantifiers: dict[Formula, tuple[int, dict[int, Formula]]] = {}
         # For each bound and value, the cheapest formula that has this value, with its cost
-        self._indices: dict[str, dict[int, tuple[int, Formula]]] = defaultdict(dict)
+        self._candidate_indices: dict[str, dict[int, tuple[int, Formula]]] = defaultdict(dict)
 
     @property
-    def work(self) -> int:
+    def evaluation_count(self) -> int:
         return len(self._values)
 
-    def _value(self, formula: Formula) -> Any:
+    def _evaluate(self, formula: Formula) -> Any:
         """Evaluate a formula in the model. Return None if the model leaves its value open."""
         values = self._values
         if formula in values:
@@ -258,24 +262,24 @@ class Round:
         elif kind is AND:  # false if any part is, and otherwise open if any part is
             value = True
             for arg in args:
-                if (part := self._value(arg)) is False:
+                if (part := self._evaluate(arg)) is False:
                     value = False
                     break
                 value = value and part  # None, once a part is open
         elif kind is CONSTANT:
             value = formula is f.TRUE if formula.sort == "bool" else formula.value
         elif kind is ALL:  # one that the solver has not seen can only be found false
-            value = False if self._has_exception(formula) else None
-        elif kind < ALL and args and (a := self._value(args[0])) is not None:  # the others need their first argument
+            value = False if self._has_false_instance(formula) else None
+        elif kind < ALL and args and (a := self._evaluate(args[0])) is not None:  # the others need their first argument
             if kind is NOT:
                 value = not a
             elif kind is IF:
-                value = self._value(args[1] if a else args[2])
+                value = self._evaluate(args[1] if a else args[2])
             elif kind is CELL:
-                value = self._applied(formula.value, tuple(map(self._value, args)))
+                value = self._evaluate_read(formula.value, tuple(map(self._evaluate, args)))
             elif kind is f.NEGATIVE:
                 value = -a
-            elif (b := self._value(args[1])) is None:
+            elif (b := self._evaluate(args[1])) is None:
                 value = None
             elif kind is LESS:
                 value = a < b
@@ -286,107 +290,109 @@ class Round:
         values[formula] = value
         return value
 
-    def _has_exception(self, quantifier: Formula) -> bool:
+    def _has_false_instance(self, quantifier: Formula) -> bool:
         """Return whether the model makes the quantifier false at one of the candidate indices."""
-        instances = (self._axioms.instance(quantifier, index) for _, index in self._candidates(quantifier))
-        return any(self._value(instance) is False for instance in instances)
+        instances = (self._axioms.instance(quantifier, index) for _, index in self._candidates_in_range(quantifier))
+        return any(self._evaluate(instance) is False for instance in instances)
 
-    def _applied(self, cell: Cell, index: tuple[int, ...]) -> Any:
+    def _evaluate_read(self, cell: Cell, index: tuple[int, ...]) -> Any:
         """Return an unknown function's value at an index, if the solver has seen a read at an equal index."""
-        if cell not in self._tables:
+        if cell not in self._function_tables:
             reads = (read for read in self._unknowns if read.value == cell)
-            self._tables[cell] = {tuple(map(self._value, read.args)): read for read in reads}
-        read = self._tables[cell].get(index)
-        return None if read is None else self._value(read)
+            self._function_tables[cell] = {tuple(map(self._evaluate, read.args)): read for read in reads}
+        read = self._function_tables[cell].get(index)
+        return None if read is None else self._evaluate(read)
 
-    def _offer(self, bound_name: str, index: Formula, cost: int) -> None:
+    def _add_candidate(self, bound_name: str, index: Formula, cost: int) -> None:
         """Add a candidate index for quantifiers up to this bound, unless a cheaper candidate has the same value."""
-        by_value = self._indices[bound_name]
-        value = self._value(index)
+        by_value = self._candidate_indices[bound_name]
+        value = self._evaluate(index)
         if value is None:
             return
         if value not in by_value or cost < by_value[value][0]:
             by_value[value] = cost, index
 
-    def justify(self, formula: Formula, distance: int) -> None:
+    def collect_relevant(self, formula: Formula, distance: int) -> None:
         """Collect the quantifiers and indices that the formula's value rests on. It is `distance` from the goal."""
         if formula in self._visited:
             return
         self._visited.add(formula)
         kind = formula.kind
         parts: Sequence[Formula] = formula.args
-        if kind is AND and not self._value(formula):  # one false part is reason enough, so take the simplest
-            false_parts = (arg for arg in parts if not self._value(arg))
-            parts = [min(false_parts, key=lambda arg: arg.height)]
+        if kind is AND and not self._evaluate(formula):  # one false part is reason enough, so take the simplest
+            false_parts = (arg for arg in parts if not self._evaluate(arg))
+            parts = [min(false_parts, key=lambda arg: arg.binder_depth)]
         elif kind is IF:
             test, then, otherwise = parts
-            parts = test, (then if self._value(test) else otherwise)
-        elif kind is ALL and self._value(formula):
+            parts = test, (then if self._evaluate(test) else otherwise)
+        elif kind is ALL and self._evaluate(formula):
             # Reversed, so that of two indices with the same value the earlier one is kept.
-            used_indices = {self._value(index): index for index in reversed(self._used.get(formula, ()))}
-            self._active[formula] = distance, used_indices
+            used_indices = {self._evaluate(index): index for index in reversed(self._instantiated_at.get(formula, ()))}
+            self._true_quantifiers[formula] = distance, used_indices
             parts = [self._axioms.instance(formula, index) for index in used_indices.values()]
-            for index in self._axioms.points(formula):
-                self._offer(sort_of(formula), index, distance + 1)
+            for index in self._axioms.special_indices(formula):
+                self._add_candidate(bound_name_of(formula), index, distance + 1)
         elif kind >= ALL:
-            parts = self._behind(formula)
+            parts = self._explaining_axioms(formula)
         elif kind is CELL:
-            self._offer_from(formula, distance)
+            self._add_candidates_from(formula, distance)
         for part in parts:
-            self.justify(part, distance)
+            self.collect_relevant(part, distance)
 
-    def _behind(self, binder: Formula) -> list[Formula]:
+    def _explaining_axioms(self, binder: Formula) -> list[Formula]:
         """Return the axioms that explain the value of a binder, other than a true quantifier."""
         if binder.kind is ALL:
-            return [self._axioms.witness(binder)]
-        if self._unfolds:
+            return [self._axioms.witness_axiom(binder)]
+        if self._expands_folds:
             return [self._axioms.definition(binder)]
         return []
 
-    def _offer_from(self, read: Formula, distance: int) -> None:
+    def _add_candidates_from(self, read: Formula, distance: int) -> None:
         """Add as candidates the arguments of a read, its own value, and for a length the last offset."""
         cell = read.value
         depth = self._axioms.depth
         for bound_name, index in zip(cell.indexed_by, read.args, strict=True):
-            self._offer(bound_name, index, distance + depth(index))
+            self._add_candidate(bound_name, index, distance + depth(index))
         if cell.distance is not None:
-            self._offer(cell.up_to, read, distance + cell.distance)
+            self._add_candidate(cell.up_to, read, distance + cell.distance)
         elif cell.up_to:
-            self._offer(cell.up_to, read, distance + max(1, depth(read)))
+            self._add_candidate(cell.up_to, read, distance + max(1, depth(read)))
         if cell.path[-1] == LENGTH:
-            self._offer(cell.up_to, f.add(read, f.MINUS_ONE), distance + 2)
+            self._add_candidate(cell.up_to, f.add(read, f.MINUS_ONE), distance + 2)
 
-    def _candidates(self, quantifier: Formula, used_indices: Container[int] = ()) -> list[tuple[int, Formula]]:
+    def _candidates_in_range(self, quantifier: Formula, used_indices: Container[int] = ()) -> list[tuple[int, Formula]]:
         """Return the unused candidate indices in the quantifier's range, with their costs."""
-        low, high = map(self._value, quantifier.args[:2])
+        low, high = map(self._evaluate, quantifier.args[:2])
         if low is None or high is None:
             return []
-        by_value = self._indices[sort_of(quantifier)]
+        by_value = self._candidate_indices[bound_name_of(quantifier)]
         return [candidate for value, candidate in by_value.items() if low <= value < high and value not in used_indices]
 
-    def _priced(self, quantifier: Formula, done: Mapping[int, Formula]) -> Iterator[tuple[int, Formula]]:
+    def _candidates_with_costs(
+        self, quantifier: Formula, used_indices: Mapping[int, Formula]
+    ) -> Iterator[tuple[int, Formula]]:
         """Yield the candidates, each with the cost of instantiating this quantifier at it."""
-        for cost, index in self._candidates(quantifier, done):
-            if self._breeds(quantifier, index):
+        for cost, index in self._candidates_in_range(quantifier, used_indices):
+            if self._may_start_chain(quantifier, index):
                 cost += 2
-            yield max(cost, self._least(quantifier)), index
+            yield max(cost, self._minimum_cost(quantifier)), index
 
-    def _breeds(self, quantifier: Formula, index: Formula) -> bool:
+    def _may_start_chain(self, quantifier: Formula, index: Formula) -> bool:
         """Whether the instance is likely to bring in a further witness like its own index, and so start a chain."""
-        return quantifier.height > 1 and index.kind is CELL and index.value.path[0] == "inner"
+        return quantifier.binder_depth > 1 and index.kind is CELL and index.value.path[0] == "inner"
 
-    def _least(self, quantifier: Formula) -> int:
+    def _minimum_cost(self, quantifier: Formula) -> int:
         """Return the least cost of any instance of the quantifier."""
-        return 0 if sort_of(quantifier) == CROWD else self._axioms.depth(quantifier)
+        return 0 if bound_name_of(quantifier) == REPLICAS_BOUND else self._axioms.depth(quantifier)
 
-    def wanted(self) -> list[Move]:
+    def choose_facts(self) -> list[ValidFact]:
         """Return the instances nearest to the goal that are false in this model, or else those that are open in it."""
         by_cost = defaultdict(list)
-        for quantifier, (distance, used_indices) in self._active.items():
-            for price, index in self._priced(quantifier, used_indices):
+        for quantifier, (distance, used_indices) in self._true_quantifiers.items():
+            for price, index in self._candidates_with_costs(quantifier, used_indices):
                 by_cost[price + distance].append((quantifier, index))
-        violated: list[Move] = []  # the instances that the model violates
-        undecided: dict[int, list[Move]] = {}  # by cost
+        violated: list[ValidFact] = []  # the instances that the model violates
+        undecided: dict[int, list[ValidFact]] = {}  # by cost
         for cost, pairs in sorted(by_cost.items()):
             # Costs up to 1 are always tried. Beyond them, stop once one is false, or well past the first open one.
             has_enough = violated and cost > 1
@@ -394,20 +400,20 @@ class Round:
             if has_enough or is_too_far:
                 break
             for quantifier, index in pairs:
-                value = self._value(self._axioms.instance(quantifier, index))
+                value = self._evaluate(self._axioms.instance(quantifier, index))
                 if value is False:
                     violated.append(Instance(quantifier, index))
                 elif value is None:
                     # If the body is another quantifier, the instance only leads to more.
-                    nests = quantifier.args[2].kind is ALL and sort_of(quantifier) != CROWD
+                    nests = quantifier.args[2].kind is ALL and bound_name_of(quantifier) != REPLICAS_BOUND
                     price = cost + 2 if nests else cost
                     undecided.setdefault(max(0, price), []).append(Instance(quantifier, index))
         if violated:
             return violated + undecided.get(0, [])
         cheapest = min(undecided, default=0)
-        return self._with_counts(undecided.get(cheapest, []))
+        return self._add_size_comparisons(undecided.get(cheapest, []))
 
-    def _with_counts(self, instances: list[Move]) -> list[Move]:
+    def _add_size_comparisons(self, instances: list[ValidFact]) -> list[ValidFact]:
         """Add the comparisons of set sizes that this model needs. Only the subclass for any number of replicas has
         any.
         """

@@ -28,54 +28,54 @@ from tidegauge.checker._core.prove.all_sizes.trees import (
     LENGTH,
     Key,
     Tree,
-    choose,
-    entry,
-    hole_above,
-    mapped,
-    put,
+    choose_tree,
+    entry_at,
+    key_placeholder,
+    map_leaves,
+    substitute_in_tree,
 )
 from tidegauge.model.errors import ModelError
 from tidegauge.model.language._symbolic import BINDERS, Op, Term, term_of
-from tidegauge.model.language._symbolic.terms import CROWD, QUORUM
+from tidegauge.model.language._symbolic.terms import MIN_ISR_BOUND, REPLICAS_BOUND
 from tidegauge.model.language.domains import BOOL, INT, Domain, Map, Record, Scalar, Sequence, Set
 
 #: A product becomes a sum with as many terms as its constant factor says, so that must be small.
 _LARGEST_FACTOR: Final = 64
 
 
-def unsupported(construct: str) -> ModelError:
+def unsupported_error(construct: str) -> ModelError:
     """Return the error for a term that has no exact translation."""
     instead = "Use a proof with bounds or, if this is custom code, write it differently"
     return ModelError(f"a proof for all sizes cannot handle {construct}", instead=instead)
 
 
-def number(limit: Any) -> Formula:
+def limit_formula(limit: Any) -> Formula:
     """Return a limit of a domain as a formula. It is an integer, or a term over the bounds."""
-    return f.constant(limit) if isinstance(limit, int) else _limit(term_of(limit))
+    return f.constant(limit) if isinstance(limit, int) else _translate_limit(term_of(limit))
 
 
 @lru_cache(maxsize=1_000)
-def _limit(term: Term) -> Formula:
+def _translate_limit(term: Term) -> Formula:
     formula: Formula = Lowering({})(term)
     return formula
 
 
-def limits(domain: Scalar) -> tuple[Formula, Formula]:
+def domain_limits(domain: Scalar) -> tuple[Formula, Formula]:
     """Return `low` and `high` such that the domain is `low <= value < high`."""
-    return number(domain.low), f.add(number(domain.high), f.ONE)
+    return limit_formula(domain.low), f.add(limit_formula(domain.high), f.ONE)
 
 
-def sort_in(domain: Scalar) -> str:
+def formula_sort(domain: Scalar) -> str:
     """Return the sort of the domain's values in formulas, where parameterized replicas are integers."""
     return INT if domain._is_crowd else domain.sort
 
 
-def bound_on(limit: Any) -> str:
+def bound_name_in(limit: Any) -> str:
     """Return the name of a bound that a limit depends on, or an empty string."""
-    return next((node.value.name for node in f.walk([number(limit)]) if node.kind is f.BOUND), "")
+    return next((node.value.name for node in f.walk([limit_formula(limit)]) if node.kind is f.BOUND), "")
 
 
-def _bound_behind(end: Formula) -> str:
+def _bound_name_for_range(end: Formula) -> str:
     """Return the name of a bound that the end of a `range` has or stays below: `log_size` for `len(log)`.
 
     The search for instances offers a quantifier only the numbers of its own bound. A number of replicas does not count,
@@ -85,120 +85,125 @@ def _bound_behind(end: Formula) -> str:
     names = [node.value.name for node in nodes if node.kind is f.BOUND]
     names += [node.value.up_to for node in nodes if node.kind is f.CELL]
     names += [node.value[1] for node in nodes if node.kind is f.VARIABLE]  # its value is (number, bound)
-    return next((name for name in names if name not in ("", CROWD, QUORUM)), "")
+    return next((name for name in names if name not in ("", REPLICAS_BOUND, MIN_ISR_BOUND)), "")
 
 
-def keys_of(domain: Scalar) -> list[Any]:
+def map_keys(domain: Scalar) -> list[Any]:
     """Return the keys that the tree of a map from this domain has."""
-    if bound_on(domain.high) or bound_on(domain.low):
+    if bound_name_in(domain.high) or bound_name_in(domain.low):
         return [HOLE]
     return [Key(domain.sort, code) for code in domain.codes()]
 
 
-def members_of(element: Scalar) -> list[Any]:
+def set_keys(element: Scalar) -> list[Any]:
     """Return the keys that the tree of a set of these elements has.
 
     Whatever its domain, a computed set may hold any number, or None, whose code is -1.
     """
-    if sort_in(element) == INT:
+    if formula_sort(element) == INT:
         return [HOLE]
     first_code = 0 if element.sort == BOOL else -1
     return [Key(element.sort, code) for code in range(first_code, element.high + 1)]
 
 
-def set_of(element: Scalar, is_member: Formula) -> Tree:
+def make_set(element: Scalar, is_member: Formula) -> Tree:
     """Return the set of the numbers, or parameterized replicas, that make a formula true in the place of `HOLE`."""
     if not element._is_crowd:
         return {HOLE: is_member}
-    index = f.fresh(CROWD)
-    low, high = limits(element)
-    counted_condition = _given_range(f.put(is_member, HOLE, index), index, low, high)
+    index = f.fresh_variable(REPLICAS_BOUND)
+    low, high = domain_limits(element)
+    counted_condition = _simplify_in_range(f.substitute(is_member, HOLE, index), index, low, high)
     return {HOLE: is_member, LENGTH: f.bind(f.COUNT, index, low, high, counted_condition)}
 
 
-def _given_range(holds: Formula, index: Formula, low: Formula, high: Formula) -> Formula:
+def _simplify_in_range(formula: Formula, index: Formula, low: Formula, high: Formula) -> Formula:
     """Simplify a formula for an index that is known to be in this range."""
     range_conditions = f.conjuncts(f.within(index, low, high))
-    return f.both(*(conjunct for conjunct in f.conjuncts(holds) if conjunct not in range_conditions))
+    return f.and_(*(conjunct for conjunct in f.conjuncts(formula) if conjunct not in range_conditions))
 
 
-def lowest(domain: Domain) -> Tree:
+def lowest_value(domain: Domain) -> Tree:
     """Return the lowest value of a domain, which is also what a read of a missing key or offset gives."""
     match domain:
         case Record(fields=fields):
-            return {name: lowest(part) for name, part in fields.items()}
+            return {name: lowest_value(part) for name, part in fields.items()}
         case Map(key, value):
-            return dict.fromkeys(keys_of(key), lowest(value))
+            return dict.fromkeys(map_keys(key), lowest_value(value))
         case Set(element) if element._is_crowd:
-            return set_of(element, f.FALSE)
+            return make_set(element, f.FALSE)
         case Set(element):
-            return dict.fromkeys(members_of(element), f.FALSE)
+            return dict.fromkeys(set_keys(element), f.FALSE)
         case Sequence(slot=slot):
-            return {LENGTH: f.ZERO, HOLE: lowest(slot)}
-    if sort_in(domain) == INT:
-        return number(domain.low)
+            return {LENGTH: f.ZERO, HOLE: lowest_value(slot)}
+    if formula_sort(domain) == INT:
+        return limit_formula(domain.low)
     return f.constant(domain.low, domain.sort)
 
 
-def has(members: Tree, item: Formula) -> Formula:
+def set_contains(members: Tree, item: Formula) -> Formula:
     """Return the formula that a set has the item."""
     if HOLE in members:
-        return f.put(members[HOLE], HOLE, item)
-    return f.either(*(f.both(f.equal(item, key.formula), is_member) for key, is_member in members.items()))
+        return f.substitute(members[HOLE], HOLE, item)
+    return f.or_(*(f.and_(f.equal(item, key.formula), is_member) for key, is_member in members.items()))
 
 
-def equal(domain: Domain, first: Tree, other: Tree) -> Formula:
+def trees_equal(domain: Domain, first: Tree, second: Tree) -> Formula:
     """Return the formula that two values of a domain are equal."""
     if isinstance(domain, Scalar):
-        return f.equal(first, other)
+        return f.equal(first, second)
     if isinstance(domain, Record):
-        return f.both(*(equal(part, first[name], other[name]) for name, part in domain.fields.items()))
+        return f.and_(*(trees_equal(part, first[name], second[name]) for name, part in domain.fields.items()))
     if isinstance(domain, Sequence):  # slots beyond the length do not count
-        same_slot = equal(domain.slot, first[HOLE], other[HOLE])
-        same_slots = each_key(first, bound_on(domain.capacity), f.ZERO, first[LENGTH], same_slot)
-        return f.both(f.equal(first[LENGTH], other[LENGTH]), same_slots)
+        same_slot = trees_equal(domain.slot, first[HOLE], second[HOLE])
+        same_slots = for_all_keys(first, bound_name_in(domain.capacity), f.ZERO, first[LENGTH], same_slot)
+        return f.and_(f.equal(first[LENGTH], second[LENGTH]), same_slots)
     if isinstance(domain, Set):
         if HOLE not in first:
-            return f.both(*(f.equal(first[key], other[key]) for key in first))
-        return each_key(
-            first, bound_on(domain.element.high), *limits(domain.element), f.equal(first[HOLE], other[HOLE])
+            return f.and_(*(f.equal(first[key], second[key]) for key in first))
+        return for_all_keys(
+            first,
+            bound_name_in(domain.element.high),
+            *domain_limits(domain.element),
+            f.equal(first[HOLE], second[HOLE]),
         )
-    same_entries = f.both(*(equal(domain.value, first[key], other[key]) for key in first))
+    same_entries = f.and_(*(trees_equal(domain.value, first[key], second[key]) for key in first))
     if HOLE not in first:
         return same_entries
-    return each_key(first, bound_on(domain.key.high), *limits(domain.key), same_entries)
+    return for_all_keys(first, bound_name_in(domain.key.high), *domain_limits(domain.key), same_entries)
 
 
-def each_key(whole: Tree, bound_name: str, low: Formula, high: Formula, holds: Formula) -> Formula:
+def for_all_keys(container: Tree, bound_name: str, low: Formula, high: Formula, formula: Formula) -> Formula:
     """Quantify a formula about the container's placeholder over the keys in `low <= key < high`."""
-    return f.for_all(bound_name, low, high, lambda index: f.put(holds, hole_above(whole[HOLE]), index))
+    return f.for_all(
+        bound_name, low, high, lambda index: f.substitute(formula, key_placeholder(container[HOLE]), index)
+    )
 
 
-def _total(flags: Iterator[Formula]) -> Formula:
-    return reduce(f.add, (f.choose(flag, f.ONE, f.ZERO) for flag in flags), f.ZERO)
+def _count_true(flags: Iterator[Formula]) -> Formula:
+    return reduce(f.add, (f.if_else(flag, f.ONE, f.ZERO) for flag in flags), f.ZERO)
 
 
 @lru_cache(maxsize=10_000)
-def _want_no_strays(term: Term) -> None:
+def _require_sets_in_domain(term: Term) -> None:
     """Refuse a term with a set of numbers that may have a member outside its domain.
 
     A comparison or quantifier looks at such a set only within its domain, and would miss that member.
     """
     is_computed = term.op is Op.VARIABLE or (term.op in (Op.SET, Op.RANGE) and term.args)
-    if is_computed and _is_of_numbers(term):
-        raise unsupported("a comparison or quantifier over a computed set of numbers")
+    if is_computed and _is_set_of_numbers(term):
+        raise unsupported_error("a comparison or quantifier over a computed set of numbers")
     # The first argument of these two is only what they range over, and is no part of their value.
     args = term.args[1:] if term.op in (Op.MAPPED, Op.FIRST) else term.args
     for arg in args:
         if not isinstance(arg.domain, Scalar):
-            _want_no_strays(arg)
+            _require_sets_in_domain(arg)
 
 
-def _is_of_numbers(term: Term) -> bool:
+def _is_set_of_numbers(term: Term) -> bool:
     return isinstance(term.domain, Set) and term.domain.element.sort == INT
 
 
-def _is_entry_of_crowd(term: Term) -> bool:
+def _is_replica_lookup(term: Term) -> bool:
     """Return whether the term reads a map whose keys are parameterized replicas."""
     return term.op is Op.ENTRY and term.args[0].domain.key._is_crowd
 
@@ -215,68 +220,68 @@ class Lowering:
         self.ranges: dict[Formula, tuple[Formula, Formula]] = {}
         self._memo: dict[object, tuple[Tree, object]] = {}
 
-    def __call__(self, term: Term, given: Mapping[Any, Tree] | None = None) -> Tree:
+    def __call__(self, term: Term, bindings: Mapping[Any, Tree] | None = None) -> Tree:
         """Translate a term.
 
         `bindings` has the value of each free variable. Under the key `(variable,)`, it has a loop's result so far.
         """
-        given = given or {}
-        values = [(given[variable], given.get((variable,))) for variable in term.free]
+        bindings = bindings or {}
+        values = [(bindings[variable], bindings.get((variable,))) for variable in term.free]
         key = (term, *((id(value), id(so_far)) for value, so_far in values))  # a tree cannot be hashed
         if key not in self._memo:
-            tree = self._bound(term, given) if term.op in BINDERS else self._plain(term, given)
+            tree = self._lower_binder(term, bindings) if term.op in BINDERS else self._lower_operation(term, bindings)
             self._memo[key] = tree, values  # the values are kept alive, since the key has their addresses
         return self._memo[key][0]
 
-    def _inside(self, index: Formula, low: Formula, high: Formula) -> Formula:
+    def _range_condition(self, index: Formula, low: Formula, high: Formula) -> Formula:
         """Return `low <= index < high`, without the parts that follow from the index's own range."""
         if index not in self.ranges:
             return f.within(index, low, high)
         known_low, known_high = self.ranges[index]
         above = f.TRUE if f.at_most(low, known_low) is f.TRUE else f.at_most(low, index)
         below = f.TRUE if f.at_most(known_high, high) is f.TRUE else f.less(index, high)
-        return f.both(above, below)
+        return f.and_(above, below)
 
-    def _plain(self, term: Term, given: Mapping[Any, Tree]) -> Tree:
+    def _lower_operation(self, term: Term, bindings: Mapping[Any, Tree]) -> Tree:
         """Translate a term that binds no variable."""
         op = term.op
         domain = term.domain
-        if op is Op.FIELD and _is_entry_of_crowd(term.args[0]):
-            return self._field(term.value, term.args[0], given)
-        args = [self(arg, given) for arg in term.args]
+        if op is Op.FIELD and _is_replica_lookup(term.args[0]):
+            return self._lower_entry_field(term.value, term.args[0], bindings)
+        args = [self(arg, bindings) for arg in term.args]
         match op:
             case Op.CONSTANT:
-                return f.constant(term.value, sort_in(domain))
+                return f.constant(term.value, formula_sort(domain))
             case Op.BOUND:
                 return f.node(f.BOUND, INT, (), term.value)
             case Op.VARIABLE:
-                return given[term]
+                return bindings[term]
             case Op.SO_FAR:
-                return given[(term.args[0],)]
+                return bindings[(term.args[0],)]
             case Op.STATE:
                 return self.state[term.value]
             case Op.NEXT:
                 return self.after[term.value]
             case Op.EQUAL:
-                _want_no_strays(term)
-                return equal(term.args[0].domain, *args)
+                _require_sets_in_domain(term)
+                return trees_equal(term.args[0].domain, *args)
             case Op.AT_MOST if args[0] is f.ZERO and self.ranges.get(args[1], (None,))[0] is f.ZERO:
                 return f.TRUE  # `0 <= i`, for an index whose range starts at 0
             case Op.MULTIPLY:
-                return _product(*args)
+                return _lower_product(*args)
             case Op.ENTRY | Op.ELEMENT:
-                return self._part(term.args[0].domain, *args)
+                return self._look_up(term.args[0].domain, *args)
             case Op.SIZE if HOLE in args[0]:
                 if LENGTH not in args[0]:
-                    raise unsupported("the size of a set of numbers")
+                    raise unsupported_error("the size of a set of numbers")
                 return args[0][LENGTH]
             case Op.SET | Op.RANGE | Op.UNION | Op.INTERSECTION | Op.MINUS if domain.element._is_crowd:
-                return set_of(domain.element, self._membership(term, args))
-        if op in _SCALAR:
-            return _SCALAR[op](*args)
-        return _container(term, args)
+                return make_set(domain.element, self._lower_membership(term, args))
+        if op in _SIMPLE_OPERATIONS:
+            return _SIMPLE_OPERATIONS[op](*args)
+        return _lower_container(term, args)
 
-    def _membership(self, term: Term, args: list[Tree]) -> Formula:
+    def _lower_membership(self, term: Term, args: list[Tree]) -> Formula:
         """Return the formula that `HOLE` is in a set of parameterized replicas.
 
         Such a set must hold nothing but replicas, since a count or a quantifier would miss any other member.
@@ -284,192 +289,202 @@ class Lowering:
         if term.op is Op.RANGE:
             return f.within(HOLE, *args)
         if term.op is not Op.SET:
-            combined: Formula = _SCALAR[term.op](*(arg[HOLE] for arg in args))
+            combined: Formula = _SIMPLE_OPERATIONS[term.op](*(arg[HOLE] for arg in args))
             return combined
-        if any(self._inside(arg, *limits(term.domain.element)) is not f.TRUE for arg in args):
-            raise unsupported("a set of replicas that may hold None, unless their number is known")
-        return f.either(*(f.equal(arg, HOLE) for arg in args))
+        if any(self._range_condition(arg, *domain_limits(term.domain.element)) is not f.TRUE for arg in args):
+            raise unsupported_error("a set of replicas that may hold None, unless their number is known")
+        return f.or_(*(f.equal(arg, HOLE) for arg in args))
 
-    def _field(self, name: str, read: Term, given: Mapping[Any, Tree]) -> Tree:
+    def _lower_entry_field(self, name: str, read: Term, bindings: Mapping[Any, Tree]) -> Tree:
         """Translate one field of a map's entry. To substitute the key in all fields would take ten times as long."""
         table, key = read.args
-        record = self(table, given)[HOLE]
-        key_formula = self(key, given)
-        field_value = put(record[name], hole_above(record), key_formula)
-        is_inside = self._inside(key_formula, *limits(table.domain.key))
+        record = self(table, bindings)[HOLE]
+        key_formula = self(key, bindings)
+        field_value = substitute_in_tree(record[name], key_placeholder(record), key_formula)
+        is_inside = self._range_condition(key_formula, *domain_limits(table.domain.key))
         if is_inside is f.TRUE:
             return field_value
-        return choose(is_inside, field_value, lowest(table.domain.value.fields[name]))
+        return choose_tree(is_inside, field_value, lowest_value(table.domain.value.fields[name]))
 
-    def _part(self, domain: Map | Sequence, whole: Tree, key: Formula) -> Tree:
+    def _look_up(self, domain: Map | Sequence, container: Tree, key: Formula) -> Tree:
         """Return an element of a sequence or an entry of a map, or the lowest value if there is none for the key."""
         if isinstance(domain, Sequence):
-            return choose(self._inside(key, f.ZERO, whole[LENGTH]), entry(whole, key), lowest(domain.slot))
-        if HOLE in whole:
-            return choose(self._inside(key, *limits(domain.key)), entry(whole, key), lowest(domain.value))
-        if key.kind is f.CONSTANT and (key.sort, key.value) in whole:
-            return whole[key.sort, key.value]
-        selected_value = lowest(domain.value)
-        for fixed_key, value in whole.items():
-            selected_value = choose(f.equal(key, fixed_key.formula), value, selected_value)
+            return choose_tree(
+                self._range_condition(key, f.ZERO, container[LENGTH]),
+                entry_at(container, key),
+                lowest_value(domain.slot),
+            )
+        if HOLE in container:
+            return choose_tree(
+                self._range_condition(key, *domain_limits(domain.key)),
+                entry_at(container, key),
+                lowest_value(domain.value),
+            )
+        if key.kind is f.CONSTANT and (key.sort, key.value) in container:
+            return container[key.sort, key.value]
+        selected_value = lowest_value(domain.value)
+        for fixed_key, value in container.items():
+            selected_value = choose_tree(f.equal(key, fixed_key.formula), value, selected_value)
         return selected_value
 
-    def _bound(self, term: Term, given: Mapping[Any, Tree]) -> Tree:
+    def _lower_binder(self, term: Term, bindings: Mapping[Any, Tree]) -> Tree:
         """Translate a binder. It is unrolled if its set has a fixed number of possible members."""
         collection = term.args[0]
         element = collection.domain.element
-        members = self(collection, given)
+        members = self(collection, bindings)
         if HOLE not in members:
-            return self._unrolled(
-                term, given, {key: is_member for key, is_member in members.items() if is_member is not f.FALSE}
+            return self._unroll_binder(
+                term, bindings, {key: is_member for key, is_member in members.items() if is_member is not f.FALSE}
             )
         if collection.op is Op.RANGE:
-            low, high = (self(arg, given) for arg in collection.args)
+            low, high = (self(arg, bindings) for arg in collection.args)
             members = {HOLE: f.TRUE}  # the limits say it all
         else:
-            _want_no_strays(collection)
-            low, high = limits(element)
+            _require_sets_in_domain(collection)
+            low, high = domain_limits(element)
         has_fixed_limits = low.kind is high.kind is f.CONSTANT
         # A map must have the shape of its domain, which may ask for the entry `HOLE`.
-        if has_fixed_limits and (term.op is not Op.MAPPED or HOLE not in keys_of(element)):
+        if has_fixed_limits and (term.op is not Op.MAPPED or HOLE not in map_keys(element)):
             keys = (Key(INT, code) for code in range(low.value, high.value))
-            return self._unrolled(term, given, {key: has(members, key.formula) for key in keys})
-        return self._quantified(term, given, members, low, high)
+            return self._unroll_binder(term, bindings, {key: set_contains(members, key.formula) for key in keys})
+        return self._quantify_binder(term, bindings, members, low, high)
 
-    def _quantified(self, term: Term, given: Mapping[Any, Tree], members: Tree, low: Formula, high: Formula) -> Tree:
+    def _quantify_binder(
+        self, term: Term, bindings: Mapping[Any, Tree], members: Tree, low: Formula, high: Formula
+    ) -> Tree:
         """Translate a binder over the `members` in `low <= i < high`, with a variable for the member."""
         # A binder's arguments are its set and its body. `FIRST` then has the value at the index that it finds, and the
         # value if it finds none.
         op = term.op
         if op is Op.FOLD:
-            raise unsupported("a loop over a bound whose turns depend on each other")
+            raise unsupported_error("a loop over a bound whose turns depend on each other")
         element = term.args[0].domain.element
-        index = f.fresh(bound_on(element.high) or _bound_behind(high))
+        index = f.fresh_variable(bound_name_in(element.high) or _bound_name_for_range(high))
         self.ranges[index] = low, high
-        body_bindings = {**given, term.value: index}
+        body_bindings = {**bindings, term.value: index}
         body = self(term.args[1], body_bindings)
-        is_member = has(members, index)
+        is_member = set_contains(members, index)
         if element._is_crowd:
-            is_member = _given_range(is_member, index, low, high)
+            is_member = _simplify_in_range(is_member, index, low, high)
 
         if op is Op.ALL:
             return f.bind(f.ALL, index, low, high, f.implies(is_member, body))
         if op is Op.ANY:
             return f.negate(f.bind(f.ALL, index, low, high, f.implies(is_member, f.negate(body))))
         if op is Op.MAPPED:
-            return {HOLE: put(body, index, hole_above(body))}
+            return {HOLE: substitute_in_tree(body, index, key_placeholder(body))}
         if op is Op.FILTER:
-            is_kept = f.both(f.within(index, low, high), is_member, body)
-            return set_of(element, f.put(is_kept, index, HOLE))
+            is_kept = f.and_(f.within(index, low, high), is_member, body)
+            return make_set(element, f.substitute(is_kept, index, HOLE))
         if op is Op.FIRST:
             first_index = f.bind(f.LEAST, index, low, high, body)  # below `low` if there is none
-            value = put(self(term.args[2], body_bindings), index, first_index)
-            return choose(f.at_most(low, first_index), value, self(term.args[3], given))
+            value = substitute_in_tree(self(term.args[2], body_bindings), index, first_index)
+            return choose_tree(f.at_most(low, first_index), value, self(term.args[3], bindings))
         # LARGEST or SMALLEST
         score = body if op is Op.LARGEST else f.negative(body)
-        return f.put(body, index, f.bind(f.BEST, index, low, high, score))
+        return f.substitute(body, index, f.bind(f.BEST, index, low, high, score))
 
-    def _unrolled(self, term: Term, given: Mapping[Any, Tree], members: Mapping[Key, Formula]) -> Tree:
+    def _unroll_binder(self, term: Term, bindings: Mapping[Any, Tree], members: Mapping[Key, Formula]) -> Tree:
         """Translate a binder member by member. `members` has the condition under which each key is in its set."""
         op = term.op
         variable = term.value
 
         def lower_at(key: Key, arg: int = 1, so_far: Tree = None) -> Tree:
             """Translate one argument of the binder, by default its body, with the key as the variable's value."""
-            return self(term.args[arg], {**given, variable: key.formula, (variable,): so_far})
+            return self(term.args[arg], {**bindings, variable: key.formula, (variable,): so_far})
 
         if op is Op.FOLD:  # a loop, with the arguments set, turn and starting value
-            result = self(term.args[2], given)
+            result = self(term.args[2], bindings)
             for key in members:
                 result = lower_at(key, so_far=result)
             return result
         if op is Op.FIRST:  # its arguments are range, condition, value and default
-            result = self(term.args[3], given)
+            result = self(term.args[3], bindings)
             for key in reversed([*members]):  # the first key ends up outermost, and so wins
-                result = choose(lower_at(key), lower_at(key, arg=2), result)
+                result = choose_tree(lower_at(key), lower_at(key, arg=2), result)
             return result
         if op is Op.ALL:
-            return f.both(*(f.implies(is_member, lower_at(key)) for key, is_member in members.items()))
+            return f.and_(*(f.implies(is_member, lower_at(key)) for key, is_member in members.items()))
         if op is Op.ANY:
-            return f.either(*(f.both(is_member, lower_at(key)) for key, is_member in members.items()))
+            return f.or_(*(f.and_(is_member, lower_at(key)) for key, is_member in members.items()))
         if op is Op.FILTER:
-            return _set(
-                term.domain, [(key.formula, f.both(is_member, lower_at(key))) for key, is_member in members.items()]
+            return _conditional_set(
+                term.domain, [(key.formula, f.and_(is_member, lower_at(key))) for key, is_member in members.items()]
             )
         if op is Op.MAPPED:
-            return {key: lower_at(key) for key in keys_of(term.domain.key)}
-        pick = _SCALAR[Op.MAXIMUM if op is Op.LARGEST else Op.MINIMUM]
+            return {key: lower_at(key) for key in map_keys(term.domain.key)}
+        pick = _SIMPLE_OPERATIONS[Op.MAXIMUM if op is Op.LARGEST else Op.MINIMUM]
         return reduce(pick, map(lower_at, members))
 
 
-def _product(first: Formula, other: Formula) -> Formula:
+def _lower_product(first: Formula, second: Formula) -> Formula:
     """Return a product as a repeated sum, since the solver knows only linear arithmetic."""
-    factor, multiplicand = (first, other) if first.kind is f.CONSTANT else (other, first)
+    factor, multiplicand = (first, second) if first.kind is f.CONSTANT else (second, first)
     if factor.kind is not f.CONSTANT or abs(factor.value) > _LARGEST_FACTOR:
-        raise unsupported("a product, unless one factor is a small constant")
+        raise unsupported_error("a product, unless one factor is a small constant")
     summand = multiplicand if factor.value > 0 else f.negative(multiplicand)
     return reduce(f.add, [summand] * abs(factor.value), f.ZERO)
 
 
-def _set(domain: Set, items: list[tuple[Formula, Formula]]) -> Tree:
+def _conditional_set(domain: Set, items: list[tuple[Formula, Formula]]) -> Tree:
     """Return the set of some items, each of which is a member under its condition."""
     members = {}
-    for key in members_of(domain.element):
+    for key in set_keys(domain.element):
         value = key if key is HOLE else key.formula
-        members[key] = f.either(*(f.both(is_member, f.equal(item, value)) for item, is_member in items))
+        members[key] = f.or_(*(f.and_(is_member, f.equal(item, value)) for item, is_member in items))
     return members
 
 
 #: The operations that need only their translated arguments.
-_SCALAR: Final[dict[Op, Callable[..., Tree]]] = {
+_SIMPLE_OPERATIONS: Final[dict[Op, Callable[..., Tree]]] = {
     Op.NOT: f.negate,
-    Op.AND: f.both,
-    Op.OR: f.either,
+    Op.AND: f.and_,
+    Op.OR: f.or_,
     Op.IMPLIES: f.implies,
-    Op.IF: choose,
+    Op.IF: choose_tree,
     Op.LESS: f.less,
     Op.AT_MOST: f.at_most,
     Op.ADD: f.add,
     Op.SUBTRACT: lambda a, b: f.add(a, f.negative(b)),
-    Op.MINIMUM: lambda a, b: f.choose(f.less(b, a), b, a),
-    Op.MAXIMUM: lambda a, b: f.choose(f.less(a, b), b, a),
-    Op.HAS: has,
-    Op.UNION: lambda a, b: mapped(f.either, a, b),
-    Op.INTERSECTION: lambda a, b: mapped(f.both, a, b),
-    Op.MINUS: lambda a, b: mapped(lambda x, y: f.both(x, f.negate(y)), a, b),
-    Op.SIZE: lambda members: _total(members.values()),
+    Op.MINIMUM: lambda a, b: f.if_else(f.less(b, a), b, a),
+    Op.MAXIMUM: lambda a, b: f.if_else(f.less(a, b), b, a),
+    Op.HAS: set_contains,
+    Op.UNION: lambda a, b: map_leaves(f.or_, a, b),
+    Op.INTERSECTION: lambda a, b: map_leaves(f.and_, a, b),
+    Op.MINUS: lambda a, b: map_leaves(lambda x, y: f.and_(x, f.negate(y)), a, b),
+    Op.SIZE: lambda members: _count_true(members.values()),
     Op.LENGTH: lambda sequence: sequence[LENGTH],
     Op.RANGE: lambda low, high: {HOLE: f.within(HOLE, low, high)},
 }
 
 
-def _appended(sequence: Tree, element: Tree) -> Tree:
+def _append_element(sequence: Tree, element: Tree) -> Tree:
     """Return the sequence with one more element at its end."""
     length = sequence[LENGTH]
-    is_new_slot = f.equal(hole_above(element), length)
-    return {LENGTH: f.add(length, f.ONE), HOLE: choose(is_new_slot, element, sequence[HOLE])}
+    is_new_slot = f.equal(key_placeholder(element), length)
+    return {LENGTH: f.add(length, f.ONE), HOLE: choose_tree(is_new_slot, element, sequence[HOLE])}
 
 
-def _with_entry(domain: Map, table: Tree, at: Formula, new_value: Tree) -> Tree:
+def _with_entry(domain: Map, table: Tree, assigned_key: Formula, new_value: Tree) -> Tree:
     """Return the map with a new value for one key."""
     if HOLE not in table:
-        return {key: choose(f.equal(key.formula, at), new_value, table[key]) for key in table}
-    hole = hole_above(new_value)
+        return {key: choose_tree(f.equal(key.formula, assigned_key), new_value, table[key]) for key in table}
+    hole = key_placeholder(new_value)
 
     def update_leaf(now: Formula, old_leaf: Formula) -> Formula:
         # A field that is assigned its own value keeps its formula, so that lemmas about it need no proof.
-        is_unchanged = domain.key._is_crowd and f.put(old_leaf, hole, at) is now
-        return old_leaf if is_unchanged else f.choose(f.equal(hole, at), now, old_leaf)
+        is_unchanged = domain.key._is_crowd and f.substitute(old_leaf, hole, assigned_key) is now
+        return old_leaf if is_unchanged else f.if_else(f.equal(hole, assigned_key), now, old_leaf)
 
-    return {HOLE: mapped(update_leaf, new_value, table[HOLE])}
+    return {HOLE: map_leaves(update_leaf, new_value, table[HOLE])}
 
 
-def _container(term: Term, args: list[Tree]) -> Tree:
+def _lower_container(term: Term, args: list[Tree]) -> Tree:
     """Translate an operation that builds a container, or reads a field of a record."""
     domain = term.domain
     match term.op:
         case Op.LOWEST | Op.SEQUENCE:
-            return reduce(_appended, args, lowest(domain))
+            return reduce(_append_element, args, lowest_value(domain))
         case Op.RECORD:
             return dict(zip(domain.fields, args, strict=True))
         case Op.FIELD:
@@ -479,17 +494,19 @@ def _container(term: Term, args: list[Tree]) -> Tree:
         case Op.PUT:
             return _with_entry(domain, *args)
         case Op.SET:
-            return _set(domain, [(item, f.TRUE) for item in args])
+            return _conditional_set(domain, [(item, f.TRUE) for item in args])
         case Op.EVERY:  # every member but None
-            return {key: f.constant(key.code >= 0, BOOL) for key in members_of(domain.element)}
+            return {key: f.constant(key.code >= 0, BOOL) for key in set_keys(domain.element)}
         case Op.APPEND:
-            return _appended(*args)
+            return _append_element(*args)
         case Op.TAKE:
-            return {**args[0], LENGTH: _SCALAR[Op.MINIMUM](args[0][LENGTH], args[1])}
+            return {**args[0], LENGTH: _SIMPLE_OPERATIONS[Op.MINIMUM](args[0][LENGTH], args[1])}
         case Op.DROP:
             sequence, count = args
-            old_index = f.add(hole_above(sequence[HOLE]), count)
-            slots = choose(f.less(old_index, sequence[LENGTH]), entry(sequence, old_index), lowest(domain.slot))
+            old_index = f.add(key_placeholder(sequence[HOLE]), count)
+            slots = choose_tree(
+                f.less(old_index, sequence[LENGTH]), entry_at(sequence, old_index), lowest_value(domain.slot)
+            )
             remaining_length = f.add(sequence[LENGTH], f.negative(count))
-            return {LENGTH: _SCALAR[Op.MAXIMUM](remaining_length, f.ZERO), HOLE: slots}
-    raise unsupported(term.op.name)
+            return {LENGTH: _SIMPLE_OPERATIONS[Op.MAXIMUM](remaining_length, f.ZERO), HOLE: slots}
+    raise unsupported_error(term.op.name)

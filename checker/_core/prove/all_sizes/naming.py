@@ -19,13 +19,13 @@ from typing import NamedTuple
 
 from tidegauge.checker._core.prove.all_sizes import formulas as f
 from tidegauge.checker._core.prove.all_sizes.formulas import ALL, Formula
-from tidegauge.model.language._symbolic.terms import CROWD
+from tidegauge.model.language._symbolic.terms import REPLICAS_BOUND
 
 #: For each replica of a case, the number of its constant. (0, 0, 1) says that only the first two are equal.
-Numbers = tuple[int, ...]
+SkolemNumbers = tuple[int, ...]
 
 
-class Part(NamedTuple):
+class PrenexPart(NamedTuple):
     """A part of a claim, which says that `body` holds for all integer values of the `variables`.
 
     Each variable comes with its low and high limit, outside which the body is trivially true.
@@ -35,7 +35,7 @@ class Part(NamedTuple):
     body: Formula
 
 
-def namings(replicas: int, skolem_count: int) -> Iterator[Numbers]:
+def equality_patterns(replicas: int, skolem_count: int) -> Iterator[SkolemNumbers]:
     """Yield each way to give this many replicas Skolem constants, when `skolem_count` constants are in use already.
 
     Each replica gets a constant that is in use, or the next new constant. That covers every way in which replicas may
@@ -48,11 +48,11 @@ def namings(replicas: int, skolem_count: int) -> Iterator[Numbers]:
         yield ()
         return
     for number in range(skolem_count + 1):
-        for rest in namings(replicas - 1, max(skolem_count, number + 1)):
+        for rest in equality_patterns(replicas - 1, max(skolem_count, number + 1)):
             yield number, *rest
 
 
-def _parts(claim: Formula, guard: Formula = f.TRUE) -> Iterator[Part]:
+def _to_prenex_parts(claim: Formula, guard: Formula = f.TRUE) -> Iterator[PrenexPart]:
     """Yield parts that together say that the guard implies the claim.
 
     Quantifiers over replicas become the variables of a part, and so move out past the other quantifiers.
@@ -63,38 +63,38 @@ def _parts(claim: Formula, guard: Formula = f.TRUE) -> Iterator[Part]:
             continue
         # In `x != y implies rest`, the inequality joins the guard, so that the quantifiers in `rest` are reached.
         cases = f.conjuncts(f.negate(conjunct))
-        inequalities = [case for case in cases if _tells_apart(case)]
+        inequalities = [case for case in cases if _is_replica_inequality(case)]
         if inequalities:
-            rest = f.negate(f.both(*(case for case in cases if case not in inequalities)))
-            yield from _parts(rest, f.both(guard, *inequalities))
+            rest = f.negate(f.and_(*(case for case in cases if case not in inequalities)))
+            yield from _to_prenex_parts(rest, f.and_(guard, *inequalities))
         else:
-            yield Part((), f.implies(guard, conjunct))
+            yield PrenexPart((), f.implies(guard, conjunct))
 
 
-def _quantified_parts(quantifier: Formula, guard: Formula) -> Iterator[Part]:
+def _quantified_parts(quantifier: Formula, guard: Formula) -> Iterator[PrenexPart]:
     """Yield the parts of a quantifier. A quantifier over replicas becomes a variable of each part, and others stay
     in the body.
     """
     low, high, _ = quantifier.args
-    index = f.fresh(f.sort_of(quantifier))
+    index = f.fresh_variable(f.bound_name_of(quantifier))
     body = f.body_at(quantifier, index)
-    can_move_out = f.sort_of(quantifier) == CROWD and not (low.free or high.free)
+    can_move_out = f.bound_name_of(quantifier) == REPLICAS_BOUND and not (low.free or high.free)
     if can_move_out:
-        for part in _parts(body, f.both(guard, f.within(index, low, high))):
-            yield Part(((index, low, high), *part.variables), part.body)
+        for part in _to_prenex_parts(body, f.and_(guard, f.within(index, low, high))):
+            yield PrenexPart(((index, low, high), *part.variables), part.body)
     else:
-        for part in _parts(body, guard):
-            yield Part(part.variables, f.bind(ALL, index, low, high, part.body))
+        for part in _to_prenex_parts(body, guard):
+            yield PrenexPart(part.variables, f.bind(ALL, index, low, high, part.body))
 
 
-def _tells_apart(test: Formula) -> bool:
+def _is_replica_inequality(test: Formula) -> bool:
     """Whether the test is `x != y`, for two variables that range over replicas."""
     if test.kind is not f.NOT or test.args[0].kind is not f.EQUAL:
         return False
-    return all(operand.kind is f.VARIABLE and operand.value[1] == CROWD for operand in test.args[0].args)
+    return all(operand.kind is f.VARIABLE and operand.value[1] == REPLICAS_BOUND for operand in test.args[0].args)
 
 
-def _case(part: Part, numbers: Sequence[int | None]) -> tuple[Formula, ...]:
+def _instantiate_part(part: PrenexPart, numbers: Sequence[int | None]) -> tuple[Formula, ...]:
     """Return the conjuncts of a part with these Skolem constants for its variables. None leaves a variable
     quantified.
     """
@@ -102,38 +102,38 @@ def _case(part: Part, numbers: Sequence[int | None]) -> tuple[Formula, ...]:
     assignments = [*zip(part.variables, numbers, strict=True)]
     for (variable, _, _), number in assignments:
         if number is not None:
-            body = f.put(body, variable, f.name(number))
+            body = f.substitute(body, variable, f.skolem_replica(number))
     for (variable, low, high), number in reversed(assignments):
         if number is None:
             body = f.bind(ALL, variable, low, high, body)
     return f.conjuncts(body)
 
 
-class Split:
+class CaseSplitter:
     """Splits claims into cases. It remembers its results, which all steps share."""
 
     def __init__(self) -> None:
-        self._parts = cache(lambda conjunct: [*_parts(conjunct)])
-        self._case = cache(_case)
-        self.goals = cache(self._goals)
-        self.premises = cache(self._premises)
+        self._parts = cache(lambda conjunct: [*_to_prenex_parts(conjunct)])
+        self._instantiate = cache(_instantiate_part)
+        self.goal_cases = cache(self._goal_cases)
+        self.premise_cases = cache(self._premise_cases)
 
-    def _parts_of(self, claim: Formula) -> Iterator[Part]:
+    def _parts_of(self, claim: Formula) -> Iterator[PrenexPart]:
         for conjunct in f.conjuncts(claim):
             yield from self._parts(conjunct)
 
-    def _goals(self, claim: Formula, skolem_count: int) -> dict[Formula, Numbers]:
+    def _goal_cases(self, claim: Formula, skolem_count: int) -> dict[Formula, SkolemNumbers]:
         """Return the cases of a claim that is to be proved, each with the numbers of its Skolem constants.
 
         The cases imply the claim, if they hold for all values of the constants after the first `skolem_count`.
         """
-        cases: dict[Formula, Numbers] = {}
+        cases: dict[Formula, SkolemNumbers] = {}
         for part in self._parts_of(claim):
-            for numbers in namings(len(part.variables), skolem_count):
-                cases |= dict.fromkeys(self._case(part, numbers), numbers)
+            for numbers in equality_patterns(len(part.variables), skolem_count):
+                cases |= dict.fromkeys(self._instantiate(part, numbers), numbers)
         return cases
 
-    def _premises(self, claim: Formula, skolem_count: int, replicas: int) -> dict[Formula, tuple[Formula, ...]]:
+    def _premise_cases(self, claim: Formula, skolem_count: int, replicas: int) -> dict[Formula, tuple[Formula, ...]]:
         """Return what an assumed claim says about the Skolem constants of this many `replicas`.
 
         A proof has only the first `skolem_count` constants. So each case maps to its general form, in which the other
@@ -143,6 +143,8 @@ class Split:
         for part in self._parts_of(claim):
             for numbers in product(range(replicas), repeat=len(part.variables)):
                 general_numbers = tuple(number if number < skolem_count else None for number in numbers)
-                for case in self._case(part, numbers):
-                    cases.setdefault(case, (case,) if general_numbers == numbers else self._case(part, general_numbers))
+                for case in self._instantiate(part, numbers):
+                    cases.setdefault(
+                        case, (case,) if general_numbers == numbers else self._instantiate(part, general_numbers)
+                    )
         return cases

@@ -10,40 +10,40 @@ from __future__ import annotations
 from typing import NamedTuple
 
 from tidegauge.checker._core.prove.all_sizes import formulas as f
-from tidegauge.checker._core.prove.all_sizes.lowering import limits
+from tidegauge.checker._core.prove.all_sizes.lowering import domain_limits
 from tidegauge.checker._core.prove.all_sizes.system import System
 from tidegauge.checker._core.prove.all_sizes.trees import leaves
 from tidegauge.model.language._symbolic import Action
 
 
-class Outline(NamedTuple):
+class SystemDigests(NamedTuple):
     """Digests of what a system says of its variables, and of each action. Equal digests mean equal formulas."""
 
     types: list[str]
     actions: dict[str, str]
 
     @classmethod
-    def of(cls, system: System) -> Outline:
+    def from_system(cls, system: System) -> SystemDigests:
         """Digest a transition system. `types` covers each state variable and its domain."""
-        actions = {action.name: _digest(system, action) for action in system.actions}
+        actions = {action.name: _digest_action(system, action) for action in system.actions}
         types = [leaf for _, leaf in leaves(system.before)]
         types += f.conjuncts(system.in_domains(system.before))
-        return cls([system.stored.of(formula) for formula in types], actions)
+        return cls([system.proof_cache.digest_parts(formula) for formula in types], actions)
 
 
-def _digest(system: System, action: Action) -> str:
+def _digest_action(system: System, action: Action) -> str:
     """Return a digest of the action's parameters, its steps, and its largest constants.
 
     A step contributes its guard, its conditions for running without an error, and its updates. The constants matter
     because they set the bounds at which the action's translation is checked.
     """
-    steps = (step for step in (*system.starts, *system.steps) if step.action is action)
+    steps = (step for step in (*system.initial_steps, *system.steps) if step.action is action)
     step_formulas = [
         [str(case), case.guard, case.is_safe, case.has_no_error, system.changes(case)]
         for step in steps
         for case in step.cases()
     ]
-    parameters = [[parameter.domain.sort, *limits(parameter.domain)] for parameter in action.parameters]
+    parameters = [[parameter.domain.sort, *domain_limits(parameter.domain)] for parameter in action.parameters]
     # The largest constants that it compares with an offset or an epoch, and with a number of replicas
     largest_number, _line = action.largest
-    return system.stored.of(parameters, step_formulas, largest_number, action.most_members)
+    return system.proof_cache.digest_parts(parameters, step_formulas, largest_number, action.most_members)

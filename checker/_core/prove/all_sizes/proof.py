@@ -22,13 +22,13 @@ from tidegauge.checker._base.observer import Observer
 from tidegauge.checker._base.processes import WorkResult, processes_for, side_by_side
 from tidegauge.checker._base.stopping import Stopping
 from tidegauge.checker._core.prove.all_sizes import formulas as f
-from tidegauge.checker._core.prove.all_sizes.crowd_goals import CrowdGoals
-from tidegauge.checker._core.prove.all_sizes.finite import Finite
+from tidegauge.checker._core.prove.all_sizes.finite import EncodingPair
 from tidegauge.checker._core.prove.all_sizes.formulas import Formula
-from tidegauge.checker._core.prove.all_sizes.goals import Goals, Setting, Shared, Situation
+from tidegauge.checker._core.prove.all_sizes.goals import GoalProver, ProofSetup, SharedProofState, StepContext
 from tidegauge.checker._core.prove.all_sizes.lowering import Lowering
+from tidegauge.checker._core.prove.all_sizes.parameterized_goals import ParameterizedGoalProver
 from tidegauge.checker._core.prove.all_sizes.recorded import CONSEQUENCES, Records
-from tidegauge.checker._core.prove.all_sizes.solver import Context, tuned
+from tidegauge.checker._core.prove.all_sizes.solver import SolverContext, solver_tuning
 from tidegauge.checker._core.prove.all_sizes.system import Step
 from tidegauge.checker._core.prove.all_sizes.trees import Tree
 from tidegauge.checker._core.prove.induction import IN_DOMAINS
@@ -37,7 +37,7 @@ from tidegauge.model.language.domains import Scalarset
 from tidegauge.model.language.marks import PredicateFunction
 
 #: The number of batches. It is the same for any number of workers, so that the result is too.
-_BATCHES: Final = 4
+_BATCH_COUNT: Final = 4
 
 
 @dataclass(frozen=True, slots=True)
@@ -53,15 +53,15 @@ class Failure:
     is_over_budget: bool = field(default=False, compare=False)
 
 
-class Advice(NamedTuple):
+class ProofGuidance(NamedTuple):
     """What the proof of a similar protocol needed, by step, and the actions that are likeliest to fail."""
 
     records: Mapping[str, Records] = {}
-    suspects: Collection[str] = ()
+    suspect_actions: Collection[str] = ()
     has_history: bool = False  # then premises are chosen in another order
 
 
-_NO_ADVICE: Final = Advice()
+_NO_GUIDANCE: Final = ProofGuidance()
 
 
 class _Task(NamedTuple):
@@ -71,13 +71,13 @@ class _Task(NamedTuple):
     """
 
     step: str
-    is_start: bool
+    is_initial: bool
     is_safe: Formula
-    situation: Situation
-    after: Sequence[tuple[str, Formula]]
+    step_context: StepContext
+    claims_after: Sequence[tuple[str, Formula]]
 
 
-def _can_send(cells: object) -> bool:
+def _can_pickle(cells: object) -> bool:
     """Whether the cells can be sent to a worker, which cannot import a user's own class of domain."""
     try:
         pickle.dumps(cells)
@@ -86,51 +86,53 @@ def _can_send(cells: object) -> bool:
     return True
 
 
-class _Prover(Shared):
+class _TaskProver(SharedProofState):
     """Proves one task after another, with the same z3 context."""
 
-    def goals(self, claims: Mapping[str, Formula], step_context: Situation) -> Goals:
-        if self.setting.limits is None:
-            return Goals(self, claims, step_context)
-        return CrowdGoals(self, claims, step_context)
+    def make_goal_prover(self, claims: Mapping[str, Formula], step_context: StepContext) -> GoalProver:
+        if self.setup.limits is None:
+            return GoalProver(self, claims, step_context)
+        return ParameterizedGoalProver(self, claims, step_context)
 
     def failures(self, task: _Task) -> Iterator[Failure]:
         """Yield each claim that the task's step is not shown to preserve."""
-        hypothesis = {} if task.is_start else self.claims
-        self.context.spent = 0
+        hypothesis = {} if task.is_initial else self.claims
+        self.context.work_spent = 0
         if task.is_safe is not f.TRUE:
             # A model error can occur in the guard itself, so the guard is not assumed here.
-            with self.goals(hypothesis, task.situation._replace(condition=f.TRUE, hints=())) as goal_prover:
-                if not goal_prover.follow(task.is_safe, IN_DOMAINS):
+            with self.make_goal_prover(
+                hypothesis, task.step_context._replace(condition=f.TRUE, hints=())
+            ) as goal_prover:
+                if not goal_prover.prove_claim(task.is_safe, IN_DOMAINS):
                     yield Failure(IN_DOMAINS, task.step, is_over_budget=self.context.is_over_budget)
-        with self.goals(hypothesis, task.situation) as goal_prover:
-            goal_prover.recall_hints()
-            for name, claim in task.after:
-                if not goal_prover.follow(claim, name):
+        with self.make_goal_prover(hypothesis, task.step_context) as goal_prover:
+            goal_prover.prove_recorded_hints()
+            for name, claim in task.claims_after:
+                if not goal_prover.prove_claim(claim, name):
                     yield Failure(name, task.step, goal_prover.is_refuted, self.context.is_over_budget)
 
 
-def _count_proved(setup: Setting, batch: Sequence[_Task], on_refuted: Callable[[str], None] | None = None) -> int:
+def _count_proved(setup: ProofSetup, batch: Sequence[_Task], on_refuted: Callable[[str], None] | None = None) -> int:
     """Prove a batch with a new prover, and return how many of its tasks are proved before the first that fails.
 
     A task that fails after other tasks, or with recorded instantiations, is tried again alone and without the records.
     That is not done if the task has used up its budget.
     """
-    prover = _Prover(setup, Context(setup.seed, on_refuted, setup.budget))
+    prover = _TaskProver(setup, SolverContext(setup.seed, on_refuted, setup.budget))
     for proved_count, task in enumerate(batch):
         if any(prover.failures(task)):
             had_prior_context = (
-                proved_count > 0 or task.situation.records is not None
+                proved_count > 0 or task.step_context.records is not None
             )  # else it has just been tried alone
             retry_may_help = had_prior_context and not prover.context.is_over_budget
-            isolated_task = task._replace(situation=task.situation._replace(records=None))
+            isolated_task = task._replace(step_context=task.step_context._replace(records=None))
             if not (retry_may_help and _count_proved(setup, [isolated_task], on_refuted)):
                 return proved_count
     return len(batch)
 
 
-def _count_proved_in_worker(setup: Setting, batch: Sequence[_Task], most_memory: int | None) -> int:
-    with tuned(), room_for_depth(), limited(Lookout(most_memory=most_memory, interrupted=Stopping.asked)):
+def _count_proved_in_worker(setup: ProofSetup, batch: Sequence[_Task], most_memory: int | None) -> int:
+    with solver_tuning(), room_for_depth(), limited(Lookout(most_memory=most_memory, interrupted=Stopping.asked)):
         return _count_proved(setup, batch)
 
 
@@ -144,34 +146,34 @@ class Induction:
 
     def __init__(
         self,
-        encodings: Finite,
-        context: Context,
+        encodings: EncodingPair,
+        context: SolverContext,
         claims: Sequence[Predicate],
         symmetry: bool,
-        guidance: Advice = _NO_ADVICE,
+        guidance: ProofGuidance = _NO_GUIDANCE,
     ) -> None:
         system = encodings.system
         self._system = system
         self._predicates = claims
         self._on_refuted = context.on_refuted
-        self._advice = guidance
-        self._claims = {claim.name: system.holds(claim) for claim in claims}
-        self._read = cache(_paths_read)
+        self._guidance = guidance
+        self._claims = {claim.name: system.formula_of(claim) for claim in claims}
+        self._paths_read_by = cache(_paths_read)
         scalarsets: Sequence[Scalarset] = ()
         # With an unknown number of replicas, Skolem constants take the place of symmetry.
-        if symmetry and not system.has_crowd:
+        if symmetry and not system.is_parameterized:
             scalarsets = encodings.protocol.scalarsets
-        self._setting = Setting(
+        self._setup = ProofSetup(
             claims=self._claims,
-            in_domains=system.assumed(),
+            in_domains=system.type_assumptions(),
             scalarsets=scalarsets,
-            small=(system.before, encodings.protocol.cells, encodings.sizes),
+            small_model=(system.before, encodings.protocol.cells, encodings.sizes),
             seed=context.seed,
-            limits=system.limits if system.has_crowd else None,
+            limits=system.limits if system.is_parameterized else None,
             budget=context.budget,
         )
-        self._prover = _Prover(self._setting, context)
-        self._starts = self._representatives(system.starts)
+        self._prover = _TaskProver(self._setup, context)
+        self._initial_steps = self._representatives(system.initial_steps)
         self.steps = self._representatives(system.steps)
 
     def _representatives(self, steps: Sequence[Step]) -> list[Step]:
@@ -180,18 +182,20 @@ class Induction:
 
     def implies(self, goal: Predicate) -> bool:
         """Whether the claims are shown to imply the goal."""
-        return self._follows(self._system.holds(goal), goal.name)
+        return self._implies_formula(self._system.formula_of(goal), goal.name)
 
-    def defines(self, *predicates: Predicate) -> bool:
+    def are_well_defined(self, *predicates: Predicate) -> bool:
         """Whether the claims rule out that these predicates read a missing key, or an offset that cannot exist."""
         conditions = (replace(predicate, term=predicate.is_defined) for predicate in predicates)
-        return all(self._follows(self._system.holds(predicate), IN_DOMAINS) for predicate in conditions)
+        return all(self._implies_formula(self._system.formula_of(predicate), IN_DOMAINS) for predicate in conditions)
 
-    def allows(self, step: Step, guard: Formula) -> bool:
+    def step_implies_guard(self, step: Step, guard: Formula) -> bool:
         """Whether the guard is shown to hold wherever this case of a step is enabled, whatever the claims say."""
-        self._prover.context.spent = 0
-        with self._prover.goals({}, Situation(condition=step.guard, named=step.named)) as goal_prover:
-            return goal_prover.follow(guard, str(step))
+        self._prover.context.work_spent = 0
+        with self._prover.make_goal_prover(
+            {}, StepContext(condition=step.guard, skolem_count=step.skolem_count)
+        ) as goal_prover:
+            return goal_prover.prove_claim(guard, str(step))
 
     def proves_rule(
         self, action: str, rule: PredicateFunction, exemption: PredicateFunction, lemma: PredicateFunction | None = None
@@ -205,63 +209,67 @@ class Induction:
         stage = system.form.predicate
         assumed = f.TRUE
         if lemma and self._is_inductive(stage(lemma)):
-            assumed = system.holds(stage(lemma))
+            assumed = system.formula_of(stage(lemma))
         steps = [step for step in system.steps if step.action.name == action]
         for case in (case for step in steps for case in step.cases()):
             both_states = Lowering(system.before, case.after)
-            if self._follows_in_step(case, assumed, system.holds(stage(rule), both_states)):
+            if self._follows_in_step(case, assumed, system.formula_of(stage(rule), both_states)):
                 continue
-            if not self.allows(case, system.holds(stage(exemption), both_states)):
+            if not self.step_implies_guard(case, system.formula_of(stage(exemption), both_states)):
                 return False
         return True
 
     def _is_inductive(self, lemma: Predicate) -> bool:
         """Whether a further lemma is shown to hold initially, and to be preserved wherever the claims hold."""
         system = self._system
-        for start in (case for step in system.starts for case in step.cases()):
-            if not self.allows(start, system.holds(lemma, Lowering(start.after))):
+        for start in (case for step in system.initial_steps for case in step.cases()):
+            if not self.step_implies_guard(start, system.formula_of(lemma, Lowering(start.after))):
                 return False
-        before = system.holds(lemma)
+        before = system.formula_of(lemma)
         for case in (case for step in system.steps for case in step.cases()):
-            after = system.holds(lemma, Lowering(case.after))
+            after = system.formula_of(lemma, Lowering(case.after))
             if after is not before and not self._follows_in_step(case, before, after):
                 return False
         return True
 
     def _follows_in_step(self, case: Step, assumed: Formula, goal: Formula) -> bool:
         """Whether the goal is shown to follow from the claims, the guard of a step's case, and what is `assumed`."""
-        self._prover.context.spent = 0
-        situation = Situation(f.both(case.guard, assumed), named=case.named, most_members=case.action.most_members)
-        with self._prover.goals(self._claims, situation) as goals:
-            return goals.follow(goal, str(case))
+        self._prover.context.work_spent = 0
+        situation = StepContext(
+            f.and_(case.guard, assumed), skolem_count=case.skolem_count, max_replica_constant=case.action.most_members
+        )
+        with self._prover.make_goal_prover(self._claims, situation) as goals:
+            return goals.prove_claim(goal, str(case))
 
-    def _follows(self, claim: Formula, name: str) -> bool:
+    def _implies_formula(self, claim: Formula, name: str) -> bool:
         """Whether the claims are shown to imply a formula about the same state."""
-        self._prover.context.spent = 0
-        with self._prover.goals(self._claims, Situation(records=self._advice.records.get(CONSEQUENCES))) as goal_prover:
-            return goal_prover.follow(claim, name)
+        self._prover.context.work_spent = 0
+        with self._prover.make_goal_prover(
+            self._claims, StepContext(records=self._guidance.records.get(CONSEQUENCES))
+        ) as goal_prover:
+            return goal_prover.prove_claim(claim, name)
 
-    def smallest_cluster(self, failure: Failure, most: int) -> tuple[int, int] | None:
+    def smallest_failing_cluster(self, failure: Failure, max_replicas: int) -> tuple[int, int] | None:
         """Find the smallest cluster in which SAT confirms the failure, among those with up to `max_replicas` replicas.
 
         Return its number of replicas, and the least min.insync.replicas.
         """
-        cases = [step for step in (*self._starts, *self.steps) if str(step) == failure.step]
-        tasks = [self._task(step, step in self._starts) for step in cases]
+        cases = [step for step in (*self._initial_steps, *self.steps) if str(step) == failure.step]
+        tasks = [self._make_task(step, step in self._initial_steps) for step in cases]
         goals = [
-            f.implies(task.situation.condition, claim)
+            f.implies(task.step_context.condition, claim)
             for task in tasks
-            for name, claim in task.after
+            for name, claim in task.claims_after
             if name == failure.name
         ]
         if failure.name == IN_DOMAINS:
             goals += [task.is_safe for task in tasks]
-        goal = f.both(*goals)
-        assumptions = [self._setting.in_domains]
-        if not tasks[0].is_start:
+        goal = f.and_(*goals)
+        assumptions = [self._setup.in_domains]
+        if not tasks[0].is_initial:
             assumptions += self._claims.values()
-        for replicas in range(1, most + 1):
-            min_isr = self._prover.cluster(replicas, is_tiny=True).least_quorum(assumptions, goal)
+        for replicas in range(1, max_replicas + 1):
+            min_isr = self._prover.cluster_encoder(replicas, is_tiny=True).least_failing_min_isr(assumptions, goal)
             if min_isr:
                 return replicas, min_isr
         return None
@@ -271,38 +279,43 @@ class Induction:
 
         `first_step` is tried first, and then the steps of the suspect actions.
         """
-        initial_steps = self._starts
-        suspects = self._advice.suspects
+        initial_steps = self._initial_steps
+        suspects = self._guidance.suspect_actions
         steps = sorted(
             [*initial_steps, *self.steps], key=lambda step: (str(step) != first_step, step.action.name not in suspects)
         )
-        proof_cache = self._system.stored
-        setup = self._setting
+        proof_cache = self._system.proof_cache
+        setup = self._setup
         # The cache has an entry for each step that an earlier run has proved from the same claims, in the same way.
         method = setup.seed, bool(setup.scalarsets)
-        hypothesis_key = proof_cache.key([*self._claims.values()], method)
-        keys = {step: proof_cache.key(hypothesis_key, step in initial_steps, self._stated(step)) for step in steps}
-        domain_digests = {proof_cache.of(conjunct) for conjunct in f.conjuncts(setup.in_domains)}
+        hypothesis_key = proof_cache.make_key([*self._claims.values()], method)
+        keys = {
+            step: proof_cache.make_key(hypothesis_key, step in initial_steps, self._cache_key_parts(step))
+            for step in steps
+        }
+        domain_digests = {proof_cache.digest_parts(conjunct) for conjunct in f.conjuncts(setup.in_domains)}
         # `on_refuted` exports z3's questions, and needs them all.
         uncached_steps = [
-            step for step in steps if self._on_refuted or not proof_cache.covers(keys[step], domain_digests)
+            step for step in steps if self._on_refuted or not proof_cache.is_proved_from(keys[step], domain_digests)
         ]
 
-        find_failures = partial(self._failures, starts=initial_steps, observer=observer, workers=workers)
+        find_failures = partial(self._find_failures, initial_steps=initial_steps, observer=observer, workers=workers)
         failure = None
         # Stored steps are skipped only if a separate prover proves all the others. So the failures are always those of
         # a run without a cache.
         needs_all = uncached_steps == steps
         if uncached_steps and not needs_all:
-            needs_all = any(find_failures(_Prover(setup, Context(setup.seed, None, setup.budget)), uncached_steps))
+            needs_all = any(
+                find_failures(_TaskProver(setup, SolverContext(setup.seed, None, setup.budget)), uncached_steps)
+            )
         if needs_all:
             for failure in find_failures(self._prover, steps):
                 yield failure
         if failure is None:
             for step in uncached_steps:
-                proof_cache.add_from(keys[step], domain_digests)
+                proof_cache.add_proved_from(keys[step], domain_digests)
 
-    def _stated(self, step: Step) -> list[Tree]:
+    def _cache_key_parts(self, step: Step) -> list[Tree]:
         """Return all that a step's obligation says beside the claims and the assumed domains.
 
         That names only the cells that the step reads or writes. A claim after the step is the same claim with the
@@ -310,7 +323,7 @@ class Induction:
         assumed domains, and a proof stays valid if more is assumed. So such a variable spares the other steps.
         """
         system = self._system
-        assumed_domains = {*f.conjuncts(self._setting.in_domains)}
+        assumed_domains = {*f.conjuncts(self._setup.in_domains)}
         domain_goals = [
             conjunct for conjunct in f.conjuncts(system.in_domains(step.after)) if conjunct not in assumed_domains
         ]
@@ -320,22 +333,29 @@ class Induction:
         old_values = [system.unknown_at[path] for path in changes]
         return [step.guard, step.is_safe, changes, old_values, domain_goals]
 
-    def _failures(
-        self, prover: _Prover, steps: Sequence[Step], starts: Sequence[Step], observer: Observer, workers: int
+    def _find_failures(
+        self,
+        prover: _TaskProver,
+        steps: Sequence[Step],
+        initial_steps: Sequence[Step],
+        observer: Observer,
+        workers: int,
     ) -> Iterator[Failure]:
         """Yield the failures of the steps that are proved neither after all earlier ones, nor in their batch.
 
         Several `workers` try the batches first, and a single one tries them last. So their number does not change the
         result.
         """
-        tasks = [self._task(step, step in starts) for step in steps]
-        batch_size = ceil(len(steps) / _BATCHES)
+        tasks = [self._make_task(step, step in initial_steps) for step in steps]
+        batch_size = ceil(len(steps) / _BATCH_COUNT)
         batches = [tasks[index : index + batch_size] for index in range(0, len(tasks), batch_size)]
-        can_use_workers = not self._on_refuted and _can_send(cells=self._setting.small[1])
-        is_recorded = all(task.situation.records is not None for task in tasks)  # then it is done before workers start
+        can_use_workers = not self._on_refuted and _can_pickle(cells=self._setup.small_model[1])
+        is_recorded = all(
+            task.step_context.records is not None for task in tasks
+        )  # then it is done before workers start
         proved_counts = {}  # for each batch that has been tried, how many of its tasks are proved
         if can_use_workers and not is_recorded and processes_for(len(batches), workers) > 1:
-            proved_counts = self._from_workers(batches, observer, workers)
+            proved_counts = self._prove_in_workers(batches, observer, workers)
         # A task is at position `index % batch_size` in the batch `index // batch_size`.
         unproved_indices = [
             index for index in range(len(tasks)) if index % batch_size >= proved_counts.get(index // batch_size, 0)
@@ -348,32 +368,34 @@ class Induction:
             batch_number, position = divmod(index, batch_size)
             for failure in prover.failures(task):
                 if batch_number not in proved_counts and not failure.is_certain:
-                    proved_counts[batch_number] = _count_proved(self._setting, batches[batch_number], self._on_refuted)
+                    proved_counts[batch_number] = _count_proved(self._setup, batches[batch_number], self._on_refuted)
                 if position < proved_counts.get(batch_number, 0):  # its batch has proved it
                     break
                 yield failure
 
-    def _task(self, step: Step, is_initial: bool) -> _Task:
+    def _make_task(self, step: Step, is_initial: bool) -> _Task:
         """State what must hold after the step. A claim that reads nothing which the step changes needs no proof."""
         system = self._system
         after = Lowering(step.after)
         changed_paths = system.changes(step).keys()
         affected_claims = (
-            claim for claim in self._predicates if is_initial or changed_paths & self._read(self._claims[claim.name])
+            claim
+            for claim in self._predicates
+            if is_initial or changed_paths & self._paths_read_by(self._claims[claim.name])
         )
-        claims = [(claim.name, system.holds(claim, after)) for claim in affected_claims]
+        claims = [(claim.name, system.formula_of(claim, after)) for claim in affected_claims]
         goals = [(IN_DOMAINS, system.in_domains(step.after)), *claims]
-        step_context = Situation(
+        step_context = StepContext(
             condition=step.guard,
             hints=list(system.hints(step)),
-            records=self._advice.records.get(str(step)),
-            named=step.named,
-            most_members=step.action.most_members,
-            has_history=self._advice.has_history,
+            records=self._guidance.records.get(str(step)),
+            skolem_count=step.skolem_count,
+            max_replica_constant=step.action.most_members,
+            has_history=self._guidance.has_history,
         )
         return _Task(str(step), is_initial, step.is_safe, step_context, goals)
 
-    def _from_workers(self, batches: Sequence[Sequence[_Task]], observer: Observer, workers: int) -> dict[int, int]:
+    def _prove_in_workers(self, batches: Sequence[Sequence[_Task]], observer: Observer, workers: int) -> dict[int, int]:
         """Run `_count_proved` for each batch in a worker, and return the results by the batches' numbers.
 
         A batch has none if its worker died, exceeded its share of memory, or was stopped because another batch failed.
@@ -392,7 +414,7 @@ class Induction:
                 count < len(batches[number]) for number, count in proved_counts.items()
             )
 
-        worker_arguments = [(self._setting, batch, memory_share) for batch in batches]
+        worker_arguments = [(self._setup, batch, memory_share) for batch in batches]
         with room_for_depth():  # pickling recurses through formulas
             side_by_side(_count_proved_in_worker, worker_arguments, should_stop, record_result, limit=workers)
         return proved_counts

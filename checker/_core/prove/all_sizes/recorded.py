@@ -18,19 +18,19 @@ from typing import Any, Final, NamedTuple, TypeAlias
 
 from tidegauge.checker._base.shapes import has_shape, read_object
 from tidegauge.checker._core.prove.all_sizes import formulas as f
-from tidegauge.checker._core.prove.all_sizes.counting import Comparison, Counted
+from tidegauge.checker._core.prove.all_sizes.counting import CountedSet, SizeComparison
 from tidegauge.checker._core.prove.all_sizes.formulas import Formula
-from tidegauge.checker._core.prove.all_sizes.instances import Instance, Move
-from tidegauge.checker._core.prove.all_sizes.stored import Digests
+from tidegauge.checker._core.prove.all_sizes.instances import Instance, ValidFact
+from tidegauge.checker._core.prove.all_sizes.stored import FormulaDigests
 from tidegauge.model.language.domains import INT
 
 #: The length of a formula's name, which is the start of its digest.
-_LETTERS: Final = 8
+_NAME_LENGTH: Final = 8
 #: The key that stands in place of a step, for the records of the proofs that the lemmas imply a goal.
 CONSEQUENCES: Final = "consequences"
 
 
-class Record(NamedTuple):
+class ProofRecord(NamedTuple):
     """What one proof needed: the names of further premises, and the facts.
 
     An instance is written `[quantifier, index, offset to add]`. A comparison is written `[[count, count], [is
@@ -38,26 +38,26 @@ class Record(NamedTuple):
     """
 
     premises: Sequence[str] = ()
-    moves: Sequence[Any] = ()
+    facts: Sequence[Any] = ()
 
 
 #: The records of one step, by the name of the lemma or invariant. A hint about the step goes by its digest.
-Records: TypeAlias = Mapping[str, Record]
+Records: TypeAlias = Mapping[str, ProofRecord]
 
-_Move: TypeAlias = tuple[str, str, int] | tuple[tuple[str, str], tuple[bool, bool], list[str]]
-_Find: TypeAlias = Callable[[str], Formula | None]
-_File: TypeAlias = dict[str, dict[str, tuple[list[str], list[_Move]]]]
+_StoredFact: TypeAlias = tuple[str, str, int] | tuple[tuple[str, str], tuple[bool, bool], list[str]]
+_FindFormula: TypeAlias = Callable[[str], Formula | None]
+_FileContent: TypeAlias = dict[str, dict[str, tuple[list[str], list[_StoredFact]]]]
 
 
 def read_records(path: Path) -> dict[str, Records]:
     """Read the records of each step. A file that is missing or damaged has none."""
     steps = read_object(path)
-    if not has_shape(steps, _File):
+    if not has_shape(steps, _FileContent):
         return {}
-    return {step: {name: Record(*fields) for name, fields in records.items()} for step, records in steps.items()}
+    return {step: {name: ProofRecord(*fields) for name, fields in records.items()} for step, records in steps.items()}
 
 
-class Names(Digests):
+class FormulaNames(FormulaDigests):
     """Names formulas without free variables by short digests, and finds them again by those names."""
 
     def __init__(self) -> None:
@@ -65,15 +65,15 @@ class Names(Digests):
         self._formulas: dict[str, Formula] = {}
         self.name(f.ZERO)
 
-    def _noted(self, node: Any, digest: str) -> None:
+    def _on_new_digest(self, node: Any, digest: str) -> None:
         if not node.free:
-            self._formulas[digest[:_LETTERS]] = node
+            self._formulas[digest[:_NAME_LENGTH]] = node
 
     def name(self, formula: Formula) -> str:
         """Return the name of a formula. From then on, it and its closed parts can be found by their names."""
-        return self._text(formula)[:_LETTERS]
+        return self._serialise(formula)[:_NAME_LENGTH]
 
-    def moves(self, record: Record, unknowns: Collection[Formula]) -> Iterator[Move]:
+    def resolve_facts(self, record: ProofRecord, unknowns: Collection[Formula]) -> Iterator[ValidFact]:
         """Yield the facts of a record whose formulas still exist.
 
         `unknowns` are the terms that the solver has met so far. As the caller asserts a fact, it may add unknowns that
@@ -90,12 +90,12 @@ class Names(Digests):
             return self._formulas.get(name)
 
         # Go through the pending facts again, for as long as a pass resolves any.
-        pending_facts = [*record.moves]
+        pending_facts = [*record.facts]
         while pending_facts:
             unresolved_facts = []
             for stored_fact in pending_facts:
                 is_instance = isinstance(stored_fact[-1], int)  # a comparison ends in a list
-                fact = _instance(find, *stored_fact) if is_instance else _comparison(find, *stored_fact)
+                fact = _resolve_instance(find, *stored_fact) if is_instance else _resolve_comparison(find, *stored_fact)
                 if fact:
                     yield fact
                 else:
@@ -105,7 +105,7 @@ class Names(Digests):
             pending_facts = unresolved_facts
 
 
-def _instance(find: _Find, quantifier_name: str, index_name: str, offset: int) -> Instance | None:
+def _resolve_instance(find: _FindFormula, quantifier_name: str, index_name: str, offset: int) -> Instance | None:
     """Return the instance with these names, unless one is unknown or names a formula of the wrong sort."""
     quantifier = find(quantifier_name)
     index = find(index_name)
@@ -116,9 +116,9 @@ def _instance(find: _Find, quantifier_name: str, index_name: str, offset: int) -
     return None
 
 
-def _comparison(
-    find: _Find, counts: Sequence[str], complements: Sequence[bool], indices: Sequence[str]
-) -> Comparison | None:
+def _resolve_comparison(
+    find: _FindFormula, counts: Sequence[str], complements: Sequence[bool], indices: Sequence[str]
+) -> SizeComparison | None:
     """Return the comparison with these names, unless one is unknown or names a formula of the wrong sort."""
     by_name = {name: find(name) for name in counts if name}
     count_formulas = {name: formula for name, formula in by_name.items() if formula and formula.kind is f.COUNT}
@@ -131,7 +131,7 @@ def _comparison(
     if any(formula.args[:2] != (low, high) for formula in count_formulas.values()):
         return None
     sets = [
-        Counted(low, high, count_formulas.get(name), bool(is_complement))
+        CountedSet(low, high, count_formulas.get(name), bool(is_complement))
         for name, is_complement in zip(counts, complements, strict=True)
     ]
-    return Comparison(sets[0], sets[1], exceptions)
+    return SizeComparison(sets[0], sets[1], exceptions)

@@ -25,15 +25,21 @@ import z3
 from tidegauge.checker._base.limits import seconds_left, want_time
 from tidegauge.checker._core.prove.all_sizes import formulas as f
 from tidegauge.checker._core.prove.all_sizes.formulas import ALL, CELL, Formula
-from tidegauge.checker._core.prove.all_sizes.instances import Axioms, Instance, Move, Round, at_goal
+from tidegauge.checker._core.prove.all_sizes.instances import (
+    Axioms,
+    Instance,
+    InstanceChooser,
+    ValidFact,
+    instances_at_goal,
+)
 from tidegauge.model.language.domains import BOOL
 
 #: The limits of one attempt at a goal: z3's resource units in each round, and the instances of all rounds together.
 #: Unlike seconds, they are the same on every computer.
-UNITS: Final = 20_000_000
-INSTANCES: Final = 700
+MAX_RESOURCE_UNITS: Final = 20_000_000
+MAX_INSTANCES: Final = 700
 _NO_TIMEOUT: Final = 2**32 - 1  # milliseconds
-_FIXED: Final = {
+_FIXED_ARITY_BUILDERS: Final = {
     f.NOT: z3.Z3_mk_not,
     f.NEGATIVE: z3.Z3_mk_unary_minus,
     f.LESS: z3.Z3_mk_lt,
@@ -43,7 +49,7 @@ _FIXED: Final = {
 
 
 @contextmanager
-def tuned() -> Iterator[None]:
+def solver_tuning() -> Iterator[None]:
     """Tune the garbage collector and z3 for the time of a proof. Both settings affect the whole process."""
     thresholds = gc.get_threshold()
     compact = z3.get_param("model.compact")
@@ -52,12 +58,12 @@ def tuned() -> Iterator[None]:
     try:
         yield
     finally:
-        f.forget()
+        f.clear_substitution_cache()
         gc.set_threshold(*thresholds)
         z3.set_param("model.compact", compact)
 
 
-class Context:
+class SolverContext:
     """What the solvers of one proof share. `on_refuted` is given each unsatisfiable question in SMT-LIB.
 
     `budget` is the most work for one step. The unit is a formula that z3 is given, or that is evaluated in its model.
@@ -67,7 +73,7 @@ class Context:
         self, seed: int = 0, on_refuted: Callable[[str], None] | None = None, budget: int | None = None
     ) -> None:
         self.budget = budget
-        self.spent = 0  # on the current step
+        self.work_spent = 0  # on the current step
         self.seed = seed
         self.on_refuted = on_refuted
         self.axioms = Axioms()
@@ -76,22 +82,22 @@ class Context:
         self._int = z3.IntSort(self.z3)
         self._bool = z3.BoolSort(self.z3)
         self._functions: dict[object, Any] = {}
-        self._made: dict[Formula, Any] = {}  # z3 frees them with the context
-        self.lowered(f.TRUE)
+        self._z3_terms: dict[Formula, Any] = {}  # z3 frees them with the context
+        self.to_z3(f.TRUE)
 
     @property
     def is_over_budget(self) -> bool:
-        return self.budget is not None and self.spent > self.budget
+        return self.budget is not None and self.work_spent > self.budget
 
-    def lowered(self, formula: Formula) -> Any:
+    def to_z3(self, formula: Formula) -> Any:
         """Return z3's term for a formula without free variables."""
-        term = self._made.get(formula)
+        term = self._z3_terms.get(formula)
         if term is None:
-            term = self._made[formula] = self._lowered(formula)
+            term = self._z3_terms[formula] = self._build_z3_term(formula)
             z3.Z3_inc_ref(self.ref, term)
         return term
 
-    def _lowered(self, formula: Formula) -> Any:
+    def _build_z3_term(self, formula: Formula) -> Any:
         kind = formula.kind
         ref = self.ref
         assert not formula.free
@@ -101,9 +107,9 @@ class Context:
             return z3.Z3_mk_numeral(ref, str(formula.value), self._int.ast)
         args = []
         if kind < ALL:  # z3 does not see inside a binder
-            args = [self.lowered(arg) for arg in formula.args]
-        if kind in _FIXED:
-            return _FIXED[kind](ref, *args)
+            args = [self.to_z3(arg) for arg in formula.args]
+        if kind in _FIXED_ARITY_BUILDERS:
+            return _FIXED_ARITY_BUILDERS[kind](ref, *args)
         count_and_array = len(args), (z3.Ast * len(args))(*args)
         if kind is f.AND:
             return z3.Z3_mk_and(ref, *count_and_array)
@@ -127,7 +133,7 @@ def _ranges_of_cells(in_domains: Formula) -> dict[object, list[Formula]]:
         if part.kind is ALL:
             reads = (node for node in f.walk([part]) if node.kind is CELL)
             read = max(reads, key=lambda node: len(node.args))
-            if len(read.args) == part.height:
+            if len(read.args) == part.binder_depth:
                 ranges[read.value].append(part)
     return ranges
 
@@ -135,64 +141,71 @@ def _ranges_of_cells(in_domains: Formula) -> dict[object, list[Formula]]:
 class Solver:
     """Refutes one question after another. `hypothesis` and `in_domains` are assumed in every question."""
 
-    def __init__(self, context: Context, hypothesis: Formula, in_domains: Formula) -> None:
+    def __init__(self, context: SolverContext, hypothesis: Formula, in_domains: Formula) -> None:
         self._context = context
         self._axioms = context.axioms
         self._z3 = z3.SimpleSolver(ctx=context.z3)
         # The arguments are pairs of a name and a value. Solver 2 is z3's older one for arithmetic, based on simplex.
-        self._z3.set("random_seed", context.seed, "arith.solver", 2, "rlimit", UNITS)
+        self._z3.set("random_seed", context.seed, "arith.solver", 2, "rlimit", MAX_RESOURCE_UNITS)
         self._z3.set("ctrl_c", False)  # z3 would swallow it. Python gets it after the call, which `rlimit` bounds
-        self._plain = f.both(*(conjunct for conjunct in f.conjuncts(hypothesis) if not conjunct.height))
+        self._ground_hypothesis = f.and_(
+            *(conjunct for conjunct in f.conjuncts(hypothesis) if not conjunct.binder_depth)
+        )
         # What `_assert_axioms` has visited, with its polarity, and the terms whose values z3 chooses. Both are ordered
         # sets, so that what a question has added can be removed from their ends.
-        self._seen: dict[tuple[Formula, bool], None] = {}
+        self._visited: dict[tuple[Formula, bool], None] = {}
         self._unknowns: dict[Formula, None] = {}
         self._ranges = _ranges_of_cells(in_domains)
         #: The quantifier instances and set-size comparisons of the latest question.
-        self.moves: dict[Move, None] = {}
-        self._used: dict[Formula, list[Formula]] = defaultdict(list)
-        self._state(f.both(hypothesis, in_domains))
+        self.asserted_facts: dict[ValidFact, None] = {}
+        self._instantiated_at: dict[Formula, list[Formula]] = defaultdict(list)
+        self._assert(f.and_(hypothesis, in_domains))
 
-    def _state(self, formula: Formula, provided: Formula = f.TRUE) -> None:
+    def _assert(self, formula: Formula, provided: Formula = f.TRUE) -> None:
         """Assert that the formula holds if `provided` does, and the axioms of its new parts."""
-        z3.Z3_solver_assert(self._context.ref, self._z3.solver, self._context.lowered(f.implies(provided, formula)))
-        self._note(formula, True)
+        z3.Z3_solver_assert(self._context.ref, self._z3.solver, self._context.to_z3(f.implies(provided, formula)))
+        self._assert_axioms(formula, True)
 
-    def _note(self, formula: Formula, sign: bool) -> None:
+    def _assert_axioms(self, formula: Formula, is_positive: bool) -> None:
         """Assert the axioms of what is new in a formula, which occurs negated unless `is_positive`.
 
         Only a negated quantifier needs a witness, which is an index at which its body is false. A missing axiom can
         lose a proof, but cannot make a wrong proof.
         """
-        if (formula, sign) in self._seen:
+        if (formula, is_positive) in self._visited:
             return
-        self._seen[formula, sign] = None
+        self._visited[formula, is_positive] = None
         kind = formula.kind
         if kind is CELL or kind is f.BOUND or kind >= ALL:
             self._unknowns[formula] = None
         if kind is f.BOUND:  # not by `f.less`, which would simplify this very fact to true
-            self._state(f.node(f.LESS, BOOL, (f.constant(formula.value.least - 1), formula)))
+            self._assert(f.node(f.LESS, BOOL, (f.constant(formula.value.least - 1), formula)))
         elif kind > ALL:  # a binder whose value is a number
-            self._state(self._axioms.definition(formula))
+            self._assert(self._axioms.definition(formula))
         elif kind is ALL:
-            if not sign:
-                self._state(self._axioms.witness(formula), provided=f.negate(formula))
+            if not is_positive:
+                self._assert(self._axioms.witness_axiom(formula), provided=f.negate(formula))
         elif kind is f.NOT:
-            self._note(formula.args[0], not sign)
+            self._assert_axioms(formula.args[0], not is_positive)
         elif kind is f.AND:
             for arg in formula.args:
-                self._note(arg, sign)
+                self._assert_axioms(arg, is_positive)
         else:
             if kind is f.IF:  # its condition occurs with both signs
-                self._note(formula.args[0], False)
+                self._assert_axioms(formula.args[0], False)
             for arg in formula.args:
-                self._note(arg, True)
+                self._assert_axioms(arg, True)
             if kind is CELL:  # the value that is read is within its domain
                 for quantifier in self._ranges.get(formula.value, ()):
-                    self._state(self._axioms.nested_instance(quantifier, formula.args))
+                    self._assert(self._axioms.nested_instance(quantifier, formula.args))
 
     def refutes(
-        self, question: Formula, near: Sequence[Formula], far: Formula, rounds: int, unfolds: bool = False
+        self,
+        question: Formula,
+        selected_premises: Sequence[Formula],
+        further_premises: Formula,
+        rounds: int,
+        expands_folds: bool = False,
     ) -> bool:
         """Return whether the question is shown to contradict the hypothesis, in at most `rounds` calls of z3.
 
@@ -200,62 +213,64 @@ class Solver:
         definitions of folds are instantiated only with `expands_folds`, or if each instance of some premise calls for
         another.
         """
-        needs_folds = unfolds or any(map(self._axioms.is_costly, [*near, far]))
-        instances_left = INSTANCES
-        with self._asking(question, near):
-            self._prepare(far, rounds)
+        needs_folds = expands_folds or any(map(self._axioms.is_costly, [*selected_premises, further_premises]))
+        instances_left = MAX_INSTANCES
+        with self._question_scope(question, selected_premises):
+            self._prepare_search(further_premises, rounds)
             while (answer := self._check()) == z3.Z3_L_TRUE:
                 rounds -= 1
                 if rounds == 0 or instances_left <= 0:
                     break
-                chooser = self._round(needs_folds, unfolds)
+                chooser = self._make_chooser(needs_folds, expands_folds)
                 # The greater a formula's distance, the later its quantifiers get instances.
-                for root in (question, *near):
-                    chooser.justify(root, distance=0)
-                chooser.justify(far, distance=1)
-                chooser.justify(self._plain, distance=2)
-                new_facts = chooser.wanted()
-                self._context.spent += chooser.work
+                for root in (question, *selected_premises):
+                    chooser.collect_relevant(root, distance=0)
+                chooser.collect_relevant(further_premises, distance=1)
+                chooser.collect_relevant(self._ground_hypothesis, distance=2)
+                new_facts = chooser.choose_facts()
+                self._context.work_spent += chooser.evaluation_count
                 if not new_facts:
                     break
                 instances_left -= len(new_facts)
-                self._make(new_facts)
+                self._assert_facts(new_facts)
             return self._is_refuted(answer)
 
-    def refutes_by(
+    def refutes_with_facts(
         self,
         question: Formula,
         selected_premises: Sequence[Formula],
-        choose_facts: Callable[[Collection[Formula]], Iterable[Move]],
+        choose_facts: Callable[[Collection[Formula]], Iterable[ValidFact]],
     ) -> bool:
         """Like `refutes`, in one call of z3. `choose_facts` supplies the instances, given the unknowns so far."""
-        with self._asking(question, selected_premises):
-            self._make(choose_facts(self._unknowns))
+        with self._question_scope(question, selected_premises):
+            self._assert_facts(choose_facts(self._unknowns))
             return self._is_refuted(self._check())
 
     @contextmanager
-    def _asking(self, question: Formula, selected_premises: Sequence[Formula]) -> Iterator[None]:
+    def _question_scope(self, question: Formula, selected_premises: Sequence[Formula]) -> Iterator[None]:
         """Assert the question and the premises' instances at the goal's indices, and retract everything afterwards."""
-        self._sizes = len(self._seen), len(self._unknowns)
-        self.moves = {}
-        self._used = defaultdict(list)
+        self._sizes_before_question = len(self._visited), len(self._unknowns)
+        self.asserted_facts = {}
+        self._instantiated_at = defaultdict(list)
         self._z3.push()
-        self._state(question)
-        self._make(at_goal(f.both(*selected_premises), self._unknowns))
+        self._assert(question)
+        self._assert_facts(instances_at_goal(f.and_(*selected_premises), self._unknowns))
         yield
         self._z3.pop()
         # z3 has forgotten the axioms of what was new, so they must be asserted again if it comes up again.
-        tables: list[dict[Any, None]] = [self._seen, self._unknowns]
-        for table, size in zip(tables, self._sizes, strict=True):
+        tables: list[dict[Any, None]] = [self._visited, self._unknowns]
+        for table, size in zip(tables, self._sizes_before_question, strict=True):
             while len(table) > size:
                 table.popitem()
 
-    def _prepare(self, far: Formula, rounds: int) -> None:
+    def _prepare_search(self, further_premises: Formula, rounds: int) -> None:
         """Let a subclass add facts before the first round of a search."""
 
-    def _round(self, expands_folds: bool, _compares_complements: bool, /) -> Round:
+    def _make_chooser(self, expands_folds: bool, _compares_complements: bool, /) -> InstanceChooser:
         """Return the object that chooses the next facts from z3's latest model."""
-        return Round(self._axioms, self._unknowns, self._model(), self._used, expands_folds)
+        return InstanceChooser(
+            self._axioms, self._unknowns, self._model_evaluator(), self._instantiated_at, expands_folds
+        )
 
     def _is_refuted(self, answer: int) -> bool:
         """Whether z3 has answered `unsat`. If so, the question is also passed to `on_refuted`."""
@@ -263,21 +278,21 @@ class Solver:
             self._context.on_refuted(f"(set-logic QF_UFLIA)\n{self._z3.sexpr()}(check-sat)\n")
         return bool(answer == z3.Z3_L_FALSE)
 
-    def _make(self, moves: Iterable[Move]) -> None:
+    def _assert_facts(self, facts: Iterable[ValidFact]) -> None:
         """Assert each fact. An instance holds only provided that its quantifier does."""
-        for fact in moves:
-            self.moves[fact] = None
+        for fact in facts:
+            self.asserted_facts[fact] = None
             if isinstance(fact, Instance):
-                self._used[fact.quantifier].append(fact.at)
-                self._state(self._axioms.instance(*fact), provided=fact.quantifier)
-                self._note(fact.at, True)
+                self._instantiated_at[fact.quantifier].append(fact.index_term)
+                self._assert(self._axioms.instance(*fact), provided=fact.quantifier)
+                self._assert_axioms(fact.index_term, True)
             else:
-                self._state(self._axioms.counted(fact))
+                self._assert(self._axioms.size_axiom(fact))
 
     def _check(self) -> int:
         """Ask z3, unless the step's budget is spent. The answer is true for `sat`, false for `unsat`, or undefined."""
         want_time()
-        self._context.spent += len(self._seen)
+        self._context.work_spent += len(self._visited)
         if self._context.is_over_budget:
             return int(z3.Z3_L_UNDEF)
         if (remaining_seconds := seconds_left()) is not None:
@@ -287,10 +302,10 @@ class Solver:
             want_time()
         return answer
 
-    def _model(self) -> Callable[[Formula], Any]:
+    def _model_evaluator(self) -> Callable[[Formula], Any]:
         """Return a function that gives the value of an unknown in z3's latest model."""
         ref = self._context.ref
-        to_z3 = self._context.lowered
+        to_z3 = self._context.to_z3
         model = self._z3.model()
         result = (z3.Ast * 1)()  # where z3 writes its result
 

@@ -16,72 +16,74 @@ from tidegauge.checker._base.cache import Cache, code_hash, key_of, version_of
 from tidegauge.checker._core.prove.all_sizes.formulas import Cell, Formula
 from tidegauge.model.language.expr import Expr, walk
 
-_KIND: Final = "obligations"
+_CACHE_KIND: Final = "obligations"
 
 
-class Digests:
+class FormulaDigests:
     """Names formulas and expressions by their content, with the same result in every process."""
 
     def __init__(self) -> None:
         self._digests: dict[Any, str] = {}
 
-    def of(self, *parts: object) -> str:
+    def digest_parts(self, *parts: object) -> str:
         """Return one digest of formulas, expressions and plain values, which may be in lists and dictionaries."""
-        return key_of(self._text([*parts]))
+        return key_of(self._serialise([*parts]))
 
-    def _text(self, part: object) -> str:
+    def _serialise(self, part: object) -> str:
         """Return a text that identifies a part, with a digest in place of each formula or expression."""
         if isinstance(part, Formula | Expr):
-            return self._digests.get(part) or self._digest(part)
+            return self._digests.get(part) or self._digest_nodes(part)
         # The path of a Skolem constant may contain a formula, so `repr` would not do.
         if isinstance(part, Cell):
             part = [[*part.path], *part[1:]]
         if isinstance(part, dict):
             part = [*part, *part.values()]
         if isinstance(part, list):
-            return f"[{','.join(map(self._text, part))}]"
+            return f"[{','.join(map(self._serialise, part))}]"
         return repr(part)
 
-    def _digest(self, root: Any) -> str:
+    def _digest_nodes(self, root: Any) -> str:
         """Return the digest of a formula or expression, and remember those of its nodes."""
         digests = self._digests
         for node in cast(Iterator[Formula | Expr], walk([root], _known=digests)):
             kind = node.kind.value if isinstance(node, Formula) else node.op.value
-            text = f"{kind} {node.sort} {self._text(node.value)} {[digests[arg] for arg in node.args]}"
+            text = f"{kind} {node.sort} {self._serialise(node.value)} {[digests[arg] for arg in node.args]}"
             digests[node] = sha256(text.encode()).hexdigest()[:32]
-            self._noted(node, digests[node])
+            self._on_new_digest(node, digests[node])
         return digests[root]
 
-    def _noted(self, node: Any, digest: str) -> None:
+    def _on_new_digest(self, node: Any, digest: str) -> None:
         """Called once for each node, so that a subclass can index it."""
 
 
-class Stored(Digests):
+class ObligationCache(FormulaDigests):
     """The keys of the obligations that are proved, as a set that is kept in the cache."""
 
     def __init__(self, cache: Cache) -> None:
         super().__init__()
         self._cache = cache
         # The hash of `attempt` covers all that it imports, which is the whole prover.
-        self._prover = key_of(code_hash(f"{__package__}.attempt"), version_of("z3-solver"), version_of("python-sat"))
+        self._prover_digest = key_of(
+            code_hash(f"{__package__}.attempt"), version_of("z3-solver"), version_of("python-sat")
+        )
 
     def __contains__(self, key: str) -> bool:
-        return self._cache.load(_KIND, key) == key.encode()
+        return self._cache.load(_CACHE_KIND, key) == key.encode()
 
     def add(self, key: str) -> None:
-        self._cache.store(_KIND, key, key.encode())
+        self._cache.store(_CACHE_KIND, key, key.encode())
 
-    def covers(self, key: str, premise_digests: Set[str]) -> bool:
+    def is_proved_from(self, key: str, premise_digests: Set[str]) -> bool:
         """Whether the obligation was proved from some of the premises that have these digests, and no others."""
-        entry = self._cache.load(_KIND, key)
+        entry = self._cache.load(_CACHE_KIND, key)
         return entry is not None and premise_digests >= {*entry.decode().split()}
 
-    def add_from(self, key: str, premise_digests: Set[str]) -> None:
+    def add_proved_from(self, key: str, premise_digests: Set[str]) -> None:
         """Store that the obligation follows from the premises that have these digests."""
-        self._cache.store(_KIND, key, " ".join(sorted(premise_digests)).encode())
+        self._cache.store(_CACHE_KIND, key, " ".join(sorted(premise_digests)).encode())
 
-    def key(self, *parts: object) -> str:
+    def make_key(self, *parts: object) -> str:
         """Return the key of an obligation, which also covers the prover's code and the solvers' versions."""
         if not self._cache.directory:  # nothing is loaded or stored, so the digest would be wasted
             return ""
-        return self.of(self._prover, *parts)
+        return self.digest_parts(self._prover_digest, *parts)

@@ -33,60 +33,60 @@ class _Renaming:
         self._numbers = numbers
         self._memo: dict[Formula, int] = {}
 
-    def _moved(self, path: Iterable[Any]) -> tuple[Any, ...]:
+    def _rename_path(self, path: Iterable[Any]) -> tuple[Any, ...]:
         return tuple(self._image.get(key, key) for key in path)
 
     def __call__(self, formula: Formula) -> int:
         if formula not in self._memo:
-            key = (formula.kind, formula.sort, self._parts(formula))
+            key = (formula.kind, formula.sort, self._normalise_operands(formula))
             self._memo[formula] = self._numbers.setdefault(key, len(self._numbers))
         return self._memo[formula]
 
-    def _parts(self, formula: Formula) -> object:
+    def _normalise_operands(self, formula: Formula) -> object:
         """Return what identifies a formula beside its kind and sort, with a number for each operand."""
         kind = formula.kind
         args = formula.args
         if kind is f.CONSTANT:
-            return self._moved([Key(formula.sort, formula.value)])
+            return self._rename_path([Key(formula.sort, formula.value)])
         if kind is f.CELL:
-            return self._moved(formula.value.path), *map(self, args)
+            return self._rename_path(formula.value.path), *map(self, args)
         if kind in (f.AND, f.EQUAL, f.ADD):  # the order of operands does not matter
             operands = _summands(formula) if kind is f.ADD else args
             return tuple(sorted(map(self, operands)))
-        if min_or_max := _extremum(formula):
-            return min_or_max, frozenset(map(self, _operands(formula, min_or_max)))
+        if min_or_max := _extremum_kind(formula):
+            return min_or_max, frozenset(map(self, _extremum_operands(formula, min_or_max)))
         if kind is f.IF:
-            compared_term = _compared(args[0])
+            compared_term = _term_compared_with_constant(args[0])
             if compared_term is not None:
-                return self._cases(formula, compared_term)
+                return self._normalise_cases(formula, compared_term)
         return formula.value, *map(self, args)
 
-    def _cases(self, formula: Formula, compared_term: Formula) -> object:
+    def _normalise_cases(self, formula: Formula, compared_term: Formula) -> object:
         """Return the cases and the default of an if-else chain that compares one term with constants.
 
         Cases for different constants exclude each other, so their order does not matter.
         """
         cases: dict[int, int] = {}
-        while formula.kind is f.IF and _compared(formula.args[0]) is compared_term:
+        while formula.kind is f.IF and _term_compared_with_constant(formula.args[0]) is compared_term:
             condition, value, formula = formula.args
             cases.setdefault(self(condition), self(value))  # if a test repeats, the first one wins
         default = self(formula)
         return frozenset((test, then) for test, then in cases.items() if then != default), default
 
-    def of_step(self, step: Step) -> object:
+    def normalise_step(self, step: Step) -> object:
         """Return the normal form of the renamed step: its guard, its model errors and its effect."""
-        after = frozenset((self._moved(path), self(leaf)) for path, leaf in leaves(step.after))
+        after = frozenset((self._rename_path(path), self(leaf)) for path, leaf in leaves(step.after))
         return self(step.guard), self(step.is_safe), after
 
 
-def _compared(test: Formula) -> Formula | None:
+def _term_compared_with_constant(test: Formula) -> Formula | None:
     """Return `x` if the test is `x == constant`."""
     if test.kind is f.EQUAL and test.args[1].kind is f.CONSTANT:
         return test.args[0]
     return None
 
 
-def _extremum(formula: Formula) -> str:
+def _extremum_kind(formula: Formula) -> str:
     """Return "min" or "max" if the formula is the minimum or maximum of two numbers, and else an empty string."""
     if formula.kind is not f.IF or formula.args[0].kind is not f.LESS:
         return ""
@@ -99,11 +99,11 @@ def _extremum(formula: Formula) -> str:
     return ""
 
 
-def _operands(formula: Formula, min_or_max: str) -> Iterator[Formula]:
+def _extremum_operands(formula: Formula, min_or_max: str) -> Iterator[Formula]:
     """Yield the operands of nested minima, or of nested maxima."""
     for arg in formula.args[1:]:
-        if _extremum(arg) == min_or_max:
-            yield from _operands(arg, min_or_max)
+        if _extremum_kind(arg) == min_or_max:
+            yield from _extremum_operands(arg, min_or_max)
         else:
             yield arg
 
@@ -125,18 +125,18 @@ class Symmetry:
 
     def __init__(self, scalarsets: Iterable[Scalarset], claims: Sequence[Formula]) -> None:
         numbers: dict[object, int] = {}
-        self._plain = _Renaming({}, numbers)  # renames nothing, and so gives a formula's own normal form
+        self._identity = _Renaming({}, numbers)  # renames nothing, and so gives a formula's own normal form
         self._swaps = []
         for scalarset in scalarsets:
             members = [Key(scalarset.name, code) for code in scalarset.codes()]
             for a, b in combinations(members, 2):
                 swap = _Renaming({a: b, b: a}, numbers)
-                if all(swap(claim) == self._plain(claim) for claim in claims):
+                if all(swap(claim) == self._identity(claim) for claim in claims):
                     self._swaps.append(swap)
 
     def representatives(self, steps: Sequence[Step]) -> list[Step]:
         """Return the first step of each class of steps that the swaps turn into each other."""
-        by_form = {self._plain.of_step(step): step for step in steps}
+        by_form = {self._identity.normalise_step(step): step for step in steps}
         first_steps = []
         covered_steps = set()
         for step in steps:
@@ -147,18 +147,18 @@ class Symmetry:
             while stack:
                 if (equivalent_step := stack.pop()) not in covered_steps:
                     covered_steps.add(equivalent_step)
-                    images = (by_form.get(swap.of_step(equivalent_step)) for swap in self._swaps)
+                    images = (by_form.get(swap.normalise_step(equivalent_step)) for swap in self._swaps)
                     stack += filter(None, images)
         return first_steps
 
-    def distinct(self, goals: Sequence[Formula], condition: Formula) -> Iterator[Formula]:
+    def distinct_goals(self, goals: Sequence[Formula], condition: Formula) -> Iterator[Formula]:
         """Yield the goals, without those that are the image of an earlier one under a swap that keeps the condition.
 
         Such a swap keeps all the premises, so it turns a proof of one goal into a proof of the other.
         """
-        swaps = [swap for swap in self._swaps if swap(condition) == self._plain(condition)]
+        swaps = [swap for swap in self._swaps if swap(condition) == self._identity(condition)]
         covered_forms: set[int] = set()
         for goal in goals:
-            if not swaps or self._plain(goal) not in covered_forms:
+            if not swaps or self._identity(goal) not in covered_forms:
                 yield goal
             covered_forms.update(swap(goal) for swap in swaps)

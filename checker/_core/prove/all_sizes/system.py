@@ -23,21 +23,35 @@ from tidegauge.checker._base.cache import NO_CACHE, Cache
 from tidegauge.checker._core.prove.all_sizes import formulas as f
 from tidegauge.checker._core.prove.all_sizes import lowering
 from tidegauge.checker._core.prove.all_sizes.formulas import Cell, Formula
-from tidegauge.checker._core.prove.all_sizes.lowering import Lowering, bound_on, keys_of, limits, sort_in
-from tidegauge.checker._core.prove.all_sizes.naming import namings
-from tidegauge.checker._core.prove.all_sizes.stored import Stored
-from tidegauge.checker._core.prove.all_sizes.trees import HOLE, LENGTH, Key, Tree, hole_above, leaves, put
+from tidegauge.checker._core.prove.all_sizes.lowering import (
+    Lowering,
+    bound_name_in,
+    domain_limits,
+    formula_sort,
+    map_keys,
+)
+from tidegauge.checker._core.prove.all_sizes.naming import equality_patterns
+from tidegauge.checker._core.prove.all_sizes.stored import ObligationCache
+from tidegauge.checker._core.prove.all_sizes.trees import (
+    HOLE,
+    LENGTH,
+    Key,
+    Tree,
+    key_placeholder,
+    leaves,
+    substitute_in_tree,
+)
 from tidegauge.model.errors import ModelError, SourceLocation
 from tidegauge.model.language._internal.messages import Messages
 from tidegauge.model.language._symbolic import Action, Case, Form, Op, Predicate
 from tidegauge.model.language._symbolic.draft import Check, Presumed
 from tidegauge.model.language._symbolic.scalars import member
 from tidegauge.model.language._symbolic.staging import scalars_of
-from tidegauge.model.language._symbolic.terms import CROWD, QUORUM, Bound
+from tidegauge.model.language._symbolic.terms import MIN_ISR_BOUND, REPLICAS_BOUND, Bound
 from tidegauge.model.language.domains import BOOL, INT, Bool, Domain, Map, Range, Record, Scalar, Sequence, Set
 
 #: An arbitrary number. To show that a set stays in its domain, show that this number is in the domain if in the set.
-_STRAY: Final = f.unknown(Cell(("any number",)))
+_ANY_NUMBER: Final = f.unknown(Cell(("any number",)))
 
 
 @dataclass(frozen=True, eq=False)
@@ -57,7 +71,7 @@ class Step:
     is_safe: Formula
     after: Tree
     has_no_error: Formula
-    named: int = 0
+    skolem_count: int = 0
 
     def __str__(self) -> str:
         argument_texts = []
@@ -72,15 +86,15 @@ class Step:
         return self.guard is not f.FALSE or self.is_safe is not f.TRUE
 
     @property
-    def meaning(self) -> list[Tree]:
+    def cache_key_parts(self) -> list[Tree]:
         """Everything that a comparison of this step with its bounded encoding depends on."""
         return [self.guard, self.is_safe, self.after, self.has_no_error]
 
-    def given(self, values: Mapping[Formula, Formula]) -> Step:
+    def with_arguments(self, values: Mapping[Formula, Formula]) -> Step:
         """Return the step with these values for its variables."""
         parts = {"guard": self.guard, "is_safe": self.is_safe, "after": self.after, "has_no_error": self.has_no_error}
         for variable, value in values.items():
-            parts = put(parts, variable, value)
+            parts = substitute_in_tree(parts, variable, value)
         arguments = (
             values.get(argument, argument) if isinstance(argument, Formula) else argument for argument in self.arguments
         )
@@ -102,22 +116,22 @@ class Step:
             for position, argument in enumerate(self.arguments)
             if isinstance(argument, Formula)
         }
-        replica_variables = [argument for argument in unknowns if argument.value[1] == CROWD]
-        for numbers in namings(len(replica_variables), 0):
-            skolems = dict(zip(replica_variables, map(f.name, numbers), strict=True))
-            case = self.given(unknowns | skolems)
+        replica_variables = [argument for argument in unknowns if argument.value[1] == REPLICAS_BOUND]
+        for numbers in equality_patterns(len(replica_variables), 0):
+            skolems = dict(zip(replica_variables, map(f.skolem_replica, numbers), strict=True))
+            case = self.with_arguments(unknowns | skolems)
             if not replica_variables or case.needs_proof:
-                cases.append(replace(case, named=len({*numbers})))
+                cases.append(replace(case, skolem_count=len({*numbers})))
         return cases
 
 
 @contextmanager
-def _located(place: SourceLocation | None) -> Iterator[None]:
+def _errors_located_at(location: SourceLocation | None) -> Iterator[None]:
     """Give this source location to a `ModelError` that has none."""
     try:
         yield
     except ModelError as error:
-        error.where = error.where or place
+        error.where = error.where or location
         raise
 
 
@@ -130,55 +144,55 @@ class System:
     def __init__(self, form: Form, cache: Cache = NO_CACHE) -> None:
         self.form = form
         self.record = Record(**form.variables)
-        self.stored = Stored(cache)
+        self.proof_cache = ObligationCache(cache)
         #: For each unknown of the state, the limits of its values.
         self.limits: dict[Cell, tuple[Formula, Formula]] = {}
-        self.before = _unknown(self.record, (), (), self.limits)
+        self.before = _make_unknown_value(self.record, (), (), self.limits)
         #: The leaves of `before`, by the paths that `changes` has.
-        self.unknown_at = {_path(path): leaf for path, leaf in leaves(self.before)}
+        self.unknown_at = {_wildcard_path(path): leaf for path, leaf in leaves(self.before)}
         # Whether the number of replicas is unknown too
-        self.has_crowd = any(domain._is_crowd for domain in scalars_of(self.record))
-        self._now = Lowering(self.before)
+        self.is_parameterized = any(domain._is_crowd for domain in scalars_of(self.record))
+        self._lower_before = Lowering(self.before)
         self._variables: dict[tuple[str, int], Formula] = {}
         self._hints = form.hints()
         self.actions = [form.initial(), *form.actions()]
-        self.starts = list(self._steps(self.actions[0]))
-        self.steps = [step for action in self.actions[1:] for step in self._steps(action)]
+        self.initial_steps = list(self._translate_action(self.actions[0]))
+        self.steps = [step for action in self.actions[1:] for step in self._translate_action(action)]
 
-    def _steps(self, action: Action) -> Iterator[Step]:
+    def _translate_action(self, action: Action) -> Iterator[Step]:
         """Yield the action's steps that need a proof, for each of its cases and each choice of arguments."""
         for case in action.cases:
-            choices = [self._choices(action, case, position) for position in range(len(case.arguments))]
+            choices = [self._argument_choices(action, case, position) for position in range(len(case.arguments))]
             for arguments in product(*choices):
-                with _located(action.place):
-                    step = self._step(action, case, arguments)
+                with _errors_located_at(action.place):
+                    step = self._translate_step(action, case, arguments)
                 if step.needs_proof:
                     yield step
 
-    def _choices(self, action: Action, case: Case, at: int) -> list[int | Formula]:
+    def _argument_choices(self, action: Action, case: Case, position: int) -> list[int | Formula]:
         """Return the codes that one argument has in this case, or one variable if it ranges up to a bound."""
-        domain = action.parameters[at].domain
-        argument = case.arguments[at]
-        if keys_of(domain) != [HOLE]:
+        domain = action.parameters[position].domain
+        argument = case.arguments[position]
+        if map_keys(domain) != [HOLE]:
             return [code for code in domain.codes() if argument.op is Op.VARIABLE or member(domain, code) is argument]
-        variable = self._variables.setdefault((action.name, at), f.fresh(bound_on(domain.high)))
-        self._now.ranges[variable] = limits(domain)
+        variable = self._variables.setdefault((action.name, position), f.fresh_variable(bound_name_in(domain.high)))
+        self._lower_before.ranges[variable] = domain_limits(domain)
         return [variable]
 
-    def _step(self, action: Action, case: Case, arguments: tuple[int | Formula, ...]) -> Step:
+    def _translate_step(self, action: Action, case: Case, arguments: tuple[int | Formula, ...]) -> Step:
         """Translate one case of an action, with these arguments, to formulas."""
-        lower = self._now
+        lower = self._lower_before
         bindings = {}
         for parameter, term, value in zip(action.parameters, case.arguments, arguments, strict=True):
             bindings[term] = value if isinstance(value, Formula) else lower(member(parameter.domain, value))
-        in_range = f.both(
+        in_range = f.and_(
             *(f.within(argument, *lower.ranges[argument]) for argument in arguments if isinstance(argument, Formula))
         )
-        guard = f.both(in_range, *(lower(condition, bindings) for condition in case.guard))
+        guard = f.and_(in_range, *(lower(condition, bindings) for condition in case.guard))
 
         def checks_hold(checks: Iterable[Check]) -> Formula:
             """Return the formula that these checks hold if the arguments are in their ranges."""
-            return f.implies(in_range, f.both(*(lower(check.holds, bindings) for check in checks)))
+            return f.implies(in_range, f.and_(*(lower(check.holds, bindings) for check in checks)))
 
         is_safe = checks_hold(case.checks)
         has_no_error = checks_hold(check for check in case.checks if not isinstance(check.what, Presumed))
@@ -187,10 +201,10 @@ class System:
             updates = {name: lower(value, bindings) for name, value in case.updates.items()}
         return Step(action, arguments, guard, is_safe, self.before | updates, has_no_error)
 
-    def holds(self, predicate: Predicate, lower: Lowering | None = None) -> Formula:
+    def formula_of(self, predicate: Predicate, lower: Lowering | None = None) -> Formula:
         """Return the formula of a predicate in the unknown state, or in the state of `lower`."""
-        with _located(predicate.place):
-            formula: Formula = (lower or self._now)(predicate.term)
+        with _errors_located_at(predicate.place):
+            formula: Formula = (lower or self._lower_before)(predicate.term)
         return formula
 
     def hints(self, step: Step) -> Iterator[Formula]:
@@ -206,42 +220,42 @@ class System:
                 arguments[parameter.name, domain.sort] = f.constant(argument, domain.sort)
             elif domain._is_crowd:
                 arguments[parameter.name, domain.sort] = argument
-                lower.ranges[argument] = limits(domain)
+                lower.ranges[argument] = domain_limits(domain)
         for parameters, term in self._hints:
             argument_keys = {variable: (variable.value.text, variable.domain.sort) for variable in parameters}
             if arguments.keys() >= set(argument_keys.values()):
                 yield lower(term, {variable: arguments[key] for variable, key in argument_keys.items()})
 
-    def in_domains(self, state: Tree, tested_numbers: tuple[Formula, ...] = (_STRAY,)) -> Formula:
+    def in_domains(self, state: Tree, tested_numbers: tuple[Formula, ...] = (_ANY_NUMBER,)) -> Formula:
         """Return the formula that every value of the state is in its domain.
 
         Of a set of numbers, it says only that none of the `tested_numbers` is a member outside the domain. The default
         is an arbitrary number, so a proof about it covers all numbers.
         """
-        return _fits(self.record, state, tested_numbers)
+        return _in_domain(self.record, state, tested_numbers)
 
-    def assumed(self) -> Formula:
+    def type_assumptions(self) -> Formula:
         """Return what is assumed of every state that a step starts from.
 
         Its values are in their domains. If the number of replicas is unknown, min ISR is also at most that number.
         """
-        if not self.has_crowd:
+        if not self.is_parameterized:
             return self.in_domains(self.before)
-        min_isr, replica_count = (f.node(f.BOUND, INT, (), Bound(name, 1)) for name in (QUORUM, CROWD))
-        return f.both(self.in_domains(self.before), f.at_most(min_isr, replica_count))
+        min_isr, replica_count = (f.node(f.BOUND, INT, (), Bound(name, 1)) for name in (MIN_ISR_BOUND, REPLICAS_BOUND))
+        return f.and_(self.in_domains(self.before), f.at_most(min_isr, replica_count))
 
     def changes(self, step: Step) -> dict[tuple[Any, ...], Formula]:
         """Return the leaves that may differ after the step, by the paths of their unknowns."""
         before = dict(leaves(self.before))
-        return {_path(path): leaf for path, leaf in leaves(step.after) if leaf is not before[path]}
+        return {_wildcard_path(path): leaf for path, leaf in leaves(step.after) if leaf is not before[path]}
 
 
-def _path(keys: tuple[Any, ...]) -> tuple[Any, ...]:
+def _wildcard_path(keys: tuple[Any, ...]) -> tuple[Any, ...]:
     """Return the path of the unknown at these keys of a tree, with "*" for each `HOLE`."""
     return tuple("*" if key is HOLE else key for key in keys)
 
 
-def _unknown(
+def _make_unknown_value(
     domain: Domain,
     path: tuple[Any, ...],
     indices: tuple[tuple[Formula, str], ...],
@@ -256,61 +270,68 @@ def _unknown(
     def make_part(part: Domain, key: Any, limit: Any = None) -> Tree:
         """Return the unknown `part` at this key. For a `HOLE`, `limit` is the end of the keys' range."""
         if key is not HOLE:
-            return _unknown(part, (*path, key), indices, cell_limits)
-        index = hole_above(lowering.lowest(part)), bound_on(limit)
-        return _unknown(part, (*path, key), (*indices, index), cell_limits)
+            return _make_unknown_value(part, (*path, key), indices, cell_limits)
+        index = key_placeholder(lowering.lowest_value(part)), bound_name_in(limit)
+        return _make_unknown_value(part, (*path, key), (*indices, index), cell_limits)
 
     match domain:
         case Record(fields=fields):
-            with _located(domain._place if isinstance(domain, Messages) else None):
+            with _errors_located_at(domain._place if isinstance(domain, Messages) else None):
                 return {name: make_part(part, name) for name, part in fields.items()}
         case Map(key, value):
-            return {tree_key: make_part(value, tree_key, key.high) for tree_key in keys_of(key)}
-        case Set(element) if sort_in(element) == INT:
-            is_member = f.both(f.within(HOLE, *limits(element)), make_part(Bool(), HOLE, element.high))
-            return lowering.set_of(element, is_member)
+            return {tree_key: make_part(value, tree_key, key.high) for tree_key in map_keys(key)}
+        case Set(element) if formula_sort(element) == INT:
+            is_member = f.and_(f.within(HOLE, *domain_limits(element)), make_part(Bool(), HOLE, element.high))
+            return lowering.make_set(element, is_member)
         case Set(element):  # None has a key in every set, but is a member only if the domain allows it
             return {
                 tree_key: make_part(Bool(), tree_key) if tree_key.code >= element.low else f.FALSE
-                for tree_key in lowering.members_of(element)
+                for tree_key in lowering.set_keys(element)
             }
         case Sequence(capacity=capacity, slot=slot):
             return {LENGTH: make_part(Range(0, capacity), LENGTH), HOLE: make_part(slot, HOLE, capacity)}
-    cell = Cell(_path(path), tuple(bound_name for _, bound_name in indices), bound_on(domain.high))
-    cell_limits[cell] = limits(domain)
-    return f.node(f.CELL, sort_in(domain), tuple(hole for hole, _ in indices), cell)
+    cell = Cell(_wildcard_path(path), tuple(bound_name for _, bound_name in indices), bound_name_in(domain.high))
+    cell_limits[cell] = domain_limits(domain)
+    return f.node(f.CELL, formula_sort(domain), tuple(hole for hole, _ in indices), cell)
 
 
-def _fits(domain: Domain, value: Tree, tested_numbers: tuple[Formula, ...]) -> Formula:
+def _in_domain(domain: Domain, value: Tree, tested_numbers: tuple[Formula, ...]) -> Formula:
     """Return the formula that the value is in the domain."""
 
     def every_entry(keys: Scalar, part: Domain, end: Formula | None = None) -> Formula:
         """Return the formula that the entry for each of the keys, or each below `end`, is in the domain `part`."""
-        fits = _fits(part, value[HOLE], tested_numbers)
-        low, high = limits(keys)
-        return lowering.each_key(value, bound_on(keys.high), low, end or high, fits)
+        fits = _in_domain(part, value[HOLE], tested_numbers)
+        low, high = domain_limits(keys)
+        return lowering.for_all_keys(value, bound_name_in(keys.high), low, end or high, fits)
 
     match domain:
         case Record(fields=fields):
-            return f.both(*(_fits(part, value[name], tested_numbers) for name, part in fields.items()))
+            return f.and_(*(_in_domain(part, value[name], tested_numbers) for name, part in fields.items()))
         case Map(key, part) if HOLE in value:
             return every_entry(key, part)
         case Map(_, part):
-            return f.both(*(_fits(part, entry, tested_numbers) for entry in value.values()))
+            return f.and_(*(_in_domain(part, entry, tested_numbers) for entry in value.values()))
         # Lowering refuses a set of replicas that may hold anything else.
         case Set(element) if element._is_crowd:
             return f.TRUE
         case Set(element) if element.sort == INT:
-            return f.both(*(f.implies(lowering.has(value, n), f.within(n, *limits(element))) for n in tested_numbers))
+            return f.and_(
+                *(
+                    f.implies(lowering.set_contains(value, n), f.within(n, *domain_limits(element)))
+                    for n in tested_numbers
+                )
+            )
         case Set(element):
-            return f.both(*(f.negate(flag) for key, flag in value.items() if key.code < element.low))
+            return f.and_(*(f.negate(flag) for key, flag in value.items() if key.code < element.low))
         case Sequence(element=element, capacity=capacity, slot=slot):
             offsets = Range(0, capacity - 1)
             # If a slot can also hold None, that is only for the unused ones.
             used = f.TRUE if slot == element else every_entry(offsets, element, value[LENGTH])
-            return f.both(_fits(Range(0, capacity), value[LENGTH], tested_numbers), every_entry(offsets, slot), used)
+            return f.and_(
+                _in_domain(Range(0, capacity), value[LENGTH], tested_numbers), every_entry(offsets, slot), used
+            )
     if domain.sort == BOOL:
         return f.TRUE
-    if sort_in(domain) == INT:
-        return f.within(value, *limits(domain))
-    return f.either(*(f.equal(value, Key(domain.sort, code).formula) for code in domain.codes()))
+    if formula_sort(domain) == INT:
+        return f.within(value, *domain_limits(domain))
+    return f.or_(*(f.equal(value, Key(domain.sort, code).formula) for code in domain.codes()))

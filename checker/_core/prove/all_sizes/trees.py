@@ -34,28 +34,28 @@ class Key(NamedTuple):
         return f.constant(self.code, self.sort)
 
 
-def hole_above(part: Tree) -> Formula:
+def key_placeholder(part: Tree) -> Formula:
     """Return the variable that stands for the key in `{HOLE: part}`.
 
     The innermost is `HOLE` itself. Each level above has its own, so that nested containers keep their keys apart.
     """
-    if levels := _levels(part):
+    if levels := _count_hole_levels(part):
         return f.node(f.VARIABLE, INT, (), (0, f"a key {levels} above"))
     return HOLE
 
 
-def _levels(tree: Tree) -> int:
+def _count_hole_levels(tree: Tree) -> int:
     if isinstance(tree, Formula):
         return 0
-    depths = (_levels(part) + 1 if key is HOLE else _levels(part) for key, part in tree.items())
+    depths = (_count_hole_levels(part) + 1 if key is HOLE else _count_hole_levels(part) for key, part in tree.items())
     return max(depths, default=0)
 
 
-def mapped(function: Callable[..., Formula], *trees: Tree) -> Tree:
+def map_leaves(function: Callable[..., Formula], *trees: Tree) -> Tree:
     """Apply a function to the corresponding leaves of trees that have the same shape."""
     if isinstance(trees[0], Formula):
         return function(*trees)
-    return {key: mapped(function, *(tree[key] for tree in trees)) for key in trees[0]}
+    return {key: map_leaves(function, *(tree[key] for tree in trees)) for key in trees[0]}
 
 
 def leaves(tree: Tree, path: tuple[Any, ...] = ()) -> Iterator[tuple[tuple[Any, ...], Formula]]:
@@ -67,18 +67,18 @@ def leaves(tree: Tree, path: tuple[Any, ...] = ()) -> Iterator[tuple[tuple[Any, 
             yield from leaves(part, (*path, key))
 
 
-def choose(condition: Formula, then: Tree, otherwise: Tree) -> Tree:
+def choose_tree(condition: Formula, then: Tree, otherwise: Tree) -> Tree:
     """Return `then if condition else otherwise`, leaf by leaf."""
     if condition.kind is f.CONSTANT or then is otherwise:
         return otherwise if condition is f.FALSE else then
-    return mapped(lambda a, b: f.choose(condition, a, b), then, otherwise)
+    return map_leaves(lambda a, b: f.if_else(condition, a, b), then, otherwise)
 
 
-def put(tree: Tree, variable: Formula, value: Formula) -> Tree:
+def substitute_in_tree(tree: Tree, variable: Formula, value: Formula) -> Tree:
     """Substitute a value for a variable in each leaf."""
-    return mapped(lambda leaf: f.put(leaf, variable, value), tree)
+    return map_leaves(lambda leaf: f.substitute(leaf, variable, value), tree)
 
 
-def entry(whole: Tree, key: Formula) -> Tree:
+def entry_at(container: Tree, key: Formula) -> Tree:
     """Return the entry for this key, of a container whose keys share the entry `HOLE`."""
-    return put(whole[HOLE], hole_above(whole[HOLE]), key)
+    return substitute_in_tree(container[HOLE], key_placeholder(container[HOLE]), key)

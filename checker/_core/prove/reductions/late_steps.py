@@ -49,14 +49,16 @@ class LateSteps:
         self._prover = prover
         self._declared = declared
         self._invariant = invariant
-        self._late = [declared.is_late(step) for step in prover.protocol.steps]
-        self._taken_late = [ex.conjunction(pair) for pair in zip(prover.enabled, self._late, strict=True)]
+        self._late_conditions = [declared.is_late(step) for step in prover.protocol.steps]
+        self._enabled_and_late = [
+            ex.conjunction(pair) for pair in zip(prover.enabled, self._late_conditions, strict=True)
+        ]
         self.renamings: dict[str, NotProved | None] = {}
 
     def prove(self) -> None:
         """Prove that skipping late steps loses no target. Raises `NotProved`."""
         prover = self._prover
-        any_late = ex.disjunction(self._taken_late)
+        any_late = ex.disjunction(self._enabled_and_late)
         for initial_state in prover.protocol.initial:
             if evaluate(any_late, initial_state):
                 raise NotProved("the initial states", initial_state)
@@ -71,11 +73,11 @@ class LateSteps:
                     self._prove_swap(solver, first, second)
 
     def _is_late(self, state: Symbolic, step: Step) -> Literal:
-        return state.holds(self._taken_late[step.number])
+        return state.holds(self._enabled_and_late[step.number])
 
     def _is_timely(self, state: Symbolic, step: Step) -> Literal:
         is_enabled = state.holds(self._prover.enabled[step.number])
-        return state.circuit.both(is_enabled, -state.holds(self._late[step.number]))
+        return state.circuit.both(is_enabled, -state.holds(self._late_conditions[step.number]))
 
     def _prove_symmetric(self) -> None:
         """Prove that a step is late exactly if the permuted step is late in the permuted state."""
@@ -85,8 +87,8 @@ class LateSteps:
                 permuted = prover.state.after(updates)
                 for step in prover.protocol.steps:
                     if (permuted_step := prover.protocol.permuted_step(step, swap)) is not None:
-                        is_late = prover.state.holds(self._late[step.number])
-                        is_late_permuted = permuted.holds(self._late[permuted_step.number])
+                        is_late = prover.state.holds(self._late_conditions[step.number])
+                        is_late_permuted = permuted.holds(self._late_conditions[permuted_step.number])
                         solver.require("symmetry", prover.circuit.iff(is_late, is_late_permuted))
 
     def _prove_swap(self, solver: Claims, first: Step, second: Step) -> None:
@@ -102,21 +104,23 @@ class LateSteps:
         swapped = prover.after(second).after(first.updates)
         is_same_state = in_order.same_state(swapped)
         if not solver.holds(is_same_state, premises):  # renamings are proved only if some pair needs them
-            solver.require(about, prover.circuit.any_of((is_same_state, *self._renamed(in_order, swapped))), premises)
+            solver.require(
+                about, prover.circuit.any_of((is_same_state, *self._equal_up_to_renaming(in_order, swapped))), premises
+            )
 
-    def _renamed(self, in_order: Symbolic, swapped: Symbolic) -> Iterator[Literal]:
+    def _equal_up_to_renaming(self, in_order: Symbolic, swapped: Symbolic) -> Iterator[Literal]:
         """Yield, for each renaming, the claim that it turns the state `in_order` into `swapped` and loses no target.
 
         A target that notices the renaming might be lost later in the run, so `swapped` must meet it already.
         """
-        for renaming in self._renamings:
+        for renaming in self._proved_renamings:
             is_same_state = in_order.after(renaming.step.updates).same_state(swapped)
             yield in_order.circuit.all_of(
                 (in_order.holds(renaming.step.enabled), is_same_state, swapped.holds(renaming.noticed_by))
             )
 
     @cached_property
-    def _renamings(self) -> list[_Renaming]:
+    def _proved_renamings(self) -> list[_Renaming]:
         """The guarded updates (`passes`) of each proved renaming. There is one for each choice of its parameters."""
         proved = []
         for renaming in self._declared.renamings:
@@ -140,7 +144,7 @@ class LateSteps:
                 after = prover.after(step)
                 solver.require(step.action, prover.agree(state, renamed, enabled))
                 commutes = after.after(renaming.updates).same_state(renamed.after(step.updates))
-                is_as_late = prover.agree(state, renamed, self._late[step.number])
+                is_as_late = prover.agree(state, renamed, self._late_conditions[step.number])
                 still_applies = after.holds(applies)
                 for claim in (is_as_late, still_applies, commutes):
                     solver.require(step.action, claim, [state.holds(enabled)])

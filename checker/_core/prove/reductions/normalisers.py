@@ -41,7 +41,7 @@ def sound_normalisers(
             dropped[normaliser.name] = failure
     # The obligations are about all normalisers together, so they are proved again after each one that is dropped.
     while survivors:
-        blamed = _Composition(prover, survivors, guards).first_failure(invariant)
+        blamed = _NormaliserProof(prover, survivors, guards).first_failure(invariant)
         if blamed is None:
             break
         culprit, reason = blamed
@@ -50,7 +50,7 @@ def sound_normalisers(
     return survivors, dropped
 
 
-class _View:
+class _NormalisedView:
     """A state and its successors, each with its image under the `applied_passes`.
 
     Successors are compared under `all_passes`. In a proof, the two lists are the same. The first is shorter only while
@@ -59,87 +59,89 @@ class _View:
 
     def __init__(self, state: Symbolic, applied_passes: Sequence[Step], all_passes: Sequence[Step]) -> None:
         self.state = state
-        self.normal = rewritten(state, applied_passes)
-        self.forget = applied_passes
-        self.finish = all_passes
+        self.normalised = rewritten(state, applied_passes)
+        self.applied_passes = applied_passes
+        self.all_passes = all_passes
         self._successors: dict[int, tuple[Symbolic, Symbolic]] = {}
 
     def successor(self, step: Step) -> tuple[Symbolic, Symbolic]:
         """Return the state after the step, and its image."""
         if step.number not in self._successors:
             after = self.state.after(step.updates)
-            image = rewritten(after, self.forget)
+            image = rewritten(after, self.applied_passes)
             # Derived from `normalised`, so that conditions on variables that the step leaves alone are encoded once.
-            self._successors[step.number] = after, self.normal.with_values(dict(enumerate(image.values)))
+            self._successors[step.number] = after, self.normalised.with_values(dict(enumerate(image.values)))
         return self._successors[step.number]
 
 
-class _Composition:
+class _NormaliserProof:
     """The proof obligations of one list of normalisers.
 
     Each obligation is a function of a view. So a refuted obligation can be evaluated again with fewer normalisers, to
     find the normaliser at fault.
     """
 
-    def __init__(self, prover: Prover, kept: Sequence[Rewrite], guards: Sequence[ex.Expr]) -> None:
+    def __init__(self, prover: Prover, normalisers: Sequence[Rewrite], guards: Sequence[ex.Expr]) -> None:
         self._prover = prover
         self._circuit = prover.circuit
-        self._kept = kept
+        self._normalisers = normalisers
         self._guards = guards
-        self._passes = [step for normaliser in kept for step in normaliser.passes]
+        self._passes = [step for normaliser in normalisers for step in normaliser.passes]
 
     def first_failure(self, invariant: ex.Expr) -> tuple[Rewrite, NotProved] | None:
         """Prove each obligation. Return the normaliser to blame for the first that fails, with the failure."""
-        view = _View(self._prover.state, self._passes, self._passes)
+        view = _NormalisedView(self._prover.state, self._passes, self._passes)
         with self._prover.assuming(invariant) as solver:
             for about, obligation in self._obligations(solver, view):
                 try:
                     solver.require(about, obligation(view))
                 except NotProved as failure:
-                    return self._culprit(obligation, failure.state), failure
+                    return self._find_culprit(obligation, failure.state), failure
         return None
 
-    def _obligations(self, solver: Claims, view: _View) -> Iterator[tuple[str, Callable[[_View], Literal]]]:
+    def _obligations(
+        self, solver: Claims, view: _NormalisedView
+    ) -> Iterator[tuple[str, Callable[[_NormalisedView], Literal]]]:
         """Yield each obligation, with the name of the action or target that it is about."""
         # One step of each symmetry class is enough, since `prove_well_formed` has shown that N is symmetric.
         steps = self._prover.representatives
         for step in steps:
             yield step.action, partial(self._same_guard, step)
         for name, target in self._prover.targets.items():
-            if solver.holds(self._prover.agree(view.state, view.normal, target)):
+            if solver.holds(self._prover.agree(view.state, view.normalised, target)):
                 continue  # N never changes its truth, which implies the three obligations below
-            yield name, partial(self._not_invented, target)
-            yield name, partial(self._seen_initially, target)
+            yield name, partial(self._invents_no_target, target)
+            yield name, partial(self._keeps_initial_target, target)
             for step in steps:
-                yield name, partial(self._seen_first, target, step)
+                yield name, partial(self._keeps_new_target, target, step)
         for step in steps:
             yield step.action, partial(self._same_successor, step)
 
-    def _same_guard(self, step: Step, view: _View) -> Literal:
+    def _same_guard(self, step: Step, view: _NormalisedView) -> Literal:
         """The step is enabled in s exactly if it is in N(s)."""
-        return self._prover.agree(view.state, view.normal, self._guards[step.number])
+        return self._prover.agree(view.state, view.normalised, self._guards[step.number])
 
-    def _same_successor(self, step: Step, view: _View) -> Literal:
+    def _same_successor(self, step: Step, view: _NormalisedView) -> Literal:
         """Where the step is enabled, step(N(s)) is well typed, and N(step(N(s))) = N(step(s))."""
         after, image = view.successor(step)
-        expected = image if view.forget is view.finish else rewritten(after, view.finish)
-        reached = view.normal.after(step.updates)
+        expected = image if view.applied_passes is view.all_passes else rewritten(after, view.all_passes)
+        reached = view.normalised.after(step.updates)
         is_well_typed = self._prover.well_typed(reached)
-        is_same = rewritten(reached, view.finish).same_state(expected)
+        is_same = rewritten(reached, view.all_passes).same_state(expected)
         conclusion = self._circuit.both(is_well_typed, is_same)
         return self._circuit.implies(view.state.holds(self._guards[step.number]), conclusion)
 
-    def _not_invented(self, target: ex.Expr, view: _View) -> Literal:
+    def _invents_no_target(self, target: ex.Expr, view: _NormalisedView) -> Literal:
         """If N(s) meets the target, so does s."""
-        return self._circuit.implies(view.normal.holds(target), view.state.holds(target))
+        return self._circuit.implies(view.normalised.holds(target), view.state.holds(target))
 
-    def _seen_initially(self, target: ex.Expr, view: _View) -> Literal:
+    def _keeps_initial_target(self, target: ex.Expr, view: _NormalisedView) -> Literal:
         """If an initial state meets the target, so does its image."""
-        starts = map(self._fixed, self._prover.protocol.initial)
+        starts = map(self._encode_constant_state, self._prover.protocol.initial)
         starts_on_target = (start for start in starts if start.holds(target) == TRUE)
-        return self._circuit.all_of(rewritten(start, view.forget).holds(target) for start in starts_on_target)
+        return self._circuit.all_of(rewritten(start, view.applied_passes).holds(target) for start in starts_on_target)
 
-    def _seen_first(self, target: ex.Expr, step: Step, view: _View) -> Literal:
+    def _keeps_new_target(self, target: ex.Expr, step: Step, view: _NormalisedView) -> Literal:
         """If the step makes the target true, the image of its successor meets it too."""
         after, image = view.successor(step)
         is_enabled = view.state.holds(self._guards[step.number])
@@ -148,18 +150,21 @@ class _Composition:
             return TRUE
         return self._circuit.implies(is_newly_met, image.holds(target))
 
-    def _fixed(self, state: State) -> Symbolic:
+    def _encode_constant_state(self, state: State) -> Symbolic:
         """Return a concrete state as a symbolic one, in which every literal is `TRUE` or `FALSE`."""
         return Symbolic(self._circuit, self._prover.protocol.cells, tuple(map(constant, state)))
 
-    def _culprit(self, obligation: Callable[[_View], Literal], state: State | None) -> Rewrite:
+    def _find_culprit(self, obligation: Callable[[_NormalisedView], Literal], state: State | None) -> Rewrite:
         """Return the first normaliser after which the obligation is false in the state, or else the last.
 
         A wrong guess only costs states, because the remaining normalisers are proved again.
         """
         passes: list[Step] = []
-        for normaliser in self._kept:
+        for normaliser in self._normalisers:
             passes += normaliser.passes
-            if state is not None and obligation(_View(self._fixed(state), passes, self._passes)) != TRUE:
+            if (
+                state is not None
+                and obligation(_NormalisedView(self._encode_constant_state(state), passes, self._passes)) != TRUE
+            ):
                 return normaliser
-        return self._kept[-1]
+        return self._normalisers[-1]

@@ -48,13 +48,13 @@ class Prover:
         #: What the search looks for, by name: each invariant's violation, and each condition that a run must reach.
         self.targets = {invariant.name: ex.negate(invariant.expr) for invariant in protocol.invariants}
         self.targets |= {witness.name: witness.expr for witness in protocol.witnesses}
-        self._after: dict[int, Symbolic] = {}
+        self._successors: dict[int, Symbolic] = {}
 
     def after(self, step: Step) -> Symbolic:
         """Return `state` after the step's updates, whether or not it is enabled."""
-        if step.number not in self._after:
-            self._after[step.number] = self.state.after(step.updates)
-        return self._after[step.number]
+        if step.number not in self._successors:
+            self._successors[step.number] = self.state.after(step.updates)
+        return self._successors[step.number]
 
     @cached_property
     def representatives(self) -> tuple[Step, ...]:
@@ -76,9 +76,9 @@ class Prover:
     @cached_property
     def swaps(self) -> dict[Permutation, dict[int, ex.Expr]]:
         """The exchanges of two replicas that generate the symmetry group, each as simultaneous updates."""
-        return {swap: dict(self._permuting(swap)) for swap in self.group.transpositions()}
+        return {swap: dict(self._swap_updates(swap)) for swap in self.group.transpositions()}
 
-    def _permuting(self, swap: Permutation) -> Iterator[tuple[int, ex.Expr]]:
+    def _swap_updates(self, swap: Permutation) -> Iterator[tuple[int, ex.Expr]]:
         """Yield, for each cell, the cell that the swap moves it to, and its renamed value."""
         for cell, target in zip(self.protocol.cells, self.protocol.moved_cells(swap), strict=True):
             old_value = cell.read()
@@ -127,10 +127,10 @@ class Claims:
 
 def rewritten(state: Symbolic, passes: Iterable[Step]) -> Symbolic:
     """Return the state after each pass in turn. A pass changes nothing where its guard is false."""
-    return reduce(_rewritten_once, passes, state)
+    return reduce(_apply_pass, passes, state)
 
 
-def _rewritten_once(state: Symbolic, step: Step) -> Symbolic:
+def _apply_pass(state: Symbolic, step: Step) -> Symbolic:
     applies = state.holds(step.enabled)
     if applies == FALSE:
         return state

@@ -37,8 +37,8 @@ class Refunds:
         self._prover = prover
         self._guards = guards
         self._normalisers = normalisers
-        self._room = room(budgets, 1)
-        self._spare = room(budgets, 2)
+        self._has_one_unit = room(budgets, 1)
+        self._has_two_units = room(budgets, 2)
 
     def prove(self, budget: Budget, invariant: ex.Expr) -> None:
         """Prove the refunds of one budget. Raises `NotProved`.
@@ -49,18 +49,18 @@ class Refunds:
         state = prover.state
         normalised = rewritten(state, self._normalisers)
         # A refund only meets states with a unit left: normalisers use none, and a step uses at most one.
-        with prover.assuming(invariant, self._room) as solver:
-            solver.require("the window", normalised.holds(self._room))
+        with prover.assuming(invariant, self._has_one_unit) as solver:
+            solver.require("the window", normalised.holds(self._has_one_unit))
             for step in prover.protocol.steps:
-                premises = [state.holds(self._spare), state.holds(self._guards[step.number])]
-                solver.require("the window", prover.after(step).holds(self._room), premises)
+                premises = [state.holds(self._has_two_units), state.holds(self._guards[step.number])]
+                solver.require("the window", prover.after(step).holds(self._has_one_unit), premises)
         for refund in budget.passes:
             prove_well_formed(prover, [refund])
             refunded = state.after(refund.updates)
-            with prover.assuming(invariant, self._room, refund.enabled) as solver:
-                solver.require("the window", refunded.holds(self._room))
+            with prover.assuming(invariant, self._has_one_unit, refund.enabled) as solver:
+                solver.require("the window", refunded.holds(self._has_one_unit))
                 self._prove_steps(solver, budget, refund, refunded)
-                _commutes(solver, "the normalisers", refund, normalised, rewritten(refunded, self._normalisers))
+                _require_commutes(solver, "the normalisers", refund, normalised, rewritten(refunded, self._normalisers))
                 for name, target in prover.targets.items():
                     solver.require(name, prover.agree(state, refunded, target))
 
@@ -68,7 +68,7 @@ class Refunds:
         """Prove that the state and its `refunded` copy enable corresponding steps, which commute with the refund."""
         prover = self._prover
         for step in prover.representatives:
-            renamed_step, preimage_step = _counterparts(prover.protocol, step, budget.parameter, refund)
+            renamed_step, preimage_step = _image_and_preimage(prover.protocol, step, budget.parameter, refund)
             is_enabled = prover.state.holds(self._guards[step.number])
             if preimage_step is None:  # no step of the state corresponds to it, so the copy must not have it
                 solver.require(step.action, -refunded.holds(self._guards[step.number]))
@@ -79,18 +79,22 @@ class Refunds:
                 step.action, prover.circuit.iff(is_enabled, refunded.holds(self._guards[renamed_step.number]))
             )
             if not solver.holds(-is_enabled):
-                _commutes(
+                _require_commutes(
                     solver, step.action, refund, prover.after(step), refunded.after(renamed_step.updates), is_enabled
                 )
 
 
-def _commutes(solver: Claims, about: str, refund: Step, plain: Symbolic, refunded: Symbolic, *premises: int) -> None:
+def _require_commutes(
+    solver: Claims, about: str, refund: Step, unrefunded: Symbolic, refunded: Symbolic, *premises: int
+) -> None:
     """Require that the refund applies to `unrefunded`, and turns it into `refunded`."""
-    solver.require(about, plain.holds(refund.enabled), premises)
-    solver.require(about, plain.after(refund.updates).same_state(refunded), premises)
+    solver.require(about, unrefunded.holds(refund.enabled), premises)
+    solver.require(about, unrefunded.after(refund.updates).same_state(refunded), premises)
 
 
-def _counterparts(protocol: Protocol, step: Step, parameter: str, refund: Step) -> tuple[Step | None, Step | None]:
+def _image_and_preimage(
+    protocol: Protocol, step: Step, parameter: str, refund: Step
+) -> tuple[Step | None, Step | None]:
     """Return what the step becomes under the refund, and the step that becomes this one. Either may not exist.
 
     The refund removes one value of the `parameter`, and the values above it move down by one.

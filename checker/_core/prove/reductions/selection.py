@@ -40,19 +40,21 @@ def prove_reductions(
     `group` must be proved for the protocol. `budget` is in solver conflicts for each obligation.
     """
     try:
-        return tuple(_results(protocol, declared, group, budget, cache))
+        return tuple(_prove_in_order(protocol, declared, group, budget, cache))
     except TooWide:
-        return tuple(_none_proved(declared, "a number with too many values"))
+        return tuple(_unknown_results(declared, "a number with too many values"))
 
 
-def _results(
+def _prove_in_order(
     protocol: Protocol, declared: Declared, group: Group, conflicts: int, cache: Cache
 ) -> Iterator[ReductionResult]:
     """Yield the results in order. Each proof assumes only the lemmas and reductions that were proved before it."""
     # Refunds count as steps, or a lemma could rest on the very bound that they remove.
     refunds = [step for budget in declared.budgets for step in budget.passes]
     symmetry = not (group.is_trivial or refunds)  # a refund belongs to no action, so no permutation maps it to another
-    lemmas = prove_inductive(_extended(protocol, refunds), declared.lemmas, conflicts, symmetry=symmetry, cache=cache)
+    lemmas = prove_inductive(
+        _with_extra_steps(protocol, refunds), declared.lemmas, conflicts, symmetry=symmetry, cache=cache
+    )
     yield from (ReductionResult(name, "lemma") for name in lemmas.names)
     for lemma in lemmas.dropped:
         finding = Finding.UNKNOWN if lemma.reason is Reason.UNKNOWN else Finding.REFUTED
@@ -60,12 +62,12 @@ def _results(
         yield ReductionResult(lemma.name, "lemma", finding, about)
     # Every later proof assumes well-formed states. Without that, a reduction could hide the model's error.
     if not (lemmas.in_domains and lemmas.normal_form):
-        yield from _none_proved(declared, "a value that may leave its domain")
+        yield from _unknown_results(declared, "a value that may leave its domain")
         return
 
     # `_now` is the SAT encoding of a state that the lemmas' proof has built already.
     prover = Prover(protocol, group, conflicts, lemmas._now)
-    late_results = list(_late_steps(prover, declared, lemmas.invariant))
+    late_results = list(_prove_late_steps(prover, declared, lemmas.invariant))
     yield from late_results
     skips_late_steps = any(result.is_used for result in late_results)
     # Where late steps are skipped, normalisers and refunds must also preserve what is late.
@@ -78,43 +80,43 @@ def _results(
         normaliser for normaliser in declared.normalisers if normaliser.passes and normaliser.late_steps != other_mode
     ]
     proved_normalisers, failures = sound_normalisers(prover, candidates, guards, lemmas.invariant)
-    yield from (_result(normaliser.name, "normaliser", failures.get(normaliser.name)) for normaliser in candidates)
+    yield from (_make_result(normaliser.name, "normaliser", failures.get(normaliser.name)) for normaliser in candidates)
 
     if declared.budgets:
         passes = [step for normaliser in proved_normalisers for step in normaliser.passes]
         # Refunds apply to normalised states, of which fewer lemmas hold.
         remaining_lemmas = prove_inductive(
-            _extended(searched_protocol, [*passes, *refunds]), lemmas.proved, conflicts, cache=cache
+            _with_extra_steps(searched_protocol, [*passes, *refunds]), lemmas.proved, conflicts, cache=cache
         )
         proof = Refunds(prover, declared.budgets, guards, passes)
         for budget in declared.budgets:
             try:
                 proof.prove(budget, remaining_lemmas.invariant)
-                yield _result(budget.name, "refund", None)
+                yield _make_result(budget.name, "refund", None)
             except NotProved as failure:
-                yield _result(budget.name, "refund", failure)
+                yield _make_result(budget.name, "refund", failure)
 
 
-def _late_steps(prover: Prover, declared: Declared, invariant: ex.Expr) -> Iterator[ReductionResult]:
+def _prove_late_steps(prover: Prover, declared: Declared, invariant: ex.Expr) -> Iterator[ReductionResult]:
     """Yield the result for the late steps, which stand or fall together, and for each renaming that was tried."""
     if not declared.late:
         return
     proof = LateSteps(prover, declared, invariant)
     try:
         proof.prove()
-        yield _result(LATE_STEPS, "late steps", None)
+        yield _make_result(LATE_STEPS, "late steps", None)
     except NotProved as failure:
-        yield _result(LATE_STEPS, "late steps", failure)
-    yield from (_result(name, "renaming", failure) for name, failure in proof.renamings.items())
+        yield _make_result(LATE_STEPS, "late steps", failure)
+    yield from (_make_result(name, "renaming", failure) for name, failure in proof.renamings.items())
 
 
-def _extended(protocol: Protocol, passes: Sequence[Step]) -> Protocol:
+def _with_extra_steps(protocol: Protocol, passes: Sequence[Step]) -> Protocol:
     """Return the protocol with these passes as further steps."""
     extra_steps = [replace(step, number=number) for number, step in enumerate(passes, start=len(protocol.steps))]
     return replace(protocol, steps=(*protocol.steps, *extra_steps)) if extra_steps else protocol
 
 
-def _result(name: str, kind: Kind, failure: NotProved | None) -> ReductionResult:
+def _make_result(name: str, kind: Kind, failure: NotProved | None) -> ReductionResult:
     """Return the result of a proof that has ended with this failure, or with none."""
     if failure is None:
         return ReductionResult(name, kind)
@@ -122,10 +124,10 @@ def _result(name: str, kind: Kind, failure: NotProved | None) -> ReductionResult
     return ReductionResult(name, kind, finding, failure.about)
 
 
-def _none_proved(declared: Declared, about: str) -> Iterator[ReductionResult]:
+def _unknown_results(declared: Declared, about: str) -> Iterator[ReductionResult]:
     """Yield an unknown result for every reduction."""
     failure = NotProved(about, None)
     if declared.late:
-        yield _result(LATE_STEPS, "late steps", failure)
-    yield from (_result(normaliser.name, "normaliser", failure) for normaliser in declared.normalisers)
-    yield from (_result(budget.name, "refund", failure) for budget in declared.budgets)
+        yield _make_result(LATE_STEPS, "late steps", failure)
+    yield from (_make_result(normaliser.name, "normaliser", failure) for normaliser in declared.normalisers)
+    yield from (_make_result(budget.name, "refund", failure) for budget in declared.budgets)

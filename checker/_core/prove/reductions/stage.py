@@ -69,14 +69,14 @@ def reduce_protocol(
     if symmetry is not None:
         symmetry.require_for(protocol)
     group = symmetry.group if symmetry else Group()
-    declared = _declared(protocol, unbounded)
+    declared = _declared_reductions(protocol, unbounded)
     protocol = replace(
         protocol,
         invariants=tuple(invariant for invariant in protocol.invariants if invariant.name not in settled),
         witnesses=tuple(witness for witness in protocol.witnesses if witness.name not in settled),
         progress=(),
     )
-    results = _results(protocol, declared, group, cache, budget)
+    results = _prove_or_load(protocol, declared, group, cache, budget)
     # Add source lines and suggestions to the failures.
     results = tuple(advised(protocol, declared, group, budget, results))
 
@@ -93,7 +93,7 @@ def reduce_protocol(
     if refunds and {refund.bound for refund in refunds} == set(unbounded):
         rewrites += [step for refund in refunds for step in refund.passes]
         # A stored state needs two units of each bound, so that its successors still have one.
-        headroom = _predicate(WINDOW, ex.conjunction(refund.has(2) for refund in refunds))
+        headroom = _as_predicate(WINDOW, ex.conjunction(refund.has(2) for refund in refunds))
         protocol = replace(protocol, invariants=(*protocol.invariants, headroom))
     else:  # no refund is applied, so none may be reported as used
         results = tuple(result for result in results if not (result.kind == "refund" and result.is_used))
@@ -105,21 +105,23 @@ def reduce_protocol(
 
 def declarations_key(protocol: Protocol) -> str:
     """Return a digest of the declared reductions, which the protocol's content hash leaves out."""
-    return key_of(*_content(protocol, _declared(protocol, ()))) if protocol.reductions else ""
+    return key_of(*_cache_key_parts(protocol, _declared_reductions(protocol, ()))) if protocol.reductions else ""
 
 
-def _declared(protocol: Protocol, unbounded: Collection[str]) -> Declared:
+def _declared_reductions(protocol: Protocol, unbounded: Collection[str]) -> Declared:
     """Return the protocol's reductions, with only the refunds of the `unbounded` bounds."""
     declared = protocol.reductions() if protocol.reductions else Declared()
     refunds = tuple(refund for refund in declared.budgets if refund.bound in unbounded)
     return replace(declared, lemmas=declared.lemmas or protocol.lemmas, budgets=refunds)
 
 
-def _results(
+def _prove_or_load(
     protocol: Protocol, declared: Declared, group: Group, cache: Cache, budget: int
 ) -> tuple[ReductionResult, ...]:
     """Return the result of each declaration, from the cache or else by proving it."""
-    key = key_of(code_hash(__name__), version_of("python-sat"), repr(group), str(budget), *_content(protocol, declared))
+    key = key_of(
+        code_hash(__name__), version_of("python-sat"), repr(group), str(budget), *_cache_key_parts(protocol, declared)
+    )
     if (cached := cache.load(_CACHE_KIND, key)) is not None:
         with suppress(KeyError, TypeError, ValueError):
             return tuple(map(ReductionResult.from_json, json.loads(cached)))
@@ -130,21 +132,21 @@ def _results(
     return results
 
 
-def _content(protocol: Protocol, declared: Declared) -> Iterator[str]:
+def _cache_key_parts(protocol: Protocol, declared: Declared) -> Iterator[str]:
     """Yield the parts of a cache key that cover everything on which the proofs depend.
 
     The declarations are added to the protocol as witnesses and rewrites, so that its content hash covers them.
     """
     passes = [rewrite.passes for rewrite in (*declared.normalisers, *declared.renamings)]
     passes += [refund.passes for refund in declared.budgets]
-    conditions = [_predicate(f"late {key}", is_late) for key, is_late in declared.late.items()]
-    conditions += [_predicate(f"left {refund.bound} {refund.parameter}", refund.left) for refund in declared.budgets]
-    conditions += [_predicate(f"lemma {lemma.name}", lemma.expr) for lemma in declared.lemmas]
+    conditions = [_as_predicate(f"late {key}", is_late) for key, is_late in declared.late.items()]
+    conditions += [_as_predicate(f"left {refund.bound} {refund.parameter}", refund.left) for refund in declared.budgets]
+    conditions += [_as_predicate(f"lemma {lemma.name}", lemma.expr) for lemma in declared.lemmas]
     rewrites = tuple(step for steps in passes for step in steps)
     yield replace(protocol, witnesses=(*protocol.witnesses, *conditions), rewrites=rewrites).content_hash
     # The hash misses whether a normaliser applies only with late steps skipped, or only with them taken.
     yield repr([(normaliser.name, normaliser.late_steps) for normaliser in declared.normalisers])
 
 
-def _predicate(name: str, condition: ex.Expr) -> Predicate:
+def _as_predicate(name: str, condition: ex.Expr) -> Predicate:
     return Predicate(name, Formula(Shape.ATOM, condition), None, "")

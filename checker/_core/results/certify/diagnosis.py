@@ -86,7 +86,7 @@ def counterexample(
     claim = next(
         (predicate for predicate in (*protocol.lemmas, *protocol.properties) if predicate.name == cause.name), None
     )
-    state = cause.state if _as_it_is else _minimised(protocol, step, hypothesis, claim, cause.state, _preferring)
+    state = cause.state if _as_it_is else _minimise_state(protocol, step, hypothesis, claim, cause.state, _preferring)
     if isinstance(claim, StepInvariant):
         is_broken = bool(evaluate(claim.violation(step), state))
     else:
@@ -99,7 +99,7 @@ def counterexample(
         return InductionCounterexample(protocol, step, state, fault=model_error.what)
 
 
-def _minimised(
+def _minimise_state(
     protocol: Protocol, step: Step, hypothesis: Expr, claim: Predicate | None, state: State, preferred: Sequence[Expr]
 ) -> State:
     """Return a CTI's state with values as near to the initial ones as possible, so that a report has few to list.
@@ -141,7 +141,7 @@ def tested(found: Certification, options: Options, observer: Observer) -> Certif
     Return the attempt's result with each refuted claim marked as false, and not merely as not inductive.
     """
     try:
-        spec = _small(found.spec)
+        spec = _shrink_to_file_bounds(found.spec)
         with prints_aside():
             protocol = spec.full_protocol()
             predicates = {predicate.name: predicate for predicate in (*protocol.lemmas, *protocol.properties)}
@@ -181,14 +181,14 @@ def tested(found: Certification, options: Options, observer: Observer) -> Certif
     )
 
 
-def _small(spec: Spec) -> Spec:
+def _shrink_to_file_bounds(spec: Spec) -> Spec:
     """Return the spec with no size above the value in its file, which the author chose for a search.
 
     Any other number, such as a quorum, may decide whether a claim is true, and so stays as it was given.
     """
     file_bounds = spec.written_source.used_bounds() if spec.written_source else {}
     file_bounds = {
-        name: value for name, value in file_bounds.items() if name in traits_of(spec.protocol_source).sizes()
+        name: value for name, value in file_bounds.items() if name in traits_of(spec.protocol_source).monotone_bounds()
     }
     small_bounds = {name: min(value, file_bounds.get(name, value)) for name, value in spec.used_bounds().items()}
-    return spec.changed(spec._without_unstated(small_bounds))
+    return spec.changed(spec._drop_default_zeros(small_bounds))

@@ -13,7 +13,7 @@ from functools import cached_property
 
 from tidegauge.checker._base.verdict import Stopped
 from tidegauge.checker._core.prove.suggestion import Suggestion
-from tidegauge.checker._core.restrictions.design import Findings, findings_of
+from tidegauge.checker._core.restrictions.design import Findings, collect_findings
 from tidegauge.checker._core.trace import Trace
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec.toml_file import PROGRESS
@@ -118,7 +118,7 @@ class Certification:
     @cached_property
     def _design(self) -> Findings:
         """What the user's code restricts or assumes, and the other caveats."""
-        return findings_of(self.spec, self.stopped, self.any_size)
+        return collect_findings(self.spec, self.stopped, self.any_size)
 
     @property
     def _warnings(self) -> list[str]:

@@ -16,7 +16,7 @@ from tidegauge.checker._base.text import listed
 from tidegauge.checker._core.prove.places import custom_place
 from tidegauge.checker._core.results.certify.result import InductionCounterexample
 from tidegauge.checker._core.trace import Trace
-from tidegauge.checker._core.trace.own_lines import edit_behind
+from tidegauge.checker._core.trace.kafka_comparison import quote_edited_lines
 from tidegauge.checker._core.trace.reason import deciding_paths, reason_for
 from tidegauge.checker.spec._internal.edits import Edits
 from tidegauge.model.language._internal.step_invariants import StepInvariant
@@ -24,10 +24,10 @@ from tidegauge.model.language.evaluate import step_text
 from tidegauge.model.language.protocol import Protocol, State
 from tidegauge.model.language.show import differences, show_state
 
-_LONGEST_RUN: Final = 20  # steps that are printed
+_MAX_PRINTED_STEPS: Final = 20  # steps that are printed
 
 
-class Fate(enum.Enum):
+class FailureKind(enum.Enum):
     """Why a claim is not proved."""
 
     FALSE = "false"  # a run refutes it
@@ -36,7 +36,7 @@ class Fate(enum.Enum):
 
 
 @dataclass(frozen=True)
-class Setback:
+class UnprovedClaim:
     """A claim that is not proved, and why.
 
     Either `run` refutes the claim, or `actions` break it. `terms` are the definitions in the claim that the user may
@@ -45,8 +45,8 @@ class Setback:
 
     name: str
     summary: str
-    is_own: bool
-    fate: Fate
+    is_user_written: bool
+    failure_kind: FailureKind
     run: Trace | None = None
     actions: tuple[str, ...] = ()
     counterexample: Callable[[], InductionCounterexample | None] = lambda: None
@@ -65,56 +65,60 @@ class Review:
     edits             the user's changes to the shipped Kafka state machine, to name the edited lines of a step
     """
 
-    follows: bool
-    setbacks: tuple[Setback, ...]
+    would_suffice: bool
+    unproved_claims: tuple[UnprovedClaim, ...]
     unneeded: tuple[str, ...] = ()
-    false: Mapping[str, Trace] = field(default_factory=dict)
+    refutations: Mapping[str, Trace] = field(default_factory=dict)
     history: Callable[[State], Mapping[str, str]] = lambda _: {}
     edits: Edits | None = None
 
-    def lines(self, most: int) -> Iterator[str]:
+    def format_lines(self, max_claims: int) -> Iterator[str]:
         """Yield the indented details of up to `max_claims` claims, and then the names of the other claims."""
-        shown_claims: list[Setback] = []
-        for claim in self.setbacks:
-            if claim.fate is Fate.LOST:
+        shown_claims: list[UnprovedClaim] = []
+        for claim in self.unproved_claims:
+            if claim.failure_kind is FailureKind.LOST:
                 continue
             # Of Kafka's lemmas that the same actions break, one is enough.
             is_repeated = (
-                not claim.is_own and claim.actions and any(claim.actions == other.actions for other in shown_claims)
+                not claim.is_user_written
+                and claim.actions
+                and any(claim.actions == other.actions for other in shown_claims)
             )
-            if len(shown_claims) < most and not is_repeated:
+            if len(shown_claims) < max_claims and not is_repeated:
                 shown_claims.append(claim)
-                yield from self._details(claim)
+                yield from self._format_claim(claim)
         for kind, title in (
-            (Fate.FALSE, "Also false"),
-            (Fate.BROKEN, "Also broken"),
-            (Fate.LOST, "These depend on those"),
+            (FailureKind.FALSE, "Also false"),
+            (FailureKind.BROKEN, "Also broken"),
+            (FailureKind.LOST, "These depend on those"),
         ):
-            if names := [claim.name for claim in self.setbacks if claim.fate is kind and claim not in shown_claims]:
+            if names := [
+                claim.name for claim in self.unproved_claims if claim.failure_kind is kind and claim not in shown_claims
+            ]:
                 yield f"{title}: {listed(names)}."
 
-    def _details(self, claim: Setback) -> Iterator[str]:
+    def _format_claim(self, claim: UnprovedClaim) -> Iterator[str]:
         """Yield a claim's title, and the run that refutes it or the step that breaks it."""
-        title = "False" if claim.fate is Fate.FALSE else "Needs a lemma"
-        name = f"{claim.name} (yours)" if claim.is_own else claim.name
+        title = "False" if claim.failure_kind is FailureKind.FALSE else "Needs a lemma"
+        name = f"{claim.name} (yours)" if claim.is_user_written else claim.name
         yield " ".join((f"{title}: {name}.", *claim.summary.split()))
         if run := claim.run:
             steps = [step_text(run.protocol, step) for step in run.steps]
-            if len(steps) > _LONGEST_RUN:
-                steps = [f"{len(steps) - _LONGEST_RUN} steps", *steps[-_LONGEST_RUN:]]
+            if len(steps) > _MAX_PRINTED_STEPS:
+                steps = [f"{len(steps) - _MAX_PRINTED_STEPS} steps", *steps[-_MAX_PRINTED_STEPS:]]
             yield f"  Refuted by {'; '.join(steps) or 'the initial state'}."
-            if claim.is_own:
+            if claim.is_user_written:
                 yield "  It ends in this state (other values are as initially):"
-                yield from self._values(run.protocol, run.protocol.initial[0], run.states[-1])
+                yield from self._format_values(run.protocol, run.protocol.initial[0], run.states[-1])
         elif example := claim.counterexample():
             yield f"  Broken by {listed(claim.actions)}, for example from this state (others are as initially):"
-            yield from self._step(example)
+            yield from self._format_breaking_step(example)
         else:
             yield f"  The solver could not decide whether {listed(claim.actions)} preserves it."
         if claim.terms:
             yield f"  Its terms: {listed(claim.terms)}."
 
-    def _step(self, example: InductionCounterexample) -> Iterator[str]:
+    def _format_breaking_step(self, example: InductionCounterexample) -> Iterator[str]:
         """Yield the state before a step that breaks a claim, what the step sets, its edit, and what is then false.
 
         History variables are shown only if they make the claim false.
@@ -126,16 +130,16 @@ class Review:
         if claim and after and not isinstance(claim, StepInvariant):
             paths_read = deciding_paths(protocol, after, [claim.expr])
         history_paths = [path for path in paths_read if path.partition("[")[0] in self.history(example.before)]
-        yield from self._values(protocol, protocol.initial[0], example.before, history_paths)
+        yield from self._format_values(protocol, protocol.initial[0], example.before, history_paths)
         step = step_text(protocol, example.step)
-        edited_lines, diff = self._edit(example)
+        edited_lines, diff = self._find_edited_lines(example)
         if location := listed(edited_lines) or custom_place(protocol, example.step.action):
             step += f" at {location}"
         if after is None:
             yield f"  {step}: {example.fault}."
             return
         yield f"  {step} then sets:"
-        yield from self._values(protocol, example.before, after)
+        yield from self._format_values(protocol, example.before, after)
         if diff:
             yield from ("  The edit:", *(f"    {line}" for line in diff))
         if claim and paths_read:
@@ -147,22 +151,28 @@ class Review:
             false_part = f"`{reason.condition}`" if is_user_written else "the lemma"
             at_line = reason.where and f" at {reason.where}"
             yield f"  Then {false_part} is false{for_bindings}{at_line}, where:"
-            yield from self._values(protocol, after, after, paths_read)
+            yield from self._format_values(protocol, after, after, paths_read)
 
-    def _edit(self, example: InductionCounterexample) -> tuple[list[str], list[str]]:
+    def _find_edited_lines(self, example: InductionCounterexample) -> tuple[list[str], list[str]]:
         """Return the lines by which the step departs from the shipped state machine, and their diff."""
         if not (self.edits and example.after):
             return [], []
         # A cause without a state of the shipped machine only says that the first state is not initial.
-        causes = [cause for cause in self.edits.causes([example.step], [example.before, example.after]) if cause.usual]
-        return edit_behind(self.edits, causes, [detail for cause in causes for detail in cause.details])
+        causes = [
+            cause
+            for cause in self.edits.find_deviations([example.step], [example.before, example.after])
+            if cause.original_successor
+        ]
+        return quote_edited_lines(self.edits, causes, [detail for cause in causes for detail in cause.details])
 
-    def _values(self, protocol: Protocol, old: State, new: State, read: Collection[str] = ()) -> Iterator[str]:
-        return (f"  {line}" for line in by_owner(protocol, old, new, self.history(new), read))
+    def _format_values(
+        self, protocol: Protocol, old: State, new: State, paths_read: Collection[str] = ()
+    ) -> Iterator[str]:
+        return (f"  {line}" for line in format_values_by_record(protocol, old, new, self.history(new), paths_read))
 
 
-def by_owner(
-    protocol: Protocol, old: State, new: State, names: Mapping[str, str] | None = None, read: Collection[str] = ()
+def format_values_by_record(
+    protocol: Protocol, old: State, new: State, names: Mapping[str, str] | None = None, paths_read: Collection[str] = ()
 ) -> Iterator[str]:
     """Return the values that changed or are in `paths_read`, on one line for each record such as `replicas[A]`.
 
@@ -171,7 +181,7 @@ def by_owner(
     changed_values = {change.path: change.after for change in differences(protocol, old, new)}
     values_by_heading: dict[str, list[str]] = {}
     for path, value in show_state(protocol, new):
-        if path not in changed_values and path not in read:
+        if path not in changed_values and path not in paths_read:
             continue
         variable, bracket, rest = path.partition("[")
         shown_path = f"{(names or {}).get(variable) or variable}{bracket}{rest}"

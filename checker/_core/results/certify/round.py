@@ -15,7 +15,7 @@ from tidegauge.model.errors import ExitCode
 
 
 @dataclass(frozen=True)
-class Round:
+class LemmaRound:
     """One attempt at an inductive proof, at the bounds of `spec`.
 
     A proof that succeeds at small bounds is tried at larger bounds. `smaller_spec` then has the bounds at which it
@@ -24,7 +24,7 @@ class Round:
 
     spec: Spec
     is_proved: bool = False
-    first: Spec | None = None
+    smaller_spec: Spec | None = None
     # what a failed proof still needs
     review: Review | None = None
     violation: Trace | None = None  # a counterexample to an invariant

@@ -12,7 +12,7 @@ from tidegauge.model.language.domains import Scalarset
 from tidegauge.model.language.protocol import Cell, Protocol, Step
 
 
-def not_trivial(protocol: Protocol) -> ex.Expr:
+def build_plausibility_condition(protocol: Protocol) -> ex.Expr:
     """Return the condition that no actor has a message from itself, and that unassigned cells are as initially.
 
     A cell is one of the small integers that encode a state.
@@ -27,7 +27,7 @@ def not_trivial(protocol: Protocol) -> ex.Expr:
     return ex.conjunction(conditions)
 
 
-def names_twice(protocol: Protocol, step: Step) -> bool:
+def has_repeated_argument(protocol: Protocol, step: Step) -> bool:
     """Whether two arguments of the step are the same individual, as when it receives a message from itself."""
     parameters = protocol.action_named[step.action].parameters
     individuals = [

@@ -15,98 +15,105 @@ from dataclasses import replace
 from typing import Final
 
 from tidegauge.checker._base.text import listed
-from tidegauge.checker._core.prove.answers import Unproved
+from tidegauge.checker._core.prove.answers import RecoveryNotProved
 from tidegauge.checker._core.results.outcome import InvariantOutcome
 from tidegauge.checker._core.trace import Trace, compact
 from tidegauge.checker._decide.command import Command
 from tidegauge.checker._decide.groups.conclusion import Conclusion
-from tidegauge.checker._decide.groups.recovery import FAILURES, RecoveryCheck
+from tidegauge.checker._decide.groups.recovery_check import RECOVERY_ERRORS, RecoveryCheck
 from tidegauge.checker._decide.groups.rows import Plan
-from tidegauge.checker._decide.methods.findings.stalls import stall_above_the_edit
+from tidegauge.checker._decide.methods.findings.stuck_states import find_stuck_at_larger_bounds
 from tidegauge.checker.options import QUICK
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec._internal.keys import RELIABLE
-from tidegauge.checker.spec._internal.meaning import declaring, own_line
+from tidegauge.checker.spec._internal.meaning import declaration_advice, line_in_own_file
 from tidegauge.model.errors import TraceError
 from tidegauge.model.language._internal.recovery import recovery_of
 
 #: The lossy protocol has extra actions that drop a message, and their names begin with this.
-_LOSES: Final = "lose "
+_LOSS_ACTION_PREFIX: Final = "lose "
 
 
-def with_losses(check: RecoveryCheck) -> RecoveryCheck | None:
+def make_lossy_check(check: RecoveryCheck) -> RecoveryCheck | None:
     """Return a check in which the undeclared reliable messages can be lost, or None if no such check is needed."""
     edits = traits_of(check.spec.protocol_source).edits()
-    if edits and check.command.tests_vacuity and (kinds := _unlisted(check.spec)):
-        lossy_spec = replace(check.spec, protocol_source=edits.losing(kinds))
+    if edits and check.command.tests_vacuity and (kinds := _undeclared_reliable_kinds(check.spec)):
+        lossy_spec = replace(check.spec, protocol_source=edits.with_lossy_messages(kinds))
         return RecoveryCheck(lossy_spec, check.options, check.clock, Command())
     return None
 
 
-def _unlisted(spec: Spec) -> list[str]:
+def _undeclared_reliable_kinds(spec: Spec) -> list[str]:
     """Return the kinds of message that always arrive, although the spec does not list them as reliable."""
     edits = traits_of(spec.protocol_source).edits()
     assert edits is not None
-    return [name for name in edits.world().lossless() if name not in spec.document.data.get(RELIABLE, [])]
+    return [name for name in edits.fault_model().lossless_kinds() if name not in spec.document.data.get(RELIABLE, [])]
 
 
-def lossy_check(check: Conclusion) -> RecoveryCheck:
+def lossy_check_of(conclusion: Conclusion) -> RecoveryCheck:
     """Return the check that `make_lossy_check` has made."""
-    assert check.recovery is not None
-    assert check.recovery.with_losses is not None
-    return check.recovery.with_losses
+    assert conclusion.recovery is not None
+    assert conclusion.recovery.lossy_check is not None
+    return conclusion.recovery.lossy_check
 
 
-def at_first_bounds(check: Conclusion, plan: Plan) -> None:
+def check_at_base_bounds(conclusion: Conclusion, plan: Plan) -> None:
     """Run the plan's searches and proofs with lossy messages at the spec's bounds, and record any problem."""
-    kind_names = listed(_unlisted(check.spec))
+    kind_names = listed(_undeclared_reliable_kinds(conclusion.spec))
     try:
-        _note_stall(check, lossy_check(check).settled(plan))
-    except Unproved as failure:
+        _record_stuck_state(conclusion, lossy_check_of(conclusion).decide_once(plan))
+    except RecoveryNotProved as failure:
         message = f"Recovery is neither proved nor refuted if {kind_names} can be lost: {failure}."
-        check.notes.append(Caveat(CaveatKind.LOSSES_OPEN, message, RELIABLE))
-    except FAILURES as error:
+        conclusion.notes.append(Caveat(CaveatKind.LOSSES_OPEN, message, RELIABLE))
+    except RECOVERY_ERRORS as error:
         message = f"No search was made for a stall after a lost {kind_names} ({error}). Make them lossy."
-        check.notes.append(Caveat(CaveatKind.UNDECLARED, message, RELIABLE))
+        conclusion.notes.append(Caveat(CaveatKind.UNDECLARED, message, RELIABLE))
 
 
-def in_longer_logs(check: Conclusion, plan: Plan) -> None:
+def search_longer_logs(conclusion: Conclusion, plan: Plan) -> None:
     """Run the plan with lossy messages and longer logs, and record a stuck state if it finds one."""
-    _note_stall(check, stall_above_the_edit(lossy_check(check).spec, check.options, check.clock, plan))
+    _record_stuck_state(
+        conclusion,
+        find_stuck_at_larger_bounds(lossy_check_of(conclusion).spec, conclusion.options, conclusion.clock, plan),
+    )
 
 
-def _note_stall(check: Conclusion, verdict: InvariantOutcome | None) -> None:
+def _record_stuck_state(conclusion: Conclusion, verdict: InvariantOutcome | None) -> None:
     """Record a stuck state as a violation if it needs no lost message, and otherwise as an undeclared assumption."""
     if verdict is None or verdict.trace is None:
         return
-    if violation := _without_losses(check, verdict.trace):
-        check.on_recovery = violation
+    if violation := _replay_without_losses(conclusion, verdict.trace):
+        conclusion.recovery_verdict = violation
     else:
-        check.notes.append(_undeclared(check.spec, verdict.trace))
+        conclusion.notes.append(_describe_assumption(conclusion.spec, verdict.trace))
 
 
-def _without_losses(check: Conclusion, trace: Trace) -> InvariantOutcome | None:
+def _replay_without_losses(conclusion: Conclusion, trace: Trace) -> InvariantOutcome | None:
     """Return the violation, if the trace still ends in a stuck state when every message arrives."""
-    reliable_check = RecoveryCheck(check.spec._resized(dict(trace.bounds)), check.options, check.clock)
-    steps = [step for step in compact.run_of(trace) if not step.startswith(_LOSES)]
+    reliable_check = RecoveryCheck(conclusion.spec._resized(dict(trace.bounds)), conclusion.options, conclusion.clock)
+    steps = [step for step in compact.run_of(trace) if not step.startswith(_LOSS_ACTION_PREFIX)]
     run = {"start": trace.protocol.initial.index(trace.states[0]), "steps": steps}
-    base_check = reliable_check.own
-    with suppress(TraceError), check.clock.phase("replaying"):
-        reliable_check.add(
-            base_check.reached(compact.replayed(run, base_check.protocol, recovery_of(base_check.protocol)), QUICK)
+    base_check = reliable_check.base_check
+    with suppress(TraceError), conclusion.clock.phase("replaying"):
+        reliable_check.add_evidence(
+            base_check.confirm_trace(
+                compact.replayed(run, base_check.protocol, recovery_of(base_check.protocol)), QUICK
+            )
         )
-        return reliable_check.result()
+        return reliable_check.verdict_or_raise()
     return None
 
 
-def _undeclared(spec: Spec, trace: Trace) -> Caveat:
+def _describe_assumption(spec: Spec, trace: Trace) -> Caveat:
     """Make the caveat that names the kinds of message that the trace loses, and says how to fix or declare that."""
-    kinds = _unlisted(spec)
-    loss_actions = [step.action for step in trace.steps if step.action.startswith(_LOSES)]
+    kinds = _undeclared_reliable_kinds(spec)
+    loss_actions = [step.action for step in trace.steps if step.action.startswith(_LOSS_ACTION_PREFIX)]
     lost_kinds = [name for name in kinds if any(action.endswith(f".{name}") for action in loss_actions)] or kinds
-    how_to_declare = declaring(RELIABLE, [*spec.document.data.get(RELIABLE, []), *lost_kinds], own_line(spec, RELIABLE))
+    how_to_declare = declaration_advice(
+        RELIABLE, [*spec.document.data.get(RELIABLE, []), *lost_kinds], line_in_own_file(spec, RELIABLE)
+    )
     problem = f"If {listed(lost_kinds)} can be lost, the partition is stuck after: {'; '.join(compact.run_of(trace))}."
     advice = f"Send it again, and write .lossy() after Messages(…). Or {how_to_declare}."
     return Caveat(CaveatKind.UNDECLARED, f"{problem} {trace.ending} {advice}", RELIABLE)

@@ -23,12 +23,12 @@ from tidegauge.checker._core.restrictions.design import COMPARING
 from tidegauge.checker._core.restrictions.difference import WEAKENS, Difference
 from tidegauge.checker._core.trace import Trace
 from tidegauge.checker._core.trace.compact import run_of
-from tidegauge.checker._decide.groups.bounded import BoundedCheck, fits_a_search
+from tidegauge.checker._decide.groups.bounded import BoundedCheck, has_storable_states
 from tidegauge.checker._decide.groups.conclusion import Conclusion
 from tidegauge.checker._decide.groups.machine import MachineCheck
-from tidegauge.checker._decide.groups.other_bounds import TOO_LARGE
 from tidegauge.checker._decide.groups.rows import Plan
-from tidegauge.checker._decide.methods.findings.stalls import above_the_edit
+from tidegauge.checker._decide.groups.spec_variants import BOUNDS_ERRORS
+from tidegauge.checker._decide.methods.findings.stuck_states import spec_above_edited_constants
 from tidegauge.checker.options import QUICK
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind
@@ -50,12 +50,14 @@ if TYPE_CHECKING:
 
 def prove_for_all_sizes(check: MachineCheck, induction: Induction, scope: Scope) -> None:
     """Note the shortcuts that the lemmas of a finished proof show to be safe in its scope."""
-    from tidegauge.checker._core.prove.all_sizes.solver import tuned
+    from tidegauge.checker._core.prove.all_sizes.solver import solver_tuning
 
-    with suppress(*TOO_LARGE), check.clock.phase(COMPARING), tuned():
+    with suppress(*BOUNDS_ERRORS), check.clock.phase(COMPARING), solver_tuning():
         for shortcut in check.edits.list_shortcuts():
             if induction.proves_rule(shortcut.action, shortcut.rule, shortcut.exemption, shortcut.further_lemma):
-                check.own.note(safe_shortcuts=(*check.own.account.safe_shortcuts, (shortcut.action, scope.bounds)))
+                check.base_check.update_notes(
+                    safe_shortcuts=(*check.base_check.notes.safe_shortcuts, (shortcut.action, scope.bounds))
+                )
 
 
 def check_shortcuts(check: Conclusion, plan: Plan) -> None:
@@ -71,7 +73,7 @@ def check_shortcuts(check: Conclusion, plan: Plan) -> None:
 
 def _judge_shortcut(check: Conclusion, shortcut: Shortcut, plan: Plan) -> Difference | Caveat | None:
     """Return a restriction with its run, a warning, or None if the shortcut is safe in the scope of every verdict."""
-    outcome = check.outcome()
+    outcome = check.build_outcome()
     shown_spec = outcome._spec or check.spec
     shown_bounds = Scope.of_any(shown_spec.unbounded, shown_spec).bounds
     scopes = [
@@ -86,7 +88,7 @@ def _judge_shortcut(check: Conclusion, shortcut: Shortcut, plan: Plan) -> Differ
         is_bounded = len(numbers) == len(bounds)
         # A run is cheapest to find at the spec's own bounds, so those come first.
         specs = [check.spec.window()]
-        larger_spec = check.spec._resized(numbers) if is_bounded else above_the_edit(check.spec)
+        larger_spec = check.spec._resized(numbers) if is_bounded else spec_above_edited_constants(check.spec)
         if larger_spec and larger_spec.all_bounds() != specs[0].all_bounds():
             specs.append(larger_spec)
         is_proved = is_bounded
@@ -105,7 +107,7 @@ def _decide_at_bounds(check: Conclusion, spec: Spec, action: str, plan: Plan) ->
     options = replace(check.options, method=QUICK, depth=None, max_states=None, coverage=False)
     options = replace(options, scratch=None, checkpoint=None, resume=None, cluster=None)
     edits = _get_edits(spec)
-    with suppress(*TOO_LARGE), sized_for_proofs(), prints_aside():
+    with suppress(*BOUNDS_ERRORS), sized_for_proofs(), prints_aside():
         with check.clock.phase(COMPARING):
             full_protocol = spec.full_protocol()
             shortcut = next(shortcut for shortcut in edits.list_shortcuts() if shortcut.action == action)
@@ -113,12 +115,12 @@ def _decide_at_bounds(check: Conclusion, spec: Spec, action: str, plan: Plan) ->
             goal = Predicate(shortcut.name, Formula(Shape.ATOM, is_safe), None, "")
             if _follows_from_lemmas(check, full_protocol, goal, shortcut):
                 return True
-        if fits_a_search(full_protocol):
+        if has_storable_states(full_protocol):
             question = replace(full_protocol, invariants=(goal,), witnesses=(), progress=())
             search = BoundedCheck(question, full_protocol, None, options, check.clock).run_plan(plan)
             if trace := search.trace_to(goal):
                 return _describe_run(edits, shortcut, trace)
-            search.raise_limit()
+            search.raise_if_stopped()
             return search.verdict(goal).verdict is Verdict.HOLDS
     return False
 
@@ -156,7 +158,7 @@ def _describe_run(edits: Edits, shortcut: Shortcut, trace: Trace) -> Difference:
     last_step = next(step for step, states in shortcut.breaches if evaluate(states, trace.states[-1]))
     run = "; ".join((*run_of(trace), step_text(trace.protocol, last_step)))
     what = f"{shortcut.what}. The original's shortcut in that step is unsafe in this run: {run}"
-    place = _find_cause(edits, trace) or edits.line(shortcut.action, None)
+    place = _find_cause(edits, trace) or edits.responsible_edit(shortcut.action, None)
     return Difference(shortcut.action, WEAKENS, place, shortcut.variable, what)
 
 
@@ -172,7 +174,9 @@ def _find_cause(edits: Edits, trace: Trace) -> SourceLocation | None:
         return False
 
     place = None
-    for deviation in edits.causes(trace.steps, trace.states):
-        if place is None or (deviation.usual and not still_fails(deviation.usual, deviation.number)):
+    for deviation in edits.find_deviations(trace.steps, trace.states):
+        if place is None or (
+            deviation.original_successor and not still_fails(deviation.original_successor, deviation.number)
+        ):
             place = deviation.place
     return place

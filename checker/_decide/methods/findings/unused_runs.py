@@ -13,8 +13,8 @@ from tidegauge.checker._base.text import listed
 from tidegauge.checker._core.results.account import LISTED
 from tidegauge.checker._core.results.outcome import InvariantOutcome
 from tidegauge.checker._core.trace import Trace, compact
-from tidegauge.checker._core.trace.compact import in_order, run_of
-from tidegauge.checker._decide.choice import needing_search
+from tidegauge.checker._core.trace.compact import run_of, sort_step_arguments
+from tidegauge.checker._decide.choose_plan import needing_search
 from tidegauge.checker._decide.groups.conclusion import Conclusion
 from tidegauge.checker.options import SEARCH, Options
 from tidegauge.checker.spec import Spec
@@ -25,27 +25,29 @@ from tidegauge.model.errors import ModelFault, TraceError
 from tidegauge.model.language._internal.recovery import RECOVERABILITY
 
 
-def unused_runs(check: Conclusion) -> None:
+def warn_of_unused_runs(conclusion: Conclusion) -> None:
     """Add a warning for each listed run that is not the reported counterexample of its property."""
-    spec = check.spec
-    outcome = check.outcome()
+    spec = conclusion.spec
+    outcome = conclusion.build_outcome()
     listed_runs = {name: expectation._run for name, expectation in spec.expect.items() if expectation._run}
     for verdict in outcome.invariants:
         if verdict.name not in listed_runs:
             continue
         is_replayed = outcome._account.replayed == LISTED and verdict.name != RECOVERABILITY
-        is_used = verdict.trace and (is_replayed or _takes(verdict.trace, listed_runs[verdict.name]))
+        is_used = verdict.trace and (is_replayed or _has_same_steps(verdict.trace, listed_runs[verdict.name]))
         if not is_used:
-            reason = _flaw(spec, verdict, check.clock) or _obstacle(spec, verdict, check.options)
+            reason = _explain_invalid_run(spec, verdict, conclusion.clock) or _explain_skipped_run(
+                spec, verdict, conclusion.options
+            )
             text = f"The steps under {VIOLATED_BY} for {verdict.name} were not used as listed, since {reason}."
-            check.notes.append(Caveat(CaveatKind.UNUSED_RUN, text, EXPECT))
+            conclusion.notes.append(Caveat(CaveatKind.UNUSED_RUN, text, EXPECT))
 
 
-def _takes(trace: Trace, run: tuple[str, ...]) -> bool:
-    return run_of(trace) == tuple(in_order(trace.protocol, text) for text in run)
+def _has_same_steps(trace: Trace, run: tuple[str, ...]) -> bool:
+    return run_of(trace) == tuple(sort_step_arguments(trace.protocol, text) for text in run)
 
 
-def _flaw(spec: Spec, verdict: InvariantOutcome, clock: Clock) -> str:
+def _explain_invalid_run(spec: Spec, verdict: InvariantOutcome, clock: Clock) -> str:
     """Say why the listed steps are no counterexample. Return "" if they are valid, or if a limit ends the replay."""
     try:
         with optional_work(), clock.phase("replaying"):
@@ -57,7 +59,7 @@ def _flaw(spec: Spec, verdict: InvariantOutcome, clock: Clock) -> str:
     return ""
 
 
-def _obstacle(spec: Spec, verdict: InvariantOutcome, options: Options) -> str:
+def _explain_skipped_run(spec: Spec, verdict: InvariantOutcome, options: Options) -> str:
     """Say why the check did not use listed steps that are valid."""
     if options.method or needing_search(options):
         return "an option chose the method"

@@ -20,130 +20,142 @@ from typing import TYPE_CHECKING, Final
 
 from tidegauge.checker._base.sliced import flags_text
 from tidegauge.checker._base.text import steps_text
-from tidegauge.checker._core.evidence.verdict import Evidence, Inductive
+from tidegauge.checker._core.evidence.verdict import Evidence, InductiveProof
 from tidegauge.checker._decide.groups.machine import MachineCheck
-from tidegauge.checker._decide.groups.other_bounds import TOO_LARGE, resized, with_aids, without_report
 from tidegauge.checker._decide.groups.rows import Plan
+from tidegauge.checker._decide.groups.spec_variants import BOUNDS_ERRORS, add_auxiliaries, derive_spec, for_search_only
 from tidegauge.checker._decide.methods.findings import shortcuts
-from tidegauge.checker._decide.methods.sizes import growth
+from tidegauge.checker._decide.methods.sizes import all_sizes_proof
 from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind
 from tidegauge.checker.spec._internal.choice import traits_of
-from tidegauge.checker.spec._internal.guesses import NO_AIDS
+from tidegauge.checker.spec._internal.guesses import NO_AUXILIARIES
 from tidegauge.checker.spec._internal.meaning import cluster_text
 from tidegauge.checker.spec.proof import CLUSTER
 from tidegauge.checker.spec.wording import checking
 
 if TYPE_CHECKING:
-    from tidegauge.checker._core.prove.all_sizes.attempt import Attempt
+    from tidegauge.checker._core.prove.all_sizes.attempt import AllSizesAttempt
 
-ONE_CLUSTER: Final = "The proof is for one cluster"
+SINGLE_CLUSTER_PREFIX: Final = "The proof is for one cluster"
 
 
-def any_cluster_induction(check: MachineCheck, solver_budget: int | None = None) -> Iterator[Evidence]:
+def prove_for_any_cluster(check: MachineCheck, solver_budget: int | None = None) -> Iterator[Evidence]:
     """Yield a proof for any cluster and all sizes, or say in `check.single_cluster_reason` why there is none.
 
     A proof is rejected if the edit assumes more in other clusters than in its own. For example, the guard `len(isr) <=
     3` blocks nothing with three replicas, but would hide runs with five.
     """
-    from tidegauge.checker._core.prove.all_sizes.solver import Context, tuned
-    from tidegauge.checker._decide.methods.sizes.assumptions import Comparison
-    from tidegauge.checker._decide.methods.sizes.attempt import attempt_at
+    from tidegauge.checker._core.prove.all_sizes.solver import SolverContext, solver_tuning
+    from tidegauge.checker._decide.methods.sizes.assumptions import AssumptionCheck
+    from tidegauge.checker._decide.methods.sizes.proof_setup import start_proof
 
-    small_spec = check.at(check.table.SMALL)
+    small_spec = check.spec_at(check.bounds_table.SMALL)
     edits = traits_of(small_spec.protocol_source).edits()
     parameterized_source = edits.in_any_cluster() if edits else None
     # The proof assumes that min ISR <= replicas. Otherwise it would not cover the spec's own cluster.
-    if parameterized_source is None or not check.is_in_a_cluster:
+    if parameterized_source is None or not check.min_isr_fits_replicas:
         return
-    if check.aids.has_history:
-        check.one_cluster = f"{ONE_CLUSTER}, because it needs the history of epochs."
+    if check.auxiliaries.has_history:
+        check.single_cluster_reason = f"{SINGLE_CLUSTER_PREFIX}, because it needs the history of epochs."
         return
     try:
-        with tuned():
+        with solver_tuning():
             parameterized_spec = replace(small_spec, protocol_source=parameterized_source)
-            solver = Context(budget=solver_budget)
-            attempt = attempt_at(
-                parameterized_spec, check.lifted, check.options, check.clock, solver, with_lemmas=False, aids=check.aids
+            solver = SolverContext(budget=solver_budget)
+            attempt = start_proof(
+                parameterized_spec,
+                check.symbolic_bounds,
+                check.options,
+                check.clock,
+                solver,
+                certify_lemmas=False,
+                auxiliaries=check.auxiliaries,
             )
             # Advancing this generator runs the proof, up to the first step that fails.
             if next(attempt.failed_steps(), None):
-                _note_failure(check, attempt)
+                _record_cti(check, attempt)
                 return
         if attempt.certificate:
-            extra_assumption = Comparison(check, attempt.finite, attempt.unreached).in_other_clusters()
+            extra_assumption = AssumptionCheck(
+                check, attempt.encodings, attempt.unedited_actions
+            ).find_cluster_assumption()
             if extra_assumption:
-                check.one_cluster = f"{ONE_CLUSTER}: {extra_assumption}"
+                check.single_cluster_reason = f"{SINGLE_CLUSTER_PREFIX}: {extra_assumption}"
                 return
-    except TOO_LARGE as error:
+    except BOUNDS_ERRORS as error:
         # Line 0 stands for a whole file.
         location = f"{error.where.portable.removesuffix(':0')}: " if error.where else ""
-        check.one_cluster = f"{ONE_CLUSTER}, because of {location}{error.what}."
+        check.single_cluster_reason = f"{SINGLE_CLUSTER_PREFIX}, because of {location}{error.what}."
         return
     # Name the unproved invariants, or else the unproved lemmas. If there are none, the sentence is empty.
-    unproved_names = [name for name in attempt.failures if name in check.safety] or [*attempt.failures]
-    check.one_cluster = " ".join(
+    unproved_names = [name for name in attempt.failures if name in check.invariant_names] or [*attempt.failures]
+    check.single_cluster_reason = " ".join(
         f"In other clusters, {name} is not proved: {attempt.failures[name]}." for name in unproved_names
     )
     if attempt.certificate:
-        proof = Inductive.for_all_sizes(attempt.certificate, small_spec)
+        proof = InductiveProof.for_all_sizes(attempt.certificate, small_spec)
         shortcuts.prove_for_all_sizes(check, attempt.induction, proof.scope)
         yield proof
 
 
-def _note_failure(check: MachineCheck, attempt: Attempt) -> None:
+def _record_cti(check: MachineCheck, attempt: AllSizesAttempt) -> None:
     """Record the step at which the proof failed, and the smallest cluster in which that step fails."""
-    from tidegauge.checker._core.prove.all_sizes.audit import MOST_REPLICAS
+    from tidegauge.checker._core.prove.all_sizes.audit import MAX_REPLICAS
     from tidegauge.checker._core.prove.induction import IN_DOMAINS
 
     broken_name = attempt.failure.name
     action = attempt.failure.step.partition("(")[0]
     consequence = "meet a model error" if broken_name == IN_DOMAINS else f"break {broken_name}, which the proof needs"
     with check.clock.phase("trying other clusters"):
-        cluster = attempt.induction.smallest_cluster(attempt.failure, MOST_REPLICAS)
+        cluster = attempt.induction.smallest_failing_cluster(attempt.failure, MAX_REPLICAS)
     if cluster is None:
-        check.one_cluster = f"{ONE_CLUSTER}: in others, {action} might {consequence}."
+        check.single_cluster_reason = f"{SINGLE_CLUSTER_PREFIX}: in others, {action} might {consequence}."
         return
-    check.one_cluster = f"{ONE_CLUSTER}: with {cluster_text(*cluster)}, {action} may {consequence}."
+    check.single_cluster_reason = f"{SINGLE_CLUSTER_PREFIX}: with {cluster_text(*cluster)}, {action} may {consequence}."
     if broken_name != IN_DOMAINS:
-        check.suspect = check.table.in_cluster(*cluster, check.lifted)
+        check.cti_cluster_bounds = check.bounds_table.in_cluster(*cluster, check.symbolic_bounds)
 
 
-def in_suspect_cluster(check: MachineCheck, plan: Plan) -> None:
+def search_cti_cluster(check: MachineCheck, search_plan: Plan) -> None:
     """Search the cluster in which the proof has failed, to see whether the failure is a real bug."""
-    assert check.suspect is not None
-    with suppress(*TOO_LARGE):
-        if _is_fruitless(check, check.suspect, plan):
-            check.one_cluster += " A short search there found no loss."
+    assert check.cti_cluster_bounds is not None
+    with suppress(*BOUNDS_ERRORS):
+        if _search_and_warn(check, check.cti_cluster_bounds, search_plan):
+            check.single_cluster_reason += " A short search there found no loss."
 
 
-def in_probed_clusters(check: MachineCheck, plan: Plan) -> None:
+def search_fallback_clusters(check: MachineCheck, search_plan: Plan) -> None:
     """Search each of a few fixed clusters, and stop at the first violation.
 
     A cluster is skipped if the edited actions preserve the lemmas there at tiny bounds, which is cheap to test. Lemmas
     that were learned from sampled states may be false in other clusters, so if the proof needed those, none is skipped.
     """
-    from tidegauge.checker._core.prove.all_sizes.goals import TINY
+    from tidegauge.checker._core.prove.all_sizes.goals import TINY_BOUNDS
 
-    lemmas_are_reusable = check.is_written or (check.own.account.aids != NO_AIDS and not check.is_open)
-    for bounds in check.table.PROBES:
-        with suppress(*TOO_LARGE):
-            tiny_spec = resized(check.spec, {**bounds, **TINY}, check.safety)
-            if not lemmas_are_reusable or growth.fails(check, with_aids(tiny_spec, check.aids), check.edits.actions()):
-                _is_fruitless(check, bounds, plan)
+    lemmas_are_reusable = check.written_lemmas_suffice or (
+        check.base_check.notes.aids != NO_AUXILIARIES and not check.is_undecided
+    )
+    for bounds in check.bounds_table.FALLBACK_CLUSTERS:
+        with suppress(*BOUNDS_ERRORS):
+            tiny_spec = derive_spec(check.spec, {**bounds, **TINY_BOUNDS}, check.invariant_names)
+            if not lemmas_are_reusable or all_sizes_proof.has_cti(
+                check, add_auxiliaries(tiny_spec, check.auxiliaries), check.edits.actions()
+            ):
+                _search_and_warn(check, bounds, search_plan)
         if check.warnings:
             return
 
 
-def _is_fruitless(check: MachineCheck, bounds: Mapping[str, int], plan: Plan) -> bool:
+def _search_and_warn(check: MachineCheck, bounds: Mapping[str, int], search_plan: Plan) -> bool:
     """Search another cluster, and add a warning for a violation. Return True if there is no violation or model
     error.
     """
-    spec = resized(check.spec, bounds, check.safety)
-    subcheck = check.bounded(without_report(spec)).run_plan(plan)
-    if trace := next(map(subcheck.trace_to, subcheck.refuted), None):
+    spec = derive_spec(check.spec, bounds, check.invariant_names)
+    subcheck = check.new_subcheck(for_search_only(spec)).run_plan(search_plan)
+    if trace := next(map(subcheck.trace_to, subcheck.violated_invariants), None):
         violation = f"{trace.predicate.name} is violated in {steps_text(len(trace.steps))}"
         command = f"{checking(check.spec)} {flags_text(dict(bounds))}"
         cluster = cluster_text(*(bounds[name] for name in CLUSTER))
         check.warnings.append(Caveat(CaveatKind.OTHER_CLUSTER, f"With {cluster}, {violation}: `{command}`."))
-    subcheck.raise_limit()
-    return not (subcheck.refuted or subcheck.has_fault)
+    subcheck.raise_if_stopped()
+    return not (subcheck.violated_invariants or subcheck.has_model_error)

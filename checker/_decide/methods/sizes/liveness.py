@@ -19,11 +19,11 @@ from tidegauge.checker._core.results.exercise import with_thresholds
 from tidegauge.checker._core.results.outcome import Outcome
 from tidegauge.checker._decide.command import Command
 from tidegauge.checker._decide.groups.all_sizes import AllSizesCheck
-from tidegauge.checker._decide.groups.bounded import LIMITS, BoundedCheck
+from tidegauge.checker._decide.groups.bounded import CHECK_ENDING_LIMITS, BoundedCheck
 from tidegauge.checker._decide.groups.liveness import LivenessCheck
-from tidegauge.checker._decide.groups.other_bounds import resized, table_of
 from tidegauge.checker._decide.groups.rows import Plan
-from tidegauge.checker._decide.outcome.bounded import outcome_of
+from tidegauge.checker._decide.groups.spec_variants import bounds_table_of, derive_spec
+from tidegauge.checker._decide.outcome.bounded import build_bounded_outcome
 from tidegauge.checker._decide.outcome.thresholds import out_of_reach
 from tidegauge.checker._decide.store import recall, remember
 from tidegauge.checker.options import SEARCH
@@ -32,34 +32,35 @@ from tidegauge.checker.spec.proof import SIZES
 from tidegauge.model.errors import ModelFault
 
 
-def in_own_group(check: AllSizesCheck, plan: Plan) -> Iterator[Evidence]:
+def run_liveness_check(check: AllSizesCheck, plan: Plan) -> Iterator[Evidence]:
     """Run a plan's searches on the check of the temporal properties. A violation ends the check of the invariants
     too.
     """
-    check.live.largest_number = check.largest_number
-    yield from check.live.meanwhile(plan)
+    check.liveness_check.largest_constant = check.largest_constant
+    yield from check.liveness_check.run_within_other_plan(plan)
 
 
-def small_enough(check: LivenessCheck) -> list[Spec]:
+def searchable_specs(check: LivenessCheck) -> list[Spec]:
     """Return the spec at several bounds at which every state can be searched. The first spec has the longest logs."""
     bare_spec = replace(check.spec, reachable=(), queries=())
     return [
-        resized(bare_spec, bounds, check.names) for bounds in table_of(bare_spec).for_liveness(check.largest_number)
+        derive_spec(bare_spec, bounds, check.property_names)
+        for bounds in bounds_table_of(bare_spec).for_liveness(check.largest_constant)
     ]
 
 
-def search(check: LivenessCheck, spec: Spec, plan: Plan) -> None:
+def search_at_bounds(check: LivenessCheck, spec: Spec, plan: Plan) -> None:
     """Run the plan at the bounds of this spec, unless an earlier run has found that the properties hold there."""
     in_memory_options = replace(check.options, scratch=None, checkpoint=None, resume=None, cluster=None, workers=1)
     options = replace(in_memory_options, method=SEARCH, coverage=False, symmetry="off")
-    subcheck = BoundedCheck.of(spec, options, check.clock, Command(tests_vacuity=False))
+    subcheck = BoundedCheck.from_spec(spec, options, check.clock, Command(tests_vacuity=False))
     question = subcheck.with_coverage_goals.content_hash, spec.stated_bounds(), options.max_states, options.depth
     key = key_of(source_hash(), repr(question))
     if cached_outcome := recall(options.kept(), key, Outcome):
         outcome = replace(cached_outcome, _spec=spec, phases=check.clock.seconds)
     else:
         try:
-            outcome = outcome_of(subcheck.run_plan(plan), SEARCH)
+            outcome = build_bounded_outcome(subcheck.run_plan(plan), SEARCH)
         except ModelFault as model_error:
             raise spec.rephrase(model_error) from model_error
         if outcome.verdict is Verdict.HOLDS and outcome._spec is spec:
@@ -68,14 +69,14 @@ def search(check: LivenessCheck, spec: Spec, plan: Plan) -> None:
     # At such small bounds, an action that never runs or a variable that is never written is no sign of a mistake.
     check.outcome = replace(outcome, never_enabled=(), never_written=(), fault=error)
     for reason in outcome.reasons:
-        if reason.stopped and reason.stopped in LIMITS:
+        if reason.stopped and reason.stopped in CHECK_ENDING_LIMITS:
             raise LimitReached(reason.stopped)
 
 
-def thresholds(check: LivenessCheck) -> None:
+def flag_unreached_thresholds(check: LivenessCheck) -> None:
     """Mark the result as not exercised if even the longest logs cannot trigger a comparison such as `offset > 5`."""
     with check.clock.phase("staging"):
-        thresholds = out_of_reach(small_enough(check)[0], SIZES)
+        thresholds = out_of_reach(searchable_specs(check)[0], SIZES)
     # Drop the advice on which bound to raise, since the user cannot raise these bounds.
     without_advice = {name: replace(threshold, bound="") for name, threshold in thresholds.items()}
     check.outcome = check.outcome and with_thresholds(check.outcome, without_advice)

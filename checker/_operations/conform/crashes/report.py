@@ -18,7 +18,7 @@ from tidegauge.model.errors import ExitCode
 
 SCHEMA: Final = "tidegauge/crashes/1"
 
-_KINDS: Final = {
+_BREACH_TITLES: Final = {
     "load-fails": "The log cannot be loaded",
     "hole": "The log has a hole",
     "undone-truncation": "Truncated records are back",
@@ -50,8 +50,8 @@ def lines(version: str, enumeration: Enumeration, width: int) -> list[Line]:
     for breach in enumeration.breaches.values():
         crash = breach["crash"].replace("-", " ")
         states = count_text(breach["states"], "states")
-        rows += wrapped(f"{_KINDS[breach['kind']]} after a {crash} ({states})", width)
-        rows += [row for label, text in _example(breach) for row in labelled(label, text, width)]
+        rows += wrapped(f"{_BREACH_TITLES[breach['kind']]} after a {crash} ({states})", width)
+        rows += [row for label, text in _describe_example(breach) for row in labelled(label, text, width)]
         rows.append(BLANK)
     if rows:
         rows += wrapped("e1@2 is epoch 1 at offset 2.", width)
@@ -65,20 +65,22 @@ def lines(version: str, enumeration: Enumeration, width: int) -> list[Line]:
     return [*rows, *labelled("Tested", f"{extent}: {counts}", width), *wrapped(verdict, width)]
 
 
-def _example(breach: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
+def _describe_example(breach: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
     before = breach["before"]
     after = breach["recovered"]
     yield "Shortest", ", ".join(breach["operations"]) + (" (interrupted)" if breach["interrupts"] else "")
-    yield "In memory", f"log {_entries(enumerate(before['records']))}, high watermark {before['high_watermark']}"
+    yield "In memory", f"log {_format_entries(enumerate(before['records']))}, high watermark {before['high_watermark']}"
     segments = (
-        f"segment {int(name.removesuffix('.log'))} {_entries(segment['records'].items())}"
+        f"segment {int(name.removesuffix('.log'))} {_format_entries(segment['records'].items())}"
         + (" torn" if segment["torn"] else "")
         for name, segment in breach["stored"]["segments"].items()
     )
     yield "On disk", ", ".join((*segments, f"recovery point {breach['stored']['recovery_point']}"))
-    log = f"log {_entries(after['records'].items())}, end {after['end']}, high watermark {after['high_watermark']}"
-    yield "Loaded", after["error"] or f"{log}, epoch cache {_entries(after['epochs'].items())}"
+    log = (
+        f"log {_format_entries(after['records'].items())}, end {after['end']}, high watermark {after['high_watermark']}"
+    )
+    yield "Loaded", after["error"] or f"{log}, epoch cache {_format_entries(after['epochs'].items())}"
 
 
-def _entries(entries: Iterable[tuple[object, int]]) -> str:
+def _format_entries(entries: Iterable[tuple[object, int]]) -> str:
     return f"[{' '.join(f'e{epoch}@{offset}' for offset, epoch in entries)}]"

@@ -14,7 +14,7 @@ from typing import Any, Final
 
 from tidegauge.checker._base.observer import SILENT, Observer
 from tidegauge.checker._operations.conform.comparison import Ask
-from tidegauge.checker._operations.conform.fixes.sources import fetched
+from tidegauge.checker._operations.conform.fixes.sources import fetch_artifact
 from tidegauge.checker._operations.conform.fuzzing import SUPPORTED
 from tidegauge.checker._operations.conform.jars import DEFAULT, kafka_jars
 from tidegauge.checker._operations.conform.java import running_program
@@ -56,7 +56,9 @@ def storage(version: str, patch: Path | None = None) -> Iterator[Ask]:
     if patch is not None:
         class_path_entry(patch, version)  # refused before Kafka is downloaded
     jars = kafka_jars(version)
-    with running_program("crashes/Crashes", jars, patch, is_long=False, libraries=[fetched(jars, _JAVASSIST)]) as ask:
+    with running_program(
+        "crashes/Crashes", jars, patch, is_long=False, libraries=[fetch_artifact(jars, _JAVASSIST)]
+    ) as ask:
         yield ask
 
 

@@ -30,7 +30,7 @@ def write(fixes: Sequence[patches.Fix], version: str, folder: Path) -> Path:
         # Compile beside the target and then rename, so that a failed compilation leaves the old classes intact.
         with temporary_folder(".classes.", folder.absolute()) as workspace:
             new_classes = workspace.folder / "new"
-            sources.compile_into(new_classes, patches.without_tests(patches.edited(fixes, read_source)), jars)
+            sources.compile_into(new_classes, patches.without_tests(patches.apply_fixes(fixes, read_source)), jars)
             manifest = {"kafka": version, "fixes": [fix.name for fix in fixes]}
             (new_classes / MANIFEST).write_text(json.dumps(manifest), encoding="utf-8")
             write_together(folder, patch_texts)
@@ -48,7 +48,7 @@ def write_for_checkout(names: Sequence[str], checkout: Path, folder: Path) -> li
     if not (checkout / "core/src/main").is_dir():
         raise UsageError(f"{checkout} is not a checkout of Kafka", instead="Name the folder that has core/src/main")
     read_source = functools.cache(functools.partial(sources.read_checkout, checkout))
-    fixes = patches.fitting(names, read_source)
+    fixes = patches.load_applicable(names, read_source)
     patch_texts = {f"{fix.name}.patch": patches.patch(fix, read_source) for fix in fixes}
     try:
         folder.mkdir(parents=True, exist_ok=True)

@@ -43,7 +43,7 @@ class Edit:
     def anchor(self) -> str:
         return self.before or self.after or self.replace
 
-    def applied(self, text: str) -> str:
+    def apply_to(self, text: str) -> str:
         if self.replace:
             return text.replace(self.replace, self.by.replace("…", self.replace))
         start = text.index(self.anchor)
@@ -80,7 +80,7 @@ def load(names: Iterable[str], version: str) -> list[Fix]:
     return fixes
 
 
-def fitting(names: Sequence[str], read: Read) -> list[Fix]:
+def load_applicable(names: Sequence[str], read: Read) -> list[Fix]:
     """Return each fix in its newest variant that applies to a checkout, or else in its newest variant.
 
     The checkout's version cannot decide this, because forks number their versions in their own ways.
@@ -88,7 +88,7 @@ def fitting(names: Sequence[str], read: Read) -> list[Fix]:
 
     def applies(fix: Fix) -> bool:
         try:
-            edited([fix], read)
+            apply_fixes([fix], read)
         except UsageError:
             return False
         return True
@@ -104,7 +104,7 @@ def fitting(names: Sequence[str], read: Read) -> list[Fix]:
     return [next(filter(applies, variants), variants[0]) for variants in variants_by_fix]
 
 
-def edited(fixes: Iterable[Fix], read: Read) -> dict[str, str]:
+def apply_fixes(fixes: Iterable[Fix], read: Read) -> dict[str, str]:
     """The files that these fixes change, with all their edits. Raises `UsageError` for one that does not apply."""
     texts: dict[str, str] = {}
     for fix in fixes:
@@ -116,14 +116,14 @@ def edited(fixes: Iterable[Fix], read: Read) -> dict[str, str]:
                 )
                 what = f"edit {number} of {fix.name} does not apply to {edit.file}"
                 raise UsageError(what, why=mismatch or "There is no such file", instead="Name only the other fixes")
-            texts[edit.file] = edit.applied(text)
+            texts[edit.file] = edit.apply_to(text)
     return texts
 
 
 def patch(fix: Fix, read: Read) -> str:
     """The commit message, which `git apply` skips, and a diff against the release."""
     lines = [f"{fix.subject}\n\n{fix.body}\n"]
-    for file, text in sorted(edited([fix], read).items()):
+    for file, text in sorted(apply_fixes([fix], read).items()):
         lines.append(f"diff --git a/{file} b/{file}\n")
         old, new = (re.findall(r".*\n|.+", content) for content in (read(file) or "", text))
         diff = difflib.unified_diff(old, new, f"a/{file}", f"b/{file}")

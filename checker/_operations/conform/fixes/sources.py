@@ -18,10 +18,10 @@ from tidegauge.checker._operations.conform.java import tool
 from tidegauge.checker._operations.jvm import failure_reason, jvm_environment
 from tidegauge.model.errors import MissingError, UsageError
 
-_SHORT_RUN: Final = ("-Xss8m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC")
+_QUICK_JVM_OPTIONS: Final = ("-Xss8m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC")
 
 
-def fetched(jars: Path, artifact: str) -> Path:
+def fetch_artifact(jars: Path, artifact: str) -> Path:
     """A jar from Maven, kept beside a release's `jars`. `artifact` is `group:name:version[:jar:classifier]`."""
     _, name, version, *rest = artifact.split(":")
     archive = jars.with_name(f"{jars.name}-sources") / f"{'-'.join((name, version, *rest[1:]))}.jar"
@@ -50,7 +50,7 @@ def read(jars: Path, file: str) -> str | None:
     project, _, kind, _, member = file.split("/", 4)
     module = "kafka_2.13" if project == "core" else f"kafka-{project}"
     classifier = "sources" if kind == "main" else "test-sources"
-    archive = fetched(jars, f"org.apache.kafka:{module}:{jars.name}:jar:{classifier}")
+    archive = fetch_artifact(jars, f"org.apache.kafka:{module}:{jars.name}:jar:{classifier}")
     try:
         with zipfile.ZipFile(archive) as source_jar:
             return source_jar.read(member).decode() if member in source_jar.namelist() else None
@@ -77,11 +77,17 @@ def compile_into(classes: Path, texts: Mapping[str, str], jars: Path, libraries:
         files = {Path(file).name: text for file, text in texts.items() if file.endswith(suffix)}
         if not files:
             continue
-        compiler = [javac, *(f"-J{option}" for option in _SHORT_RUN), "-proc:none", "--release", "17"]
+        compiler = [javac, *(f"-J{option}" for option in _QUICK_JVM_OPTIONS), "-proc:none", "--release", "17"]
         if suffix == ".scala":
             version = next(jars.glob("scala-library-*.jar")).stem.rpartition("-")[2]
-            scala = fetched(jars, f"org.scala-lang:scala-compiler:{version}").absolute()
-            compiler = [java, *_SHORT_RUN, "-cp", f"{scala}{os.pathsep}{jars.absolute()}/*", "scala.tools.nsc.Main"]
+            scala = fetch_artifact(jars, f"org.scala-lang:scala-compiler:{version}").absolute()
+            compiler = [
+                java,
+                *_QUICK_JVM_OPTIONS,
+                "-cp",
+                f"{scala}{os.pathsep}{jars.absolute()}/*",
+                "scala.tools.nsc.Main",
+            ]
         with temporary_folder("tidegauge-") as workspace:
             for name, text in files.items():
                 (workspace.folder / name).write_text(text, encoding="utf-8")

@@ -20,10 +20,10 @@ from tidegauge.model.kafka.core.state import Replica, State
 from tidegauge.model.language import Number, Protocol, Truth, all_of, first, none, where
 from tidegauge.model.language._internal.conditional import only_if
 from tidegauge.model.language._internal.draft import symbolic_draft
-from tidegauge.model.language._internal.sizeless import in_effect, is_same
+from tidegauge.model.language._internal.sizeless import current_path_condition, is_same
 from tidegauge.model.language._symbolic.draft import Presumed
+from tidegauge.model.language._symbolic.loop_summary import run_turns
 from tidegauge.model.language._symbolic.scalars import term_of
-from tidegauge.model.language._symbolic.turns import run_turns
 from tidegauge.model.language.marks import ActionFunction
 
 _HIGH_WATERMARK: Final = ("replicas", "high_watermark")
@@ -77,7 +77,7 @@ def _recording(action: ActionFunction) -> ActionFunction:
         producer, calls = rules.producer, list[tuple[Truth, Number]]()
 
         def committed(state: State, record: Number, offset: Number, enough: Truth) -> None:
-            calls.append((in_effect(), offset))
+            calls.append((current_path_condition(), offset))
             producer.committed(state, record, offset, enough)
 
         watched = {"producer": replace(producer, committed=committed)}

@@ -74,9 +74,9 @@ def describe_racing_fetch(before: Snapshot, after: Snapshot, follower: str, lead
     return f"{race}; {follower} takes log start {broker.log_start} at high watermark {broker.high_watermark}."
 
 
-def draw_log_start(state: Snapshot, own: Snapshot, lane: Lane) -> Lane:
-    marks = (*lane.marks, Mark(own.log_start, "log start", "start")) if own.log_start else lane.marks
-    return without_records(replace(lane, marks=marks), range(own.log_start), "del")
+def draw_log_start(state: Snapshot, broker: Snapshot, lane: Lane) -> Lane:
+    marks = (*lane.marks, Mark(broker.log_start, "log start", "start")) if broker.log_start else lane.marks
+    return without_records(replace(lane, marks=marks), range(broker.log_start), "del")
 
 
 def _last_two(after: Snapshot, replica: str) -> str:
@@ -132,8 +132,8 @@ def draw_receive_batch(before: Snapshot, after: Snapshot, follower: str, leader:
     return (Message(leader, follower, f"a batch of {_received_batch(before, follower, leader)}", is_answer=True),)
 
 
-def draw_batches(state: Snapshot, own: Snapshot, lane: Lane) -> Lane:
-    halves = [state.batched_records[record.id] for record in own.log]
+def draw_batches(state: Snapshot, broker: Snapshot, lane: Lane) -> Lane:
+    halves = [state.batched_records[record.id] for record in broker.log]
     forms = ("{}", "({}", "{})")
     cells = (
         replace(cell, text=forms[half].format(cell.text)) for cell, half in zip(lane.cells or (), halves, strict=True)
@@ -177,8 +177,8 @@ def draw_fetch_compacted(
     return fetch_arrows(before, follower, leader, f"compacted log up to offset {offset}")
 
 
-def draw_compaction(state: Snapshot, own: Snapshot, lane: Lane) -> Lane:
-    contents = [state.keyed_records[record.id] for record in own.log]
+def draw_compaction(state: Snapshot, broker: Snapshot, lane: Lane) -> Lane:
+    contents = [state.keyed_records[record.id] for record in broker.log]
     cells = (
         replace(cell, note=f"{cell.note} k{content.key}{'=null' if content.tombstone else ''}") if cell.note else cell
         for cell, content in zip(lane.cells or (), contents, strict=True)
@@ -186,7 +186,7 @@ def draw_compaction(state: Snapshot, own: Snapshot, lane: Lane) -> Lane:
     lane = replace(lane, cells=tuple(cells))
     for status, text in ((EMPTY_BATCH, "empty"), (GAP, "gap")):
         lane = without_records(
-            lane, [int(offset) for offset, entry_status in own.compacted.items() if entry_status == status], text
+            lane, [int(offset) for offset, entry_status in broker.compacted.items() if entry_status == status], text
         )
     return lane
 
@@ -231,9 +231,11 @@ def draw_rebuild(
     )
 
 
-def draw_tiers(state: Snapshot, own: Snapshot, lane: Lane) -> Lane:
-    marks = (Mark(own.local_start, "local log start", "local"),) if own.local_start > own.log_start else ()
-    return without_records(replace(lane, marks=(*lane.marks, *marks)), range(own.log_start, own.local_start), "tier")
+def draw_tiers(state: Snapshot, broker: Snapshot, lane: Lane) -> Lane:
+    marks = (Mark(broker.local_start, "local log start", "local"),) if broker.local_start > broker.log_start else ()
+    return without_records(
+        replace(lane, marks=(*lane.marks, *marks)), range(broker.log_start, broker.local_start), "tier"
+    )
 
 
 def remote_lane(state: Snapshot) -> Lane:

@@ -13,7 +13,7 @@ from tidegauge.model.kafka._proofs.lemmas.terms import Broker, Rules, View, each
 from tidegauge.model.kafka._protocol.leader import is_true_leader
 from tidegauge.model.kafka.core.state import Epoch, Offset, Replica, State
 from tidegauge.model.language import Truth, all_of, any_of, implies, lemma, where
-from tidegauge.model.language._internal.sizeless import for_each, is_symbolic, listed, numbered, others
+from tidegauge.model.language._internal.sizeless import for_each, is_symbolic, listed, numbered, other_replicas_rows
 
 
 @lemma
@@ -131,7 +131,7 @@ def committable(everyone: list[tuple[Replica, Broker]], ahead: Broker) -> Iterab
                 ahead.may_count(follower, offset) | behind.may_fetch(ahead.epoch, ahead, offset),
             )
 
-        return ahead.has_enough & all_of(for_each(can_fetch, others(everyone, ahead._name)))
+        return ahead.has_enough & all_of(for_each(can_fetch, other_replicas_rows(everyone, ahead._name)))
 
     return numbered(listed(at, ahead.own.log.offsets))
 
@@ -159,7 +159,7 @@ def counted_followers_keep_records(state: State, *, rules: Rules) -> Truth:
         )
         for leader, ahead in everyone
         for offset, possible in committable(everyone, ahead)
-        for follower, behind in others(everyone, leader)
+        for follower, behind in other_replicas_rows(everyone, leader)
     )
 
 
@@ -179,7 +179,7 @@ def successors_get_every_commit(state: State, *, rules: Rules) -> Truth:
         )
         for leader, ahead in everyone
         for offset, possible in committable(everyone, ahead)
-        for successor, behind in others(everyone, leader)
+        for successor, behind in other_replicas_rows(everyone, leader)
     )
 
 

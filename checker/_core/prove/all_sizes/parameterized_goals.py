@@ -1,0 +1,166 @@
+"""Proves that one step preserves the lemmas and invariants (the claims), for any number of replicas.
+
+`proof.py` uses this subclass of `GoalProver` when the number of replicas is unknown. Replicas are then Skolem
+constants, numbered from 0 and all distinct, and each claim is split into cases. Say that replica 0 takes a step, and a
+claim is about every replica r. One case has r = 0, and another has r = 1, which stands for any other replica. Each case
+is a goal for z3. Goals with the same number of Skolem constants share their solvers.
+
+A SAT solver for a small cluster selects the premises that z3 gets. That cluster may have more replicas than the goal
+has Skolem constants. A premise about such an extra replica goes to z3 in its general form, in which that replica is
+universally quantified again.
+"""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from functools import cache
+from typing import Final
+
+from tidegauge.checker._core.prove.all_sizes import formulas as f
+from tidegauge.checker._core.prove.all_sizes.formulas import Formula
+from tidegauge.checker._core.prove.all_sizes.goals import GoalProver, SharedProofState, StepContext
+from tidegauge.checker._core.prove.all_sizes.naming import SkolemNumbers
+from tidegauge.checker._core.prove.all_sizes.parameterized_solver import ParameterizedSolver
+from tidegauge.checker._core.prove.all_sizes.solver import Solver
+from tidegauge.checker._core.prove.sat import SatSolver
+
+#: Premises are selected with one replica more than a goal mentions, within these limits.
+_MIN_REPLICAS: Final = 3
+_MAX_REPLICAS: Final = 4
+
+
+class ParameterizedGoalProver(GoalProver):
+    """A `GoalProver` for an unknown number of replicas."""
+
+    def __init__(self, shared: SharedProofState, claims: Mapping[str, Formula], step_context: StepContext) -> None:
+        super().__init__(shared, claims, step_context)
+        self._skolem_numbers: dict[Formula, SkolemNumbers] = {}  # the constants that each goal was made with
+        self._z3_solver_for = cache(self._make_z3_solver)
+        self._sat_solver_for = cache(self._make_sat_solver)
+
+    def _count_skolems(self, goal: Formula) -> int:
+        """Count the Skolem constants that the step and the goal use together."""
+        return max((self._step_context.skolem_count, *(number + 1 for number in self._skolem_numbers[goal])))
+
+    def _split_into_goals(self, claim: Formula, name: str, /) -> Iterator[list[Formula]]:
+        """Yield the cases of the claim that need a proof, grouped by how many Skolem constants they use."""
+        cases_of = self._shared.case_splitter.goal_cases
+        skolem_count = self._step_context.skolem_count
+        # A case that is also a case of something assumed before the step needs no proof.
+        default = self._shared.in_domains if self._claims else f.TRUE  # for what is no claim, such as the domains
+        assumed_cases = cases_of(self._claims.get(name, default), skolem_count)
+        groups = defaultdict(list)
+        for conjunct in f.conjuncts(claim):
+            if conjunct in self._assumed_conjuncts:
+                continue
+            for goal, numbers in cases_of(conjunct, skolem_count).items():
+                if goal not in assumed_cases:
+                    self._skolem_numbers[goal] = numbers
+                    groups[self._count_skolems(goal)].append(goal)
+        yield from groups.values()
+
+    def _claim_before_step(self, goal: Formula, name: str, /) -> Formula:
+        """Return what the claim of that name says before the step, about the replicas that the goal mentions."""
+        skolem_count = self._count_skolems(goal)
+        return f.and_(
+            *self._shared.case_splitter.premise_cases(self._claims.get(name, f.TRUE), skolem_count, skolem_count)
+        )
+
+    def _matching_premises(self, goals: Sequence[Formula], name: str) -> list[Formula]:
+        """Return the claim's cases before the step that have the same Skolem constants as one of these goals."""
+        cases = self._shared.case_splitter.goal_cases(self._claims.get(name, f.TRUE), self._step_context.skolem_count)
+        goal_numbers = {self._skolem_numbers[goal] for goal in goals}
+        return [case for case, numbers in cases.items() if numbers in goal_numbers]
+
+    def _solver_for(self, goal: Formula, /) -> Solver:
+        return self._z3_solver_for(self._count_skolems(goal))
+
+    def _make_z3_solver(self, skolem_count: int) -> Solver:
+        """Return a z3 solver that assumes the step's guard, and each case without a quantifier."""
+        ground_cases = (
+            case
+            for case in self._shared.case_splitter.premise_cases(self._hypothesis, skolem_count, skolem_count)
+            if not case.binder_depth
+        )
+        return ParameterizedSolver(
+            self._shared.context, f.and_(self._condition, *ground_cases), self._shared.in_domains, skolem_count
+        )
+
+    def _premise_cases(self, skolem_count: int) -> dict[Formula, tuple[Formula, ...]]:
+        """Return what the claims say in the small cluster in which SAT selects premises.
+
+        Each case maps to the premises that z3 gets for it. A case that mentions no extra replica maps to itself.
+        """
+        return self._shared.case_splitter.premise_cases(
+            self._hypothesis, skolem_count, _selection_cluster_size(skolem_count)
+        )
+
+    def _recordable_premises(self, goal: Formula, /) -> Collection[Formula]:
+        """Return the formulas that a recorded proof may name as premises. Each is assumed or proved."""
+        general_forms = (form for forms in self._premise_cases(self._count_skolems(goal)).values() for form in forms)
+        return dict.fromkeys((*f.conjuncts(self._hypothesis), *general_forms, *self._proved_goals))
+
+    def _candidate_premises(self, goal: Formula, /) -> list[Formula]:
+        """Return the possible premises, starting with the premises that mention no extra replica."""
+        skolem_count = self._count_skolems(goal)
+        cases = self._premise_cases(skolem_count)
+        premises = [case for case, general_forms in cases.items() if not _is_always_assumed(case, general_forms)]
+        premises.sort(key=lambda case: (cases[case] != (case,), case.binder_depth))
+        lemmas = (lemma for lemma in self._lemmas if self._count_skolems(lemma) <= skolem_count)
+        return [*premises, *lemmas]
+
+    def _make_sat_solver(self, skolem_count: int) -> SatSolver:
+        """Return the SAT solver that selects premises. It assumes what z3 always assumes."""
+        ground_cases = (
+            case
+            for case, general_forms in self._premise_cases(skolem_count).items()
+            if _is_always_assumed(case, general_forms)
+        )
+        cluster = self._shared.cluster_encoder(_selection_cluster_size(skolem_count))
+        return self.enter_context(cluster.make_solver(self._condition, self._shared.in_domains, *ground_cases))
+
+    def _minimise_premises(
+        self, goal: Formula, candidates: Sequence[Formula], preferred_premises: set[Formula]
+    ) -> list[Formula] | None:
+        """Return the general forms of a minimal set of candidates that implies the goal in the small cluster.
+
+        That set joins the preferred premises, which later goals try first. Return None if all candidates are not
+        enough.
+        """
+        skolem_count = self._count_skolems(goal)
+        cases = self._premise_cases(skolem_count)
+        cluster = self._shared.cluster_encoder(_selection_cluster_size(skolem_count))
+        needed_cases = cluster.select_premises(self._sat_solver_for(skolem_count), candidates, goal)
+        if needed_cases is None:
+            return None
+        preferred_premises.update(needed_cases)
+        return [premise for case in needed_cases for premise in cases.get(case, (case,))]
+
+    def _select_premises(self, goal: Formula, preferred_premises: set[Formula]) -> list[Formula] | None:
+        """Return the premises, or None if SAT refutes the goal.
+
+        z3 takes long to give up. So SAT is also asked in a cluster above the numbers that the step uses.
+        """
+        premises = super()._select_premises(goal, preferred_premises)
+        replicas = (
+            self._step_context.max_replica_constant + 2
+        )  # above any number that the step compares with a count of replicas
+        if premises is not None and _selection_cluster_size(self._count_skolems(goal)) < replicas:
+            assumptions = self._hypothesis, self._condition, self._shared.in_domains
+            if self._shared.cluster_encoder(replicas, is_tiny=True).least_failing_min_isr(
+                assumptions, goal
+            ):  # it fails with some min ISR
+                premises = None
+        self.is_refuted = premises is None
+        return premises
+
+
+def _is_always_assumed(case: Formula, general_forms: tuple[Formula, ...]) -> bool:
+    """Return whether a case has no quantifier and no extra replica, so that z3 always assumes it."""
+    return not case.binder_depth and general_forms == (case,)
+
+
+def _selection_cluster_size(skolem_count: int) -> int:
+    """Return the number of replicas with which to select the premises of a goal."""
+    return max(skolem_count, min(_MAX_REPLICAS, max(_MIN_REPLICAS, skolem_count + 1)))

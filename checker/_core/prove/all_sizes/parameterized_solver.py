@@ -1,0 +1,208 @@
+"""Chooses the facts to give z3 when the number of replicas is unknown. Any choice is sound.
+
+z3 sees a quantifier as an opaque Boolean. In each round it finds a model, and is then given valid facts that rule the
+model out: instances of quantifiers, or comparisons of set sizes. `parameterized_goals.py` uses the subclasses here,
+which add two heuristics to `instances.py` and `solver.py`.
+
+1. To show that a step preserves `forall r: P(r)`, z3 assumes it before the step, and assumes that P is false after the
+   step at some witness w. The instance that helps is nearly always P(w). So a true quantifier is first tried at the
+   witnesses of false quantifiers that look similar.
+2. z3 sees the size of a set as an unknown number, and may make a subset larger than its superset. A `SizeComparison`
+   that the model does not yet satisfy is then added.
+
+An instance at a witness can bring in a further witness, and such a chain need never end. So a witness costs more the
+later its generation, which is the number of replica witnesses in the chain.
+"""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Collection, Iterable, Iterator, Mapping
+from itertools import combinations, islice, permutations, product
+from typing import Any, Final
+
+from tidegauge.checker._core.prove.all_sizes import formulas as f
+from tidegauge.checker._core.prove.all_sizes.counting import CountedSet, SizeComparison
+from tidegauge.checker._core.prove.all_sizes.formulas import ALL, Formula, bound_name_of
+from tidegauge.checker._core.prove.all_sizes.instances import Instance, InstanceChooser, ValidFact, instances_at_goal
+from tidegauge.checker._core.prove.all_sizes.solver import Solver, SolverContext
+from tidegauge.checker._core.prove.all_sizes.trees import HOLE
+from tidegauge.model.language._symbolic.terms import REPLICAS_BOUND
+
+#: The bounds whose quantifiers are matched. Two quantifiers are similar if they range up to the same bound and have the
+#: same rank, which is how many levels of quantifiers depend on each other in them.
+_MATCHED_BOUNDS: Final = ("epochs", REPLICAS_BOUND)
+#: Instances at the witnesses of similar quantifiers are added in advance for this many levels of nesting.
+_EAGER_LEVELS: Final = 3
+
+
+class ParameterizedChooser(InstanceChooser):
+    """An `InstanceChooser` that also tries the witnesses of similar quantifiers, and compares the sizes of sets."""
+
+    def __init__(
+        self,
+        *base_arguments: Any,
+        skolems: tuple[Formula, ...],
+        asserted_facts: Collection[ValidFact],
+        compares_complements: bool,
+    ) -> None:
+        super().__init__(*base_arguments)
+        self._skolems = skolems
+        self._asserted_facts = asserted_facts
+        self._compares_complements = compares_complements
+        self._count_formulas: list[Formula] = []  # the counts that the model relies on
+        # For each bound and rank, the witnesses of false quantifiers, by their values
+        self._witnesses_by_shape: dict[tuple[str, int], dict[int, Formula]] = defaultdict(dict)
+
+    def _has_false_instance(self, quantifier: Formula) -> bool:
+        """Whether the model makes the quantifier false at a known index. Only those of rank 1 are tried."""
+        return self._axioms.rank(quantifier) == 1 and super()._has_false_instance(quantifier)  # others take too long
+
+    def _explaining_axioms(self, binder: Formula) -> list[Formula]:
+        """Return the axioms that explain a binder's value, and note each count and each witness on the way."""
+        if binder.kind is f.COUNT:
+            self._count_formulas.append(binder)
+            return []
+        if binder.kind is ALL and bound_name_of(binder) in _MATCHED_BOUNDS:
+            witness = self._axioms.witness_for(binder)
+            if (value := self._evaluate(witness)) is not None:
+                self._witnesses_by_shape[bound_name_of(binder), self._axioms.rank(binder)].setdefault(value, witness)
+        return super()._explaining_axioms(binder)
+
+    def _candidates_with_costs(
+        self, quantifier: Formula, used_indices: Mapping[int, Formula]
+    ) -> Iterator[tuple[int, Formula]]:
+        """Yield the witnesses of similar quantifiers, and then the base class's candidates, each with its cost."""
+        similar_witnesses = self._witnesses_by_shape[bound_name_of(quantifier), self._axioms.rank(quantifier)]
+        for value, witness in similar_witnesses.items():
+            if value not in used_indices:
+                # A witness of the first generation costs -1, and so comes before every other index.
+                yield 2 * max(0, self._axioms.generation(witness) - 1) - 1, witness
+        yield from super()._candidates_with_costs(quantifier, {**used_indices, **similar_witnesses})
+
+    def _may_start_chain(self, quantifier: Formula, index: Formula) -> bool:
+        """Return whether the instance is likely to start a chain of witnesses.
+
+        This adds one case to the base class: a nested quantifier that is not over replicas, at an index that depends on
+        a replica witness.
+        """
+        is_nested = self._axioms.rank(quantifier) > 1 and bound_name_of(quantifier) != REPLICAS_BOUND
+        return super()._may_start_chain(quantifier, index) or (is_nested and self._axioms.generation(index) > 0)
+
+    def choose_facts(self) -> list[ValidFact]:
+        """Return the next facts to assert, taking the earlier size comparisons into account too."""
+        for fact in self._asserted_facts:  # each comparison has a quantifier of its own
+            if isinstance(fact, SizeComparison):
+                self.collect_relevant(self._axioms.size_axiom(fact), 1)
+        return super().choose_facts()
+
+    def _add_size_comparisons(self, instances: list[ValidFact]) -> list[ValidFact]:
+        """Add the comparisons of sets that this model needs.
+
+        Each comparison brings in a further replica. So sets that read nothing in common are compared only as a last
+        resort.
+        """
+        sets = [CountedSet(count.args[0], count.args[1], count) for count in self._count_formulas]
+        if self._compares_complements:
+            sets += [counted_set._replace(is_complement=True) for counted_set in sets]
+        if sets:
+            empty = CountedSet(sets[0].low, sets[0].high)
+            sets += [empty, empty._replace(is_complement=True)]
+        pairs = [*permutations(sets, 2)]
+        related_pairs = [pair for pair in pairs if self._compares_complements or _share_a_variable(*pair)]
+        facts = [*instances, *self._unsatisfied_comparisons(related_pairs)]
+        return facts or [*self._unsatisfied_comparisons(pairs)]
+
+    def _unsatisfied_comparisons(self, pairs: Iterable[tuple[CountedSet, CountedSet]]) -> Iterator[ValidFact]:
+        """Yield for each pair a new comparison that the model does not yet satisfy, if there is any.
+
+        The comparison exempts the question's Skolem constants. If that does not help, it also exempts the other
+        replicas that the model puts only in the second set.
+        """
+        other_replicas = [
+            index for _, index in self._candidate_indices[REPLICAS_BOUND].values() if index not in self._skolems
+        ]
+        for subset, superset in pairs:
+            only_in_superset = [
+                replica
+                for replica in other_replicas
+                if self._evaluate(f.and_(superset.contains(replica), f.negate(subset.contains(replica))))
+            ]
+            comparisons = (
+                SizeComparison(subset, superset, exceptions)
+                for exceptions in (self._skolems, (*self._skolems, *only_in_superset))
+            )
+            fact = next(
+                (comparison for comparison in comparisons if not self._evaluate(self._axioms.size_axiom(comparison))),
+                None,
+            )
+            if fact and fact not in self._asserted_facts:
+                yield fact
+
+
+def _share_a_variable(subset: CountedSet, superset: CountedSet) -> bool:
+    """Return whether both sets depend on a common state variable. This counts as true for the empty and the full
+    set.
+    """
+    if subset.count_formula is None or superset.count_formula is None:
+        return True
+    return not _membership_reads(subset).isdisjoint(_membership_reads(superset))
+
+
+def _membership_reads(members: CountedSet) -> set[Formula]:
+    """Return the reads of the state on which it depends whether a replica is in the set."""
+    return {node for node in f.walk([members.contains(HOLE)]) if node.kind is f.CELL and node.free}
+
+
+class ParameterizedSolver(Solver):
+    """A solver for questions in which the first `skolem_count` Skolem constants stand for distinct replicas."""
+
+    def __init__(self, context: SolverContext, hypothesis: Formula, in_domains: Formula, skolem_count: int) -> None:
+        self._skolems = tuple(map(f.skolem_replica, range(skolem_count)))
+        # z3 must be told that the constants differ. `f.equal` knows that already, and would simplify this away.
+        inequalities = (f.negate(f.node(f.EQUAL, f.TRUE.sort, pair)) for pair in combinations(self._skolems, 2))
+        super().__init__(context, f.and_(hypothesis, *inequalities), in_domains)
+
+    def _prepare_search(self, further_premises: Formula, rounds: int) -> None:
+        """Assert the further premises. If there is only one round, also instantiate at the witnesses of similar
+        quantifiers.
+
+        These instances are enough for an invariant that the step hardly affects.
+        """
+        self._assert(further_premises)
+        if rounds != 1:
+            return
+        rank = self._axioms.rank
+        for _ in range(_EAGER_LEVELS):
+            new_nodes = islice(self._visited, self._sizes_before_question[0], None)  # what this question has brought in
+            new_quantifiers = [
+                (node, is_positive)
+                for node, is_positive in new_nodes
+                if node.kind is ALL and bound_name_of(node) in _MATCHED_BOUNDS
+            ]
+            positive_quantifiers = [node for node, is_positive in new_quantifiers if is_positive]
+            negated_quantifiers = [node for node, is_positive in new_quantifiers if not is_positive]
+            instances = (
+                Instance(positive, self._axioms.witness_for(negated))
+                for positive, negated in product(positive_quantifiers, negated_quantifiers)
+                if positive is not negated
+                and (bound_name_of(positive), rank(positive)) == (bound_name_of(negated), rank(negated))
+            )
+            self._assert_facts([instance for instance in instances if instance not in self.asserted_facts])
+
+    def _make_chooser(self, expands_folds: bool, compares_complements: bool, /) -> InstanceChooser:
+        """Return a chooser for z3's latest model."""
+        base_arguments = self._axioms, self._unknowns, self._model_evaluator(), self._instantiated_at, expands_folds
+        return ParameterizedChooser(
+            *base_arguments,
+            skolems=self._skolems,
+            asserted_facts=self.asserted_facts,
+            compares_complements=compares_complements,
+        )
+
+    def _assert_facts(self, facts: Iterable[ValidFact]) -> None:
+        """Assert the facts. An instance at a replica is followed by the instances of its body at the goal's indices."""
+        for fact in facts:
+            super()._assert_facts([fact])
+            if isinstance(fact, Instance) and bound_name_of(fact.quantifier) == REPLICAS_BOUND:
+                self._assert_facts([*instances_at_goal(f.body_at(*fact), self._unknowns)])

@@ -1,0 +1,114 @@
+"""Chooses the bounds at which a spec is checked, and the method. The spec, the options and the command all affect both.
+
+`driver.py` calls `choose_sizes`, whose answer selects the plan: the list of searches and proofs to run. A machine (a
+user's edited copy of a shipped state machine) begins at its base bounds, which are the bounds in its spec.
+
+A check at fixed bounds then has one of three methods. `search` explores every state. `auto` may replace that search
+with a proof. `quick` may too, and it also stops at the first counterexample, which need not be a shortest one.
+"""
+
+from __future__ import annotations
+
+import enum
+from dataclasses import replace
+from typing import TYPE_CHECKING
+
+from tidegauge.checker._decide.command import Command
+from tidegauge.checker.options import AUTO, QUICK, SEARCH, Options
+from tidegauge.checker.spec._internal.choice import traits_of
+from tidegauge.checker.spec.proof import SIZELESS
+from tidegauge.model.errors import UsageError
+
+if TYPE_CHECKING:
+    from tidegauge.checker._decide.groups.bounded import BoundedCheck
+    from tidegauge.checker.spec import Spec
+
+
+class Sizes(enum.Enum):
+    """The sizes that a check is about, which select its plan."""
+
+    STATED = "the spec's own bounds"
+    BASE_ONLY = "a machine's first bounds alone"
+    MACHINE = "a machine's first bounds, and then all sizes or larger ones"
+    ALL = "all sizes"
+    LIVENESS = "the small bounds of liveness, with nothing else to check"
+    LONGER_LOGS = "a search with longer logs, and then the given bounds"
+    FEWER_REPLICAS = "a search with fewer replicas, and then the given bounds"
+    GIVEN = "the given bounds, with liveness at its own"
+
+    @property
+    def tries_all_sizes(self) -> bool:
+        """Whether the plan tries a proof for all sizes."""
+        return self in (Sizes.MACHINE, Sizes.ALL)
+
+
+def choose_sizes(spec: Spec, options: Options, command: Command) -> Sizes:
+    """Choose the sizes of a check.
+
+    With `method = "all-sizes"` (`SIZELESS`), a spec leaves its bounds to the checker. The user may still ask for one
+    size, by bounds on the command line, a query or another method. A spec is unsized if the given bounds limit no log,
+    epoch or crash, as with `--replicas 2`.
+    """
+    if spec.document.data.get("method") != SIZELESS:
+        return Sizes.STATED
+    # `progress` has the temporal properties.
+    has_invariants = any(name not in spec.vocabulary().progress for name in spec.invariants)
+    is_default_question = not (spec.queries or options.method or needing_search(options))
+    wants_all_sizes = is_default_question and spec.method == SIZELESS  # given bounds change `spec.method`
+    if traits_of(spec.protocol_source).edits():  # a machine
+        is_check_or_gate = command.may_stop_early or command.judges_idle
+        return Sizes.MACHINE if wants_all_sizes and has_invariants and is_check_or_gate else Sizes.BASE_ONLY
+    if not (has_invariants or spec.queries):  # only temporal properties
+        return Sizes.LIVENESS if spec.method == SIZELESS or spec._is_unsized else Sizes.STATED
+    if wants_all_sizes:
+        return Sizes.ALL
+    if is_default_question and spec._is_unsized:
+        return Sizes.LONGER_LOGS
+    if is_default_question and command.may_stop_early and not spec.unbounded:
+        return Sizes.FEWER_REPLICAS
+    return Sizes.GIVEN
+
+
+def resolve_method(spec: Spec, options: Options, command: Command) -> Options:
+    """Return the options with a method: the user's choice, else `search` if an option needs it, else the spec's."""
+    if options.method:
+        method = options.method
+    elif needing_search(options):
+        method = SEARCH
+    elif spec.method == SIZELESS or (spec.method == QUICK and not command.may_stop_early):
+        method = AUTO
+    else:
+        method = spec.method
+    if method == SEARCH and spec.counts is not None:  # pinned counts are those of the unreduced search
+        return replace(options, method=method, reductions=False)
+    return replace(options, method=method)
+
+
+def choose_bounded_method(check: BoundedCheck) -> str:
+    """Return the method in the check's options, unless the question needs another method. Raises `UsageError`."""
+    method = check.options.method or SEARCH
+    if method != SEARCH:
+        require_compatible(check.options)
+    # An unbounded search keeps its states within a finite range. A proof would cover only that range.
+    if check.spec and check.spec.unbounded:
+        return SEARCH
+    wants_shortest = check.queried_witnesses or not check.properties  # a query, or only reachability goals
+    return AUTO if method == QUICK and wants_shortest else method
+
+
+def needing_search(options: Options) -> list[str]:
+    """Return the flags that the user has given and that work only with the complete search."""
+    search_flags = {
+        "--coverage": options.coverage,
+        "--symmetry=audit": options.symmetry == "audit",
+        "--checkpoint": options.checkpoint is not None,
+        "--resume": options.resume is not None,
+    }
+    return [name for name, is_given in search_flags.items() if is_given]
+
+
+def require_compatible(options: Options) -> None:
+    """Raise `UsageError` if an option needs the complete search."""
+    if flags := needing_search(options):
+        message = f"{flags[0]} needs the complete search, which the method {options.method} avoids"
+        raise UsageError(message, instead="Use --method search")

@@ -1,0 +1,246 @@
+"""The state of the check of `Recoverability`: from every reachable state, steps without faults can lead to recovery.
+
+A counterexample is a run to a stuck state. `driver.py` creates a `RecoveryCheck`, and runs a plan on it: a list of the
+searches and proofs in `methods/recovery.py`.
+
+Recovery may take further elections, so a state in the last epoch that the bounds allow would look stuck. The check
+therefore works in an extended protocol, which has spare epochs. A proof about the extended protocol counts only if that
+protocol has every run of the spec's own (`why_uncovered`).
+
+A machine is a user's edited copy of a shipped state machine. Auxiliaries are the guessed lemmas and history variables
+that the checker adds to prove a machine's invariants.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator
+from dataclasses import dataclass, field, replace
+from functools import cached_property, partial
+from typing import TYPE_CHECKING, Final
+
+from tidegauge.checker._base.cache import code_hash, key_of
+from tidegauge.checker._base.observer import Clock
+from tidegauge.checker._base.verdict import Verdict
+from tidegauge.checker._core.evidence.verdict import Evidence, Reached, judged
+from tidegauge.checker._core.prove.answers import RecoveryNotProved
+from tidegauge.checker._core.results.outcome import InvariantOutcome
+from tidegauge.checker._decide.command import Command
+from tidegauge.checker._decide.groups.all_sizes import AllSizesCheck
+from tidegauge.checker._decide.groups.bounded import BoundedCheck
+from tidegauge.checker._decide.groups.group import Group
+from tidegauge.checker._decide.groups.rows import Plan
+from tidegauge.checker._decide.groups.spec_variants import BOUNDS_ERRORS, add_auxiliaries
+from tidegauge.checker._decide.partial_results import current_results
+from tidegauge.checker._decide.store import recall
+from tidegauge.checker.options import AUTO, Options
+from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec._internal.choice import traits_of
+from tidegauge.checker.spec._internal.guesses import NO_AUXILIARIES, Auxiliaries
+from tidegauge.checker.spec.proof import SIZELESS
+from tidegauge.checker.spec.protocol_source import prints_aside, sized_for_proofs
+from tidegauge.model.errors import ModelFault, UsageError
+from tidegauge.model.language._internal.recovery import RECOVERABILITY, recovery_of
+from tidegauge.model.language.protocol import Protocol
+
+if TYPE_CHECKING:
+    from tidegauge.checker._core.prove.induction import InductionCertificate
+    from tidegauge.checker._heuristics.recovery.engine import RecoveryEngine
+
+#: The errors that may end a plan of recovery without a verdict. None of them shows a stuck state.
+RECOVERY_ERRORS: Final = (RecoveryNotProved, ModelFault, *BOUNDS_ERRORS)
+#: The module that writes the cache entries. Cache keys include the hash of its source, and of all that it imports.
+_CACHING_MODULE: Final = "tidegauge.checker._decide.methods.recovery"
+
+
+def choose_recovery_bounds(spec: Spec, options: Options, clock: Clock) -> Spec:
+    """Choose the bounds that the spec leaves open. Logs are longer than any number in its code, if affordable."""
+    if spec.method != SIZELESS and not spec._is_unsized:
+        return spec
+    if not traits_of(spec.protocol_source).edits():  # a machine has bounds of its own
+        check = AllSizesCheck(spec, (), options, clock, Command())
+        bounds = check.bounds_table.for_recovery(check.largest_constant)
+        spec = spec._resized({name: bounds[name] for name in check.symbolic_bounds})
+    return replace(spec, method=AUTO, _is_unsized=False)
+
+
+@dataclass
+class RecoveryCheck(Group):
+    """The check of `Recoverability`. Protocols are built on first use. Its plan may raise any of `RECOVERY_ERRORS`."""
+
+    spec: Spec
+    options: Options
+    clock: Clock
+    command: Command = field(default_factory=Command)
+    #: Returns the proof that a background process has made, or raises its `Unproved`. None if there is no such process.
+    wait_for_worker: Callable[[], InvariantOutcome | None] | None = field(default=None, init=False)
+    #: The same check on a network that loses every kind of message that the spec does not list as reliable.
+    lossy_check: RecoveryCheck | None = field(default=None, init=False)
+    #: A proof by the background process or by `lossy_check`, which covers this check too.
+    adopted_proof: InvariantOutcome | None = field(default=None, init=False)
+    #: A stuck state that needs the spare epochs, and so is no evidence about the spec's own bounds.
+    stuck_beyond_bounds: Reached | None = field(default=None, init=False)
+    auxiliaries: Auxiliaries = field(default=NO_AUXILIARIES, init=False)
+    _decision: InvariantOutcome | Exception | None = field(default=None, init=False)
+
+    # What its methods share
+
+    @cached_property
+    def base_check(self) -> BoundedCheck:
+        """The same question at the spec's bounds, without spare epochs. No plan runs on this check."""
+        spec = choose_recovery_bounds(replace(self.spec, invariants=(), queries=()), self.options, self.clock)
+        spec = replace(spec, invariants=(RECOVERABILITY,), reachable=())
+        return BoundedCheck.from_spec(spec, self.options, self.clock, self.command)
+
+    @cached_property
+    def extended_spec(self) -> Spec:
+        """The spec with its bounds raised by the spare epochs."""
+        spec = self.base_check.spec or self.spec
+        bounds = spec.all_bounds()
+        increments = dict(recovery_of(self.base_check.protocol).spare)
+        for name in increments:
+            if name not in bounds:
+                message = f"{RECOVERABILITY} needs to raise the bound {name}, which this protocol lacks"
+                raise UsageError(message, instead="Use a spec of the Kafka model, with custom mechanisms")
+        return spec._resized({name: bounds[name] + increment for name, increment in increments.items()})
+
+    @cached_property
+    def extended_protocol(self) -> Protocol:
+        with self.clock.phase("staging"), sized_for_proofs():
+            return self.extended_spec.protocol()
+
+    @cached_property
+    def engine(self) -> RecoveryEngine:
+        """The heuristic search for stuck states and for candidate proofs."""
+        from tidegauge.checker._heuristics.recovery.engine import RecoveryEngine
+
+        return RecoveryEngine(
+            self.extended_protocol, self.options, self.clock, should_search=not self.was_searched_in_vain
+        )
+
+    @cached_property
+    def lemmas(self) -> InductionCertificate:
+        """The certificate of the handwritten lemmas that are inductive. If a lemma fails, the lemmas' variants are
+        tried too.
+        """
+        from tidegauge.checker._core.prove.rounds import prove_with_options
+
+        with self.clock.phase("proving lemmas"), prints_aside():
+            protocol = self.extended_protocol
+            prove = partial(prove_with_options, protocol, options=self.options, observer=self.clock.observer)
+            auxiliary_proof = None if self.auxiliaries == NO_AUXILIARIES else self._prove_with_auxiliaries()
+            unproved = list(protocol.lemmas)
+            if auxiliary_proof:
+                unproved = [lemma for lemma in unproved if lemma.name not in auxiliary_proof.names]
+            certificate = prove(unproved, given=auxiliary_proof)
+            dropped_lemmas = [lemma for lemma in protocol.lemmas if lemma.name not in certificate.names]
+            if dropped_lemmas and protocol._readings():
+                return prove([*dropped_lemmas, *protocol._readings()], given=certificate)
+            return certificate
+
+    def _prove_with_auxiliaries(self) -> InductionCertificate | None:
+        """Prove the extended protocol with the auxiliaries, and return what that shows of the protocol without them."""
+        from tidegauge.checker._core.prove.induction import erase_history
+        from tidegauge.checker._core.prove.rounds import certificates
+
+        with sized_for_proofs():
+            augmented = add_auxiliaries(self.extended_spec, self.auxiliaries).full_protocol()
+        *_, certificate = certificates(augmented, augmented.invariants, self.options, self.clock)
+        lemmas_by_name = {lemma.name: lemma for lemma in (*certificate.proved, *self.extended_protocol.lemmas)}
+        return erase_history(self.extended_protocol, augmented, certificate, lemmas_by_name.values())
+
+    def set_auxiliaries(self, auxiliaries: Auxiliaries) -> None:
+        """Prove the lemmas with these auxiliaries from now on."""
+        if auxiliaries != self.auxiliaries:
+            self.auxiliaries = auxiliaries
+            for property_name in ("lemmas", "why_uncovered"):  # forget these cached properties
+                vars(self).pop(property_name, None)
+
+    @cached_property
+    def why_uncovered(self) -> str:
+        """Why a proof about the extended protocol would not cover the spec's own protocol. Empty if it would."""
+        from tidegauge.checker._core.prove.recovery_proof import find_coverage_gap
+
+        with self.clock.phase("proving recovery"):
+            return find_coverage_gap(self.base_check.protocol, self.extended_protocol, self.lemmas)
+
+    @cached_property
+    def protocol_key(self) -> str:
+        """A cache key that changes with any change to the protocol."""
+        return key_of(code_hash(_CACHING_MODULE), self.extended_protocol.content_hash)
+
+    @property
+    def project_key(self) -> str:
+        """A cache key that survives edits to the spec and its code."""
+        return key_of(code_hash(_CACHING_MODULE), *(str(path.resolve()) for path in self.spec.files))
+
+    @property
+    def was_searched_in_vain(self) -> bool:
+        """Whether an earlier run has made the whole search for a stuck state in vain."""
+        return bool(recall(self.options.kept(), key_of(self.protocol_key, "look"), bool))
+
+    # What is known
+
+    @property
+    def is_over(self) -> bool:
+        # return early, to avoid building a protocol
+        if not (self.evidence or self.stuck_beyond_bounds or self.adopted_proof):
+            return False
+        return self._judge_evidence().verdict is not Verdict.INCONCLUSIVE
+
+    @property
+    def is_refuted(self) -> bool:
+        return self.is_over and self._judge_evidence().verdict is Verdict.VIOLATED
+
+    def _judge_evidence(self) -> InvariantOutcome:
+        """Judge the evidence. The scope counts as chosen by the checker, so that the verdict names its bounds."""
+        if stuck_run := self.stuck_beyond_bounds:
+            return judged(replace(stuck_run.scope, is_chosen=True), stuck_run.goals[0], [stuck_run])
+        if self.adopted_proof:
+            return self.adopted_proof
+        return judged(
+            replace(self.base_check.scope, is_chosen=True), recovery_of(self.base_check.protocol), self.evidence
+        )
+
+    def verdict_or_raise(self) -> InvariantOutcome:
+        """Return the verdict with its bounds, or raise the resource limit that has left it undecided."""
+        if self.limit and not self.is_over:
+            raise self.limit
+        return self._judge_evidence()
+
+    def decide_once(self, plan: Plan) -> InvariantOutcome:
+        """Run the plan, and return the verdict or raise the failure. A later call repeats that answer, and runs
+        nothing.
+        """
+        try:
+            self._decision = self._decision or self.run_plan(plan).verdict_or_raise()
+        except RECOVERY_ERRORS as failure:
+            self._decision = failure
+        if isinstance(self._decision, Exception):
+            raise self._decision
+        return self._decision
+
+    @property
+    def proof(self) -> InvariantOutcome | None:
+        """The verdict, if `decide_once` has shown that the property holds.
+
+        A cached proof that `run_early` has found does not count, since no result may depend on the cache.
+        """
+        decision = self._decision
+        return decision if isinstance(decision, InvariantOutcome) and decision.verdict is Verdict.HOLDS else None
+
+    def get_interim_verdicts(self) -> list[InvariantOutcome]:
+        if self.proof or self.is_refuted:
+            return [self._judge_evidence()]
+        return []
+
+    def run_early(self, plan: Plan) -> Iterator[Evidence]:
+        """Run a plan while the invariants are still being checked. An error is ignored until this check has its
+        turn.
+        """
+        try:
+            yield from self.run_within_other_plan(plan)
+        except RECOVERY_ERRORS:
+            vars(self).pop("engine", None)  # forget the cached engine, so that a new one meets the failure again
+        finally:
+            if self.is_refuted:
+                current_results().record([self._judge_evidence()])

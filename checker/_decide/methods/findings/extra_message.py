@@ -1,0 +1,58 @@
+"""Searches for a violation that needs one more message in flight than the user's model allows.
+
+To keep a model finite, `per_pair` limits how many messages of a kind are in flight from one actor to another. A design
+may be safe only because of that limit, which a real network does not have. For example, with `per_pair=1` a request and
+its retry are never in flight together.
+
+`plans/conclusion.py` runs this search when the check would otherwise pass. The search only samples, so finding nothing
+proves nothing.
+"""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from typing import Final
+
+from tidegauge.checker._decide.command import Command
+from tidegauge.checker._decide.groups.bounded import BoundedCheck
+from tidegauge.checker._decide.groups.conclusion import Conclusion
+from tidegauge.checker._decide.groups.rows import Plan
+from tidegauge.checker._decide.outcome.bounded import build_bounded_outcome
+from tidegauge.checker.options import QUICK
+from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind
+from tidegauge.checker.spec._internal.choice import traits_of
+
+_VIOLATION_NOTE: Final = (
+    "This run has one more message in flight than per_pair allows. A real network has no such limit."
+)
+_MODEL_ERROR_NOTE: Final = (
+    "With one more message in flight than per_pair allows, the search for a loss met a model error."
+)
+
+
+def search_with_extra_message(conclusion: Conclusion, search_plan: Plan) -> None:
+    """Search with each `per_pair` raised by one. A counterexample replaces the verdicts on the invariants."""
+    edits = traits_of(conclusion.spec.protocol_source).edits()
+    assert edits is not None
+    invariant_names = tuple(
+        name for name in conclusion.spec.invariants if name not in conclusion.spec.vocabulary().progress
+    )
+    spec = replace(
+        conclusion.spec, protocol_source=edits.with_one_more_per_pair(), invariants=invariant_names, reachable=()
+    )
+    options = replace(conclusion.options, method=QUICK)
+    relaxed_check = BoundedCheck.from_spec(spec, options, conclusion.clock, Command(tests_vacuity=False))
+    # Mark the bounds as chosen by the checker. The verdict and its trace then name them, and so show the raised limit.
+    relaxed_check.scope = replace(relaxed_check.scope, is_chosen=True)
+    if relaxed_check.run_plan(search_plan).violated_invariants:
+        assert conclusion.main_outcome is not None
+        violation = build_bounded_outcome(relaxed_check, QUICK)
+        temporal_verdicts = (
+            verdict for verdict in conclusion.main_outcome.invariants if verdict.name not in invariant_names
+        )
+        conclusion.main_outcome = replace(violation, invariants=(*violation.invariants, *temporal_verdicts))
+        conclusion.notes.append(Caveat(CaveatKind.SIZES, _VIOLATION_NOTE))
+    # If a time limit, a memory limit or Ctrl-C has ended the search, it ends the whole check too.
+    relaxed_check.raise_if_stopped()
+    if relaxed_check.has_model_error and not relaxed_check.violated_invariants:
+        conclusion.notes.append(Caveat(CaveatKind.LARGER_BOUNDS, _MODEL_ERROR_NOTE))

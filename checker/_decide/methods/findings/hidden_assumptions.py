@@ -1,0 +1,110 @@
+"""Finds assumptions that a user's edit makes silently, and that may be the only reason why its invariants hold.
+
+For example, `require(kept >= own.on_disk)` in the action `lose_power` rules out every crash once `on_disk` is beyond
+the log's end. No record is then lost, but only because the broker cannot crash.
+
+`plans/conclusion.py` calls these functions after the verdicts. They search for such a blocked crash, and compare the
+user's code with the shipped original. Each adds its findings to the `Conclusion`, from which the report is built.
+"""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from tidegauge.checker._base.notes import report_partial_outcome
+from tidegauge.checker._base.verdict import Verdict
+from tidegauge.checker._core.restrictions.design import COMPARING, describe_assumptions, raise_bounds_above_constants
+from tidegauge.checker._core.restrictions.difference import BLOCKS, Difference
+from tidegauge.checker._core.trace.compact import run_of
+from tidegauge.checker._decide.groups.bounded import BoundedCheck
+from tidegauge.checker._decide.groups.conclusion import Conclusion
+from tidegauge.checker._decide.groups.rows import Plan
+from tidegauge.checker._decide.methods.findings.stuck_states import spec_above_edited_constants
+from tidegauge.checker.options import QUICK
+from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind
+from tidegauge.checker.spec._internal.choice import traits_of
+from tidegauge.checker.spec._internal.keys import ANY_CRASH
+from tidegauge.checker.spec.proof import CLUSTER
+from tidegauge.checker.spec.protocol_source import prints_aside
+from tidegauge.model.language import expr as ex
+from tidegauge.model.language.evaluate import evaluate
+from tidegauge.model.language.formula import Formula, Shape
+from tidegauge.model.language.protocol import Predicate
+
+
+def compare_with_original(conclusion: Conclusion) -> None:
+    """Record the spec's caveats, and compare its code with the shipped rules that the code replaces."""
+    outcome = conclusion.build_outcome()
+    if conclusion.spec.code:
+        # Hand over the verdicts first, in case a gate stops this process during the comparison.
+        report_partial_outcome(conclusion.clock.observer, outcome)
+        conclusion.clock.observer.phase(COMPARING)
+    conclusion.findings = outcome._spec_findings(conclusion.spec)
+
+
+def search_for_blocked_crash(conclusion: Conclusion, search_plan: Plan) -> None:
+    """Look for a run after which the variables that the edit has added to a broker rule out its every crash.
+
+    Search at the spec's bounds, and then at bounds above the constants in the edit.
+    """
+    options = replace(conclusion.options, method=QUICK, depth=None, max_states=None, coverage=False)
+    options = replace(options, scratch=None, checkpoint=None, resume=None, cluster=None)
+    for spec in filter(None, (conclusion.spec, spec_above_edited_constants(conclusion.spec))):
+        with conclusion.clock.phase("staging"), prints_aside():
+            edits = traits_of(spec.protocol_source).edits()
+            assert edits is not None
+            # For each broker, the condition on a state under which the broker cannot crash.
+            cannot_crash = edits.fault_model().crash_blocking_states()
+            full_protocol = spec.full_protocol()
+        # The invariant that no broker is kept from crashing. A counterexample to it is the run that is looked for.
+        goal = Predicate(ANY_CRASH, Formula(Shape.ATOM, ex.negate(ex.disjunction(cannot_crash.values()))), None, "")
+        protocol = replace(full_protocol, invariants=(goal,), witnesses=(), progress=())
+        search = BoundedCheck(protocol, full_protocol, None, options, conclusion.clock).run_plan(search_plan)
+        if trace := search.trace_to(goal):
+            broker = next(name for name, condition in cannot_crash.items() if evaluate(condition, trace.states[-1]))
+            run = "; ".join(run_of(trace)) or "the start"
+            text = f"lets {broker}'s own variables rule out every crash of {broker}, after: {run}"
+            conclusion.notes.append(Difference(ANY_CRASH, BLOCKS, edits.crash_line(), text=text))
+            return
+        search.raise_if_stopped()
+
+
+def unreported_scopes(conclusion: Conclusion) -> list[tuple[dict[str, int], set[str]]]:
+    """Return the bounds at which invariants hold, other than the bounds that the report shows.
+
+    Each entry has the bounds with a fixed number, and the names of the bounds that may have any value. Replicas and min
+    ISR are never among the latter, since `sizes/assumptions.py` has already made the comparison for their other values.
+    """
+    outcome = conclusion.build_outcome()
+    shown_spec = outcome._spec or conclusion.spec
+    holding_invariants = (
+        verdict for verdict in outcome.invariants if verdict.verdict is Verdict.HOLDS and not verdict.is_about_runs
+    )
+    scopes = []
+    for bounds in dict.fromkeys(verdict._bounds for verdict in holding_invariants):
+        fixed_bounds = {name: value for name, value in bounds if isinstance(value, int)}
+        symbolic_bounds = {name for name, _ in bounds} - {*fixed_bounds, *CLUSTER}
+        is_shown = (
+            symbolic_bounds == set(shown_spec.unbounded) and fixed_bounds.items() <= shown_spec.all_bounds().items()
+        )
+        if not is_shown:
+            scopes.append((fixed_bounds, symbolic_bounds))
+    return scopes
+
+
+def compare_at_larger_bounds(conclusion: Conclusion) -> None:
+    """Warn of what the edit assumes in `unreported_scopes`, but not at the bounds that the report shows.
+
+    The warning fails no gate, since a project that passes must not start to fail when a proof reaches further.
+    """
+    shown_spec = conclusion.build_outcome()._spec or conclusion.spec
+    for fixed_bounds, symbolic_bounds in unreported_scopes(conclusion):
+        with conclusion.clock.phase(COMPARING):
+            # Both results have a sentence for everything that the edit restricts, or assumes to survive a crash.
+            assumptions = describe_assumptions(
+                raise_bounds_above_constants(shown_spec._resized(fixed_bounds), symbolic_bounds)
+            )
+            reported = describe_assumptions(raise_bounds_above_constants(shown_spec.window(), shown_spec.unbounded))
+        if sentences := [sentence for sentence in assumptions if sentence not in reported]:
+            text = f"The edit assumes more at the bounds of the verdict than at the first ones. {' '.join(sentences)}"
+            conclusion.notes.append(Caveat(CaveatKind.LARGER_BOUNDS, f"{text} That can hide a loss."))

@@ -1,0 +1,159 @@
+"""Decides `Recoverability` after the other properties, and runs further searches for a stuck state.
+
+A state is stuck if no run without faults leads from it to recovery, as when no broker can ever become leader again.
+`Recoverability` says that no reachable state is stuck.
+
+`plans/conclusion.py` calls these functions with the `Conclusion`, which collects the results of a check, and with a
+plan: the list of searches and proofs to run. They leave their result in `conclusion.recovery_verdict`, or add a
+warning. A machine is a user's edited copy of a shipped state machine.
+"""
+
+from __future__ import annotations
+
+from contextlib import suppress
+from dataclasses import replace
+from typing import Final
+
+from tidegauge.checker._base.limits import reason_of
+from tidegauge.checker._base.notes import report_partial_outcome
+from tidegauge.checker._base.observer import Clock
+from tidegauge.checker._base.text import listed, steps_text
+from tidegauge.checker._base.verdict import InconclusiveReason, ReasonKind, Stopped, Verdict
+from tidegauge.checker._core.prove.answers import RecoveryNotProved
+from tidegauge.checker._core.prove.circuit import TooWide
+from tidegauge.checker._core.results.outcome import InvariantOutcome
+from tidegauge.checker._decide.command import StuckStateSeverity
+from tidegauge.checker._decide.groups.checklist import show_final_stage
+from tidegauge.checker._decide.groups.conclusion import Conclusion
+from tidegauge.checker._decide.groups.recovery_check import RECOVERY_ERRORS, RecoveryCheck
+from tidegauge.checker._decide.groups.rows import Plan
+from tidegauge.checker._decide.groups.spec_variants import bounds_table_of
+from tidegauge.checker._decide.outcome.thresholds import out_of_reach
+from tidegauge.checker.options import AUTO, Options
+from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind
+from tidegauge.checker.spec._internal.choice import traits_of
+from tidegauge.checker.spec._internal.meaning import is_for_all_sizes
+from tidegauge.checker.spec._internal.symbolic import fixed_fault_counts
+from tidegauge.checker.spec.proof import SIZELESS
+from tidegauge.model.errors import ModelFault
+from tidegauge.model.language._internal.recovery import RECOVERABILITY
+
+NOT_CHECKED: Final = InvariantOutcome(RECOVERABILITY, Verdict.INCONCLUSIVE, is_about_runs=True, remark="not checked")
+
+
+def decide_recovery(conclusion: Conclusion, plan: Plan) -> None:
+    """Run the plan on the check of `Recoverability`, and record the verdict or the reason why there is none."""
+    assert conclusion.recovery is not None
+    _announce_main_verdicts(conclusion)
+    try:
+        conclusion.recovery_verdict = conclusion.recovery.decide_once(plan)
+    except ModelFault as model_error:
+        conclusion.model_error = conclusion.spec.rephrase(model_error)
+        conclusion.build_outcome().or_fault()  # raises the model error, unless there is a counterexample too
+    except KeyboardInterrupt as interruption:
+        stop_reason = reason_of(interruption)
+        _record_inconclusive(conclusion, stop_reason.text, stop_reason)
+        raise
+    # a number has too many values for the SAT encoding
+    except TooWide as error:
+        _record_inconclusive(conclusion, error.what)
+    except RecoveryNotProved as error:
+        _record_inconclusive(conclusion, str(error))
+
+
+def _announce_main_verdicts(conclusion: Conclusion) -> None:
+    """Tell the user, and a waiting gate, the verdicts on the other properties."""
+    assert conclusion.main_outcome is not None
+    observer = conclusion.clock.observer
+    conclusion.announce()
+    show_final_stage(RECOVERABILITY, conclusion.main_outcome, observer)
+    report_partial_outcome(observer, conclusion.main_outcome)
+
+
+def _record_inconclusive(conclusion: Conclusion, cause: str, stop_reason: Stopped | None = None) -> None:
+    conclusion.recovery_verdict = replace(NOT_CHECKED, remark="neither proved nor refuted")
+    conclusion.inconclusive_reasons.append(
+        InconclusiveReason(ReasonKind.REQUEST, f"{RECOVERABILITY} is not decided: {cause}.", stop_reason)
+    )
+
+
+def record_unreached_thresholds(conclusion: Conclusion) -> None:
+    """Record comparisons such as `offset > 5` that the bounds of the recovery proof are too small to trigger.
+
+    If the invariants are proved for all sizes, such a threshold only adds a remark to the verdict. Otherwise the
+    verdict is marked as not exercised, that is, possibly vacuous.
+    """
+    assert conclusion.recovery is not None
+    assert conclusion.main_outcome is not None
+    assert conclusion.recovery_verdict is not None
+    with conclusion.clock.phase("staging"):
+        unreached = out_of_reach(conclusion.recovery.base_check.spec or conclusion.spec)
+    main_verdicts = conclusion.main_outcome.invariants
+    if unreached and main_verdicts and all(is_for_all_sizes(verdict._bounds) for verdict in main_verdicts):
+        locations = listed([*dict.fromkeys(threshold._threshold for threshold in unreached.values())])
+        provisos = (*conclusion.recovery_verdict._provisos, f"These bounds do not reach the threshold at {locations}.")
+        conclusion.recovery_verdict = replace(conclusion.recovery_verdict, _provisos=provisos)
+    else:
+        conclusion.unreached_thresholds = unreached
+
+
+def spec_above_edited_constants(spec: Spec) -> Spec | None:
+    """Return a machine's spec with longer logs and more crashes, or None if no constant in its edit calls for them."""
+    edits = traits_of(spec.protocol_source).edits()
+    if not edits or spec.method != SIZELESS:
+        return None
+    bounds = bounds_table_of(spec).for_stuck_states(edits.largest_number())
+    # The crashes and losses that the user has stated stay as they are.
+    raised_bounds = {name: size for name, size in bounds.items() if name not in fixed_fault_counts(spec)}
+    return replace(spec._resized(raised_bounds), method=AUTO) if raised_bounds else None
+
+
+def search_longer_logs(conclusion: Conclusion, plan: Plan) -> None:
+    """Run the plan with longer logs and more crashes. A stuck state replaces the verdict on recovery.
+
+    Recovery needs no write to a full log, so the spec's bounds hide a machine that stops writing at just their log
+    size. They also hide a counter that runs out at the next crash.
+    """
+    conclusion.recovery_verdict = (
+        find_stuck_at_larger_bounds(conclusion.spec, conclusion.options, conclusion.clock, plan)
+        or conclusion.recovery_verdict
+    )
+
+
+def find_stuck_at_larger_bounds(spec: Spec, options: Options, clock: Clock, plan: Plan) -> InvariantOutcome | None:
+    """Run the plan on `spec_above_edited_constants`, and return the verdict if it has found a stuck state."""
+    with suppress(*RECOVERY_ERRORS):
+        if larger_spec := spec_above_edited_constants(spec):
+            verdict = RecoveryCheck(larger_spec, options, clock).run_plan(plan).verdict_or_raise()
+            return verdict if verdict.trace else None
+    return None
+
+
+def search_although_unselected(conclusion: Conclusion, plan: Plan) -> None:
+    """Look for a stuck state although `Recoverability` is not selected. The command says whether to fail or to warn."""
+    show_final_stage("No stuck state", conclusion.build_outcome(), conclusion.clock.observer)
+    verdict = find_stuck_state(conclusion.spec, conclusion.options, conclusion.clock, plan)
+    if verdict and conclusion.command.stalls is StuckStateSeverity.FAIL:
+        conclusion.recovery_verdict = verdict
+    elif verdict:
+        conclusion.notes.append(
+            Caveat(CaveatKind.STALL, f"{describe_stuck_state(verdict)} --invariant {RECOVERABILITY} shows how.")
+        )
+
+
+def find_stuck_state(spec: Spec, options: Options, clock: Clock, plan: Plan) -> InvariantOutcome | None:
+    """Run the plan for a spec that need not select `Recoverability`, and return the verdict if it has a stuck state.
+
+    Return None if the protocol has no such property, or after an error or a limit.
+    """
+    with suppress(*RECOVERY_ERRORS):
+        if RECOVERABILITY in spec.vocabulary()._on_request:
+            check = RecoveryCheck(spec.window(), options, clock).run_plan(plan)
+            return check.verdict_or_raise() if check.is_refuted else None
+    return None
+
+
+def describe_stuck_state(verdict: InvariantOutcome) -> str:
+    assert verdict.trace is not None
+    return f"The partition can be stuck after {steps_text(len(verdict.trace.steps))}. {verdict.trace.ending}"

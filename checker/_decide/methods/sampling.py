@@ -1,0 +1,200 @@
+"""Samples states to find counterexamples that lie too deep for a breadth-first search. It can never show `holds`.
+
+The sampler is the width search of `_heuristics/width/`, which keeps only states that show something new, and so gets
+much deeper. The plans call `sample_states` several times with growing limits, and each call resumes the same sampler. A
+sampled trace is marked `QUICK`, which says that a shorter trace may exist.
+
+Sampling also runs at smaller bounds, such as two replicas in place of three, where states are cheaper. A trace from
+there counts only if it can be replayed at the spec's own bounds.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from dataclasses import replace
+from itertools import islice
+from typing import TYPE_CHECKING, Any, Final
+
+from tidegauge.checker._base.notes import report_interim_result, warn_cannot_hold
+from tidegauge.checker._base.sliced import Sliced, only_smaller_text
+from tidegauge.checker._base.text import steps_text
+from tidegauge.checker._core.evidence.verdict import Evidence
+from tidegauge.checker._core.search import compiled
+from tidegauge.checker._core.trace import Trace
+from tidegauge.checker._decide.groups.bounded import BoundedCheck, Faulty, names_of
+from tidegauge.checker._decide.groups.rows import Plan
+from tidegauge.checker._decide.methods.replayer import Replayer
+from tidegauge.checker._decide.methods.searches import run_short_search
+from tidegauge.checker._decide.store import recall, remember
+from tidegauge.checker.options import QUICK
+from tidegauge.checker.spec._internal.choice import traits_of
+from tidegauge.model.errors import ModelError, ModelFault, UsageError
+
+if TYPE_CHECKING:
+    from tidegauge.checker._heuristics.width.search import WidthSearch
+
+#: From this size (steps times state cells) on, proving symmetry and compiling a breadth-first search take longer than
+#: finding most bugs.
+HUGE_MODEL_SIZE: Final = 80_000
+_MODEL_ERROR_MESSAGE: Final = (
+    "A reachable step leaves its domain, so nothing can be proved; `tidegauge simulate` may show it."
+)
+
+
+def make_sampler(check: BoundedCheck) -> WidthSearch:
+    """Make the sampler. Callers get it through `check.shared`, so that a check has only one.
+
+    Sampling has no use for symmetry. But unless the model is huge, it reuses the breadth-first search's compiled code.
+    """
+    from tidegauge.checker._heuristics.width.search import WidthSearch
+
+    if check.short_search or check.size < HUGE_MODEL_SIZE:
+        compiled_protocol = check.compiled_protocol
+    else:
+        compiled_protocol = compiled(check.without_liveness, None, check.options, check.clock)
+    return WidthSearch(compiled_protocol, check.options, check.clock)
+
+
+def run_sampling_plan(check: BoundedCheck, max_states: int, plan: Plan) -> Iterator[Evidence]:
+    """Run a plan that samples up to `max_states` states, unless the cache says that this has found nothing before."""
+    return _with_negative_cache(check, max_states, check.run_nested_plan(plan))
+
+
+def sample_unless_cached(check: BoundedCheck, max_states: int) -> Iterator[Evidence]:
+    """Sample up to `max_states` states, unless the cache says that this has found nothing before."""
+    return _with_negative_cache(check, max_states, sample_states(check, max_states))
+
+
+def _with_negative_cache(check: BoundedCheck, max_states: int, lazy_sampling: Iterator[Evidence]) -> Iterator[Evidence]:
+    """Run the sampling. If it finds nothing, cache the actions that it saw, so that the next check can skip it."""
+    _update_statistics(check, 0)  # the report mentions the sampling even on a cache hit
+    key = check.make_cache_key(__name__, max_states)
+    if (actions_seen := recall(check.cache, key, set)) is not None:
+        yield check.make_coverage_evidence(actions_seen)
+        return
+    yield from lazy_sampling
+    has_found_problem = check.violated_invariants or check.has_model_error or _sampling_statistics(check).only_smaller
+    if not has_found_problem:
+        yield check.make_coverage_evidence(check.compute_once(make_sampler).actions_taken)
+        remember(check.cache, key, check.covered_actions)
+
+
+def sample_states(check: BoundedCheck, max_states: int) -> Iterator[Evidence]:
+    """Continue to sample for counterexamples, until the check has sampled `max_states` states in all."""
+    while not check.has_model_error and (goals := check.invariants_to_refute):
+        sampler = check.compute_once(make_sampler)
+        check.release_paused_engines(keep=sampler)
+        states_before = sampler.states
+        trace = sampler.advance(max_states, names_of(goals))
+        _update_statistics(check, sampler.states - states_before)
+        if trace is None:
+            # A model error is not raised yet, since a complete search might meet a counterexample first.
+            if sampler.met_fault:
+                yield Faulty(check.scope, ())
+                check.update_notes(failure=_MODEL_ERROR_MESSAGE)
+                warn_cannot_hold(check.clock.observer, _MODEL_ERROR_MESSAGE)
+            return
+        yield from emit_and_shorten(check, trace)
+
+
+def emit_and_shorten(check: BoundedCheck, trace: Trace) -> Iterator[Evidence]:
+    """Yield a counterexample at once, in case a limit interrupts the check, and then yield a shortened version."""
+    yield check.confirm_trace(trace, QUICK)
+    if check.is_searchable:
+        trace = check.compute_once(make_sampler).shrink_trace(trace)
+        yield check.confirm_trace(trace, QUICK)
+    short_search = check.short_search
+    if not check.is_quick:
+        message = f"{trace.predicate.name} is violated in {steps_text(len(trace.steps))}."
+        report_interim_result(
+            check.clock.observer, f"{message} A shortest trace may take long; --method quick shows this one."
+        )
+    elif short_search and len(trace.steps) <= short_search.statistics.explored.depth + 1:
+        # The trace is at most one level deeper than the short search got, so a longer search may find a shortest one.
+        yield from run_short_search(check, 10 * short_search.budget)
+
+
+def _untried_bounds(check: BoundedCheck) -> Iterator[Mapping[str, int]]:
+    """Return the smaller bounds to try. A check shares one such iterator, so that no bounds are tried twice."""
+    if check.spec is None:
+        return iter(())
+    return iter(traits_of(check.spec.protocol_source).smaller_bounds())
+
+
+def sample_smaller_bounds(check: BoundedCheck, max_states: int, max_tries: int | None = None) -> Iterator[Evidence]:
+    """Sample at each of the untried smaller bounds, or at the next `max_tries` of them."""
+    for bounds in islice(check.compute_once(_untried_bounds), max_tries):
+        if check.invariants_to_refute:
+            yield from _sample_at_bounds(check, bounds, max_states)
+
+
+def sample_next_smaller_bounds(check: BoundedCheck, max_states: int) -> Iterator[Evidence]:
+    return sample_smaller_bounds(check, max_states, max_tries=1)
+
+
+def replay_from_smaller_bounds(check: BoundedCheck, trace: Trace, bounds: Mapping[str, int]) -> Iterator[Evidence]:
+    """Replay a counterexample from these smaller bounds. If that fails, warn of it, once for each invariant."""
+    with check.clock.phase("replaying"):
+        replayed_trace = Replayer(check.protocol).carry_over(trace)
+    name = trace.predicate.name
+    already_warned = _sampling_statistics(check).only_smaller
+    if replayed_trace is None and name not in already_warned:
+        _update_statistics(check, 0, only_smaller={**already_warned, name: dict(bounds)})
+        warn_cannot_hold(check.clock.observer, only_smaller_text(name, dict(bounds)))
+    elif replayed_trace and check.is_within_depth(replayed_trace):
+        _update_statistics(check, 0, found_at=dict(bounds))
+        yield from emit_and_shorten(check, replayed_trace)
+
+
+def _sample_at_bounds(check: BoundedCheck, bounds: Mapping[str, int], max_states: int) -> Iterator[Evidence]:
+    """Build the spec's protocol at these bounds, and run a separate sampler on it."""
+    from tidegauge.checker._heuristics.width.search import WidthSearch
+
+    clock = check.clock
+    invariant_names = names_of(check.invariants_to_refute)
+    assert check.spec is not None
+    try:
+        with clock.phase("staging"):
+            protocol = check.spec._resized(bounds).full_protocol().selecting(invariant_names, ())
+    except (UsageError, ModelError, ModelFault):  # the spec needs larger bounds: a query may name the third replica
+        return
+    sampler = WidthSearch(compiled(protocol, None, check.options, clock), check.options, clock)
+    trace = sampler.advance(max_states, invariant_names)
+    _update_statistics(check, sampler.states)
+    if trace is None:
+        return
+    try:
+        trace = sampler.shrink_trace(trace)
+    except KeyboardInterrupt:  # a long counterexample is better than none
+        if unshortened := Replayer(check.protocol).carry_over(trace):
+            yield check.confirm_trace(unshortened, QUICK)
+        raise
+    yield from replay_from_smaller_bounds(check, trace, bounds)
+
+
+def _sampling_statistics(check: BoundedCheck) -> Sliced:
+    """Return the report's notes on the sampling so far.
+
+    They count the states, and in `slices` the sampler's runs. `only_smaller` has the violations that did not replay.
+    """
+    return check.notes.sliced or Sliced()
+
+
+def _update_statistics(check: BoundedCheck, new_states: int, **changes: Any) -> None:
+    statistics = _sampling_statistics(check)
+    check.update_notes(
+        sliced=replace(
+            statistics, slices=statistics.slices + bool(new_states), states=statistics.states + new_states, **changes
+        )
+    )
+
+
+def sample_for_witnesses(check: BoundedCheck, max_states: int) -> Iterator[Evidence]:
+    """Continue to sample for the witnesses (conditions that some run must reach) that have no trace yet."""
+    while names := names_of(check.unreached_witnesses):
+        sampler = check.compute_once(make_sampler)
+        trace = sampler.advance(max_states, names)
+        if trace is None:
+            return
+        yield check.confirm_trace(trace, QUICK)  # in case Ctrl-C comes
+        yield check.confirm_trace(sampler.shrink_trace(trace), QUICK)

@@ -1,0 +1,143 @@
+"""Proves the invariants for all sizes and, if that fails, chooses the finite bounds at which to look for a bug.
+
+In a proof for all sizes, the log length, the number of epochs and similar bounds are symbolic. The plans in
+`plans/machine.py` and `plans/larger_bounds.py` call `prove_for_all_sizes` for that proof.
+
+`specs_with_cti` goes through a fixed series of growing bounds. Where the invariants and lemmas are inductive there can
+be no bug, and looking for a counterexample to induction (CTI) is much cheaper than a search. So only bounds with a CTI
+are searched. For example, a bug under `if offset > 5` gives no CTI with logs of three records, so the search starts
+with longer logs.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection, Iterator
+from contextlib import suppress
+
+from tidegauge.checker._core.evidence.verdict import Evidence, InductiveProof
+from tidegauge.checker._decide.groups.all_sizes import AllSizesCheck
+from tidegauge.checker._decide.groups.machine import MachineCheck
+from tidegauge.checker._decide.groups.rows import Plan
+from tidegauge.checker._decide.groups.spec_variants import BOUNDS_ERRORS, with_fewest_replicas
+from tidegauge.checker._decide.methods.action_coverage import actions_with_user_code
+from tidegauge.checker._decide.methods.findings import shortcuts
+from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec._internal.guesses import NO_AUXILIARIES
+from tidegauge.checker.spec._internal.symbolic import protocol_for_induction
+from tidegauge.checker.spec.protocol_source import prints_aside
+from tidegauge.model.errors import ModelError
+from tidegauge.model.language._symbolic.terms import REPLICAS_BOUND
+
+
+def prove_for_all_sizes(check: AllSizesCheck, solver_budget: int | None, search_plan: Plan = ()) -> Iterator[Evidence]:
+    """Yield a proof for all sizes, or the counterexamples that `search_plan` finds whenever a step of the proof fails.
+
+    After such a failure the proof could still succeed with fewer lemmas, but a bug is likelier and cheaper to find.
+    `solver_budget` limits the work on each step. If there is no proof, `check.no_proof_reason` tells the user why.
+    """
+    from tidegauge.checker._core.prove.all_sizes.solver import SolverContext, solver_tuning
+    from tidegauge.checker._decide.methods.sizes.assumptions import AssumptionCheck
+    from tidegauge.checker._decide.methods.sizes.proof_setup import start_proof
+
+    small_spec = check.spec_at(check.bounds_table.SMALL)
+    try:
+        with solver_tuning():
+            solver = SolverContext(budget=solver_budget)
+            attempt = start_proof(
+                small_spec,
+                check.symbolic_bounds,
+                check.options,
+                check.clock,
+                solver,
+                certify_lemmas=False,
+                auxiliaries=check.auxiliaries,
+            )
+            # This generator runs the proof, and pauses at each step that fails. A step is written "action(arguments)".
+            for step in attempt.failed_steps():
+                action = step.partition("(")[0]
+                if attempt.failure.is_over_budget:
+                    check.no_proof_reason = f"The proof for all sizes ran out of its budget at {action}."
+                elif not check.failed_action:  # later failures follow from the first
+                    check.no_proof_reason += f" At {action}, this is not shown: {attempt.failure.name}."
+                # Auxiliaries are lemmas and history variables that the checker has added. The proof needs all of them,
+                # so a retry is useless. They may also just be wrong, so their failure is no sign of a bug.
+                if check.auxiliaries != NO_AUXILIARIES:
+                    return
+                check.failed_action = action
+                yield from check.run_nested_plan(search_plan)
+                if check.is_refuted or attempt.failure.is_over_budget:
+                    return
+    except ModelError as error:  # the user's code needs a concrete bound
+        check.no_proof_reason = f"There is no proof for all sizes: {error}"
+        return
+    if attempt.untranslatable_lemmas and not check.failed_action:  # a lemma has no form with symbolic bounds
+        lemma_name = attempt.untranslatable_lemmas[0]
+        check.no_proof_reason = f"There is no proof for all sizes: {lemma_name} {attempt.failures[lemma_name]}."
+    if attempt.certificate and isinstance(check, MachineCheck):
+        # An edit can make the invariants hold by disabling an action at larger sizes. The report warns of that.
+        check.possibly_blocked_actions = AssumptionCheck(
+            check, attempt.encodings, attempt.unedited_actions
+        ).find_blocked_actions()
+    if attempt.certificate:
+        proof = InductiveProof.for_all_sizes(attempt.certificate, small_spec)
+        if isinstance(check, MachineCheck):
+            shortcuts.prove_for_all_sizes(check, attempt.induction, proof.scope)
+        yield proof
+
+
+def specs_with_cti(check: AllSizesCheck, set_replicas: Callable[[Spec], Spec]) -> Iterator[Spec]:
+    """Yield the spec at each of the growing bounds at which induction fails.
+
+    Go on after the first, since a CTI may be reachable only at larger bounds. `set_replicas` chooses the number of
+    replicas for the test of induction. The yielded specs keep their own number.
+    """
+    check.replica_counts_tried.add(count_replicas(set_replicas(check.spec)))
+    # Bounds that differ only in a number that the spec fixes, such as its crashes, are tried once.
+    unique_bounds = {
+        tuple(bounds[name] for name in check.symbolic_bounds): bounds for bounds in check.bounds_table.growing_bounds()
+    }
+    specs = [check.search_spec_at(bounds) for bounds in unique_bounds.values()]
+    suspect_actions = []
+    if check.failed_action:
+        suspect_actions.append(check.failed_action)
+    has_failed_proof = check.failed_action or (
+        check.small_bounds_check and check.small_bounds_check.unproved_invariants
+    )
+    # If induction succeeds at the largest bounds, skip the smaller bounds. None would mean "unknown".
+    if not has_failed_proof and has_cti(check, set_replicas(specs[-1]), suspect_actions) is False:
+        return
+    for spec in specs:
+        if has_cti(check, set_replicas(spec), suspect_actions):
+            yield spec
+
+
+def cti_specs_fewest_replicas(check: AllSizesCheck) -> Iterator[Spec]:
+    return specs_with_cti(check, with_fewest_replicas)
+
+
+def cti_specs_all_replicas(check: AllSizesCheck) -> Iterator[Spec]:
+    return specs_with_cti(check, lambda spec: spec)
+
+
+def count_replicas(spec: Spec) -> int:
+    return spec.all_bounds()[REPLICAS_BOUND]
+
+
+def has_cti(check: AllSizesCheck, spec: Spec, suspect_actions: Collection[str]) -> bool | None:
+    """Return whether an action breaks a lemma or an invariant at the spec's bounds, or None if they are too large to
+    tell.
+
+    Test only the suspect actions. If the protocol has none of them, test the actions with the user's code, or else all.
+    """
+    from tidegauge.checker._core.prove.first_failure import find_cti
+
+    with suppress(*BOUNDS_ERRORS), check.clock.phase("trying larger bounds"), prints_aside():
+        protocol = protocol_for_induction(spec, suspect_actions or None)  # only these actions; None means all
+        if protocol.action_named.keys().isdisjoint(suspect_actions):
+            protocol = protocol_for_induction(spec)
+        present_suspects = protocol.action_named.keys() & suspect_actions
+        tested_actions = present_suspects or actions_with_user_code(protocol) or protocol.action_named
+        steps = [step for step in protocol.steps if step.action in tested_actions]
+        hypothesis = (*protocol.lemmas, *protocol.selecting(spec.invariants).invariants)
+        return find_cti(protocol, hypothesis, steps) is not None
+    return None

@@ -1,0 +1,47 @@
+"""Publishes what a check for all sizes knows so far, before it starts on work that may take much longer.
+
+The plans `MACHINE` and `POLICY` call these functions once the invariants hold at small bounds. If `tidegauge gate`
+later has to stop the check's process, it can still report the verdicts that were published.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from contextlib import suppress
+from dataclasses import replace
+
+from tidegauge.checker._base.notes import report_partial_outcome
+from tidegauge.checker._base.verdict import Stopped
+from tidegauge.checker._core.evidence.verdict import Evidence
+from tidegauge.checker._core.results.outcome import InvariantOutcome, unfinished
+from tidegauge.checker._decide.groups.all_sizes import AllSizesCheck
+from tidegauge.checker._decide.groups.machine import MachineCheck
+from tidegauge.checker._decide.groups.recovery_check import RECOVERY_ERRORS
+from tidegauge.checker._decide.groups.rows import Plan
+from tidegauge.checker._decide.methods.learning import learned_lemmas_as_python
+
+
+def publish_verdicts(check: AllSizesCheck, *extra_verdicts: InvariantOutcome) -> None:
+    """Hand the observer the outcome to report if this process is stopped from now on."""
+    empty_outcome = unfinished((), Stopped.INTERRUPTED)
+    report_partial_outcome(
+        check.clock.observer,
+        replace(empty_outcome, invariants=(*check.verdicts, *extra_verdicts), _advice=check.describe_bounded_proofs()),
+    )
+
+
+def record_learned_source(check: MachineCheck) -> None:
+    """Record the automatically learned lemmas as Python source, for the report and for the proof for all sizes."""
+    check.base_check.update_notes(suggestion=learned_lemmas_as_python(check.base_check))
+
+
+def decide_recovery_early(check: AllSizesCheck, plan: Plan) -> Iterator[Evidence]:
+    """Decide `Recoverability` now, and not last as usual, and publish a proof. A stuck state ends the whole check."""
+    assert check.recovery is not None
+    with suppress(*RECOVERY_ERRORS):  # they are raised again at the property's usual turn
+        check.recovery.decide_once(plan)
+    # An empty plan runs nothing. This call only passes on a stuck state or a resource limit.
+    yield from check.recovery.run_early(())
+    if recovery_proof := check.recovery.proof:
+        check.recovery.announce()
+        publish_verdicts(check, recovery_proof)

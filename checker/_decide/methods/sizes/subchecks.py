@@ -1,0 +1,134 @@
+"""Runs checks at fixed bounds on behalf of a check for all sizes.
+
+A counterexample at any bounds refutes an invariant for all sizes, and a proof for all sizes starts from a proof at
+small bounds. So `plans/` calls these functions with a nested plan (a list of searches and proofs), and often with a
+spec at the bounds to try. Most create a subcheck and run the plan on it. They differ in how much of its evidence the
+parent check adopts.
+
+A machine is a user's edited copy of a shipped state machine, and its base bounds are the bounds in its spec.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from contextlib import suppress
+from dataclasses import replace
+
+from tidegauge.checker._base.limits import LimitReached
+from tidegauge.checker._base.verdict import Stopped
+from tidegauge.checker._core.evidence.verdict import Evidence
+from tidegauge.checker._decide.groups.all_sizes import AllSizesCheck
+from tidegauge.checker._decide.groups.bounded import BoundedCheck
+from tidegauge.checker._decide.groups.machine import MachineCheck
+from tidegauge.checker._decide.groups.rows import Plan
+from tidegauge.checker._decide.groups.spec_variants import BOUNDS_ERRORS, for_search_only, with_fewest_replicas
+from tidegauge.checker._decide.methods.action_coverage import ActionCoverage
+from tidegauge.checker._decide.methods.replayer import Replayer
+from tidegauge.checker.options import AUTO, QUICK, SEARCH
+from tidegauge.checker.spec import Spec
+
+
+def run_subcheck(check: AllSizesCheck, spec: Spec, plan: Plan) -> Iterator[Evidence]:
+    """Run the plan at the bounds of this spec, and adopt all its evidence."""
+    yield from check.adopt_evidence(check.new_subcheck(spec).run_plan(plan))
+
+
+def search_fewest_replicas(check: AllSizesCheck, spec: Spec, plan: Plan, method: str = SEARCH) -> Iterator[Evidence]:
+    """Run the plan with the fewest replicas, which is far cheaper. Only traces that replay with all replicas count."""
+    subcheck = check.new_subcheck(for_search_only(with_fewest_replicas(spec)), method, reductions=False).run_plan(plan)
+    yield from _adopt_replayable_traces(check, spec, subcheck)
+    check.raise_if_aborted(subcheck)
+
+
+def _adopt_replayable_traces(check: AllSizesCheck, spec: Spec, cheaper_check: BoundedCheck) -> Iterator[Evidence]:
+    """Adopt those counterexamples of a cheaper check that can be replayed on the spec."""
+    if traces := list(filter(None, map(cheaper_check.trace_to, cheaper_check.violated_invariants))):
+        full_check = check.new_subcheck(spec)
+        full_check.notes = cheaper_check.notes
+        for trace in filter(None, map(Replayer(full_check.protocol).carry_over, traces)):
+            full_check.add_evidence(full_check.confirm_trace(trace, QUICK))
+        yield from check.adopt_evidence(full_check)
+
+
+def sample_fewest_replicas(check: AllSizesCheck, spec: Spec, plan: Plan) -> Iterator[Evidence]:
+    """Like `search_fewest_replicas`, but accept a trace of any length, and skip bounds that turn out to be too
+    large.
+    """
+    with suppress(*BOUNDS_ERRORS):
+        yield from search_fewest_replicas(check, spec, plan, QUICK)
+
+
+def check_small_bounds(
+    check: AllSizesCheck, default_max_states: int, plan: Plan, tests_vacuity: bool = True
+) -> Iterator[Evidence]:
+    """Run the plan at the bounds with which a proof for all sizes begins."""
+    max_states = check.options.max_states or default_max_states
+    subcheck = check.new_subcheck(
+        check.spec_at(check.bounds_table.SMALL), AUTO, max_states=max_states, reductions=False
+    )
+    if not tests_vacuity:
+        subcheck.command = replace(subcheck.command, tests_vacuity=False)
+    yield from check.adopt_evidence(subcheck.run_plan(plan))
+
+
+def recheck_small_bounds(check: AllSizesCheck, default_max_states: int, plan: Plan) -> Iterator[Evidence]:
+    """Run `check_small_bounds` without the vacuity checks, which the first check at those bounds has made."""
+    return check_small_bounds(check, default_max_states, plan, tests_vacuity=False)
+
+
+# Only for a machine
+
+
+def check_base_bounds(check: MachineCheck, plan: Plan) -> Iterator[Evidence]:
+    """Run the plan at the machine's base bounds, and adopt all its evidence."""
+    yield from check.adopt_evidence(check.base_check.run_plan(plan))
+
+
+def run_on_parent_check(check: BoundedCheck, plan: Plan) -> Iterator[Evidence]:
+    """Pause the check at a machine's base bounds, to run a plan early on its parent, the check for all sizes.
+
+    A model error that occurs only at larger bounds does not end the check at the base bounds.
+    """
+    assert check.machine_check is not None
+    try:
+        yield from check.machine_check.run_within_other_plan(plan)
+    except LimitReached as limit:
+        if limit.stopped is not Stopped.SOME_SIZES:  # `SOME_SIZES` stands for such a model error
+            raise
+
+
+def search_for_violation(check: MachineCheck, spec: Spec, plan: Plan) -> Iterator[Evidence]:
+    """Run the plan at these bounds, and adopt only a counterexample. Anything else is left to later searches and
+    proofs.
+    """
+    with suppress(*BOUNDS_ERRORS):
+        subcheck = check.new_subcheck(for_search_only(spec)).run_plan(plan)
+        yield from _adopt_replayable_traces(check, spec, subcheck)
+        subcheck.raise_if_stopped()
+
+
+def prove_at_fallback_bounds(check: MachineCheck, spec: Spec, plan: Plan) -> Iterator[Evidence]:
+    """Try a proof at the bounds of this spec, for lack of a proof for all sizes. The verdict then states those
+    bounds.
+    """
+    if spec.all_bounds() == check.spec.all_bounds():
+        check.fallback_check = check.base_check
+        return
+    with suppress(*BOUNDS_ERRORS):
+        check.fallback_check = replace(check.new_subcheck(spec), needs_proof=True, limiting_bounds=None)
+        check.fallback_check.earlier_notes = check.base_check.notes
+        yield from check.adopt_evidence(check.fallback_check.run_plan(plan))
+
+
+def actions_missing_at_base(check: MachineCheck) -> set[str]:
+    """Return the actions that should run, but were not seen to at the base bounds."""
+    coverage = check.base_check.compute_once(ActionCoverage)
+    return {*coverage.dead, *coverage.uncovered} - {*check.spec.never_enabled}
+
+
+def cover_at_larger_bounds(check: MachineCheck, spec: Spec, plan: Plan) -> None:
+    """Record which of the actions that were missing at the base bounds can run at these larger bounds."""
+    with suppress(*BOUNDS_ERRORS):
+        subcheck = check.new_subcheck(spec).run_plan(plan)
+        check.actions_at_larger_bounds = actions_missing_at_base(check) & subcheck.covered_actions
+        check.raise_if_aborted(subcheck)

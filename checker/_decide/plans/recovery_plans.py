@@ -1,0 +1,120 @@
+"""The order of the searches and proofs for `Recoverability`: once faults stop, the partition can always recover.
+
+A reachable stuck state refutes the property. A proof has lemmas and lists of steps that recover, and is cheaper to
+verify than to find. So `RECOVERY` tries the cheapest source of a proof first: a background process, the cache, the
+proof of an earlier version of the design, and last a new search. The proof also needs the lemmas of the invariants, and
+so their auxiliaries: the guessed lemmas and history variables that the checker adds.
+
+`plans/conclusion.py` runs these plans after the invariants. A `Row` has a label for the log, and a function that it
+calls if all conditions under `when` hold. A machine is a user's edited copy of a shipped state machine.
+"""
+
+from __future__ import annotations
+
+from typing import Final
+
+from tidegauge.checker._decide.groups.recovery_check import RecoveryCheck
+from tidegauge.checker._decide.groups.rows import Plan, Row
+from tidegauge.checker._decide.methods import recovery
+from tidegauge.checker._decide.plans import budgets
+from tidegauge.checker._decide.plans.conditions import (
+    can_use_history,
+    has_last_stuck_run,
+    is_machine,
+    stuck_state_ends_check,
+)
+from tidegauge.checker._decide.plans.shared_rows import GUESS_AT_LENGTH, GUESS_LEMMAS, INDUCTION, INDUCTION_WITH_HISTORY
+from tidegauge.checker.spec._internal.guesses import NO_AUXILIARIES
+
+
+def assumes_reliable_messages(check: RecoveryCheck) -> bool:
+    """Some kind of message always arrives, although the spec does not list it under `reliable`."""
+    return check.lossy_check is not None
+
+
+def may_need_auxiliaries(check: RecoveryCheck) -> bool:
+    """It is a machine whose new messages or variables may need guessed lemmas."""
+    return can_use_history(check.base_check)
+
+
+def checks_a_machine(check: RecoveryCheck) -> bool:
+    return is_machine(check.base_check)
+
+
+def has_auxiliaries(check: RecoveryCheck) -> bool:
+    return check.auxiliaries != NO_AUXILIARIES
+
+
+def has_worker(check: RecoveryCheck) -> bool:
+    """A background process has begun this plan at the start of the check."""
+    return check.wait_for_worker is not None
+
+
+def samples_meet_premises(check: RecoveryCheck) -> bool:
+    """Some sampled state meets the premise of each part of `Recoverability`, as the reuse of an earlier proof assumes.
+
+    One part is about recovery while stopped brokers stay down, and applies only where the others can do without them.
+    """
+    return check.engine.has_qualifying
+
+
+def is_not_yet_searched(check: RecoveryCheck) -> bool:
+    """No earlier run has searched this very protocol in vain."""
+    return not check.was_searched_in_vain
+
+
+_CACHED_PROOF: Final = Row("stored proof", recovery.verify_cached_proof)
+_FIRST_SAMPLES: Final = Row("stuck states", recovery.sample_for_stuck_state, budget=budgets.FIRST_BATCHES)
+_PROVE_INVARIANTS: Final[Plan] = [INDUCTION_WITH_HISTORY, INDUCTION, GUESS_LEMMAS, GUESS_AT_LENGTH]
+_BEFORE_PROOF_SEARCH: Final[Plan] = [
+    Row("second worker", recovery.adopt_worker_proof, when=[has_worker]),
+    _CACHED_PROOF,
+    _FIRST_SAMPLES,
+    # The shipped machine's proof usually fits a small edit too, and then no later row runs.
+    Row("earlier sketch", recovery.try_earlier_proofs, when=[samples_meet_premises]),
+    Row("aids", recovery.find_auxiliaries, when=[may_need_auxiliaries], plan=_PROVE_INVARIANTS),
+    Row("earlier sketch", recovery.try_earlier_proofs, when=[has_auxiliaries, samples_meet_premises]),
+    Row("stuck states", recovery.sample_for_stuck_state),
+    Row("coverage", recovery.require_coverage),  # gives up if no proof could cover the spec's bounds
+]
+
+
+def _build_recovery_plan(proof_search: Row) -> Plan:
+    """Return a plan that ends at a proof or a stuck state. It first tries a proof that allows for lost messages."""
+    rows = [*_BEFORE_PROOF_SEARCH, proof_search]
+    lossy_attempt = Row("with losses", recovery.prove_with_lossy_network, when=[assumes_reliable_messages], plan=rows)
+    return [lossy_attempt, *rows]
+
+
+#: Decides `Recoverability`.
+RECOVERY: Final = _build_recovery_plan(Row("new sketch", recovery.search_for_proof))
+#: The same, but it gives up sooner. A proof that it finds is the one that `RECOVERY` would.
+BRIEF_RECOVERY: Final = _build_recovery_plan(
+    Row("brief sketch", recovery.search_for_proof, budget=budgets.BRIEF_RECOVERY_PROOF)
+)
+#: Replays the run that the spec lists under `violated_by`.
+REPLAY_LISTED_STUCK_RUN: Final[Plan] = [Row("listed runs", recovery.replay_listed_stuck_run)]
+#: Only looks for a stuck state. That takes seconds, where learning lemmas may take minutes.
+STUCK_STATE_SEARCH: Final[Plan] = [Row("stuck states", recovery.finish_stuck_state_search, when=[is_not_yet_searched])]
+
+# The plans of the invariants include these rows, since a stuck state that is found early saves the rest of the check.
+
+REPLAY_LAST_STUCK_RUN: Final = Row(
+    "last stall",
+    recovery.check_recovery_early,
+    when=[stuck_state_ends_check, has_last_stuck_run],
+    plan=[Row("last trace", recovery.replay_last_stuck_run)],
+)
+EARLY_BRIEF_STUCK_SEARCH: Final = Row(
+    "brief stall search",
+    recovery.check_recovery_early,
+    when=[stuck_state_ends_check],
+    plan=[
+        Row("mined stalls", recovery.replay_mutant_stuck_runs, when=[checks_a_machine]),
+        _CACHED_PROOF,
+        _FIRST_SAMPLES,
+    ],
+)
+EARLY_STUCK_SEARCH: Final = Row(
+    "stall search", recovery.check_recovery_early, when=[stuck_state_ends_check], plan=STUCK_STATE_SEARCH
+)

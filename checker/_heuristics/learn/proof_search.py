@@ -1,0 +1,326 @@
+"""The main loop of invariant inference: which lemma to prove next, what to guess, and when to start afresh.
+
+`Learner` calls `initialise`, perhaps `repair`, and then `prove_goals`. For each needed lemma and each step, SAT looks
+for a counterexample to induction (CTI): a state in which the candidates hold and from which the step breaks the lemma.
+If the step does so from a sampled reachable state, the lemma is false and is removed. Otherwise the search guesses a
+new lemma, which forbids a cube (a conjunction of simple conditions) that contains CTIs and no sample.
+
+A guess has a price, which is low if it is simple and excludes many CTIs. Expensive guesses are postponed, since a cheap
+guess elsewhere may make them unnecessary. Samples come from random walks, and are held in a large pool that is renewed
+and a small permanent corpus.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Container, Generator, Iterable, Iterator
+from typing import Final
+
+import numpy as np
+
+from tidegauge.checker._core.prove.circuit import FALSE, Literal
+from tidegauge.checker._heuristics.learn.atoms import Atoms, Cube
+from tidegauge.checker._heuristics.learn.batch_circuit import CircuitEvaluator, GaveUp
+from tidegauge.checker._heuristics.learn.cubes import CTIS_PER_GUESS, CubeSearch, vary_ctis
+from tidegauge.checker._heuristics.learn.preconditions import PreconditionGuesser
+from tidegauge.checker._heuristics.learn.proof_graph import LemmaSet, ProofGraph, StepProver
+from tidegauge.checker._heuristics.learn.samples import Samples
+from tidegauge.checker._heuristics.learn.transition_system import Lemma, TransitionSystem
+from tidegauge.checker._heuristics.learn.walks import Sample, SampleBatch
+from tidegauge.model.language.expr import Expr, negate
+
+#: A guess with a higher price waits until nothing cheaper is left to do.
+_INITIAL_PRICE_LIMIT: Final = 3600
+_PRICE_LIMIT_INCREMENT: Final = 1000
+#: The search restarts after this many refuted guesses. The number doubles each time.
+_FIRST_RESTART: Final = 6
+_MIN_PRUNE_INTERVAL: Final = 10  # in guesses
+_MAX_REPAIR_GUESSES: Final = 15
+_MAX_CUBES_PER_GUESS: Final = 6
+#: The pool doubles at each renewal, up to a million states. A block has 256 states.
+_INITIAL_POOL_BLOCKS: Final = 512
+_MAX_POOL_BLOCKS: Final = 4096
+#: A pool serves for this many guesses, and a larger pool for more.
+_MIN_GUESSES_PER_POOL: Final = 5
+_BLOCKS_PER_EXTRA_GUESS: Final = 100
+#: The size of the walks that continue from states that have refuted a lemma.
+_FOLLOW_UP_STARTS: Final = 8
+_FOLLOW_UP_SWEEPS: Final = 8
+#: With more new samples than this, the results of a search for cubes are out of date.
+_MAX_NEW_SAMPLES: Final = 8
+#: The number of conditions and the beam width of each search for cubes.
+_NARROW_SEARCH: Final = (500, 8)
+_WIDE_SEARCH: Final = (5_000, 4)
+_WIDEST_SEARCH: Final = (50_000, 2)
+
+
+class GoalViolated(Exception):
+    """A goal is false. The exception's argument is a reachable sample that violates it."""
+
+
+class ProofSearch:
+    """A search for an inductive set of lemmas. Its generators yield wherever the caller may pause the work."""
+
+    def __init__(self, system: TransitionSystem, atoms: Atoms) -> None:
+        self.system = system
+        self._atoms = atoms
+        self.samples = Samples(system, atoms)
+        self.graph = ProofGraph(system)
+        self._preconditions = PreconditionGuesser(system, self.samples)
+        # The names of the lemmas that a sample has refuted. A guess has the name "".
+        self.refuted_names: set[str] = set()
+        self._provers_by_last_failure = list(self.graph.step_provers)
+        self._guesses: set[Lemma] = set()  # This includes refuted guesses, but no shifted copies.
+        self._price_limit = _INITIAL_PRICE_LIMIT
+        self._pool_blocks = _INITIAL_POOL_BLOCKS
+        self._refuted_guess_count = self._next_renewal = self._followed_up_count = 0
+
+    def initialise(self, goals: Iterable[tuple[str, Expr]], candidates: Iterable[tuple[str, Expr]]) -> Iterator[None]:
+        """Load the goals and the first candidates, both as named clauses, and draw the first samples.
+
+        A candidate is assumed until it is refuted, and is proved only if a goal needs it.
+        """
+        graph = self.graph
+        known_violations = {FALSE}
+        for clauses in goals, candidates:
+            # On the second pass, the graph holds exactly the goals.
+            graph.goals = dict.fromkeys(graph.candidates)
+            for name, clause in clauses:
+                if self.system.canonical_literal(negate(clause)) not in known_violations:
+                    lemma = Lemma(self.system, [negate(clause)], name=name)
+                    graph.add(lemma)
+                    known_violations.update(lemma.violations)
+        self._remove_refuted(SampleBatch.from_samples(self.samples.initial))
+        yield from self._draw_samples()
+        solver = self.system.new_solver(self.system.proved_facts)
+        lemma_by_activation = {
+            solver.add_guarded(lemma.cubes): lemma for lemma in graph.candidates if lemma not in graph.goals
+        }
+        for goal in graph.goals:  # A goal that follows from the candidates needs no induction of its own.
+            if not solver.is_satisfiable(goal.violations[0], lemma_by_activation):
+                support = dict.fromkeys(
+                    lemma_by_activation[literal] for literal in sorted(solver.unsat_core() & lemma_by_activation.keys())
+                )
+                graph.candidates[goal] = {}
+                graph.support[goal] = dict.fromkeys(graph.step_provers, support)
+
+    def repair(self, suspect_actions: Container[str]) -> Generator[None, None, bool]:
+        """Return whether a few guesses make all goals and handwritten lemmas inductive.
+
+        This presumes that only the suspect actions can break a handwritten lemma. `prove_goals` reuses the proofs.
+        """
+        graph = self.graph
+
+        def needs_proof(lemma: Lemma, prover: StepProver) -> bool:
+            return not lemma.name or lemma in graph.goals or prover.transition.step.action in suspect_actions
+
+        while self.refuted_names <= {""} and len(self._guesses) <= _MAX_REPAIR_GUESSES:
+            graph.update_needed(lemma for lemma in graph.candidates if lemma.name)
+            open_obligations = {
+                lemma: {
+                    prover: price for prover, price in graph.candidates[lemma].items() if needs_proof(lemma, prover)
+                }
+                for lemma in graph.needed
+            }
+            prices = [price for provers in open_obligations.values() for price in provers.values()]
+            if not prices:
+                return True
+            self._price_limit = max(_INITIAL_PRICE_LIMIT, min(prices))
+            guess_count = len(self._guesses)
+            for lemma, provers in open_obligations.items():
+                if lemma in graph.candidates and len(self._guesses) == guess_count:
+                    yield from self._prove_lemma(lemma, provers)
+        return False
+
+    def prove_goals(self) -> Iterator[None]:
+        """Work until all lemmas that the goals need are inductive. Raise `GoalViolated` or `GaveUp` on failure."""
+        graph = self.graph
+        restart_at = _FIRST_RESTART
+        self._price_limit = _INITIAL_PRICE_LIMIT
+        prune_at = _MIN_PRUNE_INTERVAL
+        while True:
+            graph.update_needed()
+            if len(self._guesses) > prune_at:
+                graph.prune_guesses()
+                prune_at = len(self._guesses) * 9 // 8 + _MIN_PRUNE_INTERVAL
+            open_lemmas = [lemma for lemma in graph.needed if graph.candidates[lemma]]
+            if not open_lemmas:
+                return
+            # Restart, because the guesses so far were made with poorer samples.
+            if self._refuted_guess_count >= restart_at:
+                for guess in graph.unproved_guesses():
+                    graph.remove(guess)
+                graph.candidates = {lemma: dict.fromkeys(provers, 0) for lemma, provers in graph.candidates.items()}
+                self._price_limit = _INITIAL_PRICE_LIMIT
+                restart_at = 2 * restart_at
+            elif affordable_lemmas := [
+                lemma for lemma in open_lemmas if min(graph.candidates[lemma].values()) <= self._price_limit
+            ]:
+                cheapest = min(affordable_lemmas, key=lambda lemma: lemma.cost)
+                yield from self._prove_lemma(cheapest, graph.candidates[cheapest])
+            else:
+                self._price_limit += _PRICE_LIMIT_INCREMENT
+
+    def _prove_lemma(self, lemma: Lemma, provers: Iterable[StepProver]) -> Iterator[None]:
+        """Block CTIs until each step preserves the lemma or needs too expensive a guess, or the lemma is refuted.
+
+        `graph.candidates[lemma]` maps each step that is still open to the price of its postponed guess.
+        """
+        graph = self.graph
+        for prover in [prover for prover in provers if graph.candidates[lemma][prover] <= self._price_limit]:
+            new_premises = set[Lemma]()
+            support = LemmaSet()
+            postponed_price = 0
+            for query in prover.violations_after_step(lemma):
+                while not postponed_price and prover.find_cti(lemma, query, new_premises, support) is not None:
+                    postponed_price = self._block_cti(prover, lemma, query, new_premises)
+                    yield from self._draw_samples()
+                    if lemma not in graph.candidates:
+                        return
+            graph.candidates[lemma][prover] = postponed_price
+            graph.support[lemma][prover] = support
+            if not postponed_price and support.keys() <= graph.candidates.keys():
+                del graph.candidates[lemma][prover]
+            if not support:
+                del graph.support[lemma][prover]
+            graph.needed |= support
+            yield
+
+    def _draw_samples(self) -> Iterator[None]:
+        """Renew the pool when that is due, and walk on from each state that has refuted a lemma."""
+        if len(self._guesses) >= self._next_renewal:
+            yield from map(self._remove_refuted, self.samples.renew(self._pool_blocks))
+            self._next_renewal += self._pool_blocks // _BLOCKS_PER_EXTRA_GUESS + _MIN_GUESSES_PER_POOL
+            self._pool_blocks = min(2 * self._pool_blocks, _MAX_POOL_BLOCKS)
+        while starts := self.samples.refuting_samples[self._followed_up_count :][:_FOLLOW_UP_STARTS]:
+            self._followed_up_count += len(starts)
+            self._remove_refuted(SampleBatch.from_samples(starts))
+            self._remove_refuted(self.samples.walker.walk(starts, _FOLLOW_UP_SWEEPS))
+        yield
+
+    def _remove_refuted(self, batch: SampleBatch) -> None:
+        """Remove each candidate that is false in a batch of reachable states. Raise `GoalViolated` for a goal."""
+        evaluator, lemma_of_output = self.graph.watched
+        true_outputs = np.flatnonzero(evaluator.evaluate_table(batch.table).any(axis=1))
+        for lemma in dict.fromkeys(lemma_of_output[index] for index in true_outputs):
+            sample = self.samples.find_violation(lemma, batch)
+            assert sample is not None
+            if lemma in self.graph.goals:
+                raise GoalViolated(sample)
+            self.graph.remove(lemma)
+            self.samples.add_refuting_sample(sample)
+            self.refuted_names.add(lemma.name)
+            self._refuted_guess_count += lemma in self._guesses
+
+    def _block_cti(self, prover: StepProver, lemma: Lemma, query: Literal, new_premises: set[Lemma]) -> int:
+        """Add a lemma that excludes CTIs of the query, or remove `lemma` if such a CTI is reachable.
+
+        Return 0 in both cases. If the best guess is too expensive for now, return its price instead.
+        """
+        samples = self.samples
+        cti_conditions = [prover.transition.guard, query]
+        cube_search = None
+        evaluator = CircuitEvaluator(self.system.circuit, cti_conditions)
+        pool_cti = samples.find_in_pool(cti_conditions)
+        # A cube that turns out to be reachable adds a sample to the corpus, so the next round finds other cubes.
+        while not (reachable_cti := next(iter(samples.find_in_corpus(evaluator)), pool_cti)):
+            if cube_search is None and (
+                precondition := self._preconditions.guess_lemma(lemma, prover.transition, query)
+            ):
+                self.graph.add(precondition)
+                return 0
+            cube_search = cube_search or self._prepare_cube_search(prover, lemma, query, new_premises)
+            cube_prices = cube_search.search(*_NARROW_SEARCH)
+            # A cheap cube may need a condition that the narrow search left out.
+            if all(price > _INITIAL_PRICE_LIMIT for price in cube_prices.values()):
+                cube_prices = dict(
+                    sorted((cube_prices | cube_search.search(*_WIDE_SEARCH)).items(), key=lambda entry: entry[1])
+                )
+            cube_prices = cube_prices or cube_search.search(*_WIDEST_SEARCH)
+            if not cube_prices:
+                raise GaveUp
+            if (price := min(cube_prices.values())) > self._price_limit:
+                return price
+            if viable_cubes := self._select_unrefuted(cube_prices):
+                inductive_cube = next(filter(self._is_inductive, viable_cubes), None) if len(viable_cubes) > 1 else None
+                if inductive_cube or not samples.try_reach_cube(viable_cubes[0]):
+                    guess = self._add_guess(inductive_cube or viable_cubes[0])
+                    new_premises.add(guess)
+                    self._guesses.add(guess)
+                    return 0
+        self._remove_refuted(SampleBatch.from_samples([reachable_cti.after(prover.transition)]))
+        return 0
+
+    def pick_reference_samples(self, guard: CircuitEvaluator) -> list[Sample]:
+        """Pick reachable states for the solver's CTIs to resemble, preferring states in which the guard holds.
+
+        CTIs that resemble different states have only the essential cause in common.
+        """
+        random_samples = (
+            self.samples.corpus[index]
+            for index in self.system.rng.integers(len(self.samples.corpus), size=CTIS_PER_GUESS)
+        )
+        return [*self.samples.find_in_corpus(guard, CTIS_PER_GUESS), *random_samples][:CTIS_PER_GUESS]
+
+    def _prepare_cube_search(
+        self, prover: StepProver, lemma: Lemma, query: Literal, new_premises: set[Lemma]
+    ) -> CubeSearch:
+        """Collect several CTIs, and vary them at random, once with the other lemmas as constraints and once without."""
+        references = self.pick_reference_samples(prover.transition.guard_evaluator)
+        answers = (prover.find_cti(lemma, query, new_premises, {}, sample.bits) for sample in references)
+        ctis = [cti for cti in answers if cti is not None]
+        cti_conditions = [prover.transition.guard, query]
+        usable_lemmas = (
+            candidate
+            for candidate in self.graph.candidates
+            if self.graph.is_free_to_use(candidate) or candidate in new_premises
+        )
+        premises = [-violation for premise in usable_lemmas for violation in premise.violations]
+        strict_ctis = vary_ctis(self.system, ctis, [*cti_conditions, *self.system.proved_facts, *premises])
+        relaxed_ctis = vary_ctis(self.system, ctis, cti_conditions)
+        return CubeSearch(self.system, self._atoms, self.samples, [strict_ctis, relaxed_ctis])
+
+    def _select_unrefuted(self, cubes: Iterable[Cube]) -> list[Cube]:
+        """Return the first few cubes that contain no sample.
+
+        A cube is also skipped if its copy at a neighbouring offset or epoch is refuted only now, since that raises its
+        price.
+        """
+        samples = self.samples
+        atoms = self._atoms
+        viable_cubes = list[Cube]()
+        for cube in cubes:
+            evaluator = CircuitEvaluator(self.system.circuit, [atoms.literals[atom] for atom in cube])
+            new_samples = samples.corpus[samples.indexed_count :]
+            if len(viable_cubes) == _MAX_CUBES_PER_GUESS or len(new_samples) > _MAX_NEW_SAMPLES:
+                break
+            if not any(evaluator.evaluate_state(sample.bits).all() for sample in new_samples):
+                is_already_penalised = any(map(samples.occurs_in_corpus, atoms.shifted_cubes(cube)))
+                shifted_cubes = [] if is_already_penalised else atoms.shifted_cubes(cube)
+                if not any(samples.try_refute(atoms.lemma_forbidding(variant)) for variant in (cube, *shifted_cubes)):
+                    viable_cubes.append(cube)
+        return viable_cubes
+
+    def _is_inductive(self, cube: Cube) -> bool:
+        """Return whether the cube's lemma is inductive relative to the candidates. A failing step is tried first
+        next time.
+        """
+        candidate = self._atoms.lemma_forbidding(cube)
+        failing_prover = next(
+            (prover for prover in self._provers_by_last_failure if not prover.preserves(candidate)), None
+        )
+        self._provers_by_last_failure.sort(key=lambda prover: prover is not failing_prover)
+        return failing_prover is None
+
+    def _add_guess(self, cube: Cube) -> Lemma:
+        """Add the cube's lemma, and its unrefuted copies at other offsets, records and epochs.
+
+        The copies need a proof only if another proof comes to use them.
+        """
+        lemma = self._atoms.lemma_forbidding(cube)
+        self.graph.add(lemma)
+        for shifted_cube in self._atoms.shifted_cubes(cube):
+            shifted_lemma = self._atoms.lemma_forbidding(shifted_cube)
+            is_known = any(shifted_lemma.violations[0] in candidate.violations for candidate in self.graph.candidates)
+            if not is_known and not self.samples.try_refute(shifted_lemma):
+                self._add_guess(shifted_cube)
+        return lemma

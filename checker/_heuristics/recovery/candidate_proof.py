@@ -1,0 +1,52 @@
+"""An unchecked proof that a protocol can recover once faults stop, in a form that can be stored.
+
+`engine.py` finds such a proof, and `_decide/methods/` caches it and has it checked. It consists of lemmas and of plans,
+which are sequences of fault-free steps that bring a state nearer to recovery. Steps and variables are stored by name,
+so that the proof can be tried again after an edit to the protocol.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+from pathlib import Path
+
+from tidegauge.checker._base.shapes import has_shape, read_object
+from tidegauge.checker._core.prove.recovery_proof import Plans
+from tidegauge.model.language.evaluate import step_text
+from tidegauge.model.language.protocol import Protocol
+
+
+@dataclass(frozen=True)
+class CandidateProof:
+    # The key is the number of a clause of the recovery property, and a rank: how many of its subgoals are met.
+    plans: Mapping[tuple[int, int], Sequence[Sequence[str]]] = field(default_factory=dict)
+    lemmas: object = None  # The lemmas as JSON, in the format of `learn/lemmas.py`.
+    # Whether each clause applied to some reachable state, so that the proof is not vacuous.
+    has_qualifying: bool = field(default=False, compare=False)
+
+    @classmethod
+    def from_plans(cls, protocol: Protocol, plans: Plans, lemmas: object) -> CandidateProof:
+        """Build the storable form from plans that refer to the protocol's steps by number."""
+        names = [step_text(protocol, step) for step in protocol.steps]
+        return cls(
+            {key: [[names[step] for step in plan] for plan in rank_plans] for key, rank_plans in plans.items()}, lemmas
+        )
+
+    @classmethod
+    def read(cls, path: Path) -> CandidateProof:
+        """Read a JSON file. A missing or damaged file gives an empty proof, and the lemmas are validated only when
+        used.
+        """
+        stored = read_object(path)
+        if not has_shape(stored.get("plans"), list[tuple[int, int, list[list[str]]]]):
+            return cls()
+        return cls({(clause, rank): plans for clause, rank, plans in stored["plans"]}, stored.get("lemmas"))
+
+    def plans_in(self, protocol: Protocol) -> Plans:
+        """Return the plans as step numbers of this protocol, leaving out any step that it lacks."""
+        numbers = {step_text(protocol, step): step.number for step in protocol.steps}
+        return {
+            key: [tuple(numbers[name] for name in plan if name in numbers) for plan in rank_plans]
+            for key, rank_plans in self.plans.items()
+        }

@@ -1,0 +1,165 @@
+"""Explores what a protocol can do once faults stop, to find out whether it can recover from a state.
+
+A recovery clause says that from every reachable state that `qualifies`, its fault-free (`benign`) steps can reach a
+goal. The goal is a list of subgoals (`milestones`). `stuck_states.py` uses this module to recognise states that cannot
+recover, and `ranking_search.py` to find plans, which are sequences of step numbers.
+
+There are two methods: cheap random runs from 256 states at once, and a best-first search from one state. A state is an
+array of Booleans. In a table of states, each state occupies one bit position (lane) of every row.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Container, Iterable
+from copy import copy
+from heapq import heappop, heappush
+from typing import Final, NamedTuple
+
+import numpy as np
+
+from tidegauge.checker._core.prove.recovery_proof import Plan
+from tidegauge.checker._heuristics.learn.batch_circuit import BLOCK_WORDS, Array, CircuitEvaluator
+from tidegauge.checker._heuristics.learn.transition_system import Transition, TransitionSystem
+from tidegauge.checker._heuristics.learn.walks import Walker
+from tidegauge.model.language._internal.recovery import Clause
+from tidegauge.model.language.expr import Expr
+
+#: A random run has this many rounds, each of which offers every step this many times.
+_ROUNDS: Final = 16
+_OFFERS_PER_ROUND: Final = 4
+_STATES_PER_WORK_UNIT: Final = 100
+
+
+class PlanSearchResult(NamedTuple):
+    """A plan, or else why none was found.
+
+    `is_exhaustive` says that all reachable states were seen. `met_bound` says that a bound of the model, such as the
+    highest epoch, may have disabled a step, so that a real system might still recover.
+    """
+
+    plan: Plan | None
+    is_exhaustive: bool = False
+    met_bound: bool = False
+
+    @property
+    def is_stuck(self) -> bool:
+        return self.is_exhaustive and not self.met_bound
+
+
+def extract_lane(table: Array, lane: int) -> Array:
+    """Return one lane of a table of 64-bit words, as a Boolean for each row."""
+    return np.asarray(table[:, lane // 64] >> lane % 64 & 1, bool)
+
+
+class FaultFreeExplorer(Walker):
+    """Runs only the fault-free steps of one clause. It inherits from `Walker` how to prepare the native loop
+    `sweep`.
+    """
+
+    def __init__(self, system: TransitionSystem, clause: Clause) -> None:
+        self.clause = clause
+        self._system = copy(system)
+        self.transitions = {
+            step.number: self._restrict_guard(system.transitions[step.number], condition)
+            for step, condition in clause.benign
+        }
+        self._system.transitions = transitions = list(self.transitions.values())
+        self._assemble_program(set())
+        self._guards = CircuitEvaluator(system.circuit, [transition.guard for transition in transitions])
+        self._subgoals = self.evaluator_for(*(subgoal.expr for subgoal in clause.milestones))
+        self.goal, self.qualifies, self.at_bound = map(
+            self.evaluator_for, (clause.goal, clause.qualifies, clause.at_bound)
+        )
+        # The random choices are drawn once, so that a run depends only on its start. Each lane gets 3/4 of the offers.
+        rng = np.random.default_rng(0)
+        offers = np.tile(np.arange(len(transitions)), (_ROUNDS * _OFFERS_PER_ROUND, 1))
+        self._orders = rng.permuted(offers, axis=1).reshape(_ROUNDS, _OFFERS_PER_ROUND * len(transitions))
+        random_masks = np.asarray(rng.bit_generator.random_raw((2, *self._orders.shape, BLOCK_WORDS))).view(np.int64)
+        self._offered_lanes = random_masks[0] | random_masks[1]
+        self._taking_lanes = list[Array]()
+
+    def _restrict_guard(self, transition: Transition, condition: Expr) -> Transition:
+        circuit = self._system.circuit
+        transition = copy(transition)
+        transition.guard = circuit.both(transition.guard, self._system.state.holds(condition))
+        transition.guard_evaluator = CircuitEvaluator(circuit, [transition.guard])
+        return transition
+
+    def evaluator_for(self, *conditions: Expr) -> CircuitEvaluator:
+        return CircuitEvaluator(self._system.circuit, [self._system.state.holds(condition) for condition in conditions])
+
+    def run_randomly(self, states: Array, stop_conditions: CircuitEvaluator) -> tuple[Array, Array]:
+        """Run 256 states until each ends a round in a stop condition. Return the lanes that never do, and the last
+        states.
+        """
+        circuit = self._system.circuit
+        unfinished_lanes = ~np.bitwise_or.reduce(stop_conditions.evaluate_table(states))
+        self._taking_lanes = []
+        self._system.charge_work(1)
+        for order, offered_lanes in zip(self._orders, self._offered_lanes, strict=True):
+            if not unfinished_lanes.any():
+                break
+            circuit.values[: circuit.input_count] = states
+            self._taking_lanes.append(offered_lanes & unfinished_lanes)
+            # The loop narrows the mask that was just appended to the lanes that took each step.
+            circuit.call_kernel(
+                "sweep", *self._program, order, len(order), self._taking_lanes[-1], offered_lanes, states.copy()
+            )
+            states = circuit.values[: circuit.input_count].copy()
+            unfinished_lanes &= ~np.bitwise_or.reduce(stop_conditions.evaluate_table(states))
+        return unfinished_lanes, states
+
+    def steps_taken_by(self, lane: int) -> list[int]:
+        """Return the numbers of the steps that a lane took in the latest `run_randomly`."""
+        step_numbers = list(self.transitions)
+        rounds = zip(self._orders, self._taking_lanes, strict=False)
+        return [
+            step_numbers[index] for order, taking_lanes in rounds for index in order[extract_lane(taking_lanes, lane)]
+        ]
+
+    def follow_plan(self, state: Array, plan: Iterable[int]) -> Array:
+        """Return the state after the plan, skipping each step that is disabled."""
+        for transition in map(self.transitions.__getitem__, plan):
+            state = transition.apply(state) if transition.guard_evaluator.evaluate_state(state)[0] else state
+        return state
+
+    def find_plan(
+        self, start: Array, target: CircuitEvaluator, max_states: int, excluded_actions: Container[str] = ()
+    ) -> PlanSearchResult:
+        """Search best first for fault-free steps that lead from `start` to `target`.
+
+        Novel states are expanded first: states in which a step has led to some value for the first time. If the target
+        is the clause's goal, the number of subgoals met counts even more.
+        """
+        transitions = self._system.transitions
+        visited = {start.tobytes()}
+        seen_values = dict[object, tuple[int, int]]()
+        met_bound = False
+        queue: list[tuple[int, bool, int, int, Plan, Array]] = [(0, False, 0, 0, (), start)]
+        if target.evaluate_state(start)[0]:
+            return PlanSearchResult(())
+        while queue and len(visited) < max_states:
+            *_, plan, state = heappop(queue)
+            subgoals_met = int(self._subgoals.evaluate_state(state).argmin()) if target is self.goal else 0
+            met_bound = met_bound or bool(self.at_bound.evaluate_state(state)[0])
+            for transition in (transitions[index] for index in self._guards.evaluate_state(state).nonzero()[0]):
+                if transition.step.action in excluded_actions:
+                    continue
+                successor = transition.apply(state)
+                key = successor.tobytes()
+                if key in visited:
+                    continue
+                if target.evaluate_state(successor)[0]:
+                    return PlanSearchResult((*plan, transition.step.number))
+                visited.add(key)
+                self._system.charge_work(len(visited) % _STATES_PER_WORK_UNIT == 0)
+                # Two masks record which bits have ever been 1, and which 0, after this step.
+                bits = int.from_bytes(key)
+                seen_before = seen_values.get((transition, subgoals_met), (0, 0))
+                seen_now = seen_values[transition, subgoals_met] = seen_before[0] | bits, seen_before[1] | ~bits
+                is_familiar = seen_now == seen_before
+                heappush(
+                    queue,
+                    (-subgoals_met, is_familiar, len(plan), len(visited), (*plan, transition.step.number), successor),
+                )
+        return PlanSearchResult(None, not queue, met_bound)

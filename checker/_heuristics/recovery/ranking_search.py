@@ -1,0 +1,195 @@
+"""Searches for a ranking argument that a protocol can always recover once faults stop.
+
+Recovery has a list of subgoals (`milestones`), and a state's rank is the number of them that it meets in order. A plan
+is a sequence of fault-free steps. If every reachable state below the top rank has a plan that raises its rank, then
+every state can recover. `engine.py` runs this search, and the trusted core checks its plans and lemmas afterwards.
+
+For each rank, SAT proposes a state that no plan so far helps. If a search from that state finds a plan, the plan is
+added. Otherwise the state is presumably unreachable, and the lemma learner (`ProofSearch`) guesses a lemma that
+excludes it, just as for a counterexample to induction (CTI).
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import replace
+from typing import Final
+
+from tidegauge.checker._core.prove.circuit import TRUE, Literal
+from tidegauge.checker._core.prove.recovery_proof import Plan, PlanEffects, rank_conditions
+from tidegauge.checker._heuristics.learn.batch_circuit import Array, CircuitEvaluator, pack_states, true_lanes
+from tidegauge.checker._heuristics.learn.cubes import CTIS_PER_GUESS, CubeSearch, vary_ctis
+from tidegauge.checker._heuristics.learn.proof_graph import LemmaSet, ProofGraph, StepProver
+from tidegauge.checker._heuristics.learn.proof_search import ProofSearch
+from tidegauge.checker._heuristics.learn.transition_system import Lemma, Transition
+from tidegauge.checker._heuristics.learn.walks import Sample
+from tidegauge.checker._heuristics.recovery.fault_free import FaultFreeExplorer, extract_lane
+from tidegauge.model.language._internal.recovery import recovery_of
+from tidegauge.model.language.expr import FALSE
+from tidegauge.model.language.protocol import Condition, Step
+
+#: A state from the solver may be unreachable, so it gets a shorter search for a plan than a sampled state does.
+_SHORT_SEARCH_STATES: Final = 3_000
+_LONG_SEARCH_STATES: Final = 100_000
+_SOLVER_STATES_PER_GUESS: Final = 3
+
+
+class NoPlan(Exception):
+    """No plan was found from a reachable state. The arguments are the `RankProver` and the sample."""
+
+
+class RankProver(StepProver):
+    """Collects the plans for one rank.
+
+    To reuse the lemma learner, it poses as a step that must never be enabled. That step's guard holds in the states of
+    this rank that no plan takes higher.
+    """
+
+    def __init__(
+        self,
+        graph: ProofGraph,
+        explorer: FaultFreeExplorer,
+        effects: PlanEffects,
+        rank: int,
+        earlier_plans: Iterable[Plan],
+    ) -> None:
+        system = graph.system
+        recovery = recovery_of(graph.system.protocol)
+        has_this_rank, self._higher_rank = rank_conditions(recovery, explorer.clause, rank)
+        pseudo_step = replace(system.protocol.steps[0], guard=(Condition(has_this_rank, None),), updates=())
+        super().__init__(graph, Transition(system.circuit, system.state, pseudo_step))
+        self.explorer = explorer
+        self.plans = list[Plan]()
+        self.has_higher_rank = explorer.evaluator_for(self._higher_rank)
+        self.failure_summary = explorer.clause.milestones[rank].summary
+        self._effects = effects
+        self._earlier_plans = [plan for plan in earlier_plans if explorer.transitions.keys() >= set(plan)]
+        # The verdict must mention each user's action or action with a caveat that a plan uses, so plans avoid them.
+        self._avoided_actions = {*recovery.custom, *dict(recovery.caveats)} & {
+            step.action for step, _ in explorer.clause.benign
+        }
+
+    def violations_after_step(self, lemma: Lemma) -> Iterator[Literal]:  # noqa: ARG002  # there is one goal
+        yield TRUE
+
+    def find_cti(
+        self,
+        lemma: Lemma,
+        query: Literal,
+        new_premises: set[Lemma],
+        support: LemmaSet | None,
+        near: Array | None = None,
+    ) -> Array | None:
+        """Add plans for the solver's states until none is left, or return a state for which no plan is found."""
+        while (state := super().find_cti(lemma, query, new_premises, support, near)) is not None:
+            if not self.try_add_plan(state, _SHORT_SEARCH_STATES):
+                self.dead_end = state
+                break
+        return state
+
+    def try_add_plan(self, state: Array, max_states: int) -> bool:
+        """Look for a plan that raises the state's rank. If there is one, exclude all states that it helps from the
+        guard.
+        """
+        plan = next(
+            (earlier_plan for earlier_plan in self._earlier_plans if self._raises_rank(state, earlier_plan)), None
+        ) or self._find_short_plan(state, max_states)
+        if plan:
+            plan_fails = -self._effects.after(plan).holds(self._higher_rank)
+            self.plans.append(plan)
+            self._facts.append(plan_fails)
+            self.transition.guard = self._graph.system.circuit.both(self.transition.guard, plan_fails)
+            if self.solver:
+                size_before = len(self.solver.gates)
+                self.solver.add_facts([plan_fails])
+                # The new gates are needed, so they must not trigger a rebuild of the solver.
+                self._rebuild_size += len(self.solver.gates) - size_before
+        return bool(plan)
+
+    def find_doubtful_step(self, state: Array, unrestricted: FaultFreeExplorer) -> Step | None:
+        """Explain a missing plan by a step that would help, but that no proof may use.
+
+        Such a step is `unclear`: a real system may be unable to take it. The `unrestricted` explorer allows these
+        steps.
+        """
+        if not unrestricted.clause.unclear:
+            return None
+        plan = unrestricted.find_plan(state, self.has_higher_rank, _LONG_SEARCH_STATES).plan or ()
+        for number in plan:
+            if not self.explorer.transitions[number].guard_evaluator.evaluate_state(state)[0]:
+                return unrestricted.transitions[number].step
+            state = unrestricted.follow_plan(state, [number])
+        return None
+
+    def _raises_rank(self, state: Array, plan: Plan) -> bool:
+        return bool(self.has_higher_rank.evaluate_state(self.explorer.follow_plan(state, plan))[0])
+
+    def _find_short_plan(self, state: Array, max_states: int) -> Plan:
+        """Search for a plan and drop its needless steps. Return an empty plan if the search fails."""
+        preferred_plan = (
+            self._avoided_actions
+            and self.explorer.find_plan(state, self.has_higher_rank, _SHORT_SEARCH_STATES, self._avoided_actions).plan
+        )
+        plan = preferred_plan or self.explorer.find_plan(state, self.has_higher_rank, max_states).plan or ()
+        for position in reversed(range(len(plan) - 1)):
+            shorter_plan = plan[:position] + plan[position + 1 :]
+            if self._raises_rank(state, shorter_plan):
+                plan = shorter_plan
+        return plan
+
+
+class RankingSearch(ProofSearch):
+    """The lemma learner, with the additional goal that every state has a plan."""
+
+    def prove_ranks(self, rank_provers: Sequence[RankProver]) -> Iterator[None]:
+        """Work until every rank has enough plans. Raise `NoPlan`, or whatever `prove_goals` raises."""
+        # This lemma forbids nothing. It only carries one open proof obligation for each rank.
+        goal = Lemma(self.system, [FALSE], name="every rung is climbed")
+        self.graph.add(goal)
+        self.graph.goals[goal] = None
+        self.graph.candidates[goal] = dict.fromkeys(rank_provers, 0)
+        yield from self.prove_goals()
+
+    def _block_cti(self, prover: StepProver, lemma: Lemma, query: Literal, new_premises: set[Lemma]) -> int:
+        """Before guessing a lemma, give a plan to any reachable sample that lacks one, since no lemma can exclude
+        it.
+        """
+        if isinstance(prover, RankProver) and (sample := self._find_sample_without_plan(prover)):
+            if not prover.try_add_plan(sample.bits, _LONG_SEARCH_STATES):
+                raise NoPlan(prover, sample)
+            return 0
+        return super()._block_cti(prover, lemma, query, new_premises)
+
+    def _find_sample_without_plan(self, prover: RankProver) -> Sample | None:
+        unplanned = [prover.transition.guard]
+        corpus_matches = self.samples.find_in_corpus(CircuitEvaluator(self.system.circuit, unplanned))
+        return next(iter(corpus_matches), None) or self.samples.find_in_pool(unplanned)
+
+    def _prepare_cube_search(
+        self, prover: StepProver, lemma: Lemma, query: Literal, new_premises: set[Lemma]
+    ) -> CubeSearch:
+        """Vary the states without a plan at random, with and without the other lemmas, for the learner to generalise.
+
+        A variation from which a random run reaches a higher rank is left out, since it needs a plan and not a lemma.
+        """
+        if not isinstance(prover, RankProver):
+            return super()._prepare_cube_search(prover, lemma, query, new_premises)
+        system = self.system
+        graph = self.graph
+        cti_sets = []
+        references = self.pick_reference_samples(prover.transition.guard_evaluator)[:_SOLVER_STATES_PER_GUESS]
+        answers = (prover.find_cti(lemma, query, new_premises, {}, sample.bits) for sample in references)
+        ctis = [cti for cti in answers if cti is not None] or [prover.dead_end]
+        premises = [
+            -violation
+            for candidate in graph.candidates
+            if graph.is_free_to_use(candidate) or candidate in new_premises
+            for violation in candidate.violations
+        ]
+        for constraints in [*system.proved_facts, *premises], []:
+            variations = vary_ctis(system, ctis, [prover.transition.guard, *constraints])
+            # Each variation has one bit position (lane) in the table. The first lanes are the solver's own states.
+            unfinished_lanes = prover.explorer.run_randomly(variations, prover.has_higher_rank)[0]
+            stuck_lanes = {*range(CTIS_PER_GUESS), *true_lanes(unfinished_lanes).tolist()}
+            cti_sets.append(pack_states([extract_lane(variations, lane) for lane in sorted(stuck_lanes)]))
+        return CubeSearch(system, self._atoms, self.samples, cti_sets)

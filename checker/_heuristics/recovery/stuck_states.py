@@ -1,0 +1,175 @@
+"""Looks among sampled reachable states for a stuck state, and for a short trace to it.
+
+A recovery clause says that from each state that `qualifies`, fault-free steps can reach a goal. A state is stuck if
+they cannot, and no bound of the model (`at_bound`) is to blame. `engine.py` passes in batches of samples, which go
+through three stages:
+
+1. Random fault-free runs, 256 at once, dismiss the samples that recover. Each run has one bit position, or lane.
+2. An exhaustive search tests the end of a run that did not recover.
+3. The path to a stuck state is shortened, and replayed by the reference evaluator.
+"""
+
+from __future__ import annotations
+
+from bisect import bisect_left
+from collections.abc import Iterator, Sequence
+from contextlib import suppress
+from itertools import islice
+from typing import Final
+
+from tidegauge.checker._core.trace import Trace, replay
+from tidegauge.checker._heuristics.learn.batch_circuit import BLOCK_WORDS, LANES, Array, pack_states, true_lanes
+from tidegauge.checker._heuristics.learn.transition_system import Transition, TransitionSystem
+from tidegauge.checker._heuristics.learn.walks import SampleBatch, Walker
+from tidegauge.checker._heuristics.recovery.fault_free import FaultFreeExplorer, extract_lane
+from tidegauge.model.errors import UndecidedTraceError
+from tidegauge.model.language._internal.recovery import recovery_of
+from tidegauge.model.language.domains import INT
+from tidegauge.model.language.expr import negate
+from tidegauge.model.language.protocol import State, Step
+
+#: The most states to search from the end of a run. If more are reachable, that end does not count as stuck.
+_MAX_SEARCH_STATES: Final = 10_000
+#: Several paths are shortened, and the shortest is reported.
+_MAX_PATHS_SHORTENED: Final = 4
+#: If the search fails to confirm the random runs this often, they are useless as a filter, and the testing stops.
+_MAX_FALSE_ALARMS: Final = 100
+_ALARMS_PER_UNDECIDED_SEARCH: Final = 10
+_SEARCHES_PER_BLOCK: Final = 2
+
+
+class StuckStateFinder:
+    """Tests samples against one clause. `has_qualifying` says whether the clause has applied to any sample."""
+
+    def __init__(self, system: TransitionSystem, walker: Walker, explorer: FaultFreeExplorer) -> None:
+        self._system = system
+        self._walker = walker
+        self._explorer = explorer
+        clause = explorer.clause
+        self._not_stuck = explorer.evaluator_for(clause.goal, clause.at_bound, negate(clause.qualifies))
+        self._false_alarms = 0
+        self._at_goal_or_bound = explorer.evaluator_for(clause.goal, clause.at_bound)
+        self.has_qualifying = False
+        self._transitions_by_family: dict[object, list[Transition]] = {}
+        self._family_of_step = [self._step_family(step) for step in system.protocol.steps]
+        for family, transition in zip(self._family_of_step, system.transitions, strict=True):
+            self._transitions_by_family.setdefault(family, []).insert(0, transition)
+
+    def _step_family(self, step: Step) -> object:
+        """Return a key that is equal for steps that differ only in integer arguments, such as epochs and offsets."""
+        pairs = zip(self._system.protocol.action_named[step.action].parameters, step.arguments, strict=True)
+        return step.action, *(argument for parameter, argument in pairs if parameter.domain.sort != INT)
+
+    def find_in_batch(self, batch: SampleBatch, should_search: bool = True) -> Trace | None:
+        """Return a confirmed trace to a stuck state, or None. If a shortened path is not stuck, its full version
+        serves.
+        """
+        self.has_qualifying |= bool(self._explorer.qualifies.evaluate_table(batch.table).any())
+        stuck_paths = islice(self._find_stuck_paths(batch), _MAX_PATHS_SHORTENED if should_search else 0)
+        versions = [(start, steps, self._shorten_path(start, steps)) for start, steps in stuck_paths]
+        paths = [(start, steps) for start, full, short in versions for steps in (full, short)]
+        shortest_first = sorted(paths, key=lambda path: len(path[1]))
+        return next(filter(None, (self._replay_if_stuck(*path) for path in shortest_first)), None)
+
+    def confirm_path(self, start: State, steps: Sequence[Step]) -> Trace | None:
+        """Return a trace for a path from whose end another search found no way out, or None if that end is not
+        stuck.
+        """
+        numbers = [step.number for step in steps]
+        return self._replay_if_stuck(start, self._shorten_path(start, numbers)) or self._replay_if_stuck(start, numbers)
+
+    def _find_stuck_paths(self, batch: SampleBatch) -> Iterator[tuple[State, list[int]]]:
+        """Yield paths to stuck states. Random runs tend to end where few states are left, so the search starts
+        there.
+        """
+        explorer = self._explorer
+        if self._false_alarms >= _MAX_FALSE_ALARMS:
+            return
+        for block in range(batch.table.shape[1] // BLOCK_WORDS):
+            unrecovered_lanes, end_states = explorer.run_randomly(
+                batch.table[:, BLOCK_WORDS * block :][:, :BLOCK_WORDS].copy(), self._not_stuck
+            )
+            suspect_lanes = true_lanes(unrecovered_lanes)[:_SEARCHES_PER_BLOCK].tolist()
+            # Read the steps now, because the caller starts other random runs between two yields.
+            suspect_runs = [(lane, explorer.steps_taken_by(lane)) for lane in suspect_lanes]
+            for lane, fault_free_steps in suspect_runs:
+                search_result = explorer.find_plan(extract_lane(end_states, lane), explorer.goal, _MAX_SEARCH_STATES)
+                if search_result.is_stuck:
+                    start, steps = self._walker.path_to(batch.sample(LANES * block + lane))
+                    yield start, [*(step.number for step in steps), *fault_free_steps]
+                else:
+                    self._false_alarms += 1 if search_result.plan else _ALARMS_PER_UNDECIDED_SEARCH
+
+    def _follow_leniently(self, state: Array, steps: Sequence[int]) -> tuple[list[int], Array]:
+        """Take the steps where possible. Return the steps that changed something, and the last state.
+
+        Leaving out an election or a write shifts later epochs and offsets, so a disabled step is tried with other
+        numbers.
+        """
+        effective_steps = []
+        for number in steps:
+            for transition in (
+                self._system.transitions[number],
+                *self._transitions_by_family[self._family_of_step[number]],
+            ):
+                if transition.guard_evaluator.evaluate_state(state)[0]:
+                    previous_state = state
+                    state = transition.apply(state)
+                    if previous_state.tobytes() != state.tobytes():
+                        effective_steps.append(transition.step.number)
+                    break
+        return effective_steps, state
+
+    def _shorten_path(self, start: State, steps: list[int]) -> list[int]:
+        """Remove ever smaller chunks of steps, and then whole actions, as long as the end still looks stuck.
+
+        Bisecting for the first stuck state would not do, since a later fault can free a stuck system.
+        """
+        explorer = self._explorer
+        start_bits = self._system.encode_state(start)
+        protocol_steps = self._system.protocol.steps
+        shortest = self._follow_leniently(start_bits, steps)[0]
+
+        def keep_if_stuck(candidate: list[int]) -> list[int]:
+            effective_steps, end = self._follow_leniently(start_bits, candidate)
+            # A word of -1 has all bits set, so none of the random runs has recovered.
+            looks_stuck = (
+                explorer.qualifies.evaluate_state(end)[0]
+                and (explorer.run_randomly(pack_states([end]), self._at_goal_or_bound)[0] == -1).all()
+            )
+            return effective_steps if looks_stuck else shortest
+
+        chunk_size = max(1, len(shortest) // 2)
+        while chunk_size:
+            length_before = len(shortest)
+            for chunk_end in range(length_before, 0, -chunk_size):
+                shortest = keep_if_stuck(shortest[: max(0, chunk_end - chunk_size)] + shortest[chunk_end:])
+            if chunk_size == 1:
+                for action in sorted({protocol_steps[number].action for number in shortest}):
+                    shortest = keep_if_stuck([number for number in shortest if protocol_steps[number].action != action])
+            # Single steps are tried again until a pass removes nothing.
+            chunk_size = chunk_size // 2 or int(len(shortest) < length_before)
+        return shortest
+
+    def _replay_if_stuck(self, start: State, steps: list[int]) -> Trace | None:
+        """Replay the path, extended by enough fault-free steps that the states after it can be searched
+        exhaustively.
+        """
+        explorer = self._explorer
+        protocol = self._system.protocol
+        steps, end = self._follow_leniently(self._system.encode_state(start), steps)
+        explorer.run_randomly(pack_states([end]), self._at_goal_or_bound)
+        fault_free_steps = self._follow_leniently(end, explorer.steps_taken_by(0))[0]
+
+        def is_stuck(length: int) -> bool:
+            last_state = explorer.follow_plan(end, fault_free_steps[:length])
+            return (
+                explorer.qualifies.evaluate_state(last_state)[0]
+                and explorer.find_plan(last_state, explorer.goal, _MAX_SEARCH_STATES).is_stuck
+            )
+
+        length = 0 if is_stuck(0) else bisect_left(range(len(fault_free_steps) + 1), True, lo=1, key=is_stuck)
+        run = [protocol.steps[number] for number in (*steps, *fault_free_steps[:length])]
+        with suppress(UndecidedTraceError):
+            return replay(protocol, recovery_of(protocol), start, run) if length <= len(fault_free_steps) else None
+        return None

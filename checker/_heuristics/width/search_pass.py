@@ -1,0 +1,254 @@
+"""One pass of width search, an incomplete search that reaches deep states by keeping only novel states.
+
+States are grouped into partitions by the lemmas that are false in them. An atom says that a cell (one scalar of the
+state) has a certain value. A state is novel if it has an atom that its last step has never produced in its partition,
+and a row of bits for each partition and step records those atoms.
+
+This module owns the arrays, and calls three native loops on each batch: `generate` computes successors, `classify`
+finds their partitions, and `sift` keeps the novel states. A pass ends when no state is left to expand or memory is
+full. `search.py` reads the paths that it found, and may start another pass that keeps more.
+"""
+
+from __future__ import annotations
+
+import ctypes
+import importlib
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from functools import cache
+from typing import Any, Final
+
+import numpy as np
+
+from tidegauge.checker._base.cache import Cache, code_hash
+from tidegauge.checker._core.compile.packing import Packing
+from tidegauge.checker._core.compile.toolchain import LoadedObject, kept_object, load_object
+from tidegauge.checker._core.search import Prepared
+from tidegauge.checker._heuristics.width.frontier import Frontier
+from tidegauge.checker._heuristics.width.program import LANES, LemmaProgram
+from tidegauge.checker._heuristics.width.tables import (
+    DROPPED_COUNT,
+    FALSE_COUNT_MASK,
+    FIRST_ERROR_STATE,
+    RECENT_HASH_SLOTS,
+    ROW_COUNT,
+    ROW_INDEX_SLOTS,
+    STEP_BITS,
+    STEP_MASK,
+    STORED_COUNT,
+    UNMET_TARGETS,
+    SharedTables,
+)
+from tidegauge.model.language.protocol import State, Step
+
+_KERNEL_MODULE: Final = "tidegauge.checker._heuristics.width.kernels"
+_NATIVE_FUNCTION: Final = ctypes.CFUNCTYPE(ctypes.c_int64, ctypes.c_void_p)
+#: The limit for the states and the rows of atoms together.
+MAX_BYTES: Final = 400 * 2**20
+_STATE_OVERHEAD_BYTES: Final = 64
+#: With more partitions, the search gets far in none of them.
+_MAX_PARTITIONS: Final = 1_000
+_MAX_PARENTS_PER_BATCH: Final = 96
+_MAX_ATOMS_PER_CELL: Final = 1024
+_MAX_SUCCESSORS_PER_BATCH: Final = 2**16
+_CACHE_LINE_BYTES: Final = 64
+#: An entry of the frontier packs a depth, random bits that break ties, and the index of a state, in this order.
+_TIE_BREAK_BITS: Final = 16
+_INDEX_BITS: Final = 24
+
+
+@cache
+def load_width_kernels(disk_cache: Cache) -> LoadedObject:
+    """Load the native loops, compiling them only if the cache lacks them."""
+    cache_key = [code_hash(_KERNEL_MODULE)]
+    object_code, _ = kept_object(
+        disk_cache, "loop", cache_key, lambda: importlib.import_module(_KERNEL_MODULE).source(), 1
+    )
+    return load_object(object_code, ("generate", "classify", "sift"))
+
+
+@dataclass(frozen=True, slots=True)
+class PassSettings:
+    """What to search for: paths of at most `depth` of these `steps`, to the predicates whose bits are in `target_mask`.
+
+    States that differ in one of the `split_bits` do not compete for novelty, so with all bits every state is kept.
+    """
+
+    lemma_program: LemmaProgram
+    initial: Sequence[State]
+    steps: Sequence[Step]
+    depth: int
+    target_mask: int
+    split_bits: Sequence[int]
+    seed: int
+    # If set, only the number of false lemmas matters, which gives fewer partitions.
+    partition_by_count: bool = False
+
+
+class SearchPass:
+    """The state of one pass.
+
+    `target_paths` has the first path to each target, by the predicate's number. `steps_taken` is nonzero for each step
+    that was ever enabled. A state's link packs the index of its parent and the number of its step.
+    """
+
+    def __init__(self, compiled_protocol: Prepared, library: LoadedObject, settings: PassSettings) -> None:
+        self._compiled = compiled_protocol
+        self._settings = settings
+        self._frontier = Frontier()
+        self._kernels = {name: _NATIVE_FUNCTION(address) for name, address in library.addresses.items()}
+        # Only this generator gives the same numbers in every version of numpy.
+        self._random = np.random.RandomState(settings.seed)
+        self._arrays = arrays = _allocate_arrays(compiled_protocol, settings)
+        self._counts = arrays["counts"]
+        self._states = arrays["states"]
+        self._links = arrays["links"]
+        self._depths = np.zeros(len(self._links), np.int64)
+        self._depths[-1] = -1  # Initial states have the parent -1, and so get the depth 0.
+        native = compiled_protocol.native
+        addresses = {name: array.ctypes.data for name, array in arrays.items()}
+        sizes = (
+            native.words,
+            len(arrays["atoms"]),
+            len(settings.lemma_program.code),
+            len(settings.lemma_program.results),
+        )
+        tables = SharedTables(native.expand, native.violated_by_any, *sizes, **addresses)
+        self._arguments = (ctypes.c_int64 * (len(tables) + 1))(*tables)
+        self.target_paths: dict[int, tuple[State, list[Step]]] = {}
+        self.steps_taken = arrays["taken"]
+        self.expanded_count = 0
+        self.saw_everything = False
+
+    def path_to_model_error(self) -> tuple[State, list[Step]] | None:
+        """Return the path to the first state in which a step had a model error, such as a value outside its domain."""
+        index = int(self._counts[FIRST_ERROR_STATE]) - 1
+        return self._path_to(index) if index >= 0 else None
+
+    @property
+    def has_too_many_partitions(self) -> bool:
+        return self._frontier.partition_count > _MAX_PARTITIONS
+
+    def run_batches(self) -> Iterator[int]:
+        """Run the pass, and yield the number of states that each batch evaluated."""
+        count = len(self._settings.initial)
+        parents = self._arrays["parents"]
+        self._states[:count] = np.array([*map(self._compiled.packing.pack, self._settings.initial)], np.uint64)
+        self._links[:count] = -1
+        while True:
+            if self._call_kernel("classify", count):
+                self._record_targets(count)
+            if self._settings.partition_by_count:
+                self._arrays["partitions"][:count] &= FALSE_COUNT_MASK
+            self._enqueue(self._call_kernel("sift", count))
+            yield count
+            if self._is_full():
+                return
+            entries = self._frontier.take(len(parents))
+            if not entries:
+                # If all bits are split, the only states that were dropped are duplicates.
+                self.saw_everything = (
+                    not self._counts[DROPPED_COUNT] or len(self._settings.split_bits) == self._compiled.packing.bits
+                )
+                return
+            parents[: len(entries)] = entries
+            parents &= 2**_INDEX_BITS - 1
+            self.expanded_count += len(entries)
+            count = self._call_kernel("generate", len(entries))
+
+    def _call_kernel(self, kernel: str, count: int) -> int:
+        self._arguments[-1] = count
+        return int(self._kernels[kernel](self._arguments))
+
+    def _is_full(self) -> bool:
+        state_count = int(self._counts[STORED_COUNT])
+        row_count = int(self._counts[ROW_COUNT])
+        used_bytes = (
+            state_count * (self._states.strides[0] + _STATE_OVERHEAD_BYTES) + row_count * self._arrays["atoms"].nbytes
+        )
+        return bool(used_bytes > MAX_BYTES or row_count > ROW_INDEX_SLOTS // 2 or self.has_too_many_partitions)
+
+    def _enqueue(self, count: int) -> None:
+        """Add the last `count` stored states to the frontier, unless they are at the depth limit."""
+        indices = np.arange(self._counts[STORED_COUNT] - count, self._counts[STORED_COUNT])
+        depths = self._depths[indices] = self._depths[self._links[indices] >> STEP_BITS] + 1
+        tie_breakers = self._random.randint(2**_TIE_BREAK_BITS, size=count)
+        entries = (depths << _TIE_BREAK_BITS | tie_breakers) << _INDEX_BITS | indices
+        is_expandable = depths < self._settings.depth
+        self._frontier.add(self._arrays["partitions"][:count][is_expandable].tolist(), entries[is_expandable].tolist())
+
+    def _record_targets(self, count: int) -> None:
+        """Record a path to each target that a state of this batch is the first to meet."""
+        targets_met_in = _NATIVE_FUNCTION(self._compiled.native.violated)
+        for index in range(self._counts[STORED_COUNT], self._counts[STORED_COUNT] + count):
+            if new_targets := targets_met_in(self._states[index].ctypes.data) & int(self._counts[UNMET_TARGETS]):
+                self._counts[UNMET_TARGETS] ^= new_targets
+                self.target_paths |= {bit: self._path_to(index) for bit in range(64) if new_targets >> bit & 1}
+
+    def _path_to(self, index: int) -> tuple[State, list[Step]]:
+        steps = []
+        while (link := int(self._links[index])) >= 0:
+            steps.append(self._compiled.protocol.steps[link & STEP_MASK])
+            index = link >> STEP_BITS
+        return self._compiled.packing.unpack(self._states[index].tolist()), steps[::-1]
+
+
+def _allocate_arrays(compiled_protocol: Prepared, settings: PassSettings) -> dict[str, Any]:
+    """Allocate the arrays that the native loops use, by name. Their pages take memory only once they are touched."""
+    words = compiled_protocol.packing.words
+    step_slots = len(compiled_protocol.protocol.steps) + 1
+    cells, atoms = _number_atoms(compiled_protocol.packing)
+    max_parents = min(_MAX_PARENTS_PER_BATCH, _MAX_SUCCESSORS_PER_BATCH // step_slots)
+    max_batch = max(max_parents * step_slots, len(settings.initial)) + LANES
+    max_states = MAX_BYTES // (8 * words + _STATE_OVERHEAD_BYTES) + max_batch
+    sizes = {
+        "counts": 5,
+        "parents": max_parents,
+        "successors": step_slots * words,
+        "links": max_states,
+        "partitions": max_batch,
+    }
+    sizes |= {
+        "steps": step_slots,
+        "allowed": step_slots,
+        "taken": step_slots,
+        "seen": RECENT_HASH_SLOTS,
+        "slots": ROW_INDEX_SLOTS,
+        "last": words,
+    }
+    sizes |= {"rows": MAX_BYTES // 8 + max_batch * len(atoms), "registers": settings.lemma_program.size // 8 + 8}
+    arrays: dict[str, Any] = {name: np.zeros(size, np.int64) for name, size in sizes.items()}
+    padding_words = -arrays["registers"].ctypes.data % _CACHE_LINE_BYTES // 8
+    arrays["registers"] = arrays["registers"][padding_words:]
+    arrays["allowed"][[step.number for step in settings.steps]] = 1
+    arrays["counts"].view(np.uint64)[UNMET_TARGETS] = settings.target_mask
+    arrays |= {
+        "states": np.zeros((max_states, words), np.uint64),
+        "split": _words_with_bits(settings.split_bits, words),
+    }
+    return arrays | {
+        "cells": cells,
+        "atoms": atoms,
+        "code": settings.lemma_program.code,
+        "results": settings.lemma_program.results,
+    }
+
+
+def _number_atoms(packing: Packing) -> tuple[Any, Any]:
+    """Return a description of the cell at each bit of a packed state, and the atoms of the state whose bits are all
+    zero.
+
+    One extra atom is always true, so that the first state of each row is novel.
+    """
+    cells = np.zeros((packing.words, 64, 4), np.uint64)
+    first_atoms = [0]
+    for cell, position in zip(packing.protocol.cells, packing.positions, strict=True):
+        cell_row = position.shift, position.mask, first_atoms[-1], min(2**position.bits, _MAX_ATOMS_PER_CELL) - 1
+        cells[position.word, position.shift : position.shift + position.bits] = np.array(cell_row, np.uint64)
+        first_atoms.append(first_atoms[-1] + min(cell.domain.high - cell.domain.low + 1, _MAX_ATOMS_PER_CELL))
+    return cells, _words_with_bits(first_atoms, first_atoms[-1] // 64 + 1)
+
+
+def _words_with_bits(bits: Sequence[int], words: int) -> Any:
+    mask = sum(1 << bit for bit in bits)
+    return np.array([mask >> 64 * word & 2**64 - 1 for word in range(words)], np.uint64)

@@ -1,0 +1,268 @@
+"""Works out what a user's edited copy of the Kafka state machine assumes of crashes, the disk and the network.
+
+A copy makes such assumptions without saying so. A new variable that a crash does not reset behaves as if it were on
+disk, and a message that no step can lose always arrives. `FaultModel` reads these assumptions off the steps, so that
+the verdict can state them: "assuming that a crash keeps replicas.flushed".
+
+`pair` has the copy and the shipped original that it began as. A cell is one scalar of the state, and has a path such as
+`("replicas", "A", "up")`. The original assumes that a broker crashes only while fewer than min ISR brokers are
+`recovering` from a crash.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator, Mapping
+from dataclasses import replace
+from typing import Final
+
+from tidegauge.checker._base.text import agreeing, listed
+from tidegauge.checker._core.trace.stuck import conjuncts
+from tidegauge.checker._kafka.machine.actors import CONTROLLER
+from tidegauge.checker._kafka.machine.cells import cells_of, cells_read_by_any, reset_value
+from tidegauge.checker._kafka.machine.in_flight import MessageSlot, new_slots_by_kind
+from tidegauge.checker._kafka.machine.original import MachinePair, declared_name
+from tidegauge.checker.spec._internal.meaning import in_flight_text
+from tidegauge.model.language import expr as ex
+from tidegauge.model.language import protocol
+from tidegauge.model.language._internal.messages import RECEIVER, SENDER, Kind, networks
+from tidegauge.model.language._internal.step_invariants import substitute_cells
+from tidegauge.model.language.protocol import Cell, Protocol, Step
+
+#: Fields of a broker that stand for messages, which a crash of their sender does not end.
+_MESSAGE_FIELDS: Final = ("replicas.proposal", "replicas.late_fetch")
+
+
+class FaultModel:
+    """The crashes, the disk and the network of a copy.
+
+    A crash is a step of `lose_power`, or one that counts in `crashes_left`.
+    """
+
+    def __init__(self, pair: MachinePair) -> None:
+        self._pair = pair
+        self._copy = pair.copy
+        #: Each crash with its effect, which has the new values by the path of their cell.
+        self._crashes: list[tuple[Step, dict[tuple[str, ...], ex.Expr]]] = []
+        for step in self._copy.steps:
+            effect = {self._copy.cells[update.cell].path.names: update.value for update in step.updates}
+            if step.action == "lose_power" or ("crashes_left",) in effect:
+                self._crashes.append((step, effect))
+        #: The cells that the copy adds to the brokers' own state.
+        self._new_broker_cells = [
+            cell
+            for cell in pair.added_cells
+            if cell.path.names[0] == "replicas" and declared_name(cell) not in _MESSAGE_FIELDS
+        ]
+
+    def describe_assumptions(self, original_text: str) -> str:
+        """Return the text that completes "assuming that …". `original_text` is the original's assumption on crashes."""
+        texts = [self._describe_crash_assumption(original_text)]
+        stored_cells = (
+            cell for cell in self._pair.added_cells if cell.path.names[0] not in networks(self._copy.variables)
+        )
+        if surviving_names := [
+            *dict.fromkeys(cell.path._variable for cell in stored_cells if self._survives_crash(cell))
+        ]:
+            texts.append(f"a crash keeps {listed(surviving_names)}")
+        if trusted_names := self._variable_names(self._cells_read_by_crashes()):
+            texts.append(f"{listed(trusted_names)} {agreeing(len(trusted_names), 'are')} the truth about the disk")
+        if kinds := self.lossless_kinds():
+            texts.append(f"every {listed(kinds)} arrives")
+        if kinds := self.dropped_kinds():
+            texts.append(f"a crash drops every {listed(kinds)} on its way to that broker")
+        if limits := in_flight_text(self.per_pair()):
+            texts.append(f"the network has {limits}")
+        return ", and that ".join(filter(None, texts))
+
+    def crash_actions(self) -> set[str]:
+        """Return the actions that stop a broker uncleanly."""
+        return {step.action for step, _ in self._crashes}
+
+    def election_actions(self) -> set[str]:
+        """Return the actions that begin a leader epoch."""
+        epoch_cells = {cell.number for cell in self._copy.cells if cell.path.names == ("next_epoch",)}
+        return {step.action for step in self._copy.steps if any(update.cell in epoch_cells for update in step.updates)}
+
+    def has_original_assumption(self) -> bool:
+        """Whether every crash has the original's condition on the recovering brokers, at these bounds."""
+        steps = [step for step, _ in self._crashes]
+        original_steps = filter(None, map(self._pair.twin, steps))
+        original_conditions = {
+            condition for original_step in original_steps for condition in self._conditions_on_recovering(original_step)
+        }
+        return all(
+            self._conditions_on_recovering(step) & original_conditions for step in steps if self._pair.is_custom(step)
+        )
+
+    def _conditions_on_recovering(self, step: Step) -> set[ex.Expr]:
+        """Return the parts of the step's guard that read `recovering`."""
+        recovering = {cell.number for cell in cells_of(self._copy, "recovering")}
+        return {condition for condition in conjuncts(step.enabled) if recovering & cells_read_by_any([condition])}
+
+    def _describe_crash_assumption(self, original_text: str) -> str:
+        """Return the copy's assumption on crashes in words, or "" if it has none."""
+        if self.has_original_assumption():
+            return original_text
+        if limited_actions := [
+            *dict.fromkeys(step.action for step, _ in self._crashes if self._conditions_on_recovering(step))
+        ]:
+            return f"a condition on the recovering brokers limits {listed(limited_actions)}"
+        return ""
+
+    # The disk
+
+    def broker_variables(self) -> list[str]:
+        """Return the names of the variables that the copy adds to a broker."""
+        return self._variable_names(self._new_broker_cells)
+
+    def durable_variables(self) -> list[str]:
+        """Return the brokers' new variables that a crash keeps or reads, and that therefore stand for the disk."""
+        return self._variable_names(
+            [*filter(self._survives_crash, self._new_broker_cells), *self._cells_read_by_crashes()]
+        )
+
+    def _variable_names(self, cells: Collection[Cell]) -> list[str]:
+        """Return the names of the cells' variables, as a spec lists them under `durable`.
+
+        A new struct has one name. A new field of the original's `Entry` has its own, such as `replicas.log.flushed`.
+        """
+        original_names = {declared_name(cell) for cell in self._pair.original.cells}
+        names = (
+            cell.path._variable if declared_name(cell) in original_names else declared_name(cell) for cell in cells
+        )
+        return [*dict.fromkeys(names)]
+
+    def _survives_crash(self, cell: Cell) -> bool:
+        """Whether a crash may keep something of the cell: unless every crash of its broker sets it to one constant.
+
+        For a cell that belongs to no broker, all crashes count.
+        """
+        effects = [effect for _, effect in self._crashes]
+        up_path = ("replicas", *cell.path.names[1:2], "up")
+        broker_effects = [effect for effect in effects if up_path in effect]
+        # The values that those crashes leave in the cell.
+        values_after = {effect.get(cell.path.names, cell.read()) for effect in broker_effects or effects}
+        return len(values_after) > 1 or not all(value.is_constant for value in values_after)
+
+    def _cells_read_by_crashes(self) -> list[Cell]:
+        """Return the brokers' new cells that decide which crashes there are, or what one leaves of Kafka's cells."""
+        roots = [step.enabled for step, _ in self._crashes]
+        roots += (
+            update.value
+            for step, _ in self._crashes
+            for update in step.updates
+            if update.cell in self._pair.shared_cells
+        )
+        read_cells = cells_read_by_any(roots)
+        return [cell for cell in self._new_broker_cells if cell.number in read_cells]
+
+    def crash_blocking_states(self) -> dict[str, ex.Expr]:
+        """Return for each broker the states in which only its new variables rule out every crash that can lose records.
+
+        For example, `require(kept >= own.on_disk)` allows no crash at all if `on_disk` is beyond the log's end.
+        """
+        brokers = dict.fromkeys(cell.path.names[1] for cell in self._cells_read_by_crashes())
+        # To have used up the losses is a limit of the bounds, and not of the design.
+        budget = cells_of(self._copy, "losses_left")[0]
+        refilled = {budget.number: ex.constant(budget.domain.high)}
+        by_broker = {name: substitute_cells(self._states_without_crash(name), refilled) for name in brokers}
+        return {name: states for name, states in by_broker.items() if states is not ex.FALSE}
+
+    def _states_without_crash(self, broker: str) -> ex.Expr:
+        """Return the states in which the broker has no crash that can lose records, only because of its new variables.
+
+        That is, the conditions that do not read them allow such a crash, and so does the original.
+        """
+        new_cells = {cell.number for cell in self._new_broker_cells if cell.path.names[1] == broker}
+        broker_crashes = ((step, effect) for step, effect in self._crashes if ("replicas", broker, "up") in effect)
+        lossy_steps = [
+            step
+            for step, effect in broker_crashes
+            if step.action == "lose_power" or any("log" in path for path in effect)
+        ]
+        could_otherwise = ex.disjunction(
+            ex.conjunction(
+                condition for condition in conjuncts(step.enabled) if new_cells.isdisjoint(ex.cells_read(condition))
+            )
+            for step in lossy_steps
+        )
+        original_can = ex.disjunction(
+            original_step.enabled
+            for original_step in self._pair.twins()
+            if original_step.action == "lose_power"
+            and self._pair.original.arguments(original_step)["replica"] == broker
+        )
+        return ex.conjunction((could_otherwise, original_can, *(ex.negate(step.enabled) for step in lossy_steps)))
+
+    # The network
+
+    def _declared_kinds(self) -> list[Kind]:
+        """Return the kinds of message of all the copy's `Messages` variables."""
+        return [kind for network in networks(self._copy.variables).values() for kind in network._kinds.values()]
+
+    def lossless_kinds(self) -> list[str]:
+        """Return the kinds of message that always arrive."""
+        return [*dict.fromkeys(kind.name for kind in self._declared_kinds() if not kind.is_lossy)]
+
+    def messages_dropped_by_crashes(self) -> Iterator[tuple[Step, str, MessageSlot]]:
+        """Yield (crash, broker, message slot) for each message to a broker that its crash drops.
+
+        A crash closes its broker's connections, so what is on its way there may be lost. The crash must drop all of a
+        kind, in every state, or it could choose what to keep. What the broker has sent is beyond its reach.
+        """
+        kinds = new_slots_by_kind(self._pair).values()
+        for step, effect in self._crashes:
+            for broker in _brokers_stopped_by(effect):
+                for slots in kinds:
+                    incoming = [slot for slot in slots if _is_fixed_end(slot, RECEIVER, broker)]
+                    if all(
+                        effect.get(cell.path.names) is reset_value(cell) for slot in incoming for cell in slot.cells
+                    ):
+                        yield from ((step, broker, slot) for slot in incoming)
+
+    def dropped_kinds(self) -> list[str]:
+        """Return the kinds of message that a crash drops on their way from another actor to its broker."""
+        slots = (
+            slot for _, broker, slot in self.messages_dropped_by_crashes() if not _is_fixed_end(slot, SENDER, broker)
+        )
+        return [*dict.fromkeys(slot.cells[0].path.names[1] for slot in slots)]
+
+    def message_kinds(self) -> list[str]:
+        return [kind.name for kind in self._declared_kinds()]
+
+    def per_pair(self) -> dict[str, int]:
+        """Return for each kind that has `per_pair` how many of its messages can be in flight between two actors."""
+        return {kind.name: kind.per_pair for kind in self._declared_kinds() if kind.per_pair}
+
+
+def _brokers_stopped_by(effect: Mapping[tuple[str, ...], ex.Expr]) -> Iterator[str]:
+    """Yield the brokers whose `up` a crash with this effect sets to False."""
+    for path, value in effect.items():
+        match path:
+            case ("replicas", broker, "up") if value is ex.FALSE:
+                yield broker
+
+
+def _is_fixed_end(slot: MessageSlot, end: str, broker: str) -> bool:
+    """Whether the broker is always the slot's `end`, its sender or receiver.
+
+    If a kind of message names no such end, every actor matches. Testing the controller rules that case out.
+    """
+    return slot.ends[end, broker] is ex.TRUE and slot.ends[end, CONTROLLER] is ex.FALSE
+
+
+def add_message_losses(copy: Protocol, kinds: Collection[str]) -> Protocol:
+    """Return the copy with a further action for each of these kinds of message, which loses one."""
+    actions = [*copy.actions]
+    steps = [*copy.steps]
+    for variable, domain in networks(copy.variables).items():
+        for kind, declaration in domain._kinds.items():
+            if kind not in kinds or declaration.is_lossy:
+                continue
+            # The language adds the action to any protocol in which the kind is lossy, so take it from an empty one.
+            network = protocol("network", variables={**copy.variables, variable: domain.lossy(kind)}, actions=[])
+            name = f"lose {variable}.{kind}"  # with a space, so that no action of the user's has this name
+            actions.append(replace(network.action_named[f"lose_{kind}"], name=name))
+            steps += (replace(step, action=name) for step in network.steps if step.action == f"lose_{kind}")
+    numbered_steps = (replace(step, number=number) for number, step in enumerate(steps))
+    return replace(copy, actions=tuple(actions), steps=tuple(numbered_steps))

@@ -1,0 +1,399 @@
+"""Builds the templates from which lemmas about a user's new messages and variables are guessed.
+
+Kafka's lemmas say nothing about what a user adds to a copy of the Kafka state machine. So a proof may need a further
+lemma, such as "no message has an epoch above the controller's". A template ranges over every broker, every pair of
+brokers, or every message of one kind, and has an instance for each. It lists atoms, such as `m.epoch <
+state.quorum.leader_epoch`, where `quorum` is the controller. Each atom is kept as Python, for the user to paste, and as
+an expression for each instance, for the prover.
+
+`_heuristics/learn/guesses.py` combines the atoms into clauses, and keeps the clauses that no sampled state refutes.
+Those must then be proved like any lemma, so nothing here is trusted.
+
+Throughout, `path` leads to a cell (a scalar of the state), as `("replicas", "A", "up")` does, and `text` is the Python
+for it, such as `state.replicas[replica].up`. A value is new if the user has added it. `FACTS` are the functions by
+which lemmas read the history variables about earlier epochs.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Mapping
+from dataclasses import replace
+from functools import cache
+from itertools import combinations, permutations, product
+from types import SimpleNamespace
+from typing import Any, Final, NamedTuple, cast
+
+from tidegauge.checker._kafka.machine.cells import reset_value
+from tidegauge.checker._kafka.machine.history import FACTS_MODULE
+from tidegauge.checker._kafka.machine.original import MachinePair
+from tidegauge.checker.spec._internal.guesses import Atom, LemmaTemplate
+from tidegauge.model.kafka._proofs.history import FACTS, VARIABLES, had_reached
+from tidegauge.model.language import expr as ex
+from tidegauge.model.language._internal.containers import view
+from tidegauge.model.language._internal.draft import Draft, being_staged
+from tidegauge.model.language._internal.messages import COPIES, Kind, networks
+from tidegauge.model.language.domains import BOOL, INT, Bool, Domain, Map, Option, Range, Record, Scalar, Sequence, Set
+from tidegauge.model.language.protocol import Protocol
+from tidegauge.model.language.scalars import Member, number
+
+#: With these bounds, an epoch, an offset and a record's id have different domains. So a domain shows what a number is.
+DISTINCT_BOUNDS: Final = {"log_size": 7, "epochs": 12, "records": 14}
+_LAST_EPOCH: Final = DISTINCT_BOUNDS["epochs"] - 1
+#: The largest value of each type of number, at those bounds.
+_LARGEST_BY_TYPE: Final = {
+    "Epoch": _LAST_EPOCH,
+    "Offset": DISTINCT_BOUNDS["log_size"],
+    "RecordId": DISTINCT_BOUNDS["records"] - 1,
+}
+_IMPORTS: Final = {
+    **dict.fromkeys(("floor", "may_start", *(fact.__name__ for fact in FACTS)), FACTS_MODULE),
+    "lemma": "tidegauge.model.plain",
+}
+#: The shipped variables that new variables are compared with.
+_COMPARED_FIELDS: Final = ("log", "high_watermark", "leader", "leader_epoch", "up", "isr", "positions", "epoch_start")
+#: The source of a lemma. Its clauses go between the doubled braces, once they are guessed.
+_LEMMA_SOURCE: Final = """\
+@lemma
+def guessed_{name}(state: State) -> bool:
+    def fits({parameters}) -> bool:
+        return (
+            {{}}
+        )
+
+    return {all_fit}"""
+
+
+class _Value(NamedTuple):
+    """A scalar that atoms compare."""
+
+    text: str
+    expr: ex.Expr
+    domain: Scalar  # at `DISTINCT_BOUNDS`
+    is_new: bool  # whether the copy has added it
+
+
+#: The brokers of one instance, each by its role, which is the Python for it: `{"m.sender": "A", "m.receiver": "B"}`.
+_BrokersByRole = Mapping[str, str]
+#: Each atom's Python, with its expression in one instance.
+_Atoms = dict[Atom, ex.Expr]
+
+
+class LemmaTemplates:
+    """Iterates over the templates for a copy. `variables` are the copy's at `DISTINCT_BOUNDS`.
+
+    If the protocol `to_prove` has the history variables, the calls of `FACTS` are atoms too.
+    """
+
+    def __init__(self, pair: MachinePair, variables: Mapping[str, Domain], to_prove: Protocol) -> None:
+        self._to_prove = to_prove
+        self._has_history = VARIABLES.keys() <= {*to_prove._hidden}
+        self._fact_expr = cache(self._build_fact_expr)
+        self._pair = pair
+        self._variables = variables
+        #: The names of the file's lemmas, and of those guessed so far.
+        self._used_names = {lemma.function.__name__ for lemma in pair.copy._as_given[0]}
+        self._new_paths = {cell.path.names for cell in pair.added_cells}
+        self._cells = {cell.path.names: cell for cell in pair.copy.cells}
+        self._replica_domain = self._cells["quorum", "leader"].domain.without_none
+
+    def __iter__(self) -> Iterator[LemmaTemplate]:
+        brokers = [*map(self._replica_domain.show, self._replica_domain.codes())]
+        yield self._constants_template(brokers)
+        yield self._broker_template("brokers", [{"replica": name} for name in brokers], "for replica in state.replicas")
+        # Pairs are of use only if a broker has a new variable with an entry for each broker, or one that names one.
+        within_brokers = (name for path in self._new_paths if path[0] == "replicas" for name in path[2:])
+        domains = (self._cells[path].domain.without_none for path in self._new_paths if path[0] == "replicas")
+        if any(name in brokers for name in within_brokers) or self._replica_domain in domains:
+            pairs = [{"replica": broker, "other": other} for broker, other in permutations(brokers, 2)]
+            loops = "for replica in state.replicas for other in state.replicas if other != replica"
+            yield self._broker_template("pairs", pairs, loops)
+        for variable, domain in networks(self._pair.copy.variables).items():
+            yield from (self._message_template(variable, kind) for kind in domain._kinds.values())
+
+    def _constants_template(self, brokers: list[str]) -> LemmaTemplate:
+        """Return the template whose atoms say that a field of the controller or of a broker has its lowest value.
+
+        An edit may leave any variable unused, such as the eligible replicas.
+        """
+
+        def atoms(broker: str) -> _Atoms:
+            controller_atoms = self._lowest_value_atoms(self._record_domain("quorum"), ("quorum",), "state.quorum")
+            broker_atoms = self._lowest_value_atoms(
+                self._record_domain("replicas"), ("replicas", broker), "state.replicas[replica]"
+            )
+            return dict((*controller_atoms, *broker_atoms))
+
+        all_fit = "all(fits(replica) for replica in state.replicas)"
+        source = _LEMMA_SOURCE.format(
+            name=self._reserve_name("constants"), parameters="replica: Replica", all_fit=all_fit
+        )
+        # Each clause of this template has only one literal.
+        return replace(
+            _make_template(source, [(ex.TRUE, atoms(broker)) for broker in brokers]), allows_two_literals=False
+        )
+
+    def _lowest_value_atoms(self, domain: Domain, path: tuple[str, ...], text: str) -> Iterator[tuple[Atom, ex.Expr]]:
+        """Yield for each set and scalar in a record the atom that it has its lowest value."""
+        cells = (cell for names, cell in self._cells.items() if names[: len(path)] == path)
+        is_lowest = ex.conjunction(ex.equal(cell.read(), reset_value(cell)) for cell in cells)
+        if isinstance(domain, Record):
+            for name, part in domain.fields.items():
+                yield from self._lowest_value_atoms(part, (*path, name), f"{text}.{name}")
+        elif isinstance(domain, Set | Bool):
+            yield Atom(f"not {text}", f"bool({text})", is_new=True), is_lowest
+        elif isinstance(domain, Scalar):
+            yield _equality_atom(text, repr(domain.to_json(domain.low))), is_lowest
+
+    def _broker_template(self, name: str, choices: list[dict[str, str]], loops: str) -> LemmaTemplate:
+        """Return the template over each `replica`, or each `replica` and `other`. `loops` is the Python for that."""
+        instances = []
+        for roles in choices:
+            atoms = self._make_atoms(self._values_of_actors(roles), roles)
+            # Add whether the replica is in the controller's epoch, and in the other broker's.
+            epochs = {"state.quorum": self._read("quorum", "leader_epoch")}
+            if "other" in roles:
+                epochs["state.replicas[other]"] = self._epoch_of(roles["other"])
+            for text, epoch in epochs.items():
+                atom = _equality_atom(f"{text}.leader_epoch", "state.replicas[replica].leader_epoch", is_new=False)
+                atoms[atom] = ex.equal(epoch, self._epoch_of(roles["replica"]))
+            instances.append((ex.TRUE, atoms))
+        source = _LEMMA_SOURCE.format(
+            name=self._reserve_name(name),
+            parameters=", ".join(f"{role}: Replica" for role in choices[0]),
+            all_fit=f"all(fits({', '.join(choices[0])}) {loops})",
+        )
+        return _make_template(source, instances)
+
+    def _message_template(self, variable: str, kind: Kind) -> LemmaTemplate:
+        """Return the template over each message `m` of one kind. It has an instance for each value of the key
+        fields.
+        """
+        distinct_kind = networks(self._variables)[variable]._kinds[kind.name]
+        instances = []
+        for key in kind.every_key():
+            codes = dict(zip(kind.address, key, strict=False))  # without its position in a queue
+            slot = (
+                variable,
+                kind.name,
+                *(key_domain.show(code) for key_domain, code in zip(kind.keys.values(), key, strict=True)),
+            )
+            # A key field that names a broker is a role. Any other is a constant in this instance.
+            roles = {}
+            fields = []
+            for name, code in codes.items():
+                if kind.keys[name] == self._replica_domain:
+                    roles[f"m.{name}"] = self._replica_domain.show(code)
+                else:
+                    constant = ex.constant(code, kind.keys[name].sort)
+                    fields.append(_Value(f"m.{name}", constant, distinct_kind.keys[name], is_new=True))
+            for name, domain in distinct_kind.payload.items():
+                fields += self._scalars_in(domain, (*slot, name), f"m.{name}", roles)
+
+            atoms = self._make_atoms(fields + self._values_of_actors(roles), roles)
+            for field in fields:
+                if field.domain.sort == INT and field.domain.high == _LAST_EPOCH:
+                    atoms |= self._epoch_atoms(field, roles)
+            atoms = {atom._replace(is_new=True): expr for atom, expr in atoms.items()}  # all are about the message
+            is_in_flight = ex.less(ex.constant(0), self._read(*slot, COPIES))
+            instances.append((is_in_flight, atoms))
+        all_fit = f"state.{variable}.{kind.name}.all(fits)"
+        return _make_template(
+            _LEMMA_SOURCE.format(name=self._reserve_name(kind.name), parameters="m", all_fit=all_fit), instances
+        )
+
+    def _reserve_name(self, name: str) -> str:
+        """Return a name for a further lemma. The file may have pasted guesses, and two kinds may have one name."""
+        while f"guessed_{name}" in self._used_names:
+            name += "_too"
+        self._used_names.add(f"guessed_{name}")
+        return name
+
+    def _epoch_atoms(self, epoch: _Value, roles: _BrokersByRole) -> _Atoms:
+        """Return the atoms about an epoch in a message: who is in it, who was elected for it, and who may start it."""
+        is_current = ex.equal(self._read("quorum", "leader_epoch"), epoch.expr)
+        atoms = {_equality_atom("state.quorum.leader_epoch", epoch.text): is_current}
+        for role, broker in roles.items():
+            broker_epoch = self._epoch_of(broker)
+            atoms[_equality_atom(f"state.replicas[{role}].leader_epoch", epoch.text)] = ex.equal(
+                broker_epoch, epoch.expr
+            )
+            if isinstance(epoch.domain, Option):  # None is no index of `requests`
+                continue
+            epochs = range(self._cells["next_epoch",].domain.high)
+            leaders = ((index, self._read("requests", str(index), "leader")) for index in epochs)
+            is_elected = ex.disjunction(
+                ex.conjunction((ex.equal(epoch.expr, ex.constant(index)), self._is_broker(leader, broker)))
+                for index, leader in leaders
+            )
+            atoms[_equality_atom(f"state.requests[{epoch.text}].leader", role)] = is_elected
+            # As `may_lead` and `may_start` in `kafka/argument.py`.
+            may_lead = (
+                is_elected,
+                self._read("replicas", broker, "up"),
+                ex.at_most(self._epoch_floor(broker), epoch.expr),
+            )
+            call = f"may_start(state, {role}, {epoch.text})"
+            atoms[Atom(call, f"not {call}", is_new=True)] = ex.conjunction(
+                (*may_lead, ex.less(broker_epoch, epoch.expr))
+            )
+        return atoms
+
+    # Values
+
+    def _read(self, *path: str) -> ex.Expr:
+        return self._cells[path].read()
+
+    def _epoch_of(self, broker: str) -> ex.Expr:
+        return self._read("replicas", broker, "leader_epoch")
+
+    def _is_broker(self, value: ex.Expr, broker: str) -> ex.Expr:
+        """Return the condition that the value names this broker."""
+        return ex.equal(value, ex.constant(self._replica_domain.code_of(broker), self._replica_domain.sort))
+
+    def _epoch_floor(self, broker: str) -> ex.Expr:
+        """Return the oldest epoch in which a broker may still act, as `floor` in `kafka/argument.py` does."""
+        return ex.choose(
+            self._read("replicas", broker, "up"),
+            ex.maximum_of(self._epoch_of(broker), self._read("replicas", broker, "registration")),
+            self._read("quorum", "leader_epoch"),
+        )
+
+    def _values_of_actors(self, roles: _BrokersByRole) -> list[_Value]:
+        """Return the values of the controller and of these brokers, with each broker's `floor`."""
+        values = [*self._values_of_actor(("quorum",), "state.quorum", roles)]
+        epoch_domain = next(value.domain.without_none for value in values if value.text == "state.quorum.leader_epoch")
+        for role, broker in roles.items():
+            values += self._values_of_actor(("replicas", broker), f"state.replicas[{role}]", roles)
+            values.append(_Value(f"floor(state, {role})", self._epoch_floor(broker), epoch_domain, is_new=False))
+        return values
+
+    def _record_domain(self, variable: str) -> Record:
+        """Return the record of the controller for `quorum`, and that of one broker for `replicas`."""
+        domain = self._variables[variable]
+        return cast("Record", domain.value if isinstance(domain, Map) else domain)
+
+    def _values_of_actor(self, path: tuple[str, ...], text: str, roles: _BrokersByRole) -> Iterator[_Value]:
+        """Yield those values of the controller, or of one broker, that are new or in `_COMPARED_FIELDS`."""
+        for name, domain in self._record_domain(path[0]).fields.items():
+            parts = self._scalars_in(domain, (*path, name), f"{text}.{name}", roles)
+            is_compared = name in _COMPARED_FIELDS or (self._has_history and name == "truncating")
+            yield from (value for value in parts if value.is_new or is_compared)
+
+    def _scalars_in(self, domain: Domain, path: tuple[str, ...], text: str, roles: _BrokersByRole) -> Iterator[_Value]:
+        """Yield the scalars in a field: a list's length, and in a set or dict the entries of the brokers in `roles`."""
+        match domain:
+            case Record(fields=fields):
+                for name, part in fields.items():
+                    yield from self._scalars_in(part, (*path, name), f"{text}.{name}", roles)
+            case Sequence(capacity=capacity):
+                yield from self._scalars_in(Range(0, capacity), (*path, "length"), f"len({text})", roles)
+            case Set(element) if element == self._replica_domain:
+                for role, broker in roles.items():
+                    yield from self._scalars_in(Bool(), (*path, broker), f"({role} in {text})", roles)
+            case Map(key, value) if key == self._replica_domain:
+                for role, broker in roles.items():
+                    entry = f"{text}.get({role})" if domain._is_sparse else f"{text}[{role}]"
+                    yield from self._scalars_in(value, (*path, broker), entry, roles)
+            case Scalar():
+                yield _Value(text, self._read(*path), domain, path in self._new_paths)
+
+    def _make_atoms(self, values: list[_Value], roles: _BrokersByRole) -> _Atoms:
+        """Return the atoms about each of these values, about each two numbers, and about each two roles."""
+        atoms: _Atoms = {}
+        for text, expr, domain, is_new in values:
+            # Whether it is true, or whether a new value is None or the lowest number.
+            if domain.sort == BOOL:
+                atoms[Atom(text, f"not {text}", is_new)] = expr
+            elif isinstance(domain, Option) and is_new:
+                is_none = ex.equal(expr, ex.constant(domain.low, expr.sort))
+                atoms[Atom(f"{text} is None", f"{text} is not None", is_new)] = is_none
+            elif domain.sort == INT and is_new:
+                atoms[_equality_atom(text, str(domain.low))] = ex.equal(expr, ex.constant(domain.low))
+            # Which role's broker it names, or which member of a new enumeration it is.
+            if domain.without_none == self._replica_domain:
+                for role, broker in roles.items():
+                    atoms[_equality_atom(text, role, is_new)] = self._is_broker(expr, broker)
+            elif domain.sort not in (BOOL, INT) and is_new:
+                for code in domain.without_none.codes():
+                    atoms[_equality_atom(text, f'"{domain.show(code)}"')] = ex.equal(expr, ex.constant(code, expr.sort))
+
+        # A broker's new flag, set or name may remember a comparison between two of its old values.
+        replica_values = [value for value in values if "state.replicas[replica]" in value.text]
+        remembered = (
+            {*replica_values} if any(value.is_new and value.domain.sort != INT for value in replica_values) else set()
+        )
+        for lower, upper in permutations((value for value in values if value.domain.sort == INT), 2):
+            # Compare an epoch only with an epoch, an offset with an offset, and so on.
+            is_new = lower.is_new or upper.is_new
+            is_of_interest = is_new or {lower, upper} <= remembered
+            if is_of_interest and lower.domain.high == upper.domain.high:
+                lower_text = _as_number(lower)
+                upper_text = _as_number(upper)
+                atoms[Atom(f"{lower_text} < {upper_text}", f"{upper_text} <= {lower_text}", is_new)] = ex.less(
+                    lower.expr, upper.expr
+                )
+
+        for first_role, second_role in combinations(sorted(roles), 2):
+            atoms[_equality_atom(first_role, second_role, is_new=False)] = ex.truth(
+                roles[first_role] == roles[second_role]
+            )
+        if self._has_history:
+            atoms |= self._history_atoms(values, roles)
+        return atoms
+
+    def _history_atoms(self, values: list[_Value], roles: _BrokersByRole) -> _Atoms:
+        """Return each fact about the history, applied to the new values in every way that their types allow."""
+        numbers = [value for value in values if value.is_new and value.domain.sort == INT]
+        # then they may be of a broker's epoch
+        if numbers and all(value.domain.high != _LAST_EPOCH for value in numbers):
+            numbers += (value for value in values if value.text.startswith("floor("))
+        arguments_by_type = {
+            name: [(value.text, value.expr) for value in numbers if value.domain.high == high]
+            for name, high in _LARGEST_BY_TYPE.items()
+        }
+        replica = self._replica_domain
+        arguments_by_type["Replica"] = [
+            (role, ex.constant(replica.code_of(name), replica.sort)) for role, name in roles.items()
+        ]
+        atoms: _Atoms = {}
+        for fact, types in FACTS.items():
+            for arguments in product(*(arguments_by_type[type_name] for type_name in types)):
+                texts, exprs = zip(*arguments, strict=True)
+                if len({*texts}) == len(texts):  # no argument twice
+                    call = f"{fact.__name__}(state, {', '.join(texts)})"
+                    # A fact about a message's fields alone stays true, but a restart ends `had_reached`.
+                    stays_true = fact is not had_reached and all(text.startswith("m.") for text in texts)
+                    atoms[Atom(call, f"not {call}", is_new=True, is_stable=stays_true)] = self._fact_expr(fact, *exprs)
+        return atoms
+
+    def _build_fact_expr(self, fact: Callable[..., Any], *arguments: ex.Expr) -> ex.Expr:
+        """Return the expression of a fact for these arguments, by running it on a symbolic state."""
+        draft = Draft([cell.read() for cell in self._to_prove.cells])
+        draft.mechanisms = {"rules": SimpleNamespace(has_history=True)}
+        replica = self._replica_domain
+        with being_staged(draft):
+            values = (Member(expr, replica) if expr.sort == replica.sort else number(expr) for expr in arguments)
+            return cast("ex.Expr", fact(view(Record(**self._to_prove.variables), draft, 0), *values).expr)
+
+
+def _as_number(value: _Value) -> str:
+    """Return Python for the value that can be ordered. The machine's `number` turns None into -1."""
+    return f"number({value.text})" if isinstance(value.domain, Option) else value.text
+
+
+def _equality_atom(left_text: str, right_text: str, is_new: bool = True) -> Atom:
+    return Atom(f"{left_text} == {right_text}", f"{left_text} != {right_text}", is_new)
+
+
+def _make_template(source: str, instances: list[tuple[ex.Expr, _Atoms]]) -> LemmaTemplate:
+    """Make a template from a lemma's source and its instances, each with the condition that it exists."""
+    atoms = [*instances[0][1]]
+    # A clause may be limited to when two epochs are equal, or to when a broker leads.
+    contexts = [
+        index
+        for index, atom in enumerate(atoms)
+        if ".leader_epoch == " in atom.source or atom.source.endswith(".leader == replica")
+    ]
+    to_itself = next((index for index, atom in enumerate(atoms) if atom.source == "m.receiver == m.sender"), None)
+    values = [(premise, [*exprs.values()]) for premise, exprs in instances]
+    return LemmaTemplate(_IMPORTS, source, atoms, contexts, values, self_send_atom=to_itself)

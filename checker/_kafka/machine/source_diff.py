@@ -1,0 +1,368 @@
+"""Compares the source of a user's edited copy of the Kafka state machine with the shipped original.
+
+Other modules find that a step behaves differently, and ask `SourceDiff` which edited line to blame and how to quote it.
+The checker also asks which actions run any edited code.
+
+The two files are compared statement by statement, within each function. So comments, layout, the order of functions and
+the names of locals do not count. An edit is a statement that differs, and a hunk is a run of adjacent edits. A
+statement's owner is the function or class that it is in, or else the name that it defines.
+"""
+
+from __future__ import annotations
+
+import ast
+import builtins
+import re
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from difflib import SequenceMatcher
+from functools import cache
+from itertools import pairwise
+from pathlib import Path
+from typing import NamedTuple
+
+from tidegauge.checker._kafka.machine.renaming import find_renamed_locals, to_comparable_text
+from tidegauge.checker._kafka.machine.stamps import original_of
+from tidegauge.model.errors import SourceLocation
+from tidegauge.model.language.protocol import Step
+
+#: The function that makes a machine's protocol. In the machine of 0.6.0, it has all the code.
+MACHINE_FUNCTION = "replication"
+#: By an action's prefix, the methods of `Messages` that add it. A call of `lossy` adds `lose_fetch`, for example.
+_METHODS_BY_FAULT = {"lose": ("lossy", "per_pair"), "duplicate": ("duplicating",)}
+
+
+class _Statement(NamedTuple):
+    """A simple statement, or the header of a block such as `if` or `def`."""
+
+    owner: str
+    text: str  # what is compared
+    file: str
+    lines: range
+    used_names: frozenset[str]
+    bound_names: frozenset[str]  # the names that it assigns, and its parameters
+    largest_number: int
+    column: int
+
+    @property
+    def locations(self) -> list[SourceLocation]:
+        return [SourceLocation(self.file, line) for line in self.lines]
+
+    def covers(self, location: SourceLocation) -> bool:
+        return location.line in self.lines and location.file == self.file
+
+    def format_source(self, margin: int) -> str:
+        """Return its source on one line and without comments, indented from the column `margin`."""
+        lines = (re.sub("(^|  )#.*", "", location.source()) for location in self.locations)
+        # Where lines are joined, a call's parentheses have a space or a last comma within them.
+        return " " * (self.column - margin) + " ".join(filter(None, lines)).replace("( ", "(").replace(", )", ")")
+
+
+class _StatementReader(NamedTuple):
+    """Splits a file into statements. In their text, locals have the names that they have in the original."""
+
+    file: str
+    original_functions: Mapping[str, ast.FunctionDef]
+    original_names: Mapping[str, str]  # the original's names for the locals of the function that is being read
+
+    def read_statements(self, body: Sequence[ast.stmt], owner: str = "") -> Iterator[_Statement]:
+        """Yield the statements of a body at any depth, apart from docstrings and most imports."""
+        for node in body:
+            if isinstance(node, ast.FunctionDef) and node.name == MACHINE_FUNCTION:
+                # The default of a switch such as `fencing` is part of the design. That of a bound is not.
+                for name, default in zip(node.args.kwonlyargs, node.args.kw_defaults, strict=True):
+                    if default and not ast.unparse(default).isdigit():
+                        yield self._make_statement(name.arg, default, [default])
+                yield from self.read_statements(node.body)
+            elif isinstance(node, ast.Import | ast.ImportFrom):  # loading a file rewrites them, so they always differ
+                for alias in node.names:
+                    # After `import other as len`, a name that the original uses stands for other code.
+                    if alias.asname and (alias.asname in self.original_functions or hasattr(builtins, alias.asname)):
+                        yield self._make_statement(alias.asname, node, [alias])
+            elif not (isinstance(node, ast.Expr) and isinstance(node.value, ast.Constant)):  # no docstring
+                yield from self._read_block(node, owner)
+
+    def _read_block(self, node: ast.stmt, owner: str) -> Iterator[_Statement]:
+        """Yield a statement, and then those inside it."""
+        parts = list(ast.iter_child_nodes(node))
+        # At the top level, `def` and `class` have a name, and the first part of an assignment is its target.
+        target = getattr(next(iter(parts), None), "id", "")
+        name = owner or str(getattr(node, "name", "") or target)
+        reader = self
+        if isinstance(node, ast.FunctionDef) and not owner and name in self.original_functions:
+            reader = self._replace(original_names=find_renamed_locals(node, self.original_functions[name]))
+        header = reader._make_statement(name, node, [part for part in parts if not isinstance(part, ast.stmt)])
+        yield header
+        for previous, child in pairwise([node, *(part for part in parts if isinstance(part, ast.stmt))]):
+            # An `else` has no node, so one is made up. An `elif` is an `if` in the same column, and needs none.
+            starts_else = isinstance(node, ast.If) and [child] == node.orelse[:1]
+            if starts_else and child.col_offset > node.col_offset:
+                # It is on the lines between the two branches, or else on the line of its first statement.
+                lines_between = range((previous.end_lineno or 0) + 1, child.lineno)
+                lines = lines_between or range(child.lineno, child.lineno + 1)
+                yield header._replace(text="else", lines=lines, largest_number=0)
+            yield from reader.read_statements([child], name)
+
+    def _make_statement(self, owner: str, node: ast.stmt | ast.expr, parts: Sequence[ast.AST]) -> _Statement:
+        """Describe a node, of whose children only the `parts` count."""
+        descendants = [child for part in parts for child in ast.walk(part)]
+        last_line = max([node.lineno, *(getattr(child, "end_lineno", 0) for child in descendants)])
+        used_nodes = descendants
+        if isinstance(node, ast.FunctionDef):  # leave out its types, since `State` would lead to every field
+            used_nodes = [child for default in node.args.defaults for child in ast.walk(default)]
+        assigned_names = {
+            child.id for child in descendants if isinstance(child, ast.Name) and isinstance(child.ctx, ast.Store)
+        }
+        numbers = (child.value for child in descendants if isinstance(child, ast.Constant) and type(child.value) is int)
+        return _Statement(
+            owner=owner,
+            text=type(node).__name__ + to_comparable_text(parts, self.original_names),
+            file=self.file,
+            lines=range(node.lineno, last_line + 1),
+            used_names=frozenset(child.id for child in used_nodes if isinstance(child, ast.Name)),
+            bound_names=frozenset(assigned_names | {child.arg for child in descendants if isinstance(child, ast.arg)}),
+            largest_number=max(numbers, default=0),
+            column=node.col_offset,
+        )
+
+
+class SourceDiff:
+    """The differences between the text of a copy and that of its original.
+
+    `imported` has the user's other files. A function is compared with the original's of its name, wherever it is.
+    """
+
+    def __init__(self, path: Path, tree: ast.Module, imported: Sequence[tuple[Path, ast.Module]] = ()) -> None:
+        self.original = original_of(path, tree)
+        self._original_file = str(self.original.path)
+        self._file = str(path)
+        original_tree = ast.parse(self.original.path.read_bytes())
+        original_statements = list(_StatementReader(self._original_file, {}, {}).read_statements(original_tree.body))
+        functions = {node.name: node for node in ast.walk(original_tree) if isinstance(node, ast.FunctionDef)}
+
+        #: The statements of all the user's files.
+        self._statements: list[_Statement] = []
+        defined_names: set[str] = set()
+        for file, module in [(path, tree), *imported]:
+            self._statements += _StatementReader(str(file), functions, {}).read_statements(module.body)
+            defined_names |= {
+                node.name for node in ast.walk(module) if isinstance(node, ast.FunctionDef | ast.ClassDef)
+            }
+        self._statement_at = {location: statement for statement in self._statements for location in statement.locations}
+        #: The owners of the statements that are in no function or class.
+        self._top_level = {statement.owner for statement in self._statements} - defined_names
+
+        #: For each changed line of either file, the copy's statement. For a deleted one, that is the one before it.
+        self._edits: dict[SourceLocation | None, _Statement] = {}
+        #: For each of those statements, the old and the new statements of the change that it is in.
+        self._hunks: dict[_Statement, tuple[list[_Statement], list[_Statement]]] = {}
+        #: For each unchanged line of the original, the copy's statement.
+        self._unchanged: dict[SourceLocation | None, _Statement] = {}
+        self._lines_involve_edit = cache(self._any_involves_edit)  # each staging asks about the same lines
+        for owner in dict.fromkeys(statement.owner for statement in self._statements):
+            self._diff_statements(
+                [statement for statement in original_statements if statement.owner == owner], self._owned_by(owner)
+            )
+
+    def _owned_by(self, owner: str) -> list[_Statement]:
+        return [statement for statement in self._statements if statement.owner == owner]
+
+    def _diff_statements(self, in_original: list[_Statement], in_copy: list[_Statement]) -> None:
+        """Enter the original's and the copy's statements of one owner in `_edits`, `_hunks` and `_unchanged`."""
+        matcher = SequenceMatcher(
+            None,
+            [statement.text for statement in in_original],
+            [statement.text for statement in in_copy],
+            autojunk=False,
+        )
+        for tag, old_start, old_end, new_start, new_end in matcher.get_opcodes():
+            old = in_original[old_start:old_end]
+            new = in_copy[new_start:new_end]
+            if tag == "equal":
+                self._unchanged |= {
+                    location: new_statement
+                    for old_statement, new_statement in zip(old, new, strict=True)
+                    for location in old_statement.locations
+                }
+                continue
+            self._hunks |= dict.fromkeys(new or [in_copy[new_end - 1]], (old, new))
+            for statement in new:
+                self._edits |= dict.fromkeys(statement.locations, statement)
+            # The old statements map to the new ones in turn, and any that are left over to the last.
+            for index, statement in enumerate(old, start=new_start):
+                self._edits |= dict.fromkeys(statement.locations, in_copy[min(index, new_end - 1)])
+
+    def blame_line(
+        self, action: str, locations: Sequence[SourceLocation | None], is_effect: bool = False
+    ) -> SourceLocation:
+        """Return the line of the copy to blame for a difference in an action, which shows at these lines.
+
+        The lines may be of either file, and need not be edited. For example, an unchanged guard blocks a step if a
+        function that it calls is edited. The answer is then that function's edit.
+
+        `is_effect` says that the difference is in what a step assigns. Then an edited `if` around these lines may be to
+        blame too, and a `require` is the last choice, since it assigns nothing.
+        """
+        user_lines = [line for line in dict.fromkeys(locations) if line and line.file != self._original_file]
+        statements = [statement for statement in self._statements if any(map(statement.covers, user_lines))]
+        statements += [self._unchanged[line] for line in locations if line in self._unchanged]
+        # Take the nearest edit: at these lines, around them, in what they use, in their functions, or in the action.
+        edits = (
+            [self._edits[line] for line in locations if line in self._edits]
+            or (self._edits_around(statements) if is_effect else None)
+            or self._nearest_edits({name for statement in statements for name in statement.used_names})
+            or self._nearest_edits({statement.owner for statement in statements})
+            or self._nearest_edits({action})
+        )
+        if is_effect:
+            edits.sort(key=lambda statement: "require" in statement.used_names)
+        if user_lines and not edits:
+            return user_lines[0]
+        # With no edit and no line, take the action's definition, the call that adds it, or the list of actions.
+        edits = edits or self._owned_by(action)
+        for method in _METHODS_BY_FAULT.get(action.partition("_")[0], ()):
+            edits = edits or [statement for statement in self._statements if repr(method) in statement.text]
+        edits = edits or self._nearest_edits({"actions"})
+        return edits[0].locations[0] if edits else SourceLocation(self._file, 0)
+
+    def _edits_around(self, statements: Sequence[_Statement]) -> list[_Statement]:
+        """Return the edited headers of the blocks around these statements."""
+        return [
+            header
+            for statement in statements
+            for header in self._enclosing_headers(statement)
+            if header.locations[0] in self._edits
+        ]
+
+    def _enclosing_headers(self, inner: _Statement) -> Iterator[_Statement]:
+        """Yield the headers of the blocks around a statement, from the innermost to its function's `def`."""
+        body = self._owned_by(inner.owner)
+        for statement in reversed(body[: body.index(inner)]):
+            if statement.column < inner.column:
+                inner = statement
+                yield statement
+
+    def blame_effect(self, step: Step, original_step: Step | None, cells: Collection[int]) -> SourceLocation:
+        """Return the line to blame if a step and the original's step differ in these cells (positions in the state)."""
+        updates = step.updates
+        if original_step:
+            updates += original_step.updates
+        locations = [update.place for update in updates if update.cell in cells]
+        return self.blame_line(step.action, locations, is_effect=True)
+
+    def owner_of(self, location: SourceLocation) -> str:
+        """Return the name of the function that has this line of the copy, or that the line defines, if any."""
+        return self._statement_at[location].owner if location in self._statement_at else ""
+
+    def reaches_edit(self, function: str) -> bool:
+        """Whether the function is edited, or uses something that is, through any other names."""
+        return bool(self._nearest_edits({function}))
+
+    def largest_number(self) -> int:
+        """Return the largest integer that is written in an edit."""
+        return max((statement.largest_number for _, new in self._hunks.values() for statement in new), default=0)
+
+    def is_edited(self, location: SourceLocation) -> bool:
+        """Whether the line is edited. One that was not compared is, unless it is in one of tidegauge's files."""
+        if location in self._statement_at or location.file == self._file:
+            return location in self._edits
+        return not location.is_ours
+
+    def diff(self, location: SourceLocation) -> Iterator[str]:
+        """Yield the edit at this line, as lines that begin with `-` or `+`."""
+        for edit, (old, new) in self._hunks.items():
+            if location in edit.locations:
+                margin = min(statement.column for statement in old + new)
+                yield from (f"- {statement.format_source(margin)}" for statement in old)
+                yield from (f"+ {statement.format_source(margin)}" for statement in new)
+                if not old:  # if the last new line is an `if`, the old lines that it now encloses are part of the edit
+                    enclosed = (
+                        statement
+                        for statement in self._owned_by(edit.owner)
+                        if new[-1] in self._enclosing_headers(statement)
+                    )
+                    yield from (f"+ {statement.format_source(margin)}" for statement in enclosed)
+                return
+
+    def line_in_action(self, action: str, location: SourceLocation | None) -> SourceLocation | None:
+        """Return this line if it is in the action's own function, or else the only line there that leads to it."""
+        if location is None or (inner := self._statement_at.get(location)) is None:
+            return None
+        if inner.owner == action:
+            return inner.locations[0]
+        callers = [
+            statement for statement in self._owned_by(action) if inner.owner in self._add_all_uses(statement.used_names)
+        ]
+        return callers[0].locations[0] if len(callers) == 1 else None
+
+    def quote(self, places: Collection[SourceLocation]) -> list[str]:
+        """Return these lines of one function, with the guards above them and the headers of the blocks around both."""
+        _, *body = self._owned_by(self._statement_at[next(iter(places))].owner)  # without its `def`
+        quoted_statements: list[_Statement] = []  # from the last one up
+        depth = 0  # a statement to the left of this column is the header of a chosen one
+        for statement in reversed(body):
+            is_guard_above = quoted_statements and "require" in statement.used_names
+            if statement.column < depth or statement.locations[0] in places or is_guard_above:
+                quoted_statements.append(statement)
+                depth = statement.column
+                if re.match(
+                    r" *el(se|if)\b", statement.format_source(0)
+                ):  # it needs its `if`, which is in the same column
+                    depth += 1
+        by_lines = {statement.lines: statement for statement in quoted_statements}  # statements may share a line
+        return [f"+ {statement.format_source(body[0].column)}" for statement in reversed(by_lines.values())]
+
+    def involves_edit(self, calls: Sequence[tuple[str, int, int]]) -> bool:
+        """Whether a line of this call stack is edited, or reads what an edit defines, through any other names.
+
+        Each call is a file, a line and an instruction. The stack leads to a comparison, such as `offset > 5`.
+        """
+        return self._lines_involve_edit(frozenset((file, line) for file, line, _ in calls))
+
+    def _any_involves_edit(self, lines: frozenset[tuple[str, int]]) -> bool:
+        """Answer `involves_edit` for these files and lines. A line of an unknown file counts as edited."""
+        relevant = {
+            statement
+            for statement in self._statements
+            if any(file == statement.file and line in statement.lines for file, line in lines)
+        }
+        callers = {
+            statement.owner for statement in relevant
+        }  # of these, only the lines that lead to the comparison count
+        frontier = relevant
+        while frontier:
+            # Add the functions that the frontier mentions, and the assignments to the variables that it mentions.
+            names = {name for statement in frontier for name in statement.used_names} - callers
+            scopes = {statement.owner for statement in frontier} | self._top_level
+            definitions = {statement for statement in self._statements if statement.owner in names}
+            assignments = {
+                statement
+                for statement in self._statements
+                if statement.owner in scopes and statement.bound_names & names
+            }
+            frontier = (definitions | assignments) - relevant
+            relevant = relevant | frontier
+        is_unknown = any(
+            file != self._file and SourceLocation(file, line) not in self._statement_at for file, line in lines
+        )
+        return is_unknown or any(self.is_edited(statement.locations[0]) for statement in relevant)
+
+    def _add_direct_uses(self, names: frozenset[str]) -> frozenset[str]:
+        """Return the names, and those that their definitions mention."""
+        return names.union(*(statement.used_names for statement in self._statements if statement.owner in names))
+
+    def _add_all_uses(self, names: frozenset[str]) -> frozenset[str]:
+        """Return the names, and all that they use through any other names."""
+        expanded_names = self._add_direct_uses(names)
+        return names if expanded_names == names else self._add_all_uses(expanded_names)
+
+    def _nearest_edits(self, start: Collection[str]) -> list[_Statement]:
+        """Return the edits in the definitions of these names. If there is none, go on to what those use, and so on."""
+        names = frozenset(start)
+        while True:
+            edits = [edit for edit in self._edits.values() if edit.owner in names]
+            if edits:
+                return edits
+            expanded_names = self._add_direct_uses(names)
+            if expanded_names == names:
+                return []
+            names = expanded_names

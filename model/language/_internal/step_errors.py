@@ -1,0 +1,122 @@
+"""Tracks the model errors of one step while it is staged, so that the rest of the step cannot hide them.
+
+The search notices an error as a cell (a scalar of the state, or leaf) that is outside its domain after an enabled step.
+That alone would miss some. For example, a step may append to a full log, read the lost element, and truncate the log,
+which brings the length back into range. Or a later `require` may disable the step because of the wrong value.
+
+Each error is a `Clash`, which has the condition under which it occurs. `Draft` reports errors and reads to `Faults`,
+and `updates` builds the errors that matter into the step.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from dataclasses import replace
+
+from tidegauge.model.language import expr as ex
+from tidegauge.model.language._internal.clashes import Clash, Effect
+from tidegauge.model.language._internal.source_location import here
+from tidegauge.model.language.domains import Scalar
+from tidegauge.model.language.expr import Expr, Op
+from tidegauge.model.language.ranges import Known, assuming, span
+
+
+class Faults:
+    """The possible errors of one step, by leaf. An error's `Effect` says whether it counts at once or when it is
+    read.
+    """
+
+    def __init__(self) -> None:
+        # The errors that are reported whatever the step does next.
+        self.reported: dict[int, list[Clash]] = {}
+        # The wrong values that the step has not read yet.
+        self.unread: dict[int, list[Clash]] = {}
+        self.overflows: list[tuple[int, Clash]] = []
+        # Whether a `require` follows a possible error. The step is then enabled wherever that error occurs.
+        self.widens_guard = False
+        self._outside: dict[int, list[Clash]] = {}  # need reporting only if the leaf returns to its domain
+        # The conditions under which the step has gone wrong, before and after interval analysis has filtered them.
+        self._suspected: list[Expr] = []
+        self._failures: list[Expr] = []
+
+    def add(self, leaf: int, clash: Clash) -> None:
+        if clash.occurs is ex.FALSE:
+            return
+        clash = replace(clash, _place=here())
+        if clash._effect in (Effect.STOPS, Effect.CHANGES):
+            self.reported.setdefault(leaf, []).append(clash)
+        if clash._effect is Effect.STOPS:
+            self._suspected.append(clash.occurs)
+        elif clash._effect is Effect.OVERFLOWS:
+            self.overflows.append((leaf, clash))
+        else:
+            self.unread.setdefault(leaf, []).append(clash)
+
+    def read(self, leaf: int) -> None:
+        """Record that the step reads a leaf that may hold a wrong value."""
+        for clash in self.unread.pop(leaf):
+            self._note_wrong_value_used(leaf, clash)
+
+    def read_overflow(self, condition: Expr) -> None:
+        """Record that, where the condition holds, the step needs an element that did not fit into its sequence."""
+        if condition is ex.FALSE:
+            return
+        for leaf, clash in self.overflows:
+            self._note_wrong_value_used(leaf, clash.under(condition))
+
+    def _note_wrong_value_used(self, leaf: int, clash: Clash) -> None:
+        self._suspected.append(clash.occurs)
+        if clash._effect is not Effect.CHANGES:
+            self._outside.setdefault(leaf, []).append(clash)
+
+    def failed(self, known: Callable[[], Known]) -> Expr:
+        """Return the condition under which the step has gone wrong so far."""
+        if self._suspected:
+            known_ranges = known()
+            self._failures += [condition for condition in self._suspected if may_hold(condition, known_ranges)]
+            self._suspected.clear()
+        return ex.disjunction(self._failures) if self._failures else ex.FALSE
+
+    def of(self, leaf: int, value: Expr, domain: Scalar, known: Known) -> list[Clash]:
+        """List the errors that must be signalled explicitly for a leaf that ends with this value."""
+        if leaf not in self.reported and leaf not in self._outside:
+            return []
+        errors = [clash for clash in self.reported.get(leaf, ()) if self.is_possible(clash, known)]
+        known = self.trusted(known)
+        for clash in self._outside.get(leaf, ()):
+            if (
+                may_hold(clash.occurs, known)
+                and (narrowed_ranges := assuming(known, [(clash.occurs, True)])) is not None
+            ):
+                low, high = span(value, narrowed_ranges)
+                if max(low, domain.low) <= min(high, domain.high):
+                    errors.append(clash)
+        return errors
+
+    def is_possible(self, clash: Clash, known: Known) -> bool:
+        return clash.is_possible(self.trusted(known))
+
+    def trusted(self, known: Known) -> Known:
+        """Drop the ranges that the guard implies if the step may be enabled only because it has failed."""
+        return {} if self.widens_guard else known
+
+
+def may_hold(condition: Expr, known: Known, depth: int = 3) -> bool:
+    """Return False if interval analysis, looking `depth` levels into the condition, shows that it cannot hold."""
+    narrowed_ranges = None if condition is ex.FALSE else assuming(known, [(condition, True)])
+    if narrowed_ranges is None or depth == 0:
+        return narrowed_ranges is not None
+    if condition.op is Op.NOT and condition.args[0].op is Op.AND:
+        return any(may_hold(ex.negate(part), narrowed_ranges, depth - 1) for part in condition.args[0].args)
+    if condition.op in (Op.AND, Op.OR):
+        return (all if condition.op is Op.AND else any)(
+            may_hold(part, narrowed_ranges, depth - 1) for part in condition.args
+        )
+    atom = condition.args[0] if condition.op is Op.NOT else condition
+    if atom.op not in (Op.LESS, Op.EQUAL):
+        return True
+    for arg in atom.args:
+        low, high = span(arg, narrowed_ranges)
+        if low > high:
+            return False
+    return True

@@ -1,0 +1,208 @@
+"""Summarises a loop of unknown length as terms without recursion, so that a solver can reason about it.
+
+After a loop, each value is that of the last turn (iteration) that assigned it. Take this loop:
+
+    for i in range(n):
+        if log[i].epoch == e:
+            state.end = i + 1
+
+It sets `end` to k + 1 for the largest k that passes the test, and leaves `end` alone if there is none. That works only
+if no turn reads what an earlier turn assigned. `_plain/flow` calls `run_turns` for a user's `for` statement in a proof
+for all sizes. The `Draft` holds the state as a term, with the guard and the error checks so far.
+
+A first turn suggests the parts of the state that the loop assigns. A second begins with an unknown in each part,
+and stands for every turn, for these reasons:
+
+1. A part is the same place in every turn. Its keys are terms over the state before the loop, without the loop's
+   variable: `replicas[leader].positions` is a part, but `replicas[each].positions` is cut to `replicas`.
+2. The second turn assigns nothing outside the parts. By induction no turn does, so each begins in the state before
+   the loop, with some values in the parts.
+3. A read through another key, such as `replicas[each].positions`, is a choice on whether the keys are equal. So it
+   mentions the unknown of every part that it may reach.
+4. If a turn changes a map or a set only at its own number, no earlier turn has changed it there. Reading it there
+   gives the value from before the loop.
+
+The loop is accepted only if no unknown is left in its guards, its checks and the values that it assigns.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from itertools import combinations, takewhile
+from typing import Any
+
+from tidegauge.model.language._symbolic import terms as t
+from tidegauge.model.language._symbolic.draft import Draft, Path
+from tidegauge.model.language._symbolic.loops import Loop, quantify_loops
+from tidegauge.model.language._symbolic.scalars import every, wrap
+from tidegauge.model.language._symbolic.terms import Op, Term
+from tidegauge.model.language.domains import Map, Record, Set
+
+
+def run_turns(draft: Draft, over: Term, body: Callable[[Any], None]) -> bool:
+    """Run the body for each number in `over`, which starts at 0 and is not empty.
+
+    Return False, with no effect, if a turn may read what an earlier turn assigned.
+    """
+    loop = draft.opened(over, None)
+    restore = draft._saved()
+    before_loop = draft.state
+    key = loop.variable
+    write_count = len(draft.writes)
+    guard_count = len(draft.guard)
+    check_count = len(draft.checks)
+    body(wrap(key))
+    assigned_paths = [write.path for write in draft.writes[write_count:]]
+    replacing_writes = [write for write in draft.writes[write_count:] if write.replaces is not t.FALSE]
+    restore()
+    paths = _outermost_prefixes(assigned_paths, lambda selector: key not in selector.free)
+    if any(draft.overlap(*pair) is not t.FALSE for pair in combinations(paths, 2)):  # one unknown must hold both
+        paths = _outermost_prefixes(assigned_paths, lambda selector: selector.op is Op.CONSTANT)
+    unknowns = {path: t.node(Op.SO_FAR, draft.read_path(before_loop, path).domain, key, value=path) for path in paths}
+    draft.writes += replacing_writes  # an earlier turn may have replaced these containers
+    for path, unknown in unknowns.items():
+        draft.state = draft._replace_at(draft.state, path, unknown)
+    body(wrap(key))
+    if not all(any(write.path[: len(path)] == path for path in paths) for write in draft.writes[write_count:]):
+        restore()
+        return False
+    private_reads = {}  # the entries and members that only this turn assigns
+    for path, unknown in unknowns.items():
+        if isinstance(unknown.domain, Map | Set) and _changes_only(key, draft.read_path(draft.state, path), unknown):
+            read = t.entry if isinstance(unknown.domain, Map) else t.has
+            private_reads[read(unknown, key)] = read(draft.read_path(before_loop, path), key)
+    values_after_turn = {path: t.substitute(draft.read_path(draft.state, path), private_reads) for path in paths}
+    new_checks = draft.checks[check_count:]
+    conditions = [t.both(*draft.guard[guard_count:])]
+    conditions = [
+        t.substitute(condition, private_reads) for condition in (*conditions, *(check.holds for check in new_checks))
+    ]
+    restore()
+    final_values = {
+        path: _value_after_loop(draft, loop, values_after_turn[path], unknown, draft.read_path(before_loop, path))
+        for path, unknown in unknowns.items()
+    }
+    if any(term.op is Op.SO_FAR and term.value in unknowns for term in t.walk([*conditions, *final_values.values()])):
+        return False
+    loop_guard, *check_conditions = (quantify_loops(Op.ALL, [loop], condition) for condition in conditions)
+    draft.checks += [check._replace(holds=holds) for check, holds in zip(new_checks, check_conditions, strict=True)]
+    draft.require(wrap(loop_guard))
+    draft.writes += replacing_writes  # so that an earlier reference to what they replace is refused
+    for path, final_value in final_values.items():
+        draft.write(path, final_value)
+    return True
+
+
+def _outermost_prefixes(paths: list[Path], is_kept: Callable[[Term], bool]) -> list[Path]:
+    """Cut each path before its first key that fails `is_kept`, and drop the paths that then lie inside another."""
+    prefixes = dict.fromkeys(
+        tuple(takewhile(lambda selector: isinstance(selector, str) or is_kept(selector), path)) for path in paths
+    )
+    return [path for path in prefixes if not any(path[:length] in prefixes for length in range(len(path)))]
+
+
+def _changes_only(key: Term, new_value: Term, old_value: Term) -> bool:
+    """Whether a new map or set can differ from the old one only at this key."""
+    match new_value.op, new_value.args:
+        case Op.IF, (_, then, otherwise):
+            return _changes_only(key, then, old_value) and _changes_only(key, otherwise, old_value)
+        case Op.PUT, (base, changed_key, _):
+            return changed_key is key and _changes_only(key, base, old_value)
+        case Op.UNION | Op.MINUS, (base, members):
+            return members.op is Op.SET and members.args == (key,) and _changes_only(key, base, old_value)
+    return new_value is old_value
+
+
+def _value_after_loop(draft: Draft, loop: Loop, after_turn: Term, unknown: Term, before_loop: Term) -> Term:
+    """Return a part's value after the loop, given that one turn changes it from `unknown` to `after_turn`.
+
+    Containers are handled field by field or entry by entry. The result mentions `unknown` if turns depend on each
+    other.
+    """
+    domain = before_loop.domain
+    key = loop.variable
+    if isinstance(domain, Record):
+        fields = (
+            _value_after_loop(draft, loop, *(t.field(term, name) for term in (after_turn, unknown, before_loop)))
+            for name in domain.fields
+        )
+        return t.node(Op.RECORD, domain, *fields)
+    if isinstance(domain, Map | Set):
+        entry_loop = draft.opened(every(domain.key if isinstance(domain, Map) else domain.element), None)
+        entry_key = entry_loop.variable
+        if after_turn.op is Op.PUT and after_turn.args[:2] == (
+            unknown,
+            key,
+        ):  # simpler for the solver: one turn for each entry
+            final_entry = t.choose(
+                t.has(loop.over, entry_key),
+                t.substitute(after_turn.args[2], {key: entry_key}),
+                t.entry(before_loop, entry_key),
+            )
+        else:
+            final_entry = _value_after_loop(
+                draft, loop, *(_read_at_key(term, entry_key, unknown) for term in (after_turn, unknown, before_loop))
+            )
+        return entry_loop.closed(Op.MAPPED if isinstance(domain, Map) else Op.FILTER, domain, final_entry)
+    assigns, value = _split_assignment(after_turn, unknown, before_loop)
+    last_turn = loop.closed(Op.LARGEST, t.INTEGER, t.choose(assigns, key, t.constant(-1)))
+    # A counter does read earlier turns. If it grows by 1 in consecutive turns, their number gives its final value.
+    if (
+        after_turn.op is Op.IF
+        and after_turn.args[2] is unknown
+        and _is_interval(after_turn.args[0], key)
+        and _is_increment(after_turn.args[1], unknown, key)
+    ):
+        later_turns = t.arithmetic(Op.SUBTRACT, last_turn, key)
+        return loop.first(
+            after_turn.args[0],
+            t.substitute(after_turn.args[1], {unknown: t.arithmetic(Op.ADD, before_loop, later_turns)}),
+            before_loop,
+        )
+    return loop.first(t.equal(key, last_turn), value, before_loop)
+
+
+def _is_interval(condition: Term, key: Term) -> bool:
+    """Return whether the condition's form shows that it holds for consecutive values of the key, as `a <= key` does."""
+    if condition.op in (Op.LESS, Op.AT_MOST):
+        return all(operand is key or key not in operand.free for operand in condition.args)
+    return (
+        all(_is_interval(operand, key) for operand in condition.args)
+        if condition.op is Op.AND
+        else key not in condition.free
+    )
+
+
+def _is_increment(value: Term, unknown: Term, key: Term) -> bool:
+    """Return whether the value is `unknown + 1`, or the minimum of that and a limit."""
+    parts = value.args if value.op is Op.MINIMUM else (value,)
+    return [t.split_offset(operand) for operand in parts if key in operand.free] == [(unknown, 1)]
+
+
+def _read_at_key(container: Term, key: Term, unknown: Term) -> Term:
+    """Return a map's entry, or a set's membership, at a key, with the turn's updates turned into conditions."""
+    match container.op, container.args:
+        case Op.IF, (test, then, otherwise):
+            return t.choose(test, _read_at_key(then, key, unknown), _read_at_key(otherwise, key, unknown))
+        case Op.PUT, (base, changed_key, value):
+            return t.choose(
+                t.equal(key, changed_key),
+                t.substitute(value, {t.entry(unknown, changed_key): t.entry(unknown, key)}),
+                _read_at_key(base, key, unknown),
+            )
+        case Op.UNION | Op.MINUS, (base, members):
+            return t.choose(
+                t.has(members, key), t.TRUE if container.op is Op.UNION else t.FALSE, _read_at_key(base, key, unknown)
+            )
+    return t.entry(container, key) if isinstance(container.domain, Map) else t.has(container, key)
+
+
+def _split_assignment(after_turn: Term, unknown: Term, before_loop: Term) -> tuple[Term, Term]:
+    """Return the condition under which a turn assigns a scalar, and the value that it then assigns."""
+    if after_turn.op in (Op.AND, Op.OR) and unknown in after_turn.args:
+        other_operands = t.junction(after_turn.op, (operand for operand in after_turn.args if operand is not unknown))
+        return (other_operands, t.TRUE) if after_turn.op is Op.OR else (t.negate(other_operands), t.FALSE)
+    if after_turn.op is Op.IF:
+        then, otherwise = (_split_assignment(operand, unknown, before_loop) for operand in after_turn.args[1:])
+        return t.choose(after_turn.args[0], then[0], otherwise[0]), t.choose(after_turn.args[0], then[1], otherwise[1])
+    return (t.FALSE, before_loop) if after_turn is unknown else (t.TRUE, after_turn)
