@@ -26,8 +26,8 @@ CORE = (
     "core/explore/test_breadth_first.py",
     "decide/certify/test_certify_verdicts.py",
     "decide/recovery/test_recovery_oracle.py",
-    "decide/test_faults_and_lies.py",
-    "decide/test_honest_verdicts.py",
+    "decide/test_model_and_engine_errors.py",
+    "decide/test_no_false_holds.py",
     # The compiler
     "core/compile/",
     # The language's oracles
@@ -44,10 +44,10 @@ CORE = (
     "model/language/test_ranges.py",
     "model/language/test_step_invariants.py",
     "model/language/test_symbolic_form.py",
-    "model/language/test_truth.py",
-    "model/language/test_turns.py",
+    "model/language/test_staged_truth_values.py",
+    "model/language/test_symbolic_loops.py",
     # The small machine
-    "kafka/machine/test_three_verdicts.py",
+    "kafka/machine/test_machine_end_to_end.py",
     # What is pinned: TLC's counts, layers, types, released hashes
     "model/kafka/test_published_tlc.py",
     "project/test_architecture.py",

@@ -56,7 +56,7 @@ def test_parameters_and_names_that_do_not_exist_are_found_while_staging(
 ) -> None:
     text = error_of(lambda: taking(**{role: function}))
     assert "lambda before, after" in text.splitlines()[0]  # the line of the slip
-    assert f"test_telling.py:LINE: {role} of take" in text
+    assert f"test_display_callbacks.py:LINE: {role} of take" in text
     assert message in text
 
 
@@ -74,7 +74,7 @@ def only_for_b(_before: Any, _after: Any, client: str) -> str:
 
 def test_a_sentence_that_fails_is_the_steps_name_with_the_slip() -> None:
     line = only_for_b.__code__.co_firstlineno + 1
-    slip = f"test_telling.py:{line}: describe of take raised KeyError: 'A'"
+    slip = f"test_display_callbacks.py:{line}: describe of take raised KeyError: 'A'"
     assert sentence(*first_step(taking(describe=only_for_b))) == f"take(client=A) ({slip})"
 
 
@@ -86,7 +86,7 @@ def test_a_sentence_that_fails_is_the_steps_name_with_the_slip() -> None:
 def test_a_drawing_of_the_wrong_form_is_a_note_with_the_slip(answer: Any) -> None:
     [note] = drawn_step(*first_step(taking(draws=lambda before, after, client: answer)))
     assert isinstance(note, Note)
-    assert note.text.startswith("take(client=A) (test_telling.py:")
+    assert note.text.startswith("take(client=A) (test_display_callbacks.py:")
     assert "list of messages and notes" in note.text
 
 

@@ -135,7 +135,7 @@ def given_up(state: Any) -> Any:
 def test_a_plain_false_is_reported_with_its_own_line() -> None:
     model = protocol("still", variables=VARIABLES, actions=[], invariants=[invariant(given_up)])
     found = shortest(model, model.invariants[0]).reason()
-    assert found.where == f"test_reason.py:{given_up.__code__.co_firstlineno + 2}"
+    assert found.where == f"test_violation_reason.py:{given_up.__code__.co_firstlineno + 2}"
     assert (found.text, found.condition) == ("return False", "False")
 
 
