@@ -60,6 +60,7 @@ class Kind(enum.Enum):
     ASSUMED = "undeclared assumption"
     SCENARIO = "failed scenario"
     UNPROVED_SHORTCUT = "unproved shortcut"
+    OTHER_CLUSTER = "other cluster"
 
 
 class About(enum.Enum):
@@ -91,7 +92,7 @@ _WITH_RESTRICTS: Final = {
     Kind.UNCOMPARED: Kind.INCONCLUSIVE,
 }
 #: The further notices that `--strict` fails on if the spec has `strictness = 2`, as a new project does.
-_AT_STRICTNESS_2: Final = (Kind.UNPROVED_SHORTCUT,)
+_AT_STRICTNESS_2: Final = (Kind.UNPROVED_SHORTCUT, Kind.OTHER_CLUSTER)
 _CAN_RUN: Final = "is listed under never_enabled, but can run"
 
 

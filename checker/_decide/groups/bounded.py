@@ -94,8 +94,6 @@ class BoundedCheck(Group):
     needs_proof: bool = False
     #: The bounds to blame if a comparison such as `offset > 5` in the user's code can never be true. None means all.
     limiting_bounds: Collection[str] | None = None
-    #: The enclosing check of a machine for all sizes, if this is its first check, at the bounds in its spec.
-    machine_check: Group | None = field(default=None, init=False, repr=False)
     #: The notes on how the same machine was proved at other bounds.
     earlier_notes: Account | None = field(default=None, init=False)
     #: Notes for the report, such as why a proof failed. Methods add them with `note`.

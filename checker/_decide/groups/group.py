@@ -143,7 +143,7 @@ class Group:
                 continue
             elif isinstance(entry, Block):
                 yield from self._select_rows(entry.plan)
-            else:
+            elif not (entry.once and entry in self.started_rows):
                 yield entry
 
     def _run_row(self, row: Row) -> Iterator[Evidence]:

@@ -38,6 +38,8 @@ class Row:
     budget: Callable[[Any], int | None] | None = None
     #: A nested plan for the method to run, usually at other bounds or on another check.
     plan: Plan = ()
+    #: Whether a check skips the row if it has started the row before.
+    once: bool = False
 
 
 @dataclass(frozen=True)

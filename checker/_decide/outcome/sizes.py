@@ -232,6 +232,9 @@ def _flag_too_small_bounds(check: MachineCheck, outcome: Outcome) -> Outcome:
 
 def _add_size_notes(check: MachineCheck, outcome: Outcome, sizes_note: str) -> Outcome:
     """Add the notes on sizes and clusters, and withdraw the warnings about actions that do run at larger bounds."""
+    if check.searched_clusters and not check.warnings:
+        clusters = listed([*map(str, sorted(check.searched_clusters))])
+        sizes_note = f"{sizes_note} A short search found no loss with (replicas, min ISR) = {clusters}.".lstrip()
     dead_actions = tuple(name for name in outcome.never_enabled if name not in check.actions_at_larger_bounds)
     uncovered_actions = tuple(name for name in outcome._unseen if name not in check.actions_at_larger_bounds)
     return replace(outcome, never_enabled=dead_actions, _unseen=uncovered_actions)._with_findings(

@@ -23,13 +23,12 @@ from tidegauge.checker._decide.methods import (
     ruled_out,
     sampling,
     searches,
+    walks,
 )
 from tidegauge.checker._decide.methods.last_counterexample import replay_last_counterexample
-from tidegauge.checker._decide.methods.sizes import subchecks
 from tidegauge.checker._decide.plans import budgets
 from tidegauge.checker._decide.plans import conditions as c
 from tidegauge.checker._decide.plans.conditions import unless
-from tidegauge.checker._decide.plans.larger_bounds import SAMPLE_LIKELY_BOUNDS, SAMPLE_NARROW_BOUNDS
 from tidegauge.checker._decide.plans.recovery_plans import (
     EARLY_BRIEF_STUCK_SEARCH,
     EARLY_STUCK_SEARCH,
@@ -103,6 +102,9 @@ _CHEAP_ANSWERS: Final[Plan] = [
     ),
 ]
 
+#: A design that is wrong only in a long run would keep every prover busy in vain, so the walks take turns with them.
+_WALKS: Final = Row("walks", walks.take_turn, when=[c.may_have_deep_bug], budget=budgets.next_walk_states)
+
 #: Tells the user which step breaks which lemma or invariant.
 REPORT_FAILED_STEP: Final = Row("failed step", failed_induction.explain_failed_step, when=[c.has_failed_proof])
 
@@ -140,16 +142,11 @@ SAMPLE_SMALLER_BOUNDS: Final = Row(
 SAMPLE_AND_LEARN_AT_LENGTH: Final[Plan] = [
     learning_row(budgets.SECOND_LEARNING),
     sampling_row(budgets.LONG_SAMPLE),
-    # A design that is right only at these bounds is the hardest to prove here, so look for a bug at larger bounds.
-    Row(
-        "larger bounds early",
-        subchecks.run_on_parent_check,
-        when=[c.exceeds_short_bfs, c.has_invariant_to_prove, c.may_fail_at_larger_bounds],
-        plan=SAMPLE_LIKELY_BOUNDS,
-    ),
+    _WALKS,
     learning_row(budgets.THIRD_LEARNING),
     SAMPLE_SMALLER_BOUNDS,
     sampling_row(budgets.MAX_SAMPLE),
+    _WALKS,
     learning_row(budgets.LAST_LEARNING),
 ]
 #: Records a counterexample to induction (CTI) for the report.
@@ -169,16 +166,11 @@ _AFTER_INDUCTION: Final[Plan] = [
     GUESS_BRIEFLY,  # this costs less than any search below
     Block([EARLY_STUCK_SEARCH], when=[c.has_invariant_to_prove]),
     REUSE_CACHED_LEMMAS,
-    # A bug that needs one larger bound, such as more epochs, would keep every proof at these bounds busy in vain.
-    Row(
-        "narrow sizes",
-        subchecks.run_on_parent_check,
-        when=[c.exceeds_short_bfs, c.has_invariant_to_prove, c.may_fail_at_larger_bounds],
-        plan=[SAMPLE_NARROW_BOUNDS],
-    ),
+    _WALKS,
     GUESS_WITH_HISTORY,
     *_SEARCH_BEFORE_LEARNING,
     *SAMPLE_AND_LEARN_BRIEFLY,
+    _WALKS,
     Row(
         "long search",
         searches.try_remainder,

@@ -14,6 +14,7 @@ from typing import Final
 from tidegauge.checker._decide.groups.bounded import BoundedCheck
 from tidegauge.checker._decide.methods import induction
 from tidegauge.checker._decide.methods.action_coverage import ActionCoverage
+from tidegauge.checker._decide.methods.walks import Walks
 from tidegauge.checker.options import QUICK
 
 
@@ -44,6 +45,10 @@ SHORT_SAMPLE: Final = FixedBudget(4_000_000)  # after a failed proof, most bugs 
 LONG_SAMPLE: Final = FixedBudget(10_000_000)
 # A reachability goal gets the maximum too, so that its result does not depend on which sampling the cache has spared.
 MAX_SAMPLE: Final = FixedBudget(20_000_000)
+
+# States of the random walks, in their first turn and in each other cluster
+FIRST_WALKS: Final = FixedBudget(4_000_000)
+CLUSTER_WALKS: Final = FixedBudget(500_000)
 
 # SAT queries of the lemma learner. The first four are running totals too.
 FIRST_LEARNING: Final = FixedBudget(6_000)
@@ -82,6 +87,11 @@ def samples_in_proof_time(check: BoundedCheck) -> int:
     if check.invariants_to_prove and check.has_run(induction.prove_optimistically):
         return max(states, SHORT_SAMPLE.amount)
     return states
+
+
+def next_walk_states(check: BoundedCheck) -> int:
+    """Return the running total of the random walks after their next turn. Each turn doubles it."""
+    return FIRST_WALKS.amount << check.compute_once(Walks).turns
 
 
 def affordable_bfs_states(check: BoundedCheck) -> int:

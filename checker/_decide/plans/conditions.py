@@ -227,12 +227,9 @@ def is_worth_a_long_search(check: BoundedCheck) -> bool:
     return not is_spared and budgets.affordable_bfs_states(check) > 2 * budgets.TRIAL_BFS.amount
 
 
-def may_fail_at_larger_bounds(check: BoundedCheck) -> bool:
-    """This is the first part of a machine's check for all sizes, and nothing wrong is known or expected at its
-    bounds.
-    """
-    is_wrong = check.expected_violated or check.violated_invariants or check.has_model_error
-    return check.machine_check is not None and not is_wrong
+def may_have_deep_bug(check: BoundedCheck) -> bool:
+    """It is a machine with an invariant left to prove, and nothing wrong is known or expected at its bounds."""
+    return is_machine(check) and check.is_quick and can_sample(check) and not check.expected_violated
 
 
 # Actions and witnesses

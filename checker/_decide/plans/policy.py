@@ -18,12 +18,11 @@ from tidegauge.checker._decide.groups.all_sizes import AllSizesCheck
 from tidegauge.checker._decide.groups.liveness import LivenessCheck
 from tidegauge.checker._decide.groups.rows import Block, EndOfStage, Plan, Row
 from tidegauge.checker._decide.methods import searches
-from tidegauge.checker._decide.methods.sizes import interim_verdicts, liveness, subchecks
+from tidegauge.checker._decide.methods.sizes import all_sizes_proof, interim_verdicts, liveness, subchecks
 from tidegauge.checker._decide.plans import budgets
 from tidegauge.checker._decide.plans.bounded import BOUNDED, SEARCH_REMAINDER, WITNESSES
 from tidegauge.checker._decide.plans.conditions import is_proved, unless
 from tidegauge.checker._decide.plans.larger_bounds import (
-    ALL_SIZES_PROOF,
     GROW_WITH_FEWEST_REPLICAS,
     REPLAY_LAST_TRACE,
     SAMPLE_GROWING_BOUNDS,
@@ -95,7 +94,20 @@ POLICY: Final[Plan] = [
     EndOfStage(written_lemmas_suffice),
     # Only handwritten lemmas can be stated for all sizes. First publish the verdicts so far, in case the proof is
     # stopped.
-    Block([Row("announcement", interim_verdicts.publish_verdicts), ALL_SIZES_PROOF], when=[written_lemmas_suffice]),
+    Block(
+        [
+            Row("announcement", interim_verdicts.publish_verdicts),
+            # A policy cannot fall back on a proof at larger bounds, so this proof has no limit.
+            Row(
+                "proof for all sizes",
+                all_sizes_proof.prove_for_all_sizes,
+                when=[is_undecided],
+                budget=lambda _: None,
+                plan=SAMPLE_GROWING_BOUNDS,
+            ),
+        ],
+        when=[written_lemmas_suffice],
+    ),
     Block([EARLY_STUCK_SEARCH, *SAMPLE_GROWING_BOUNDS], when=[is_undecided]),
     # Try to learn the missing lemmas. They hold for one size, so this only adds to an inconclusive result.
     Row(

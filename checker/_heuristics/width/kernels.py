@@ -4,6 +4,8 @@ They are written in a subset of Python that is translated to LLVM IR. `search_pa
 `sift` by name, in this order, on each batch. `tables` holds sizes and the addresses of the shared arrays. A state is
 packed into `tables.words` words, and a batch's candidates follow the stored states in `tables.states`.
 
+In a batch of random walks, `walk` takes the place of `generate`, and every candidate is kept.
+
 A state's partition is the set of lemmas that are false in it. An atom says that a cell (one scalar of the state) has a
 certain value. For each partition and step, a row of bits records the atoms seen so far.
 """
@@ -28,6 +30,7 @@ from tidegauge.checker._heuristics.width.tables import (
     STEP_MASK,
     STORED_COUNT,
     UNMET_TARGETS,
+    WALK_BATCH_STEPS,
     SharedTables,
 )
 
@@ -38,6 +41,12 @@ _INSTRUCTION_BYTES = 20
 # An entry of `tables.cells` has these four words.
 _CELL_BYTES = 32
 _SHIFT, _CELL_MASK, _FIRST_ATOM, _VALUE_MASK = range(4)
+# An entry of `tables.ceilings` has the shift too, and then these three words.
+_CEILING_MASK, _WORD, _HIGHEST = range(1, 4)
+_MAX_WALK_STEPS = 100
+# A walk has few states, so it uses only as much of `tables.seen` as fits in the processor's cache.
+_WALK_SLOT_MASK = 0x3FFF
+_NEVER = 2**62
 
 
 @part
@@ -46,34 +55,90 @@ def _mix_hash(word: Any) -> Any:
     return word ^ word >> 32 & _LOW_HALF
 
 
+@part
+def _expand_state(tables: Any, parent: Any) -> Any:
+    """Compute a state's successors, and return their number. It is negative if a step has a model error."""
+    successor_count = call_expand(
+        tables.expand, tables.states + 8 * tables.words * parent, tables.successors, tables.steps
+    )
+    if successor_count < 0 and read_word(tables.counts, FIRST_ERROR_STATE) == 0:
+        write_word(tables.counts, FIRST_ERROR_STATE, parent + 1)
+    return successor_count
+
+
+@part
+def _store_successor(tables: Any, parent: Any, successor: Any, index: Any) -> Any:
+    """Copy a successor to this index of the states, link it to its parent, and return its hash."""
+    state_hash = _HASH_SEED
+    for word in range(tables.words):
+        bits = read_word(tables.successors, successor * tables.words + word)
+        write_word(tables.states, index * tables.words + word, bits)
+        state_hash = _mix_hash(state_hash ^ bits)
+    write_word(tables.links, index, parent << STEP_BITS | np.int64(read_16(tables.steps, successor)))
+    return state_hash
+
+
 @kernel
 def generate(tables: Any, parent_count: Any) -> Any:
-    """Append the parents' successors as candidates, unless they were seen recently, and return their number.
-
-    A parent in which a step takes a value out of its domain gives a negative count, and has no successors.
-    """
+    """Append the parents' successors as candidates, unless they were seen recently, and return their number."""
     end = read_word(tables.counts, STORED_COUNT)
     for position in range(parent_count):
         parent = read_word(tables.parents, position)
-        successor_count = call_expand(
-            tables.expand, tables.states + 8 * tables.words * parent, tables.successors, tables.steps
-        )
-        if successor_count < 0 and read_word(tables.counts, FIRST_ERROR_STATE) == 0:
-            write_word(tables.counts, FIRST_ERROR_STATE, parent + 1)
-        for successor in range(successor_count):
+        for successor in range(_expand_state(tables, parent)):
             step = np.int64(read_16(tables.steps, successor))
             if read_word(tables.allowed, step):
                 write_word(tables.taken, step, 1)
-                state_hash = _HASH_SEED
-                for word in range(tables.words):
-                    bits = read_word(tables.successors, successor * tables.words + word)
-                    write_word(tables.states, end * tables.words + word, bits)
-                    state_hash = _mix_hash(state_hash ^ bits)
-                write_word(tables.links, end, parent << STEP_BITS | step)
+                state_hash = _store_successor(tables, parent, successor, end)
                 # A duplicate does not advance the end, so the next successor overwrites it.
                 end += read_word(tables.seen, state_hash & RECENT_HASH_SLOTS - 1) != state_hash
                 write_word(tables.seen, state_hash & RECENT_HASH_SLOTS - 1, state_hash)
     return end - read_word(tables.counts, STORED_COUNT)
+
+
+@part
+def _is_below_ceilings(tables: Any, state: Any) -> Any:
+    ceiling = tables.ceilings
+    while read_word(ceiling, _CEILING_MASK):
+        value = read_word(state, read_word(ceiling, _WORD)) >> read_word(ceiling, _SHIFT)
+        if value & read_word(ceiling, _CEILING_MASK) > read_word(ceiling, _HIGHEST):
+            return False
+        ceiling += _CELL_BYTES
+    return True
+
+
+@kernel
+def walk(tables: Any, random: Any) -> Any:
+    """Append random walks from the first state, given a seed, and return the number of states.
+
+    Each enabled step draws a delay, which is scaled by its rarity, and the walk takes the earliest. It passes over a
+    step that exceeds a ceiling or returns to one of its own states. Those are in `seen`, marked with the walk's number.
+    """
+    end = 1
+    parent = 0
+    walk_number = 0
+    for _ in range(WALK_BATCH_STEPS):
+        earliest = -1
+        least_delay = _NEVER
+        for successor in range(_expand_state(tables, parent)):
+            random = _mix_hash(random + _HASH_SEED)
+            delay = (random & _LOW_HALF) * read_word(tables.allowed, read_16(tables.steps, successor))
+            if delay and delay < least_delay:
+                mark = _store_successor(tables, parent, successor, end) + walk_number
+                is_new = read_word(tables.seen, mark & _WALK_SLOT_MASK) != mark
+                if is_new and _is_below_ceilings(tables, tables.states + 8 * tables.words * end):
+                    earliest = np.int64(successor)
+                    least_delay = delay
+        depth = read_word(tables.depths, parent)
+        if earliest < 0 or depth == _MAX_WALK_STEPS:
+            parent = 0
+            walk_number += 1
+        else:
+            mark = _store_successor(tables, parent, earliest, end) + walk_number
+            write_word(tables.seen, mark & _WALK_SLOT_MASK, mark)
+            write_word(tables.depths, end, depth + 1)
+            parent = end
+            end += 1
+    return end
 
 
 @kernel
@@ -154,4 +219,4 @@ def sift(tables: Any, count: Any) -> Any:
 
 def source() -> str:
     """Return the loops as LLVM IR. They serve every protocol, and so are compiled only once."""
-    return text_of(dict.fromkeys((generate, classify, sift), (SharedTables(*[0] * len(SharedTables._fields)), 0)))
+    return text_of(dict.fromkeys((generate, walk, classify, sift), (SharedTables(*[0] * len(SharedTables._fields)), 0)))

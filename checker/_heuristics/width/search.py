@@ -135,7 +135,10 @@ class WidthSearch:
 
     @cached_property
     def _batches(self) -> Iterator[tuple[SearchPass, int]]:
-        return islice(_run_passes(self._compiled, self._options.kept(), self._base_settings), self._batches_done, None)
+        return islice(self._generate_batches(), self._batches_done, None)
+
+    def _generate_batches(self) -> Iterator[tuple[SearchPass, int]]:
+        return _run_passes(self._compiled, self._options.kept(), self._base_settings)
 
     def _record_batch(self, search_pass: SearchPass, count: int) -> None:
         self.states = self.states + count
@@ -202,7 +205,7 @@ class WidthSearch:
             self._base_settings,
             lemma_program=LemmaProgram(packing, ()),
             steps=trace.steps,
-            split_bits=_used_bits(packing),
+            split_bits=list_used_bits(packing),
         )
         return min(trace, self._search_again(trace, settings)[1] or trace, key=_trace_complexity)
 
@@ -281,14 +284,14 @@ def _run_passes(
         if search_pass.saw_everything and len(settings.initial) == len(all_initial):
             return
         bit_count = len(settings.split_bits) * (2 if search_pass.expanded_count < _SMALL_PASS_STATES else 1) + 1
-        split = rng.permutation(_used_bits(compiled_protocol.packing))[:bit_count].tolist()
+        split = rng.permutation(list_used_bits(compiled_protocol.packing))[:bit_count].tolist()
         by_count = settings.partition_by_count or search_pass.has_too_many_partitions
         settings = replace(
             settings, initial=all_initial, split_bits=split, seed=rng.randint(2**31), partition_by_count=by_count
         )
 
 
-def _used_bits(packing: Packing) -> list[int]:
+def list_used_bits(packing: Packing) -> list[int]:
     return [64 * position.word + position.shift + bit for position in packing.positions for bit in range(position.bits)]
 
 

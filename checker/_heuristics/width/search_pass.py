@@ -13,10 +13,10 @@ from __future__ import annotations
 
 import ctypes
 import importlib
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from functools import cache
-from typing import Any, Final
+from typing import Any, Final, TypeAlias
 
 import numpy as np
 
@@ -37,9 +37,13 @@ from tidegauge.checker._heuristics.width.tables import (
     STEP_MASK,
     STORED_COUNT,
     UNMET_TARGETS,
+    WALK_BATCH_STEPS,
     SharedTables,
 )
 from tidegauge.model.language.protocol import State, Step
+
+#: An initial state, and the steps from there.
+Path: TypeAlias = tuple[State, list[Step]]
 
 _KERNEL_MODULE: Final = "tidegauge.checker._heuristics.width.kernels"
 _NATIVE_FUNCTION: Final = ctypes.CFUNCTYPE(ctypes.c_int64, ctypes.c_void_p)
@@ -55,6 +59,8 @@ _CACHE_LINE_BYTES: Final = 64
 #: An entry of the frontier packs a depth, random bits that break ties, and the index of a state, in this order.
 _TIE_BREAK_BITS: Final = 16
 _INDEX_BITS: Final = 24
+#: A step of a walk computes all successors, and so costs as much as evaluating about this many states.
+_STATES_PER_WALK_STEP: Final = 4
 
 
 @cache
@@ -64,7 +70,7 @@ def load_width_kernels(disk_cache: Cache) -> LoadedObject:
     object_code, _ = kept_object(
         disk_cache, "loop", cache_key, lambda: importlib.import_module(_KERNEL_MODULE).source(), 1
     )
-    return load_object(object_code, ("generate", "classify", "sift"))
+    return load_object(object_code, ("generate", "walk", "classify", "sift"))
 
 
 @dataclass(frozen=True, slots=True)
@@ -83,6 +89,8 @@ class PassSettings:
     seed: int
     # If set, only the number of false lemmas matters, which gives fewer partitions.
     partition_by_count: bool = False
+    # The path to the only state in `initial`, if the pass continues from a state that another has reached.
+    prefix: Path | None = None
 
 
 class SearchPass:
@@ -103,7 +111,8 @@ class SearchPass:
         self._counts = arrays["counts"]
         self._states = arrays["states"]
         self._links = arrays["links"]
-        self._depths = np.zeros(len(self._links), np.int64)
+        self._partitions = np.empty_like(self._links)
+        self._depths = arrays["depths"]
         self._depths[-1] = -1  # Initial states have the parent -1, and so get the depth 0.
         native = compiled_protocol.native
         addresses = {name: array.ctypes.data for name, array in arrays.items()}
@@ -115,15 +124,15 @@ class SearchPass:
         )
         tables = SharedTables(native.expand, native.violated_by_any, *sizes, **addresses)
         self._arguments = (ctypes.c_int64 * (len(tables) + 1))(*tables)
-        self.target_paths: dict[int, tuple[State, list[Step]]] = {}
+        self.target_paths: dict[int, Path] = {}
         self.steps_taken = arrays["taken"]
         self.expanded_count = 0
         self.saw_everything = False
 
-    def path_to_model_error(self) -> tuple[State, list[Step]] | None:
+    def path_to_model_error(self) -> Path | None:
         """Return the path to the first state in which a step had a model error, such as a value outside its domain."""
         index = int(self._counts[FIRST_ERROR_STATE]) - 1
-        return self._path_to(index) if index >= 0 else None
+        return self.path_to(index) if index >= 0 else None
 
     @property
     def has_too_many_partitions(self) -> bool:
@@ -156,6 +165,33 @@ class SearchPass:
             self.expanded_count += len(entries)
             count = self._call_kernel("generate", len(entries))
 
+    def run_walks(self, rarities: Mapping[str, int], ceilings: Mapping[int, int]) -> int:
+        """Run a batch of random walks in place of the pass, and return its cost in evaluated states.
+
+        An action has the rarity 1 unless it is listed, and 0 switches it off. `ceilings` limits the values of cells.
+        """
+        packing = self._compiled.packing
+        self._arrays["allowed"][:-1] = [rarities.get(step.action, 1) for step in packing.protocol.steps]
+        for row, (cell, highest) in enumerate(ceilings.items()):
+            position = packing.positions[cell]
+            self._arrays["ceilings"][row] = position.shift, 2**position.bits - 1, position.word, highest
+        self._states[0] = packing.pack(self._settings.initial[0])
+        self._links[0] = -1
+        self._depths[0] = 0
+        count = self._call_kernel("walk", self._settings.seed)
+        if self._call_kernel("classify", count):
+            self._record_targets(count)
+        self._partitions = self._arrays["partitions"]
+        self._counts[STORED_COUNT] = count
+        return _STATES_PER_WALK_STEP * WALK_BATCH_STEPS
+
+    def list_shallowest(self) -> list[tuple[int, int]]:
+        """Return each partition that has a false lemma, with the index of its shallowest state."""
+        indices = np.flatnonzero(self._partitions[: self._counts[STORED_COUNT]])
+        indices = indices[np.argsort(self._depths[indices], kind="stable")]
+        partitions, first_positions = np.unique(self._partitions[indices], return_index=True)
+        return list(zip(partitions, indices[first_positions], strict=True))
+
     def _call_kernel(self, kernel: str, count: int) -> int:
         self._arguments[-1] = count
         return int(self._kernels[kernel](self._arguments))
@@ -175,7 +211,8 @@ class SearchPass:
         tie_breakers = self._random.randint(2**_TIE_BREAK_BITS, size=count)
         entries = (depths << _TIE_BREAK_BITS | tie_breakers) << _INDEX_BITS | indices
         is_expandable = depths < self._settings.depth
-        self._frontier.add(self._arrays["partitions"][:count][is_expandable].tolist(), entries[is_expandable].tolist())
+        partitions = self._partitions[indices] = self._arrays["partitions"][:count]
+        self._frontier.add(partitions[is_expandable].tolist(), entries[is_expandable].tolist())
 
     def _record_targets(self, count: int) -> None:
         """Record a path to each target that a state of this batch is the first to meet."""
@@ -183,14 +220,18 @@ class SearchPass:
         for index in range(self._counts[STORED_COUNT], self._counts[STORED_COUNT] + count):
             if new_targets := targets_met_in(self._states[index].ctypes.data) & int(self._counts[UNMET_TARGETS]):
                 self._counts[UNMET_TARGETS] ^= new_targets
-                self.target_paths |= {bit: self._path_to(index) for bit in range(64) if new_targets >> bit & 1}
+                self.target_paths |= {bit: self.path_to(index) for bit in range(64) if new_targets >> bit & 1}
 
-    def _path_to(self, index: int) -> tuple[State, list[Step]]:
+    def path_to(self, index: int) -> Path:
         steps = []
         while (link := int(self._links[index])) >= 0:
             steps.append(self._compiled.protocol.steps[link & STEP_MASK])
             index = link >> STEP_BITS
-        return self._compiled.packing.unpack(self._states[index].tolist()), steps[::-1]
+        start, first_steps = self._settings.prefix or (self.unpack_state(index), [])
+        return start, first_steps + steps[::-1]
+
+    def unpack_state(self, index: int) -> State:
+        return self._compiled.packing.unpack(self._states[index].tolist())
 
 
 def _allocate_arrays(compiled_protocol: Prepared, settings: PassSettings) -> dict[str, Any]:
@@ -205,8 +246,7 @@ def _allocate_arrays(compiled_protocol: Prepared, settings: PassSettings) -> dic
         "counts": 5,
         "parents": max_parents,
         "successors": step_slots * words,
-        "links": max_states,
-        "partitions": max_batch,
+        "partitions": max_batch + WALK_BATCH_STEPS,
     }
     sizes |= {
         "steps": step_slots,
@@ -224,6 +264,10 @@ def _allocate_arrays(compiled_protocol: Prepared, settings: PassSettings) -> dic
     arrays["counts"].view(np.uint64)[UNMET_TARGETS] = settings.target_mask
     arrays |= {
         "states": np.zeros((max_states, words), np.uint64),
+        # Clearing these two would take as long as a short pass.
+        "links": np.empty(max_states, np.int64),
+        "depths": np.empty(max_states, np.int64),
+        "ceilings": np.zeros((len(compiled_protocol.protocol.cells) + 1, 4), np.int64),
         "split": _words_with_bits(settings.split_bits, words),
     }
     return arrays | {

@@ -21,6 +21,8 @@ FALSE_COUNT_MASK: Final = 2**16 - 1
 #: A link is the index of a state's parent, followed by these bits for the step.
 STEP_BITS: Final = 16
 STEP_MASK: Final = 2**STEP_BITS - 1
+#: The steps of all random walks in one batch.
+WALK_BATCH_STEPS: Final = 10_000
 
 
 class SharedTables(NamedTuple):
@@ -41,11 +43,13 @@ class SharedTables(NamedTuple):
     parents: int  # the indices of the states to expand
     successors: int  # the successors of one state
     steps: int  # the step that leads to each of those successors
-    allowed: int  # for each step, whether the search may take it
+    allowed: int  # for each step, 0 if the search may not take it, or else how rarely a walk does
     taken: int  # for each step, whether the search has taken it
     seen: int  # the hashes of recent states, to skip duplicates
     states: int  # the stored states, followed by the candidates
     links: int  # for each state, its parent and step
+    depths: int  # for each state, the steps that lead to it
+    ceilings: int  # for each cell that walks limit: its shift, mask, word and highest value. A mask of 0 ends the list
     partitions: int  # for each candidate, its partition
     cells: int  # for each bit of a state: its cell's shift, mask, first atom, and mask of the values that have atoms
     last: int  # the previous candidate

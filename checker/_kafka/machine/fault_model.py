@@ -25,7 +25,9 @@ from tidegauge.checker.spec._internal.meaning import in_flight_text
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language import protocol
 from tidegauge.model.language._internal.messages import RECEIVER, SENDER, Kind, networks
+from tidegauge.model.language._internal.recovery import RECOVERABILITY, recovery_of
 from tidegauge.model.language._internal.step_invariants import substitute_cells
+from tidegauge.model.language.evaluate import evaluate
 from tidegauge.model.language.protocol import Cell, Protocol, Step
 
 #: Fields of a broker that stand for messages, which a crash of their sender does not end.
@@ -82,6 +84,24 @@ class FaultModel:
         """Return the actions that begin a leader epoch."""
         epoch_cells = {cell.number for cell in self._copy.cells if cell.path.names == ("next_epoch",)}
         return {step.action for step in self._copy.steps if any(update.cell in epoch_cells for update in step.updates)}
+
+    def find_disturbances(self, variant: Protocol) -> set[str]:
+        """Return the actions that upset a healthy partition, given the copy with Kafka's properties.
+
+        Each step is judged by what it would do in the initial state. It disturbs if `Recoverability` would not count it
+        as fault-free there, or if it asks for a smaller ISR. A client's write is ordinary work.
+        """
+        healthy = variant.initial[0]
+        clause = recovery_of(variant._including([RECOVERABILITY])).clauses[0]
+        ordinary = {step.action for step, is_benign in clause.benign if evaluate(is_benign, healthy)}
+        for step in variant.steps:
+            effect = [(variant.cells[update.cell].path._variable, update.value) for update in step.updates]
+            memberships = {evaluate(value, healthy) for name, value in effect if name == "replicas.proposal.isr"}
+            if len(memberships) > 1:
+                ordinary.discard(step.action)
+            elif "next_record" in dict(effect):
+                ordinary.add(step.action)
+        return variant.action_named.keys() - ordinary
 
     def has_original_assumption(self) -> bool:
         """Whether every crash has the original's condition on the recovering brokers, at these bounds."""

@@ -5,17 +5,18 @@ bounds, most of which raise only one thing: the logs, the leader epochs or the c
 lose records, and `COUNTS` names the two bounds `crashes` and `losses`.
 
 `largest_constant` is the largest number in the user's code, such as the 5 in `offset > 5`. A bound must be two
-above it for the code to matter. `edits` are the user's changes to the shipped Kafka state machine.
+above it for the code to matter.
 """
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterator, Sequence
 from typing import Final
 
-from tidegauge.checker.spec._internal.bounds_table import Bounds
-from tidegauge.checker.spec._internal.edits import Edits
+from tidegauge.checker._kafka.machine.cells import cells_of
+from tidegauge.checker.spec._internal.bounds_table import Bounds, least_bound_above
 from tidegauge.checker.spec.proof import COUNTS
+from tidegauge.model.language.protocol import Protocol, State
 
 _SMALL: Final = {"log_size": 3, "records": 3, "epochs": 4, "crashes": 2, "losses": 2}
 _FIRST_LOOK: Final = {"log_size": 3, "records": 4, "epochs": 5, "crashes": 1, "losses": 1}
@@ -25,6 +26,16 @@ _MAX_RECORDS: Final = 9
 _MAX_EPOCHS: Final = 7
 _MAX_CRASHES: Final = 5
 _MAX_RECOVERY_SIZE: Final = 6
+_WALK_LOG_SIZE: Final = 6
+_WALK_EPOCHS: Final = 8
+#: The variable that counts towards each bound. For a log, that is its length.
+_COUNTERS: Final = {
+    "log_size": "replicas.log",
+    "records": "next_record",
+    "epochs": "next_epoch",
+    "crashes": "crashes_left",
+    "losses": "losses_left",
+}
 # Each is (log_size, records, epochs, crashes, losses).
 _COMPLETE_SEARCH_SIZES: Final = (
     (1, 1, 2, 0, 0),
@@ -42,21 +53,6 @@ def _log_bounds(size: int) -> dict[str, int]:
     return {"log_size": size, "records": size + 1}
 
 
-def _edits_elections(edits: Edits) -> bool:
-    return not edits.fault_model().election_actions().isdisjoint(edits.actions())
-
-
-def _bounds_above(edits: Edits, largest_constant: int) -> tuple[dict[str, int], dict[str, int], dict[str, int]]:
-    """Return bounds for longer logs, more crashes and more epochs, each above the number if that is affordable."""
-    target = largest_constant + 2
-    crashes = min(max(target, 3), _MAX_CRASHES)
-    if any(action.startswith("register") for action in edits.actions()):  # an edited restart may count crashes
-        crashes = _MAX_CRASHES
-    longer_logs = _log_bounds(min(max(target, 4), _MAX_RECORDS - 1))
-    more_epochs = {"records": 4, "epochs": min(max(target, 5), _MAX_EPOCHS)}
-    return longer_logs, dict.fromkeys(COUNTS, crashes), more_epochs
-
-
 class KafkaBounds:
     """Kafka's implementation of `BoundsTable`, for both the configurable model and the state machines."""
 
@@ -64,18 +60,8 @@ class KafkaBounds:
     SMALL: Bounds = _SMALL
     # nearly every wrong truncation policy fails at these
     FIRST_LOOK: Bounds = _FIRST_LOOK
-    # Each raises a bound or two and lowers the others, so that a short search gets deep.
-    NARROW: tuple[Bounds, ...] = (
-        {"log_size": 2, "records": 4, "epochs": 4, "crashes": 0, "losses": 0},
-        {"log_size": 4, "records": 4, "epochs": 2, "crashes": 0, "losses": 0},
-        {"log_size": 1, "records": 2, "epochs": 5, "crashes": 1, "losses": 1},
-    )
-    #: Other clusters to search. `len(isr) >= 2` fails in the first, and a leader that waits for two followers in the
-    #: second.
-    FALLBACK_CLUSTERS: tuple[Bounds, ...] = (
-        {"replicas": 3, "min_insync": 3},
-        {"replicas": 5, "min_insync": 3, "log_size": 2, "records": 2},
-    )
+    # Each is a number of replicas with a min ISR.
+    OTHER_CLUSTERS: Sequence[tuple[int, int]] = ((2, 1), (2, 2), (3, 1), (3, 3), (4, 2), (4, 3), (5, 3))
     # Ever larger bounds at which to try a complete search.
     COMPLETE_SEARCH_BOUNDS: tuple[Bounds, ...] = tuple(
         dict(zip(_SMALL, sizes, strict=True)) for sizes in _COMPLETE_SEARCH_SIZES
@@ -104,27 +90,27 @@ class KafkaBounds:
         for size in (log_size + 2, _MAX_RECORDS - 1):
             yield dict.fromkeys(COUNTS, _MAX_CRASHES) | _log_bounds(size) | {"epochs": _MAX_EPOCHS}
 
-    def more_elections(self, edits: Edits) -> Iterator[Bounds]:
-        """Yield more epochs if an election is edited. Such a rule may need six epochs and a long search to go wrong."""
-        if _edits_elections(edits):
-            yield _SMALL | {"epochs": 5}
-            yield _SMALL | {"epochs": 6}
+    def for_walks(self, largest_constant: int) -> Iterator[Bounds]:
+        """Yield generous bounds, and then smaller ones for a design whose states would be too large."""
+        size = min(max(least_bound_above(largest_constant), _WALK_LOG_SIZE), _MAX_RECORDS - 1)
+        yield dict.fromkeys(COUNTS, _MAX_CRASHES) | _log_bounds(size) | {"epochs": _WALK_EPOCHS}
+        yield _FIRST_LOOK
+        yield _SMALL
 
-    def long_runs(self, edits: Edits, largest_constant: int) -> Iterator[Bounds]:
-        """Yield bounds that only the fewest replicas can afford: first with everything raised, then the longest
-        logs.
-        """
-        longer_logs, more_crashes, more_epochs = _bounds_above(edits, largest_constant)
-        yield more_epochs | longer_logs | more_crashes
-        yield _SMALL | _log_bounds(_MAX_RECORDS - 1)
+    def list_walk_ceilings(self, protocol: Protocol) -> list[dict[int, int]]:
+        """Leave one epoch for the search that follows a walk, and keep the logs short in half of the batches."""
+        spare_epoch = {cell.number: cell.domain.high - 1 for cell in cells_of(protocol, "next_epoch")}
+        lengths = [cell.number for cell in cells_of(protocol, "replicas.log")]
+        short_logs = [spare_epoch | dict.fromkeys(lengths, length) for length in (1, 2, 3)]
+        return short_logs + [spare_epoch] * len(short_logs)
 
-    def one_larger(self, edits: Edits, largest_constant: int) -> Iterator[Bounds]:
-        """Yield the small bounds with one thing raised at a time, which is affordable with all replicas."""
-        longer_logs, more_crashes, more_epochs = _bounds_above(edits, largest_constant)
-        yield _SMALL | longer_logs
-        yield _SMALL | more_crashes
-        if more_epochs["epochs"] > 6 or not _edits_elections(edits):  # otherwise those epochs were tried already
-            yield _SMALL | more_epochs
+    def measure_run(self, protocol: Protocol, states: Sequence[State]) -> Bounds:
+        """Return how much of each bound a run uses. Crashes and losses count down, and the others up."""
+        bounds = {}
+        for name, variable in _COUNTERS.items():
+            values = [state[cell.number] for cell in cells_of(protocol, variable) for state in states]
+            bounds[name] = max(values) - min(values) if name in COUNTS else max(1, *values)
+        return bounds
 
     def in_cluster(self, replicas: int, min_isr: int, raisable_bounds: Collection[str]) -> Bounds:
         """Return the bounds at which to look for a violation with this many replicas and this min ISR.
@@ -137,7 +123,7 @@ class KafkaBounds:
         if replicas > 5:
             return bounds | {"log_size": 1, "records": 1, "epochs": 2}
         if replicas > 3:
-            return bounds | {"log_size": 2, "records": 2}
+            return bounds | _log_bounds(2)
         return bounds
 
     def for_liveness(self, largest_constant: int) -> list[Bounds]:
@@ -145,7 +131,7 @@ class KafkaBounds:
 
         Long logs come first, because a follower may get stuck only if it has much to truncate.
         """
-        size = max(6, min(largest_constant + 2, _MAX_RECORDS))
+        size = max(6, min(least_bound_above(largest_constant), _MAX_RECORDS))
         long_logs = LIVENESS | {"log_size": size, "records": size, "epochs": 2}
         if largest_constant > 2:
             return [long_logs, LIVENESS | {"log_size": 4, "records": 5, "epochs": 4}, LIVENESS]
@@ -153,12 +139,12 @@ class KafkaBounds:
 
     def for_recovery(self, largest_constant: int) -> Bounds:
         """Return the bounds for proving that the partition can recover. Fewer records or crashes hide known bugs."""
-        size = min(max(_SMALL["records"], largest_constant + 2), _MAX_RECOVERY_SIZE)
+        size = min(max(_SMALL["records"], least_bound_above(largest_constant)), _MAX_RECOVERY_SIZE)
         return _SMALL | {"log_size": size, "records": size}
 
     def for_stuck_states(self, largest_constant: int) -> Bounds:
         """Return larger bounds at which to sample for stuck states, or none if the number calls for none."""
-        size = min(largest_constant + 2, _MAX_RECOVERY_SIZE)
+        size = min(least_bound_above(largest_constant), _MAX_RECOVERY_SIZE)
         if size <= _SMALL["records"]:
             return {}
         return {name: size for name in _SMALL if name != "epochs"}

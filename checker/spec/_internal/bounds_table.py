@@ -6,20 +6,25 @@ its bounds mean and cost, so Kafka's values are in `_kafka/spec/bounds_table.py`
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from typing import Protocol as Interface
 from typing import TypeAlias
 
-from tidegauge.checker.spec._internal.edits import Edits
+from tidegauge.model.language.protocol import Protocol, State
 
 Bounds: TypeAlias = Mapping[str, int]
+
+
+def least_bound_above(constant: int) -> int:
+    """Return the least bound at which a constant in the user's code can matter: `offset > 4` needs a log of 6."""
+    return constant + 2
 
 
 class BoundsTable(Interface):
     """The bounds for each phase of a check.
 
     `largest_constant` is the largest number in the user's code, such as the 5 in `offset > 5`. That line can matter
-    only at bounds that are two above the number. `edits` describes the user's changes to the built-in protocol.
+    only at bounds that are two above the number.
     """
 
     #: A proof for all sizes checks its encoding and selects its lemmas and premises at these bounds. If they are too
@@ -27,10 +32,8 @@ class BoundsTable(Interface):
     SMALL: Bounds
     #: Nearly every wrong rule for log truncation fails at these bounds.
     FIRST_LOOK: Bounds
-    #: Each entry has more of one thing than `SMALL` and less of the others, so that a short search gets far.
-    NARROW: tuple[Bounds, ...]
-    #: The numbers of replicas and min ISR to try when no failed proof leads to a violation.
-    FALLBACK_CLUSTERS: tuple[Bounds, ...]
+    #: The numbers of replicas and min ISR to search if there is no proof for any cluster.
+    OTHER_CLUSTERS: Sequence[tuple[int, int]]
     #: Smaller bounds at which every state can be searched. Each entry includes the entries before it.
     COMPLETE_SEARCH_BOUNDS: tuple[Bounds, ...]
     #: The constant to assume if the user's code cannot be analysed symbolically.
@@ -44,14 +47,14 @@ class BoundsTable(Interface):
     def growing_bounds(self) -> Iterable[Bounds]:
         """Return ever larger bounds at which to try induction."""
 
-    def more_elections(self, edits: Edits) -> Iterable[Bounds]:
-        """Return bounds with more epochs, if an edited action holds an election."""
+    def for_walks(self, largest_constant: int) -> Iterable[Bounds]:
+        """Return bounds for the random walks, which use the first at which the design can be built."""
 
-    def long_runs(self, edits: Edits, largest_constant: int) -> Iterable[Bounds]:
-        """Return large bounds, which are affordable only with the fewest replicas."""
+    def list_walk_ceilings(self, protocol: Protocol) -> Sequence[Mapping[int, int]]:
+        """Return the limits from which a batch of walks draws one: the highest values of some counters, by cell."""
 
-    def one_larger(self, edits: Edits, largest_constant: int) -> Iterable[Bounds]:
-        """Return the small bounds with one kind of bound raised at a time, which is affordable with all replicas."""
+    def measure_run(self, protocol: Protocol, states: Sequence[State]) -> Bounds:
+        """Return the least bounds that have room for these states."""
 
     def in_cluster(self, replicas: int, min_isr: int, raisable_bounds: Collection[str]) -> Bounds:
         """Return bounds at which to look for a violation in this cluster. Only the named fault counts may be raised."""

@@ -60,7 +60,8 @@ class CaveatKind(enum.StrEnum):
 
     # These are found during the check.
     SIZES = "sizes"  # what is known beyond the checked bounds
-    OTHER_CLUSTER = "other cluster", CaveatPlacement.ASIDE  # about another number of replicas or min ISR
+    # An invariant is violated with another number of replicas or min ISR.
+    OTHER_CLUSTER = "other cluster", CaveatPlacement.ASIDE, "other cluster"
     LARGER_BOUNDS = "restricted at larger bounds", CaveatPlacement.ASIDE
     UNPROVED_SHORTCUT = (
         "unproved shortcut",

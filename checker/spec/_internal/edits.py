@@ -95,6 +95,9 @@ class Assumptions(Interface):
     def election_actions(self) -> set[str]:
         """Return the actions that begin a leader epoch."""
 
+    def find_disturbances(self, variant: Protocol) -> set[str]:
+        """Return the actions that upset a healthy partition, given the copy with Kafka's properties."""
+
     def message_kinds(self) -> list[str]: ...
 
     def lossless_kinds(self) -> list[str]:

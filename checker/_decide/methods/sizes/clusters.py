@@ -6,7 +6,7 @@ hold at the spec's own bounds, the plan `MACHINE` calls:
 
 1. `prove_for_any_cluster`, an inductive proof in which both numbers are symbolic;
 2. `search_cti_cluster`, in the smallest cluster in which that proof has a counterexample to induction (CTI);
-3. `search_fallback_clusters`, in a few fixed clusters such as five replicas with min ISR 3.
+3. `search_other_clusters`, in seven clusters of up to five replicas.
 
 Only the proof can change a verdict. A violation in another cluster becomes a warning.
 """
@@ -21,14 +21,15 @@ from typing import TYPE_CHECKING, Final
 from tidegauge.checker._base.sliced import flags_text
 from tidegauge.checker._base.text import steps_text
 from tidegauge.checker._core.evidence.verdict import Evidence, InductiveProof
+from tidegauge.checker._core.prove.places import is_library_code
 from tidegauge.checker._decide.groups.machine import MachineCheck
 from tidegauge.checker._decide.groups.rows import Plan
-from tidegauge.checker._decide.groups.spec_variants import BOUNDS_ERRORS, add_auxiliaries, derive_spec, for_search_only
+from tidegauge.checker._decide.groups.spec_variants import BOUNDS_ERRORS, derive_spec
 from tidegauge.checker._decide.methods.findings import shortcuts
 from tidegauge.checker._decide.methods.sizes import all_sizes_proof
+from tidegauge.checker._decide.methods.walks import Walks, replay_at_least_bounds
 from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind
 from tidegauge.checker.spec._internal.choice import traits_of
-from tidegauge.checker.spec._internal.guesses import NO_AUXILIARIES
 from tidegauge.checker.spec._internal.meaning import cluster_text
 from tidegauge.checker.spec.proof import CLUSTER
 from tidegauge.checker.spec.wording import checking
@@ -116,46 +117,51 @@ def _record_cti(check: MachineCheck, attempt: AllSizesAttempt) -> None:
         check.cti_cluster_bounds = check.bounds_table.in_cluster(*cluster, check.symbolic_bounds)
 
 
-def search_cti_cluster(check: MachineCheck, search_plan: Plan) -> None:
+def search_cti_cluster(check: MachineCheck, max_states: int, search_plan: Plan) -> None:
     """Search the cluster in which the proof has failed, to see whether the failure is a real bug."""
     assert check.cti_cluster_bounds is not None
     with suppress(*BOUNDS_ERRORS):
-        if _search_and_warn(check, check.cti_cluster_bounds, search_plan):
-            check.single_cluster_reason += " A short search there found no loss."
+        _search_and_warn(check, check.cti_cluster_bounds, max_states, search_plan)
 
 
-def search_fallback_clusters(check: MachineCheck, search_plan: Plan) -> None:
-    """Search each of a few fixed clusters, and stop at the first violation.
-
-    A cluster is skipped if the edited actions preserve the lemmas there at tiny bounds, which is cheap to test. Lemmas
-    that were learned from sampled states may be false in other clusters, so if the proof needed those, none is skipped.
-    """
-    from tidegauge.checker._core.prove.all_sizes.goals import TINY_BOUNDS
-
-    lemmas_are_reusable = check.written_lemmas_suffice or (
-        check.base_check.notes.aids != NO_AUXILIARIES and not check.is_undecided
-    )
-    for bounds in check.bounds_table.FALLBACK_CLUSTERS:
+def search_other_clusters(check: MachineCheck, max_states: int, search_plan: Plan) -> None:
+    """Search each of the usual clusters in which induction is not known to hold, and stop at the first violation."""
+    for cluster in check.bounds_table.OTHER_CLUSTERS:
+        bounds = check.bounds_table.in_cluster(*cluster, check.symbolic_bounds)
         with suppress(*BOUNDS_ERRORS):
-            tiny_spec = derive_spec(check.spec, {**bounds, **TINY_BOUNDS}, check.invariant_names)
-            if not lemmas_are_reusable or all_sizes_proof.has_cti(
-                check, add_auxiliaries(tiny_spec, check.auxiliaries), check.edits.actions()
-            ):
-                _search_and_warn(check, bounds, search_plan)
-        if check.warnings:
-            return
+            if not (check.warnings or cluster in check.searched_clusters or _is_inductive(check, bounds)):
+                _search_and_warn(check, bounds, max_states, search_plan)
 
 
-def _search_and_warn(check: MachineCheck, bounds: Mapping[str, int], search_plan: Plan) -> bool:
-    """Search another cluster, and add a warning for a violation. Return True if there is no violation or model
-    error.
+def _is_inductive(check: MachineCheck, bounds: Mapping[str, int]) -> bool:
+    """Whether a cheap test shows that induction holds at these bounds.
+
+    Unedited actions preserve Kafka's lemmas in every cluster, so only the edited actions are tested. Any other lemma
+    or invariant would have to be tested at every action, which takes longer than the walks.
     """
+    protocol = check.base_check.protocol
+    has_only_kafkas_claims = all(is_library_code(claim.place) for claim in (*protocol.lemmas, *protocol.invariants))
+    if protocol._terms or not (check.written_lemmas_suffice and has_only_kafkas_claims):
+        return False
     spec = derive_spec(check.spec, bounds, check.invariant_names)
-    subcheck = check.new_subcheck(for_search_only(spec)).run_plan(search_plan)
+    return all_sizes_proof.has_cti(check, spec, check.edits.actions()) is False
+
+
+def _search_and_warn(check: MachineCheck, bounds: Mapping[str, int], max_states: int, search_plan: Plan) -> None:
+    """Run the plan and then the walks in another cluster, and add a warning for a violation."""
+    replicas, min_isr = (bounds[name] for name in CLUSTER)
+    walks = Walks(check.base_check, [derive_spec(check.spec, bounds, check.invariant_names)])
+    if walks.staged is check.base_check:  # the design cannot be built in this cluster
+        return
+    subcheck = walks.staged.run_plan(search_plan)
+    if not (subcheck.violated_invariants or subcheck.limit) and walks.find_violation(max_states):
+        subcheck = replay_at_least_bounds(check, walks) or subcheck
+        bounds = subcheck.bounds
     if trace := next(map(subcheck.trace_to, subcheck.violated_invariants), None):
         violation = f"{trace.predicate.name} is violated in {steps_text(len(trace.steps))}"
         command = f"{checking(check.spec)} {flags_text(dict(bounds))}"
-        cluster = cluster_text(*(bounds[name] for name in CLUSTER))
-        check.warnings.append(Caveat(CaveatKind.OTHER_CLUSTER, f"With {cluster}, {violation}: `{command}`."))
+        text = f"With {cluster_text(replicas, min_isr)}, {violation}: `{command}`."
+        check.warnings.append(Caveat(CaveatKind.OTHER_CLUSTER, text))
     subcheck.raise_if_stopped()
-    return not (subcheck.violated_invariants or subcheck.has_model_error)
+    if not (trace or walks.model_error):
+        check.searched_clusters.append((replicas, min_isr))

@@ -14,16 +14,14 @@ from collections.abc import Iterator
 from contextlib import suppress
 from dataclasses import replace
 
-from tidegauge.checker._base.limits import LimitReached
-from tidegauge.checker._base.verdict import Stopped
 from tidegauge.checker._core.evidence.verdict import Evidence
 from tidegauge.checker._decide.groups.all_sizes import AllSizesCheck
-from tidegauge.checker._decide.groups.bounded import BoundedCheck
 from tidegauge.checker._decide.groups.machine import MachineCheck
 from tidegauge.checker._decide.groups.rows import Plan
 from tidegauge.checker._decide.groups.spec_variants import BOUNDS_ERRORS, for_search_only, with_fewest_replicas
 from tidegauge.checker._decide.methods.action_coverage import ActionCoverage
 from tidegauge.checker._decide.methods.replayer import Replayer
+from tidegauge.checker._decide.methods.walks import Walks, adopt_violation
 from tidegauge.checker.options import AUTO, QUICK, SEARCH
 from tidegauge.checker.spec import Spec
 
@@ -36,18 +34,13 @@ def run_subcheck(check: AllSizesCheck, spec: Spec, plan: Plan) -> Iterator[Evide
 def search_fewest_replicas(check: AllSizesCheck, spec: Spec, plan: Plan, method: str = SEARCH) -> Iterator[Evidence]:
     """Run the plan with the fewest replicas, which is far cheaper. Only traces that replay with all replicas count."""
     subcheck = check.new_subcheck(for_search_only(with_fewest_replicas(spec)), method, reductions=False).run_plan(plan)
-    yield from _adopt_replayable_traces(check, spec, subcheck)
-    check.raise_if_aborted(subcheck)
-
-
-def _adopt_replayable_traces(check: AllSizesCheck, spec: Spec, cheaper_check: BoundedCheck) -> Iterator[Evidence]:
-    """Adopt those counterexamples of a cheaper check that can be replayed on the spec."""
-    if traces := list(filter(None, map(cheaper_check.trace_to, cheaper_check.violated_invariants))):
+    if traces := list(filter(None, map(subcheck.trace_to, subcheck.violated_invariants))):
         full_check = check.new_subcheck(spec)
-        full_check.notes = cheaper_check.notes
+        full_check.notes = subcheck.notes
         for trace in filter(None, map(Replayer(full_check.protocol).carry_over, traces)):
             full_check.add_evidence(full_check.confirm_trace(trace, QUICK))
         yield from check.adopt_evidence(full_check)
+    check.raise_if_aborted(subcheck)
 
 
 def sample_fewest_replicas(check: AllSizesCheck, spec: Spec, plan: Plan) -> Iterator[Evidence]:
@@ -80,31 +73,11 @@ def recheck_small_bounds(check: AllSizesCheck, default_max_states: int, plan: Pl
 
 
 def check_base_bounds(check: MachineCheck, plan: Plan) -> Iterator[Evidence]:
-    """Run the plan at the machine's base bounds, and adopt all its evidence."""
-    yield from check.adopt_evidence(check.base_check.run_plan(plan))
-
-
-def run_on_parent_check(check: BoundedCheck, plan: Plan) -> Iterator[Evidence]:
-    """Pause the check at a machine's base bounds, to run a plan early on its parent, the check for all sizes.
-
-    A model error that occurs only at larger bounds does not end the check at the base bounds.
-    """
-    assert check.machine_check is not None
-    try:
-        yield from check.machine_check.run_within_other_plan(plan)
-    except LimitReached as limit:
-        if limit.stopped is not Stopped.SOME_SIZES:  # `SOME_SIZES` stands for such a model error
-            raise
-
-
-def search_for_violation(check: MachineCheck, spec: Spec, plan: Plan) -> Iterator[Evidence]:
-    """Run the plan at these bounds, and adopt only a counterexample. Anything else is left to later searches and
-    proofs.
-    """
-    with suppress(*BOUNDS_ERRORS):
-        subcheck = check.new_subcheck(for_search_only(spec)).run_plan(plan)
-        yield from _adopt_replayable_traces(check, spec, subcheck)
-        subcheck.raise_if_stopped()
+    """Run the plan at the machine's base bounds, with its random walks at generous bounds, and adopt the evidence."""
+    check.base_check.compute_once(Walks).specs = check.generate_walk_specs()
+    check.base_check.run_plan(plan)
+    yield from adopt_violation(check)
+    yield from check.adopt_evidence(check.base_check)
 
 
 def prove_at_fallback_bounds(check: MachineCheck, spec: Spec, plan: Plan) -> Iterator[Evidence]:

@@ -1,0 +1,89 @@
+"""Weighted random walks, which find bugs that need long runs. Finding nothing proves nothing.
+
+A deep bug usually needs a long stretch of ordinary work, such as five records that are written and committed, and then
+a few precise steps. Uniform walks spend their epochs and crashes too early for the first part, and are too blind for
+the second. So these walks seldom take a disturbance, such as a crash or an election, and a short width search continues
+from the states in which they have made a lemma false.
+
+As in swarm testing (Groce and others, 2012), each batch of walks also does without some of the disturbances.
+`_decide/methods/walks.py` runs this search. Budgets count states, so a seed always gives the same result.
+"""
+
+from __future__ import annotations
+
+from collections import Counter, defaultdict
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from dataclasses import replace
+from itertools import cycle, islice
+from typing import Final
+
+import numpy as np
+
+from tidegauge.checker._heuristics.width.search import WidthSearch, list_used_bits
+from tidegauge.checker._heuristics.width.search_pass import Path, SearchPass, load_width_kernels
+from tidegauge.checker._heuristics.width.tables import FALSE_COUNT_MASK
+from tidegauge.model.language.protocol import State
+
+#: In a batch, a disturbance is either never taken or eight times as rare as an ordinary step.
+_DISTURBANCE_RARITIES: Final = (0, 8)
+_BATCHES_PER_PASS: Final = 40
+_MAX_SPLIT_BITS: Final = 8
+#: A pass adds a start for each new set of false lemmas, and for so many of the known sets.
+_FURTHER_STARTS: Final = 10
+
+
+class WalkSearch(WidthSearch):
+    """A search that alternates between a batch of walks and a short pass of width search."""
+
+    #: The actions that a walk seldom takes.
+    disturbances: Collection[str] = ()
+    #: Each batch draws one of these. It has the highest value that a walk may give to some cells, by their numbers.
+    ceilings: Sequence[Mapping[int, int]] = ({},)
+
+    def _generate_batches(self) -> Iterator[tuple[SearchPass, int]]:
+        rng = np.random.RandomState(self._seed)
+        starts = _Starts(rng)
+        state_bits = list_used_bits(self._compiled.packing)
+        kernels = load_width_kernels(self._options.kept())
+        for initial in cycle(self._protocol.initial):
+            settings = replace(self._base_settings, initial=[initial], seed=rng.randint(2**31))
+            ceiling = self.ceilings[rng.randint(len(self.ceilings))]
+            rarities = {action: rng.choice(_DISTURBANCE_RARITIES) for action in sorted(self.disturbances)}
+            walks = SearchPass(self._compiled, kernels, settings)
+            yield walks, walks.run_walks(rarities, ceiling)
+            starts.collect_from(walks)
+            if not starts.by_partition:
+                continue
+            state, path = starts.choose()
+            split_bits = rng.permutation(state_bits)[: rng.randint(_MAX_SPLIT_BITS)].tolist()
+            settings = replace(settings, initial=[state], prefix=path, split_bits=split_bits)
+            search_pass = SearchPass(self._compiled, kernels, settings)
+            for count in islice(search_pass.run_batches(), _BATCHES_PER_PASS):
+                yield search_pass, count
+            starts.collect_from(search_pass)
+
+
+class _Starts:
+    """The states from which a width search may start, with their paths, by partition (set of false lemmas)."""
+
+    def __init__(self, rng: np.random.RandomState) -> None:
+        self._rng = rng
+        self._uses: Counter[int] = Counter()
+        self.by_partition: defaultdict[int, list[tuple[State, Path]]] = defaultdict(list)
+
+    def collect_from(self, search_pass: SearchPass) -> None:
+        for position, (partition, index) in enumerate(self._rng.permutation(search_pass.list_shallowest()).tolist()):
+            if position < _FURTHER_STARTS or partition not in self.by_partition:
+                self.by_partition[partition].append((search_pass.unpack_state(index), search_pass.path_to(index)))
+
+    def choose(self) -> tuple[State, Path]:
+        """Draw a number of false lemmas, take its least used partition, and return the nearer of two starts there.
+
+        That keeps the few states with many false lemmas from being swamped by the others.
+        """
+        false_count = self._rng.choice(sorted({partition & FALSE_COUNT_MASK for partition in self.by_partition}))
+        partitions = (partition for partition in self.by_partition if partition & FALSE_COUNT_MASK == false_count)
+        partition = min(partitions, key=self._uses.__getitem__)
+        self._uses[partition] += 1
+        starts = sorted(self.by_partition[partition], key=lambda start: len(start[1][1]))
+        return starts[min(self._rng.randint(len(starts), size=2))]
