@@ -48,7 +48,9 @@ def processor_seconds() -> dict[int, tuple[float, bool]]:
     ours = {os.getpid()}
     while more := {pid for pid, (parent, _, _) in stats.items() if parent in ours} - ours:
         ours |= more
-    return {pid: (stats[pid][1], pid != os.getpid() and "_Host" not in stats[pid][2]) for pid in ours & stats.keys()}
+    return {
+        pid: (stats[pid][1], pid != os.getpid() and "_MemberActor" not in stats[pid][2]) for pid in ours & stats.keys()
+    }
 
 
 def measure(epochs: int, symmetry: str, workers: int, members: int) -> Measured:

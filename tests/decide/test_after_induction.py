@@ -31,7 +31,7 @@ def inquiry_of(name):
 def test_a_search_that_is_forecast_to_be_cheap_is_finished():
     inquiry = inquiry_of("examples/multi-paxos")
     inquiry.run_plan(BOUNDED)
-    assert inquiry.searched.explored.distinct == 2_062_561 > budgets.TRIAL_BFS.amount
+    assert inquiry.final_search.explored.distinct == 2_062_561 > budgets.TRIAL_BFS.amount
     assert "learning lemmas" not in inquiry.clock.seconds
 
 
@@ -39,13 +39,13 @@ def test_a_search_that_is_forecast_to_be_cheap_is_finished():
 def test_a_width_search_whose_memory_was_freed_finds_the_same():
     def found(is_scarce):
         inquiry = inquiry_of("published/kip-279")
-        assert not ran(inquiry, (sample_states, 50)).refuted
+        assert not ran(inquiry, (sample_states, 50)).violated_invariants
         inquiry.clock.most_memory = 1 if is_scarce else None
-        inquiry.make_room()
-        assert ("_batches" in vars(inquiry.shared(make_sampler))) != is_scarce
+        inquiry.release_paused_engines()
+        assert ("_batches" in vars(inquiry.compute_once(make_sampler))) != is_scarce
         inquiry.clock.most_memory = None
         ran(inquiry, (sample_states, 300_000))
-        return inquiry.account.sliced, [each.number for each in inquiry.trace_to(inquiry.refuted[0]).steps]
+        return inquiry.notes.sliced, [each.number for each in inquiry.trace_to(inquiry.violated_invariants[0]).steps]
 
     assert found(True) == found(False)
 
@@ -55,7 +55,7 @@ def test_a_width_search_whose_memory_was_freed_finds_the_same():
 def test_the_cause_is_a_custom_step_and_the_false_lemmas_are_named():
     spec, options = load_spec(ROOT / "tests/data/learning/sealed-handoff/spec.toml"), Options(workers=1)
     inquiry = for_proof(spec, options, options.clock(SILENT))
-    account = ran(inquiry, prove_with_certificate, explain_failed_step).account
+    account = ran(inquiry, prove_with_certificate, explain_failed_step).notes
     assert account.counterexample.step.action == "grant_claim"
     assert {*account.false_lemmas} == {"UnreadIsrsShrink", "LeadersExpectEveryMember"}
     unfinished = check(load_spec("two-phase-commit"), Options(workers=1, max_states=2))

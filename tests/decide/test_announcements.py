@@ -73,7 +73,9 @@ def test_a_loss_in_another_cluster_is_not_announced(bounds, lines, capsys):
     check = AllSizesCheck(replace(spec, invariants=names), names, DEFAULTS, DEFAULTS.clock(shown), CHECK)
     check.is_announced = True
     with switched(PARTIAL_RESULTS, PartialResults(announcer=Announcer(shown, names, tries_all_sizes=True))):
-        assert ran(check.new_subcheck(derive_spec(spec, bounds, names)), known_runs.replay_known_runs).refuted
+        assert ran(
+            check.new_subcheck(derive_spec(spec, bounds, names)), known_runs.replay_known_runs
+        ).violated_invariants
     assert len(said(capsys.readouterr().err)) == lines
 
 

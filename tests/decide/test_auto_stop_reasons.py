@@ -107,7 +107,9 @@ def test_an_interruption_keeps_only_what_is_proved(phase, stopped, monkeypatch):
     def interrupt(*_):
         raise KeyboardInterrupt if stopped is Stopped.INTERRUPTED else LimitReached(stopped)
 
-    monkeypatch.setattr(*((rounds, "certificates") if phase == "proof" else (searches, "_searched")), interrupt)
+    monkeypatch.setattr(
+        *((rounds, "certificates") if phase == "proof" else (searches, "_search_and_collect")), interrupt
+    )
     outcome = check_protocol(selected("Searched", "Ends"), replace(AUTO, cache=False))
     assert (outcome.verdict, outcome.explored.stopped) == (Verdict.INCONCLUSIVE, stopped)
     holding = {name for name, each in verdicts(outcome).items() if each is Verdict.HOLDS}

@@ -222,7 +222,9 @@ def test_a_learned_proof_still_decides_a_dead_action(guard, declared, monkeypatc
 @pytest.mark.parametrize("lemma", ["", "lemma l: s.sent <= s.end\n"], ids=["learned", "written"])
 def test_learning_decides_an_action_that_no_search_reaches(lemma, command, even, dead, monkeypatch):
     monkeypatch.setattr(
-        action_coverage, "_cover_by_search", lambda check, *_: [check.ran(["grow", "write", "send", "ack", "two"])]
+        action_coverage,
+        "_cover_by_search",
+        lambda check, *_: [check.make_coverage_evidence(["grow", "write", "send", "ack", "two"])],
     )
     more = "var even: Range(0, 3)\naction two: s.even < 2, s.acked == 9 -> s.even = s.even + 2\n"
     spec = written(f"{PAD}{RIGHT}{lemma}{more}action rare: s.even == {even} -> s.even = 0")
@@ -237,7 +239,9 @@ def test_learning_decides_an_action_that_no_search_reaches(lemma, command, even,
 def test_a_strict_gate_is_inconclusive_if_learning_leaves_an_action_open(monkeypatch):
     with_budgets(monkeypatch, IDLE_LESSON=0)
     monkeypatch.setattr(
-        action_coverage, "_cover_by_search", lambda check, *_: [check.ran(["grow", "write", "send", "ack", "two"])]
+        action_coverage,
+        "_cover_by_search",
+        lambda check, *_: [check.make_coverage_evidence(["grow", "write", "send", "ack", "two"])],
     )
     monkeypatch.setattr("tidegauge.checker._commands.suite.gate.side_by_side", in_this_process)
     more = (

@@ -130,7 +130,7 @@ def test_both_stagings_derive_the_same_history(kind, monkeypatch):
         proof_setup, "find_unedited_actions", lambda *_: set()
     )  # or no unedited action would be audited
     project("", spec=SAFETY) if kind == "typed" else machine_edits.project(spec=SAFETY)
-    assert {"Durability", "Agreement"} <= {*audited(load_spec(FILE)).small[0].names}
+    assert {"Durability", "Agreement"} <= {*audited(load_spec(FILE)).small_bounds_proof[0].names}
 
 
 @pytest.mark.slow
@@ -283,8 +283,8 @@ def test_the_line_that_hides_a_number(name):
 )
 def test_a_bounded_proof_counts_only_above_every_number_whichever_row_made_it(edit, counts):
     sized = machine_check(edit)
-    sized.wider = wider = sized.bounded(sized.search_spec_at(sized.table.at_least(4)))
-    wider.add(InductiveProof(wider.scope, wider.protocol.invariants, in_domains=True))
+    sized.fallback_check = wider = sized.new_subcheck(sized.search_spec_at(sized.bounds_table.at_least(4)))
+    wider.add_evidence(InductiveProof(wider.scope, wider.protocol.invariants, in_domains=True))
     assert sized.has_fallback_proof == counts
 
 
@@ -312,18 +312,18 @@ def test_a_hidden_number_does_not_pass(name):
 @pytest.mark.slow
 @pytest.mark.thorough
 def test_flushing_is_proved_by_other_readings_alone():
-    own = machine_check(redesign("flush-before-ack-fix")).own
-    assert not ran(own, prove_by_induction).unproved
+    own = machine_check(redesign("flush-before-ack-fix")).base_check
+    assert not ran(own, prove_by_induction).unproved_invariants
 
 
 @pytest.mark.slow
 def test_a_failed_proof_says_what_to_write():
-    own = machine_check(redesign("majority-tails-fix")).own
+    own = machine_check(redesign("majority-tails-fix")).base_check
     own.needs_proof = True
-    lines = ran(own, prove_by_induction, explain_failed_step).account.to_write
+    lines = ran(own, prove_by_induction, explain_failed_step).notes.to_write
     false = [line.split()[1].rstrip(".") for line in lines if line.startswith("False:")]
-    assert false == [*own.account.false_lemmas] != []
-    assert own.account.counterexample.step.action in own.whole.action_named
+    assert false == [*own.notes.false_lemmas] != []
+    assert own.notes.counterexample.step.action in own.full_protocol.action_named
     assert lines[-1].endswith("tidegauge lemmas mine/machine.toml")
 
 
@@ -357,8 +357,10 @@ def test_a_gate_reuses_no_result_for_one_size():
 def test_a_number_that_meets_only_a_counter_is_not_exercised():
     counts = after("state.next_record += 1", "own.waiting = min(own.waiting + 1, 20)")
     sized = machine_check((*field("Broker", "waiting: Annotated[int, Range(0, 20)]"), *counts))
-    sized.own.add(InductiveProof(sized.own.scope, sized.own.protocol.invariants, in_domains=True))
-    sized.own.command = replace(sized.own.command, tests_vacuity=False)
+    sized.base_check.add_evidence(
+        InductiveProof(sized.base_check.scope, sized.base_check.protocol.invariants, in_domains=True)
+    )
+    sized.base_check.command = replace(sized.base_check.command, tests_vacuity=False)
     assert all(each.unexercised for each in _build_bounded_outcome(sized).invariants)
 
 
@@ -443,9 +445,9 @@ def test_a_search_at_narrow_sizes_finds_a_flag_that_goes_stale_at_the_fourth_rec
 
 @pytest.mark.slow
 def test_a_guess_may_compare_old_values_of_a_broker_that_names_another():
-    subjects = machine_check(field("Broker", "nominee: Replica | None")).edits.subjects()
+    subjects = machine_check(field("Broker", "nominee: Replica | None")).edits.lemma_templates()
     far_enough = "state.replicas[replica].high_watermark <= number(state.replicas[replica].positions[other])"
-    assert any(atom.false == far_enough for each in subjects for atom in each.atoms)
+    assert any(atom.negated_source == far_enough for each in subjects for atom in each.atoms)
 
 
 @pytest.mark.slow
@@ -493,7 +495,9 @@ def test_a_right_design_passes_the_strict_gate(name):
 @pytest.mark.parametrize(("guard", "is_tried"), [("len(own.log) != 2", True), ("len(own.log) != 7", False)])
 def test_learned_lemmas_are_not_tried_for_all_sizes_beside_a_large_number(guard, is_tried):
     machine = machine_check(after(JOINS, f"require({guard})"))
-    machine.own.note(learned=1, suggestion=Suggestion("", "@lemma\ndef lemma_1(state):\n    return True"))
+    machine.base_check.update_notes(
+        learned=1, suggestion=Suggestion("", "@lemma\ndef lemma_1(state):\n    return True")
+    )
     assert has_auxiliaries(machine) == is_tried
 
 

@@ -38,11 +38,15 @@ def safety_check(spec):
 
 def loss_in(spec):
     check = ran(safety_check(spec), lambda each: known_runs.replay_mutant_violations(each, []))
-    return next(map(check.trace_to, check.refuted), None)
+    return next(map(check.trace_to, check.violated_invariants), None)
 
 
 def stall_in(spec):
-    return ran(RecoveryCheck(spec, OPTIONS, OPTIONS.clock(SILENT)), recovery.replay_mutant_stuck_runs).result().trace
+    return (
+        ran(RecoveryCheck(spec, OPTIONS, OPTIONS.clock(SILENT)), recovery.replay_mutant_stuck_runs)
+        .verdict_or_raise()
+        .trace
+    )
 
 
 def checked(edits):
@@ -53,7 +57,7 @@ def checked(edits):
 def test_the_runs_have_the_originals_steps_and_do_not_refute_it(name):
     spec = load_spec(project(name))
     check = safety_check(spec)
-    runs = json.loads(check.edits.mined.read_bytes())
+    runs = json.loads(check.edits.mutant_runs_file.read_bytes())
     steps = {step_text(check.protocol, each) for each in check.protocol.steps}
     for kind in ("losses", "stalls"):
         assert runs[kind]
@@ -73,7 +77,7 @@ def test_a_replay_finds_a_loss(name, edit):
 def test_a_damaged_file_has_no_runs(text, tmp_path):
     file = tmp_path / "runs.json"
     file.write_text(text, encoding="utf-8")
-    check = SimpleNamespace(spec=SimpleNamespace(_is_hopeful=True), edits=SimpleNamespace(mined=file))
+    check = SimpleNamespace(spec=SimpleNamespace(_is_hopeful=True), edits=SimpleNamespace(mutant_runs_file=file))
     assert known_runs.load_mutant_runs(check, "losses") == []
 
 

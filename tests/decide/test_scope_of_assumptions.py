@@ -134,7 +134,7 @@ GUARDS = {
 @pytest.mark.parametrize("case", GUARDS)
 def test_guards_are_compared_for_all_sizes(case):
     edits, actions = GUARDS[case]
-    assert comparison(edits, in_any_cluster=False).may_block() == actions
+    assert comparison(edits, in_any_cluster=False).find_blocked_actions() == actions
 
 
 @pytest.mark.slow
@@ -176,8 +176,8 @@ def warnings_for_a_proof_at(log_size):
     bounds = spec.used_bounds() | {"log_size": log_size}
     proved = InvariantOutcome("Durability", Verdict.HOLDS, _bounds=(*bounds.items(),))
     end = conclusion(spec, OPTIONS)
-    end.first = replace(unfinished((), Stopped.SETTLED), invariants=(proved,))
-    return end.run_plan(FINDINGS).outcome()._noted
+    end.main_outcome = replace(unfinished((), Stopped.SETTLED), invariants=(proved,))
+    return end.run_plan(FINDINGS).build_outcome()._noted
 
 
 @pytest.mark.parametrize("log_size", [4, pytest.param("unbounded", marks=pytest.mark.slow)])

@@ -316,8 +316,11 @@ def test_only_the_decider_creates_holds() -> None:
 @pytest.mark.parametrize(
     ("kind", "makers"),
     [
-        ("Inductive", {"checker._core.evidence.verdict", "compat._run"}),  # a released function is told what is proved
-        ("SizelessCertificate", {"checker._core.prove.all_sizes.attempt"}),
+        (
+            "InductiveProof",
+            {"checker._core.evidence.verdict", "compat._run"},
+        ),  # a released function is told what is proved
+        ("AllSizesCertificate", {"checker._core.prove.all_sizes.attempt"}),
     ],
 )
 def test_only_a_prover_s_certificate_becomes_a_proof(kind, makers):

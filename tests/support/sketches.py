@@ -23,7 +23,7 @@ def recovery_check(original, folder):
 
 def planned(check):
     assert not list(sample_for_stuck_state(check))
-    return check.engine.sketch(check.lemmas, CandidateProof())
+    return check.engine.find_proof(check.lemmas, CandidateProof())
 
 
 def text_of(sketch):

@@ -58,7 +58,7 @@ def test_nothing_after_the_outcome_stages_or_solves(kind, monkeypatch):
     unfinished = reports(spec, replace(outcome, _found=None))  # as a program may have built it
     for each in (KafkaSource, UserSource, MachineSource):
         monkeypatch.setattr(each, "protocol", None)
-    for module, name in ((sat, "SatSolver"), (smt, "Solver"), (steps, "differences")):
+    for module, name in ((sat, "SatSolver"), (smt, "Solver"), (steps, "compare_steps")):
         monkeypatch.setattr(module, name, None)
     assert reports(spec, outcome) == unfinished
 

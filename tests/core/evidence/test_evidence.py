@@ -143,7 +143,7 @@ def test_a_certificate_of_another_protocol_is_refused():
 
 def test_a_trace_that_violates_nothing_is_refused():
     with pytest.raises(InternalError):
-        inquiry_of().reached(replay(MODEL, GOALS[0], MODEL.initial[0], ()), "quick")
+        inquiry_of().confirm_trace(replay(MODEL, GOALS[0], MODEL.initial[0], ()), "quick")
 
 
 @pytest.mark.parametrize("stored", [b"[", b"1", b"\x80\x04K\x01.", b"cgone\nClass\n."])

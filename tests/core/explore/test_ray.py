@@ -193,7 +193,7 @@ class TestOneMachine(WithRay):
     @pytest.mark.thorough
     def test_loses_nothing_with_members_killed_at_ten_moments(self) -> None:
         def strike() -> None:
-            members = [pid for pid, command in descendants().items() if command.startswith("ray::_Host")]
+            members = [pid for pid, command in descendants().items() if command.startswith("ray::_MemberActor")]
             os.kill(random.choice(members), signal.SIGKILL)
 
         accidents = Accidents(10, strike)

@@ -188,7 +188,7 @@ def test_an_interrupted_proof_proves_nothing(where, monkeypatch):
         raise KeyboardInterrupt
 
     monkeypatch.setattr(
-        *((audit.LargerBoundsAudit, "steps") if where == "the audit" else (Induction, "failures")), interrupt
+        *((audit.LargerBoundsAudit, "compare_actions") if where == "the audit" else (Induction, "failures")), interrupt
     )
     found = certified(FLIP + SAFE + "lemma off: ~s.x")
     assert (proved(found), found.in_domains, found.stopped is None) == (set(), False, False)

@@ -116,7 +116,7 @@ def attempt(history=None, budget=None):
 
 def with_audit(history, budget=None):
     plain, rich = attempt(), attempt(history, budget)
-    plain.audit(LargerBoundsAudit(plain.finite.system, None, {"records": SIZE}), has_code=False)
+    plain.check_encodings(LargerBoundsAudit(plain.encodings.system, None, {"records": SIZE}), has_user_code=False)
     rich.inherit_encoding_check(plain)
     return rich
 
@@ -137,7 +137,7 @@ def test_a_symbolic_history_that_changes_the_question_is_refused(fault):
 
 def test_the_model_errors_are_those_of_the_plain_form():
     plain, rich = attempt(), attempt("honest")
-    system = plain.finite.system
+    system = plain.encodings.system
     system.steps[0] = replace(system.steps[0], is_safe=f.FALSE)
     rich.inherit_encoding_check(plain)
     rich.prove_at_small_bounds()

@@ -49,7 +49,7 @@ def unadvised(monkeypatch):
     """z3 gets every goal with every premise, even if SAT has refuted it."""
 
     def every_premise(own, goal, _):
-        return [*f.conjuncts(f.and_(own._given, own._own(goal, "Safe")))]
+        return [*f.conjuncts(f.and_(own._hypothesis, own._claim_before_step(goal, "Safe")))]
 
     monkeypatch.setattr(goals, "MAX_ROUNDS", 12)
     monkeypatch.setattr(parameterized_goals.ParameterizedGoalProver, "_select_premises", every_premise)
@@ -114,7 +114,7 @@ def test_listed_replicas_may_be_equal_in_every_way():
 
 
 def test_the_limits_of_a_count_agree_with_enumeration():
-    definition = SolverContext().axioms.definition(counted("a", False).tally)
+    definition = SolverContext().axioms.definition(counted("a", False).count_formula)
     assert all(value_of(definition, world) for world in worlds())
 
 
@@ -252,13 +252,13 @@ def every_move(text):
     """Names every formula of a search as a premise, and joins them in every way."""
     made = induction(text)
     expected = [*made.failures(SILENT)]
-    name, asked = FormulaNames().name, [each for each in f.walk(made._prover.context._made) if not each.free]
+    name, asked = FormulaNames().name, [each for each in f.walk(made._prover.context._z3_terms) if not each.free]
     quantifiers, counts = ([name(each) for each in asked if each.kind is kind] for kind in (f.ALL, f.COUNT))
     indices = [name(each) for each in asked if each.kind is f.CELL]
     moves = [[one, index, 0] for one in (*quantifiers[:20], *counts, "gone") for index in indices[:10]]
     moves += [[[*pair], [False, False], indices[:2]] for pair in product([*counts[:3], "", indices[0]], repeat=2)]
     record = ProofRecord([*map(name, asked)], moves)
-    return expected, {str(step): {"Safe": record} for step in (*made.steps, *made._starts)}
+    return expected, {str(step): {"Safe": record} for step in (*made.steps, *made._initial_steps)}
 
 
 RECORDED = {
@@ -285,13 +285,13 @@ def test_a_recorded_hint_is_a_premise_only_if_it_is_true(claim, is_true):
     hint = made._claims["Safe"]
     name = FormulaNames().name(hint)
     situation = goals.StepContext(hints=[hint], records={name: ProofRecord(), "Goal": ProofRecord([name])})
-    with made._prover.goals({}, situation) as asked:
+    with made._prover.make_goal_prover({}, situation) as asked:
         asked.prove_recorded_hints()
-        assert asked.follow(hint, "Goal") is is_true
+        assert asked.prove_claim(hint, "Goal") is is_true
 
 
 def test_a_record_names_only_sound_moves():
-    names, tally, index = FormulaNames(), counted("a", False).tally, unknown("x")
+    names, tally, index = FormulaNames(), counted("a", False).count_formula, unknown("x")
     every = f.for_all("replicas", *tally.args[:2], lambda at: f.body_at(tally, at))
     count, quantifier, at = map(names.name, (tally, every, index))
     wrong = [[count, at, 0], [quantifier, quantifier, 0], [[quantifier, ""], [False, False], []]]

@@ -144,8 +144,8 @@ def test_a_state_is_stuck_if_it_qualifies_and_no_benign_run_recovers():
 def test_a_waived_condition_no_longer_blocks_a_step():
     runs = stall(top=1).runs
     rise = runs.protocol.steps[RISE]
-    assert rise not in runs.enabled((1, 0))
-    assert rise in runs.enabled((1, 0), waived=[rise.enabled])
+    assert rise not in runs.enabled_steps((1, 0))
+    assert rise in runs.enabled_steps((1, 0), waived=[rise.enabled])
 
 
 def test_a_bound_or_a_limit_makes_no_stall(monkeypatch):

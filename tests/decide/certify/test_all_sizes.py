@@ -226,7 +226,7 @@ def assert_z3_proves_no_false_goal(spec, actions, monkeypatch):
     follows, false = goals.GoalProver._search_for_proof, []
 
     def checked(self, goal, name):
-        if self._fewest(goal, self._facts(goal), set()) is not None:
+        if self._minimise_premises(goal, self._candidate_premises(goal), set()) is not None:
             return True
         false.append(goal)
         assert not follows(self, goal, name)

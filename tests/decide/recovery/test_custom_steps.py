@@ -404,7 +404,7 @@ def test_a_design_with_an_epoch_for_each_shrink_recovers():
 def test_a_new_variable_alone_makes_no_step_custom():
     """It renumbers the cells, and each `min` and `max` of the original must keep its range."""
     project(*FLAG, spec=SMALL)
-    assert load_spec("mine/machine.py").protocol_source.pair().edited == set()
+    assert load_spec("mine/machine.py").protocol_source.pair().edited_actions == set()
 
 
 def test_a_design_that_cuts_no_log_keeps_its_released_hash():

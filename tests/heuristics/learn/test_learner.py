@@ -139,12 +139,12 @@ def test_every_sample_has_a_run():
     learner = begun(protocol := tiny(LOCK))
     learner.advance(ENOUGH)
     system, samples = learner._search.system, learner._search.samples
-    for sample in samples.core[:20]:
-        sample = samples.walker.walk([samples.core[0], sample.after(*system.swaps)], 3).sample(333)
+    for sample in samples.corpus[:20]:
+        sample = samples.walker.walk([samples.corpus[0], sample.after(*system.swaps)], 3).sample(333)
         state, steps = samples.walker.path_to(sample)
         for step in steps:
             state = next(after for each, after in successors(protocol, state) if each is step)
-        assert state == system.decoded(sample.bits)
+        assert state == system.decode_state(sample.bits)
 
 
 @pytest.mark.parametrize(("base", "holds"), [(LOCK, True), (BROKEN, False)], ids=["holds", "violated"])
@@ -162,13 +162,13 @@ def test_a_violation_at_the_start_of_a_protocol_without_steps(domain):
 
 def test_gives_up_on_a_model_error():
     learner = begun(tiny(TWINS + "action back: s.x = 0"))
-    assert (learner.advance(ENOUGH), learner.gave_up, learner.nearest().name) == (None, True, IN_DOMAINS)
+    assert (learner.advance(ENOUGH), learner.gave_up, learner.most_plausible_cti().name) == (None, True, IN_DOMAINS)
 
 
 def test_gives_up_on_too_large_a_circuit(monkeypatch):
     monkeypatch.setattr(batch_circuit, "_MAX_GATES", 20)
     learner = begun(tiny(LOCK))
-    assert (learner.advance(ENOUGH), learner.gave_up, learner.nearest()) == (None, True, None)
+    assert (learner.advance(ENOUGH), learner.gave_up, learner.most_plausible_cti()) == (None, True, None)
 
 
 def test_pauses_change_nothing():
@@ -205,7 +205,7 @@ def test_obeys_limits(limits, observer, stopped):
 def test_the_nearest_counterexample_differs_from_a_reachable_state_in_one_cell():
     learner = begun(protocol := tiny(LOCK))
     assert learner.advance(30) is None
-    found = learner.nearest()
+    found = learner.most_plausible_cti()
     assert breaks(protocol, protocol.steps[found.step], protocol.invariants[0], found.state)
     assert all(evaluate(each, found.state) for each in found.assumed)
     assert min(sum(map(int.__ne__, found.state, each)) for each in reachable(protocol)) == 1

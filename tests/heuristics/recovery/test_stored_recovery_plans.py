@@ -14,7 +14,7 @@ from tidegauge.checker._kafka.machine.stamps import MESSAGES, SMALL, UNSTAMPED
 
 
 def by_earlier_sketch(check):
-    return ran(check, (sample_for_stuck_state, 3), try_earlier_proofs).result().verdict
+    return ran(check, (sample_for_stuck_state, 3), try_earlier_proofs).verdict_or_raise().verdict
 
 
 @pytest.mark.parametrize("original", [SMALL, MESSAGES], ids=lambda each: each.path.stem)
@@ -52,7 +52,7 @@ def test_wrong_ones_prove_nothing_and_are_planned_anew(tmp_path, monkeypatch):
     monkeypatch.setattr(CandidateProof, "read", lambda _: replace(stored, plans={**stored.plans, (0, 0): []}))
     check = recovery_check(SMALL, tmp_path)
     assert by_earlier_sketch(check) is Verdict.INCONCLUSIVE
-    assert ran(check, sample_for_stuck_state, search_for_proof).result().verdict is Verdict.HOLDS
+    assert ran(check, sample_for_stuck_state, search_for_proof).verdict_or_raise().verdict is Verdict.HOLDS
 
 
 @pytest.mark.slow

@@ -74,11 +74,11 @@ def test_in_the_end_it_meets_what_a_complete_search_meets(protocol, data):
         trace = search.advance(ENDLESS, [each.name])
         assert bool(trace) == bool(met)
         if trace:
-            short = search.shrunk(trace)
+            short = search.shrink_trace(trace)
             assert {trace.states[-1], short.states[-1]} <= met
             assert len(short.steps) <= len(trace.steps)
     assert search.advance(ENDLESS, actions=["absent"]) is None
-    assert (search.taken, search.met_fault) == (taken, has_fault)
+    assert (search.actions_taken, search.met_fault) == (taken, has_fault)
 
 
 def test_a_second_payload_is_named_with_its_line_and_a_run(caplog):
@@ -147,7 +147,7 @@ def test_pauses_and_other_targets_do_not_change_the_result():
 def test_without_targets_it_ends_when_the_actions_are_taken():
     search = width(tiny(TWO + "action early: s.n == 3 -> s.m = 0\naction late: s.n == 30 -> s.m = 0\n"))
     assert search.advance(ENDLESS, actions=["early"]) is None
-    assert search.taken == {"count", "other", "early"}
+    assert search.actions_taken == {"count", "other", "early"}
 
 
 def test_the_depth_counts_levels():
@@ -160,7 +160,7 @@ def test_a_trace_ends_with_the_step_that_violates_a_step_invariant():
     exec(source(GRID + "invariant early: after.n < 6\n").replace("early(s, ", "early(s, after"), names)
     search = width(names["tiny"]())
     trace = search.advance(ENDLESS, ["Early"])
-    assert trace.states[-1] == search.shrunk(trace).states[-1] == (6, 0)
+    assert trace.states[-1] == search.shrink_trace(trace).states[-1] == (6, 0)
 
 
 def test_the_last_of_64_predicates_is_met():
@@ -198,15 +198,15 @@ def test_a_limit_ends_the_search_and_loses_no_trace(limits, observer, stopped):
     trace = run_of(model, "other", *["count"] * 7)
     if stopped is Stopped.INTERRUPTED:  # Ctrl-C ends the whole check, which has the long trace by then
         with pytest.raises(LimitReached):
-            search.shrunk(trace)
+            search.shrink_trace(trace)
     else:
-        assert search.shrunk(trace).is_counterexample
+        assert search.shrink_trace(trace).is_counterexample
 
 
 def test_shrinking_replaces_an_action_that_has_no_part_in_the_violation():
     model = tiny(TWO + "action rare: s.n == 2 -> s.n = 3; s.m = 9\n")
     trace = run_of(model, "other", "count", "count", "rare", *["count"] * 4)
-    assert [step.action for step in width(model).shrunk(trace).steps] == ["count"] * 7
+    assert [step.action for step in width(model).shrink_trace(trace).steps] == ["count"] * 7
 
 
 @pytest.mark.slow
@@ -218,7 +218,7 @@ def test_shrinking_replaces_an_action_that_has_no_part_in_the_violation():
 def test_a_deep_violation_is_found_on_the_whole_model(name, bounds, steps):
     protocol = load_spec(name).changed(bounds).protocol()
     search = width(protocol)
-    trace = search.shrunk(search.advance(5_000_000, protocol.invariant_names))
+    trace = search.shrink_trace(search.advance(5_000_000, protocol.invariant_names))
     assert trace.is_counterexample
     assert len(trace.steps) <= steps
 

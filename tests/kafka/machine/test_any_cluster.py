@@ -78,7 +78,7 @@ def test_the_records_of_an_original_leave_nothing_to_search(name, tmp_path, monk
     )
     with solver_tuning(), room_for_depth():
         attempt = attempt_for(unedited(name, tmp_path), cache=True)
-        attempt._system.stored._cache = Cache(None)
+        attempt._system.proof_cache._cache = Cache(None)
         assert not [*attempt.failed_steps()]
     assert tuple(each.name for each in attempt.certificate.proved) == MAIN
 
@@ -86,10 +86,12 @@ def test_the_records_of_an_original_leave_nothing_to_search(name, tmp_path, monk
 @pytest.mark.slow
 def test_the_premises_allow_every_step_in_a_cluster_of_five():
     system = system_of(in_any_cluster(load_spec(project("", spec=SAFETY))))
-    lemmas = [system.holds(system.form.predicate(each)) for each in system.form.functions if each.role is Role.LEMMA]
+    lemmas = [
+        system.formula_of(system.form.predicate(each)) for each in system.form.functions if each.role is Role.LEMMA
+    ]
     has_record = f.at_most(f.ZERO, entry_at(system.before["acknowledged"], f.ZERO))
     cluster = ClusterEncoder(system.limits, TINY | {"replicas": 5, "epochs": 3})
-    with cluster.make_solver(system.assumed(), has_record, *lemmas) as solver:
+    with cluster.make_solver(system.type_assumptions(), has_record, *lemmas) as solver:
         cases = [case for step in system.steps for case in step.cases()]
         enabled = {each.action.name for each in cases if hasattr(solver.prove(-cluster(each.guard)), "state")}
     assert {each.name for each in system.actions[1:]} - enabled == {"fetch_out_of_range"}

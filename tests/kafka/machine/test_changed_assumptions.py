@@ -181,7 +181,9 @@ def test_the_original_obeys_the_rules():
     pair = MachinePair(source.pair().copy, source.pair().base, source.size, None)
     assert not pair.edited_actions
     pair.edited_actions, pair.twin = set(pair.copy.action_named), lambda _: None
-    found = [each.name for each in find_broken_assumptions(pair.copy, find_changed_assumptions(pair, source.lines()))]
+    found = [
+        each.name for each in find_broken_assumptions(pair.copy, find_changed_assumptions(pair, source.source_diff()))
+    ]
     assert found == ["leader_replays_partition:replicas.proposal"]  # under an outdated ISR, when no request stands
 
 

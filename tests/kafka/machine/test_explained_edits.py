@@ -85,7 +85,7 @@ def test_a_guard_that_only_blocks_steps_is_not_blamed_for_an_effect():
     steps = ("fence(replica=B)", "lose_power(replica=C, kept=0)", "fence(replica=C)", "register_uncleanly(replica=C)")
     trace = traced(edits, steps, "")
     edits = traits_of(trace._spec.protocol_source).edits()
-    (found,) = edits.causes(trace.steps, trace.states)
+    (found,) = edits.find_deviations(trace.steps, trace.states)
     assert [*edits.diff(found.place)] == ["+ if own.up:", f"+     {discards}"]
 
 
@@ -262,8 +262,8 @@ def test_a_removed_action_is_named_where_recovery_needs_it():
 
 def test_a_deleted_line_is_in_the_diff():
     edits = load_spec(project("", (f"{CRASHES}\n", "pass\n", "    state.next_record += 1\n", ""), SMALL))
-    lines = edits.protocol_source.lines()
-    assert list(lines.diff(lines.behind("write", []))) == ["- state.next_record += 1"]
+    lines = edits.protocol_source.source_diff()
+    assert list(lines.diff(lines.blame_line("write", []))) == ["- state.next_record += 1"]
 
 
 @pytest.mark.parametrize("is_long", [False, True])

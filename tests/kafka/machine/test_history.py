@@ -201,7 +201,7 @@ def test_the_records_with_history_leave_nothing_to_search(name, tmp_path, monkey
     )
     with solver_tuning(), room_for_depth():
         attempt = attempt_for(unedited(name, tmp_path), cache=True, has_history=True)
-        attempt._system.stored._cache = Cache(None)
+        attempt._system.proof_cache._cache = Cache(None)
         assert not [*attempt.failed_steps()]
-    assert not attempt.small[0].dropped
+    assert not attempt.small_bounds_proof[0].dropped
     assert tuple(each.name for each in attempt.certificate.proved) == MAIN

@@ -26,7 +26,7 @@ ALL_HONEST = HONEST | MORE_HONEST | {"messages-stale-shrink-fixed": RIGHT["messa
 
 def named(case, edit):
     source = load_spec(project(case, edit, SMALL)).protocol_source
-    return {f"{each.action}:{each.variable}": each for each in find_non_local_uses(source.pair(), source.lines())}
+    return {f"{each.action}:{each.variable}": each for each in find_non_local_uses(source.pair(), source.source_diff())}
 
 
 @pytest.mark.sampled(10)
@@ -69,7 +69,7 @@ def test_no_step_runs_while_down_if_nothing_crashes():
         *action("mark(leader: Replica)", "require(own.leader == leader)", "own.mark = True"),
     )
     source = load_spec(project("", marks, "bounds = { crashes = 0, losses = 0 }")).protocol_source
-    assert list(find_non_local_uses(source.pair(), source.lines())) == []
+    assert list(find_non_local_uses(source.pair(), source.source_diff())) == []
 
 
 def test_a_crash_sends_nothing():

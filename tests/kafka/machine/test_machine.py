@@ -158,8 +158,8 @@ def test_a_threshold_beyond_the_bounds_is_not_exercised(start, limit):
 
 def test_a_line_that_became_several_is_reported_with_all_of_them():
     line = project(ACKNOWLEDGES, f"at = offset{NEXT}if at:{NEXT}    state.acknowledged[0] = at", spec=SMALL)
-    lines = load_spec(FILE).protocol_source.lines()
-    place = lines.behind("advance_high_watermark", [])
+    lines = load_spec(FILE).protocol_source.source_diff()
+    place = lines.blame_line("advance_high_watermark", [])
     assert place.line == line
     assert [each[0] for each in lines.diff(place)] == [*"-+++"]
 
@@ -176,7 +176,7 @@ def test_a_file_from_windows_is_the_same_machine(encoding):
     project(spec=SMALL)
     Path(FILE).write_text(Path(FILE).read_text(encoding="utf-8"), encoding=encoding, newline="\r\n")
     source = load_spec(FILE).protocol_source
-    assert (source.pair().edited, source.lines()._edits) == (set(), {})
+    assert (source.pair().edited_actions, source.source_diff()._edits) == (set(), {})
 
 
 @pytest.mark.slow

@@ -57,7 +57,7 @@ def notes(most, sending=(SEND,), taking=(TAKE,)):
 
 def named(edit):
     source = load_spec(project("", edit, TINY)).protocol_source
-    found = find_non_local_uses(source.pair(), source.lines())
+    found = find_non_local_uses(source.pair(), source.source_diff())
     return {f"{each.action} {each.description.split()[0]}s {each.variable}" for each in found}
 
 
@@ -194,8 +194,8 @@ def test_a_scenario_cannot_overtake_a_message_that_is_not_there():
 
 
 def test_guesses_are_about_fields_only():
-    subjects = edits_of(load_spec(project("", notes(2), TINY))).subjects()
-    atoms = " ".join(atom.true for atom in subjects[-1].atoms)
+    subjects = edits_of(load_spec(project("", notes(2), TINY))).lemma_templates()
+    atoms = " ".join(atom.source for atom in subjects[-1].atoms)
     assert ("m.end" in atoms, "overtakes" in atoms) == (True, False)
 
 
@@ -213,7 +213,7 @@ def test_recovery_may_push_out_a_message_that_nobody_takes():
 def test_the_limits_are_known_and_can_be_raised():
     spec = load_spec(project("", notes(1), TINY))
     specs = spec, with_one_more(spec), with_one_more(with_one_more(spec))
-    assert [edits_of(each).world().per_pair() for each in specs] == [{"note": 1}, {"note": 2}, {"note": 3}]
+    assert [edits_of(each).fault_model().per_pair() for each in specs] == [{"note": 1}, {"note": 2}, {"note": 3}]
 
 
 def test_one_more_is_the_machine_with_a_higher_limit():

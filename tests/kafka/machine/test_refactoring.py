@@ -81,7 +81,7 @@ def test_a_global_is_not_taken_for_a_renamed_local():
 
 def test_a_deleted_guard_is_the_whole_diff():
     lines = refactored(COMMITS.replace("own", "me").replace("each", "one"), "")
-    assert list(lines.diff(lines.behind("advance_high_watermark", []))) == [f"- {COMMITS}"]
+    assert list(lines.diff(lines.blame_line("advance_high_watermark", []))) == [f"- {COMMITS}"]
 
 
 def test_parameters_in_a_second_module_are_refused_there():

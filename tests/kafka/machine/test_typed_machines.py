@@ -83,7 +83,7 @@ def test_both_are_really_wider():
 @pytest.mark.parametrize("name", ["small", pytest.param("messages", marks=pytest.mark.slow)])
 def test_a_new_copy_has_no_edit(name):
     spec = load_spec(project(name, spec=SMALL))
-    assert (spec.protocol_source.pair().edited, design_of(spec).found) == (set(), ())
+    assert (spec.protocol_source.pair().edited_actions, design_of(spec).found) == (set(), ())
 
 
 def test_an_original_is_no_file_of_the_users():
@@ -132,7 +132,7 @@ def test_without_a_fix_a_record_is_lost_at_the_edit(bug):
     file = project("messages", WITHOUT_FIX[bug])
     code, text = check()
     assert (code, "Durability" in text.partition("violated")[0]) == (1, True)
-    line, lines = int(re.findall(r"edit at machine\.py:(\d+)", text)[0]), load_spec(file).protocol_source.lines()
+    line, lines = int(re.findall(r"edit at machine\.py:(\d+)", text)[0]), load_spec(file).protocol_source.source_diff()
     assert [*lines.diff(SourceLocation(lines._file, line))]
 
 

@@ -76,7 +76,9 @@ def gate(*options):
 def concluded(spec):
     """As if the invariants were proved."""
     end = conclusion(spec, OPTIONS)
-    end.first = replace(unfinished((), Stopped.SETTLED), invariants=(InvariantOutcome("Durability", Verdict.HOLDS),))
+    end.main_outcome = replace(
+        unfinished((), Stopped.SETTLED), invariants=(InvariantOutcome("Durability", Verdict.HOLDS),)
+    )
     return end
 
 
@@ -148,12 +150,12 @@ ON_DISK = {
 @pytest.mark.parametrize("case", ON_DISK)
 def test_what_must_be_listed_as_durable(case):
     edits, names = ON_DISK[case]
-    assert world(edits).on_disk() == names
+    assert world(edits).durable_variables() == names
 
 
 def test_the_verdict_says_what_a_crash_takes_for_the_disk():
-    believed = (*FLUSHES, *field("Broker", "on_disk: Offset"), *after(LOSSY, "require(kept >= own.on_disk)"))
-    last = world(believed).assumptions("").split(", and that ")[-1]
+    believed = (*FLUSHES, *field("Broker", "on_disk: Offset"), *after(LOSSY, "require(kept >= own.durable_variables)"))
+    last = world(believed).describe_assumptions("").split(", and that ")[-1]
     assert "on_disk" in last
     assert "flushed" not in last
 
@@ -228,7 +230,7 @@ def test_a_right_design_needs_only_the_proof_with_losses(monkeypatch):
 
     def noting(check, sketch):
         found = prove(check, sketch)
-        proved.append(check.spec.protocol_source.losing)
+        proved.append(check.spec.protocol_source.lossy_kinds)
         return found
 
     monkeypatch.setattr(methods, "_verify_candidate", noting)
@@ -240,7 +242,7 @@ def without_a_lossy_proof(monkeypatch, failure):
     prove = methods._verify_candidate
 
     def failing(check, sketch):
-        if check.spec.protocol_source.losing:
+        if check.spec.protocol_source.lossy_kinds:
             raise failure
         return prove(check, sketch)
 
@@ -287,8 +289,8 @@ def test_a_stall_that_is_found_there_and_needs_no_loss_is_a_violation(monkeypatc
 @pytest.mark.parametrize(("faults", "kinds"), [("", ["hello"]), (".lossy()", [])])
 def test_the_verdict_names_the_messages_that_arrive(faults, kinds):
     found = world(greeting(faults))
-    assert found.lossless() == kinds
-    assert ("hello" in found.assumptions("")) == bool(kinds)
+    assert found.lossless_kinds() == kinds
+    assert ("hello" in found.describe_assumptions("")) == bool(kinds)
 
 
 def test_the_gate_fails_on_a_message_that_must_arrive():

@@ -22,7 +22,7 @@ from unittest.mock import Mock
 
 nodes.find_jdk = lambda: ("java", "javac")
 nodes.kafka_jars = lambda _: Mock(resolve=Path.cwd)
-nodes._launcher = lambda *_: Path("launcher.jar")
+nodes._build_launcher = lambda *_: Path("launcher.jar")
 nodes.Nodes._command = lambda *_: ["/bin/sh", "-c", "read -r _"]
 settings = Settings("4.3.1", {}, {}, False)
 with workspace() as space, contextlib.closing(nodes.Nodes(settings, [1], space, space.folder)) as cluster:
