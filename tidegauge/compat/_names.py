@@ -129,7 +129,7 @@ RENAMED: Final[dict[str, str]] = {
     "checker.suite.gate:kept_or_checked": "checker.suite._internal.unchanged:recalled",
     "checker.suite.gate:watching": "model._internal.seen:snapshot",
     # model
-    "model.kafka._custom_code:alternatives": "model.kafka._staging.fallback:_alternatives",
+    "model.kafka._custom_code:alternatives": "model.kafka._staging.fallback:_list_coarser_variants",
     "model.kafka.deprecated:notifies": "compat._kafka_helpers:notifies",
     "model.kafka.kraft:RESTARTS": "model.kafka.mechanisms.restarts:REGISTRATIONS",
     "model.kafka.late_answers:ACTIONS": "model.kafka.deprecated:LATE_ACTIONS",

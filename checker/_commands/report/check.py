@@ -44,7 +44,7 @@ from tidegauge.checker._commands.report.one_screen.verdicts import verdict_lines
 from tidegauge.checker._commands.report.proofs.caveats import format_objections, learned_text
 from tidegauge.checker._commands.report.suggestion import reduction_suggestions
 from tidegauge.checker._core.restrictions.design import Findings
-from tidegauge.checker._core.results.account import SafeSmallerBounds
+from tidegauge.checker._core.results.account import RuledOut
 from tidegauge.checker._core.results.outcome import PROOF, Endings, InvariantOutcome, Outcome, surprise
 from tidegauge.checker._core.trace import Trace
 from tidegauge.checker._explain.other_rules import also_in_base
@@ -207,7 +207,7 @@ def _explain_failed_proof(outcome: Outcome, width: int) -> tuple[list[Line], lis
     return lines, [*ruled_out, BLANK, *wrapped(advice, width)]
 
 
-def _format_ruled_out(ruled_out: SafeSmallerBounds | None, width: int) -> Iterator[Line]:
+def _format_ruled_out(ruled_out: RuledOut | None, width: int) -> Iterator[Line]:
     if ruled_out:
         yield from (BLANK, *wrapped(ruled_out.text, width))
     if ruled_out and ruled_out.spec:

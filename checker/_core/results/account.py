@@ -12,7 +12,7 @@ from typing import Any, Final
 
 from tidegauge.checker._base.sliced import Sliced
 from tidegauge.checker._core.prove.suggestion import Suggestion
-from tidegauge.checker.spec._internal.guesses import Auxiliaries
+from tidegauge.checker.spec._internal.guesses import Aids
 
 #: Where a counterexample that needed no search came from.
 LISTED: Final = "the steps that the spec lists"
@@ -22,7 +22,7 @@ SCENARIO: Final = "a scenario"
 
 
 @dataclass(frozen=True)
-class SafeSmallerBounds:
+class RuledOut:  # released pickles name this class
     """Smaller bounds at which a complete search of `states` states found no violation.
 
     `text` says so in the report. `spec` has the lines that a user would put in a spec to check these bounds in CI. It
@@ -51,11 +51,11 @@ class Account:
     #: Lines of advice after a failed proof: which lemmas are false, and what needs a further lemma.
     to_write: tuple[str, ...] = ()
     is_reviewed: bool = False  # whether that advice also shows the counterexample to induction
-    ruled_out: SafeSmallerBounds | None = None
+    ruled_out: RuledOut | None = None
     #: Each action of a machine whose shortcut a proof for all sizes has shown to be safe, with that proof's bounds.
     safe_shortcuts: tuple[tuple[str, tuple[tuple[str, int | str], ...]], ...] = ()
 
     @property
-    def aids(self) -> Auxiliaries:
+    def aids(self) -> Aids:
         """The history variables and auxiliary lemmas that this proof added. A proof at other sizes needs them too."""
-        return Auxiliaries(self.has_history, self.guesses)
+        return Aids(self.has_history, self.guesses)

@@ -32,7 +32,7 @@ from tidegauge.checker._decide.groups.spec_variants import bounds_table_of, deri
 from tidegauge.checker.options import AUTO, QUICK, Options
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.bounds_table import BoundsTable
-from tidegauge.checker.spec._internal.guesses import NO_AUXILIARIES, Auxiliaries
+from tidegauge.checker.spec._internal.guesses import NO_AUXILIARIES, Aids
 from tidegauge.checker.spec._internal.meaning import scope_text
 from tidegauge.checker.spec._internal.symbolic import fixed_fault_counts, lifted_bounds, symbolic_form
 from tidegauge.checker.spec.proof import SIZES
@@ -148,7 +148,7 @@ class AllSizesCheck(Group):
         )
 
     @property
-    def auxiliaries(self) -> Auxiliaries:
+    def auxiliaries(self) -> Aids:
         """The guessed lemmas and history variables that the checker had to add for the proof at the small bounds."""
         return self.small_bounds_check.notes.aids if self.small_bounds_check else NO_AUXILIARIES
 

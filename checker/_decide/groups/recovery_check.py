@@ -35,7 +35,7 @@ from tidegauge.checker._decide.store import recall
 from tidegauge.checker.options import AUTO, Options
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.choice import traits_of
-from tidegauge.checker.spec._internal.guesses import NO_AUXILIARIES, Auxiliaries
+from tidegauge.checker.spec._internal.guesses import NO_AUXILIARIES, Aids
 from tidegauge.checker.spec.proof import SIZELESS
 from tidegauge.checker.spec.protocol_source import prints_aside, sized_for_proofs
 from tidegauge.model.errors import ModelFault, UsageError
@@ -79,7 +79,7 @@ class RecoveryCheck(Group):
     adopted_proof: InvariantOutcome | None = field(default=None, init=False)
     #: A stuck state that needs the spare epochs, and so is no evidence about the spec's own bounds.
     stuck_beyond_bounds: Reached | None = field(default=None, init=False)
-    auxiliaries: Auxiliaries = field(default=NO_AUXILIARIES, init=False)
+    auxiliaries: Aids = field(default=NO_AUXILIARIES, init=False)
     _decision: InvariantOutcome | Exception | None = field(default=None, init=False)
 
     # What its methods share
@@ -148,7 +148,7 @@ class RecoveryCheck(Group):
         lemmas_by_name = {lemma.name: lemma for lemma in (*certificate.proved, *self.extended_protocol.lemmas)}
         return erase_history(self.extended_protocol, augmented, certificate, lemmas_by_name.values())
 
-    def set_auxiliaries(self, auxiliaries: Auxiliaries) -> None:
+    def set_auxiliaries(self, auxiliaries: Aids) -> None:
         """Prove the lemmas with these auxiliaries from now on."""
         if auxiliaries != self.auxiliaries:
             self.auxiliaries = auxiliaries

@@ -14,7 +14,7 @@ from tidegauge.checker._core.prove.circuit import TooWide
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.bounds_table import BoundsTable
 from tidegauge.checker.spec._internal.choice import traits_of
-from tidegauge.checker.spec._internal.guesses import Auxiliaries
+from tidegauge.checker.spec._internal.guesses import Aids
 from tidegauge.model.errors import ModelError, SpecError, UsageError
 
 #: The errors with which the user's code, a search or the solver refuses bounds.
@@ -36,7 +36,7 @@ def derive_spec(spec: Spec, bounds: Mapping[str, int], property_names: Sequence[
     return replace(spec, invariants=tuple(property_names), expect={}, counts=None, proof=None)
 
 
-def add_auxiliaries(spec: Spec, auxiliaries: Auxiliaries) -> Spec:
+def add_auxiliaries(spec: Spec, auxiliaries: Aids) -> Spec:
     """Return a machine's spec with what a proof needs added: guessed lemmas, and history variables about past
     epochs.
     """

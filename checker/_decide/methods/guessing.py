@@ -26,14 +26,14 @@ from tidegauge.checker._decide.methods.action_coverage import ActionCoverage
 from tidegauge.checker._decide.methods.induction import InductionAttempt, latest_certificate
 from tidegauge.checker._decide.methods.learning import LemmaLearning
 from tidegauge.checker._decide.store import recall, remember
-from tidegauge.checker.spec._internal.guesses import NO_AUXILIARIES, Auxiliaries, guesses_as_source
+from tidegauge.checker.spec._internal.guesses import NO_AUXILIARIES, Aids, guesses_as_source
 from tidegauge.checker.spec.protocol_source import prints_aside, sized_for_proofs
 from tidegauge.model.language.protocol import Predicate
 
 if TYPE_CHECKING:
     from tidegauge.checker._core.prove.induction import InductionCertificate
 
-_HISTORY_ONLY: Final = Auxiliaries(has_history=True)
+_HISTORY_ONLY: Final = Aids(has_history=True)
 
 
 class GuessedLemmas(NamedTuple):
@@ -94,7 +94,7 @@ def _augment_with_history(check: BoundedCheck) -> BoundedCheck:
     return _augment(check, _HISTORY_ONLY)
 
 
-def _augment(check: BoundedCheck, auxiliaries: Auxiliaries) -> BoundedCheck:
+def _augment(check: BoundedCheck, auxiliaries: Aids) -> BoundedCheck:
     """Build the same check with these auxiliaries. It serves only for proofs, so no search or trace contains them."""
     assert check.spec is not None
     spec = add_auxiliaries(check.spec.window(), auxiliaries)
@@ -108,7 +108,7 @@ def _augment(check: BoundedCheck, auxiliaries: Auxiliaries) -> BoundedCheck:
 
 
 def _prove_and_transfer(
-    check: BoundedCheck, augmented: BoundedCheck, auxiliaries: Auxiliaries, lemma_count: int
+    check: BoundedCheck, augmented: BoundedCheck, auxiliaries: Aids, lemma_count: int
 ) -> Iterator[Evidence]:
     """Run induction on `augmented`. If that proves all goals, yield the proof for the machine without auxiliaries."""
     from tidegauge.checker._core.prove.induction import erase_history
@@ -127,7 +127,7 @@ def _prove_and_transfer(
 
 
 def _guess_and_prove(
-    check: BoundedCheck, augmented: BoundedCheck, auxiliaries: Auxiliaries, max_queries: int
+    check: BoundedCheck, augmented: BoundedCheck, auxiliaries: Aids, max_queries: int
 ) -> Iterator[Evidence]:
     """Guess lemmas for `augmented`, and try a proof with them. The guesses are cached, and so is a failure."""
     cache = check.cache

@@ -33,7 +33,7 @@ from tidegauge.checker._decide.methods.replayer import StuckRunFinder
 from tidegauge.checker._decide.store import recall, remember
 from tidegauge.checker.options import QUICK
 from tidegauge.checker.spec._internal.choice import traits_of
-from tidegauge.checker.spec._internal.guesses import NO_AUXILIARIES, Auxiliaries
+from tidegauge.checker.spec._internal.guesses import NO_AUXILIARIES, Aids
 from tidegauge.checker.spec.protocol_source import prints_aside
 from tidegauge.model.errors import TraceError
 from tidegauge.model.language._internal.recovery import recovery_of
@@ -151,9 +151,7 @@ def verify_cached_proof(check: RecoveryCheck) -> Iterator[Evidence]:
     from tidegauge.checker._heuristics.recovery.candidate_proof import CandidateProof
 
     if candidate := recall(check.options.kept(), check.protocol_key, CandidateProof):
-        check.set_auxiliaries(
-            recall(check.options.kept(), key_of(check.protocol_key, "aids"), Auxiliaries) or NO_AUXILIARIES
-        )
+        check.set_auxiliaries(recall(check.options.kept(), key_of(check.protocol_key, "aids"), Aids) or NO_AUXILIARIES)
         with suppress(RecoveryNotProved):
             yield _verify_candidate(check, candidate)
 

@@ -14,7 +14,7 @@ from dataclasses import replace
 from tidegauge.checker._base.notes import report_interim_result
 from tidegauge.checker._base.text import agreeing, listed
 from tidegauge.checker._core.evidence.verdict import Evidence
-from tidegauge.checker._core.results.account import SafeSmallerBounds
+from tidegauge.checker._core.results.account import RuledOut
 from tidegauge.checker._decide.command import Command
 from tidegauge.checker._decide.groups.bounded import BoundedCheck, names_of
 from tidegauge.checker._decide.groups.rows import Plan
@@ -67,7 +67,7 @@ def _smaller_specs(spec: Spec, invariant_names: list[str]) -> Iterator[Spec]:
             yield replace(derive_spec(spec, bounds, invariant_names), reachable=())
 
 
-def _describe_ruled_out(search: BoundedCheck, edits: Edits, state_count: int) -> SafeSmallerBounds:
+def _describe_ruled_out(search: BoundedCheck, edits: Edits, state_count: int) -> RuledOut:
     """Say what a complete search has ruled out.
 
     The bounds are a meaningful test only if the edited actions, a crash and an election all run there. In that case,
@@ -86,8 +86,8 @@ def _describe_ruled_out(search: BoundedCheck, edits: Edits, state_count: int) ->
     if vacuous := [verdict.name for verdict in build_bounded_outcome(search, QUICK).invariants if verdict.unexercised]:
         text += f" {listed(vacuous)} {agreeing(len(vacuous), 'are')} not exercised there, which fails a strict gate."
     if missing_events:
-        return SafeSmallerBounds(bounds, state_count, f"{text} These do not run there: {listed(missing_events)}.")
+        return RuledOut(bounds, state_count, f"{text} These do not run there: {listed(missing_events)}.")
     lines = ["[bounds]", *(f"{name} = {value}" for name, value in bounds.items())]
     if dead_actions:
         lines.insert(0, f"never_enabled = {json.dumps(dead_actions)}")
-    return SafeSmallerBounds(bounds, state_count, text, "\n".join(lines))
+    return RuledOut(bounds, state_count, text, "\n".join(lines))

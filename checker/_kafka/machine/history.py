@@ -19,7 +19,7 @@ from pathlib import Path
 from typing import Any, Final
 
 from tidegauge.checker._kafka.machine.cells import reset_value, value_after
-from tidegauge.checker.spec._internal.guesses import Auxiliaries
+from tidegauge.checker.spec._internal.guesses import Aids
 from tidegauge.model.kafka._proofs.history import FACTS, VARIABLES, history_variables, note_step
 from tidegauge.model.kafka._proofs.lemmas import past
 from tidegauge.model.language import copy_of
@@ -52,7 +52,7 @@ def imports_facts(trees: Iterable[ast.Module]) -> bool:
     return any(alias.name in fact_names for node in imports if node.module == FACTS_MODULE for alias in node.names)
 
 
-def auxiliary_lemmas(auxiliaries: Auxiliaries) -> list[PredicateFunction]:
+def auxiliary_lemmas(auxiliaries: Aids) -> list[PredicateFunction]:
     """Return the lemmas about the history, and the guessed ones."""
     lemmas: list[PredicateFunction] = []
     if auxiliaries.has_history:

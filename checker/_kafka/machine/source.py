@@ -32,7 +32,7 @@ from tidegauge.checker._kafka.machine.staging import stage_only_actions
 from tidegauge.checker._kafka.machine.stamps import STAMPED, UNSTAMPED, Original
 from tidegauge.checker._kafka.machine.variant import as_variant, with_claims
 from tidegauge.checker._kafka.spec.vocabulary import HELPERS
-from tidegauge.checker.spec._internal.guesses import NO_AUXILIARIES, Auxiliaries
+from tidegauge.checker.spec._internal.guesses import NO_AUXILIARIES, Aids
 from tidegauge.checker.spec.protocol_source import option_of, prints_aside
 from tidegauge.checker.spec.user_protocol import EXTRA_PER_PAIR, UserSource, called
 from tidegauge.model.errors import ModelError, SourceLocation, UsageError
@@ -63,7 +63,7 @@ class MachineSource(UserSource):
     lossy_kinds: tuple[str, ...] = ()  # further kinds of message that the network loses
     only_actions: frozenset[str] | None = None  # it has the steps of only these actions
     is_any_cluster: bool = False  # in its symbolic form, the number of replicas and min ISR are unknown too
-    aids: Auxiliaries = NO_AUXILIARIES  # history variables and auxiliary lemmas, which only a proof may use
+    aids: Aids = NO_AUXILIARIES  # history variables and auxiliary lemmas, which only a proof may use
 
     @property
     def size(self) -> dict[str, int]:

@@ -32,7 +32,7 @@ from tidegauge.checker._kafka.spec.bounds_table import KafkaBounds
 from tidegauge.checker._kafka.spec.traits import KafkaTraits
 from tidegauge.checker.options import QUICK
 from tidegauge.checker.spec._internal.edits import ChangedAssumption, Deviation, Shortcut
-from tidegauge.checker.spec._internal.guesses import Auxiliaries, LemmaTemplate
+from tidegauge.checker.spec._internal.guesses import Aids, LemmaTemplate
 from tidegauge.checker.spec._internal.keys import MERGED_REQUEST, RESTRICTS
 from tidegauge.checker.spec._internal.traits import KeyLocator, Traits
 from tidegauge.checker.spec.proof import SIZELESS, SIZES
@@ -174,7 +174,7 @@ class MachineEdits:
         """Return the copy with an unknown number of brokers. Only the small machine has a proof for that."""
         return replace(self._source, is_any_cluster=True) if self._source_diff.original.has_any_cluster_proof else None
 
-    def with_auxiliaries(self, auxiliaries: Auxiliaries) -> MachineSource:
+    def with_auxiliaries(self, auxiliaries: Aids) -> MachineSource:
         """Return the copy with the history variables and auxiliary lemmas that a proof adds."""
         return replace(self._source, aids=auxiliaries)
 

@@ -13,7 +13,7 @@ from pathlib import Path
 from typing import NamedTuple
 from typing import Protocol as Interface
 
-from tidegauge.checker.spec._internal.guesses import Auxiliaries, LemmaTemplate
+from tidegauge.checker.spec._internal.guesses import Aids, LemmaTemplate
 from tidegauge.checker.spec.protocol_source import ProtocolSource
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language.expr import Expr
@@ -127,7 +127,7 @@ class Edits(Interface):
     def in_any_cluster(self) -> ProtocolSource | None:
         """Return the copy with the number of replicas and min ISR left symbolic too, if its original supports that."""
 
-    def with_auxiliaries(self, auxiliaries: Auxiliaries) -> ProtocolSource:
+    def with_auxiliaries(self, auxiliaries: Aids) -> ProtocolSource:
         """Return the copy with auxiliary lemmas and history variables. Nothing but a proof may use the result."""
 
     def reads_history(self) -> bool:

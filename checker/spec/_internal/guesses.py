@@ -18,14 +18,14 @@ from tidegauge.model.language import expr as ex
 PASTE_INSTRUCTION: Final = "These lemmas were guessed. To keep them, paste them above the list of actions:"
 
 
-class Auxiliaries(NamedTuple):
+class Aids(NamedTuple):  # released pickles name this class
     """What a proof adds to the user's file: history variables that record past epochs, and guessed lemmas as source."""
 
     has_history: bool = False
     guesses: str = ""
 
 
-NO_AUXILIARIES: Final = Auxiliaries()
+NO_AUXILIARIES: Final = Aids()
 
 
 class Atom(NamedTuple):

@@ -34,7 +34,7 @@ from tidegauge.checker._core.explore.cluster.member_config import MemberConfig
 from tidegauge.checker._core.explore.cluster.proxy import SOCKETS_VARIABLE, Reply, answer, starts_cluster
 from tidegauge.model.errors import MissingError
 
-OBJECT_STORE_BYTES: Final = 300 * 2**20
+STORE_BYTES: Final = 300 * 2**20
 """The size of the object store of a cluster that we start, for data in transit; in /dev/shm."""
 
 #: The first version of Ray that authenticates local clusters by default.
@@ -222,7 +222,7 @@ def _connect(where: str, local_members: int) -> None:
             raise MissingError(message, instead="Upgrade it: pip install 'ray[client]>=2.59'")
         local_settings = {
             "num_cpus": local_members or None,
-            "object_store_memory": OBJECT_STORE_BYTES,
+            "object_store_memory": STORE_BYTES,
             "include_dashboard": False,
         }
         local_settings["_temp_dir"] = os.environ.get(SOCKETS_VARIABLE) or tempfile.gettempdir()

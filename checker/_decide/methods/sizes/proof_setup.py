@@ -27,7 +27,7 @@ from tidegauge.checker._decide.methods.sizes.unedited_actions import find_unedit
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.choice import traits_of
-from tidegauge.checker.spec._internal.guesses import NO_AUXILIARIES, Auxiliaries
+from tidegauge.checker.spec._internal.guesses import NO_AUXILIARIES, Aids
 from tidegauge.checker.spec._internal.symbolic import induction_protocol_at, symbolic_form
 from tidegauge.checker.spec.protocol_source import prints_aside, sized_for_proofs
 
@@ -39,7 +39,7 @@ def start_proof(
     clock: Clock,
     solver: SolverContext,
     certify_lemmas: bool = True,
-    auxiliaries: Auxiliaries = NO_AUXILIARIES,
+    auxiliaries: Aids = NO_AUXILIARIES,
 ) -> AllSizesAttempt:
     """Stage the spec, audit it and prove it at its own bounds. Return the attempt, ready for the symbolic proof.
 
