@@ -154,9 +154,9 @@ def test_a_cached_proof_counts_only_for_its_own_goals(monkeypatch):
 @pytest.mark.parametrize("live", [0, 1, 2, 3], ids=["first", "middle", "last", "none"])
 def test_an_action_is_proved_never_enabled_only_if_each_of_its_steps_is(live, monkeypatch):
     """`n` stops at 8, so only the step with `k == live` can run, and only the learner gets that far."""
-    with_budgets(monkeypatch, BRIEFLY=0)
+    with_budgets(monkeypatch, SINGLE_SAMPLE=0)
     monkeypatch.setattr(action_coverage, "MAX_BFS_STATES", 3)
-    with_budgets(monkeypatch, SHORT=3)
+    with_budgets(monkeypatch, SHORT_SEARCH_STATES=3)
     text = MODEL + f"action rare(k: Range(0, 2)): s.n == where(k == {live}, 8, 9) -> s.y = True\n"
     Path("own.py").write_text(source(text))
     Path("own.toml").write_text('title = "t"\nprotocol = "own.py:tiny"\ninvariants = ["Proved"]\nreachable = []\n')

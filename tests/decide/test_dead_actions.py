@@ -66,16 +66,16 @@ def gated(*arguments):
     ],
 )
 def test_only_what_is_shown_is_called_never_enabled(monkeypatch, text, idle, unseen):
-    with_budgets(monkeypatch, IDLE_LESSON=0)
-    with_budgets(monkeypatch, BRIEFLY=100)
+    with_budgets(monkeypatch, DEAD_ACTION_LEARNING=0)
+    with_budgets(monkeypatch, SINGLE_SAMPLE=100)
     monkeypatch.setattr(action_coverage, "MAX_BFS_STATES", 5000)
     outcome = check(load_spec(written(text)))
     assert (outcome.invariants[0].method, outcome.never_enabled, outcome._unseen) == ("proof", idle, unseen)
 
 
 def test_a_stored_proof_about_one_action_is_not_taken_for_another(monkeypatch):
-    with_budgets(monkeypatch, IDLE_LESSON=0)
-    with_budgets(monkeypatch, BRIEFLY=100)
+    with_budgets(monkeypatch, DEAD_ACTION_LEARNING=0)
+    with_budgets(monkeypatch, SINGLE_SAMPLE=100)
     monkeypatch.setattr(action_coverage, "MAX_BFS_STATES", 5000)
     found = [check(load_spec(written(LARGE + DEAD + DEEP, [excused]))).never_enabled for excused in ("dead", "deep")]
     assert found == [(), ("dead",)]
@@ -114,7 +114,7 @@ def test_an_action_that_is_not_seen_is_named_and_passes_strict(monkeypatch):
 
     rare += "var other: Bool()\n"  # or the gate would reuse its result
     monkeypatch.setattr("tidegauge.checker._commands.suite.gate.side_by_side", in_this_process)
-    with_budgets(monkeypatch, IDLE_LESSON=0)
+    with_budgets(monkeypatch, DEAD_ACTION_LEARNING=0)
     assert gated(written(rare), "--strict") == (0, {}, {"deep": UNSEEN})
     assert gated(written(rare, ["deep"], "base.toml"))[:2] == (3, {"deep": "inconclusive"})
     ended = tidegauge("check", written(rare), "--workers", "1", "--json", "out.json")

@@ -40,7 +40,7 @@ FEW = "--max-states=200"
 
 @pytest.fixture(autouse=True)
 def _small_budgets(tmp_path, monkeypatch):
-    with_budgets(monkeypatch, SHORT=100)
+    with_budgets(monkeypatch, SHORT_SEARCH_STATES=100)
     monkeypatch.setattr(diagnosis, "SMALL_SEARCH", 100)
     # Nothing that another test has learned is recalled.
     monkeypatch.setattr(learning, "code_hash", lambda _: str(tmp_path))
@@ -160,7 +160,7 @@ def test_auto_marks_a_sampled_trace_and_comparisons_do_not_use_it():
 
 
 def test_auto_goes_on_to_a_shortest_trace(monkeypatch):
-    with_budgets(monkeypatch, SECOND_SEARCH=101)
+    with_budgets(monkeypatch, TRIAL_BFS=101)
     found = reported("check", written(WRONG))[1]
     assert (found["invariants"]["Safe"]["method"], found["slices"]["states"] > 0) == ("search", True)
 
@@ -185,7 +185,7 @@ def test_a_deep_witness_is_found_by_width_search():
 
 def test_a_witness_is_also_found_when_the_store_spares_the_first_search(monkeypatch):
     monkeypatch.setattr(budgets, "PROOF_SCALE", 1)
-    with_budgets(monkeypatch, BRIEFLY=0)
+    with_budgets(monkeypatch, SINGLE_SAMPLE=0)
     spec = written(PAD + RIGHT + "lemma l: s.sent <= s.end\nwitness most: s.acked == 8", 'reachable = ["Most"]')
     assert [reported("check", spec, FEW, "--method=quick")[1]["witnesses"] for _ in range(2)] == [{"Most": 10}] * 2
 
@@ -208,7 +208,7 @@ def test_certify_learns_despite_an_outdated_expectation():
 @pytest.mark.parametrize("guard", ["s.acked > s.end", "s.even == 3"], ids=["by the lemmas", "by a search"])
 @pytest.mark.parametrize("declared", [[], ["dead"]])
 def test_a_learned_proof_still_decides_a_dead_action(guard, declared, monkeypatch):
-    with_budgets(monkeypatch, IDLE_LESSON=0, SECOND_SEARCH=101, BRIEFLY=101)
+    with_budgets(monkeypatch, DEAD_ACTION_LEARNING=0, TRIAL_BFS=101, SINGLE_SAMPLE=101)
     monkeypatch.setattr(action_coverage, "MAX_BFS_STATES", 101)
     more = f"var even: Range(0, 3)\naction two: s.even < 2 -> s.even = s.even + 2\naction dead: {guard} -> s.even = 0"
     outcome = decided(load_spec(written(RIGHT + more, f"never_enabled = {declared}")), DEFAULTS, SILENT, GATE)
@@ -237,7 +237,7 @@ def test_learning_decides_an_action_that_no_search_reaches(lemma, command, even,
 
 
 def test_a_strict_gate_is_inconclusive_if_learning_leaves_an_action_open(monkeypatch):
-    with_budgets(monkeypatch, IDLE_LESSON=0)
+    with_budgets(monkeypatch, DEAD_ACTION_LEARNING=0)
     monkeypatch.setattr(
         action_coverage,
         "_cover_by_search",
@@ -251,7 +251,7 @@ def test_a_strict_gate_is_inconclusive_if_learning_leaves_an_action_open(monkeyp
 
 
 def test_a_search_decides_it_cold_and_warm_beside_an_expected_violation(monkeypatch):
-    with_budgets(monkeypatch, IDLE_LESSON=0, SECOND_SEARCH=400, MOST_AFFORDABLE=9)
+    with_budgets(monkeypatch, DEAD_ACTION_LEARNING=0, TRIAL_BFS=400, MAX_AFFORDABLE_BFS=9)
     monkeypatch.setattr(action_coverage, "MAX_BFS_STATES", 9)
     more = "var e: Range(0, 7)\naction two: s.e < 6 -> s.e = s.e + 2\naction dead: s.e == 7 -> s.e = 0\n"
     path = Path(written(f"{RIGHT}{more}invariant low: s.end < 8", "expect.Low.violated = 8"))

@@ -77,7 +77,9 @@ def test_a_replay_finds_a_loss(name, edit):
 def test_a_damaged_file_has_no_runs(text, tmp_path):
     file = tmp_path / "runs.json"
     file.write_text(text, encoding="utf-8")
-    check = SimpleNamespace(spec=SimpleNamespace(_is_hopeful=True), edits=SimpleNamespace(mutant_runs_file=file))
+    check = SimpleNamespace(
+        spec=SimpleNamespace(_expects_all_to_hold=True), edits=SimpleNamespace(mutant_runs_file=file)
+    )
     assert known_runs.load_mutant_runs(check, "losses") == []
 
 

@@ -46,9 +46,9 @@ TWO = GRID + "invariant low: s.n < 7\ninvariant apart: (s.n < 6) | (s.m < 6)\n"
 @pytest.fixture
 def _sampled_at_once(monkeypatch):
     """Small protocols take the path of large ones."""
-    with_budgets(monkeypatch, SHORT=5)
-    with_budgets(monkeypatch, SECOND_SEARCH=10)
-    with_budgets(monkeypatch, MOST_AFFORDABLE=0)
+    with_budgets(monkeypatch, SHORT_SEARCH_STATES=5)
+    with_budgets(monkeypatch, TRIAL_BFS=10)
+    with_budgets(monkeypatch, MAX_AFFORDABLE_BFS=0)
     monkeypatch.setattr(conditions, "MIN_SAMPLES_TO_COMPILE", 1)
     monkeypatch.setattr(LemmaLearning, "goals", [])
 
@@ -163,7 +163,7 @@ def test_an_interruption_keeps_the_counterexample(method, phase, steps):
 
 
 def test_a_small_model_that_is_not_proved_is_searched_without_sampling(monkeypatch):
-    with_budgets(monkeypatch, SHORT=5)
+    with_budgets(monkeypatch, SHORT_SEARCH_STATES=5)
     outcome = check_protocol(tiny(TWO), QUICK)
     assert (outcome.invariants[0].steps, outcome.invariants[0].method, outcome._account.sliced) == (7, "search", None)
 

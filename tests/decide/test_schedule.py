@@ -47,7 +47,7 @@ def test_the_methods_for_a_machine(name, schedule_of, snapshot):
 
 @pytest.mark.slow
 def test_learned_lemmas_that_fail_for_all_sizes_are_learned_again(schedule_of, snapshot, monkeypatch):
-    with_budgets(monkeypatch, ONE_STEP=1, ONE_STEP_IN_A_CROWD=1)
+    with_budgets(monkeypatch, ALL_SIZES_STEP=1, ANY_CLUSTER_STEP=1)
     code, schedule = schedule_of(str(project("", redesign("right-joinable-apart"))), "--json=result.json")
     result = json.loads(Path("result.json").read_text(encoding="utf-8"))
     assert code == 0

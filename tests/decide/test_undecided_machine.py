@@ -90,7 +90,7 @@ def events(monkeypatch):
     monkeypatch.setattr(MachineCheck, "written_lemmas_suffice", False)
     for method in (induction.prove_optimistically, induction.prove_by_induction, guessing.guess_with_history):
         instead_of(monkeypatch, method, lambda *_: ())
-    with_budgets(monkeypatch, SHORT_TURN=1_000, LONG_TURN=1_000, SECOND_SEARCH=1_000, MOST_AFFORDABLE=0)
+    with_budgets(monkeypatch, SHORT_SAMPLE=1_000, LONG_SAMPLE=1_000, TRIAL_BFS=1_000, MAX_AFFORDABLE_BFS=0)
     return found
 
 

@@ -16,7 +16,7 @@ from source_tree import ROOT
 
 from tidegauge.checker.analysis.equivalents import load_equivalents, shipped_file
 from tidegauge.checker.analysis.mutant_results import MutantResult, MutantStatus, MutationReport
-from tidegauge.checker.analysis.mutation import _explained
+from tidegauge.checker.analysis.mutation import _attach_explanations
 from tidegauge.checker.mutants import mutants_of
 from tidegauge.checker.spec import load_spec
 from tidegauge.model import replication
@@ -118,7 +118,7 @@ def test_an_entry_is_not_refuted_by_what_its_mutant_was_merged_with(tmp_path):
     (tmp_path / "old.toml").write_text("".join(entry.format(*each) for each in quoted.items()))
     mutants = mutants_of(kafka(replace(KIP_966, shutdown="controlled", restart="as-stopped"), SMALL))
     killed = MutationReport((), tuple(MutantResult(each, MutantStatus.KILLED) for each in mutants))
-    report = _explained(killed, load_equivalents(tmp_path / "old.toml"), everything=True)
+    report = _attach_explanations(killed, load_equivalents(tmp_path / "old.toml"), has_all_mutants=True)
     assert ([each.mutant.action for each in report.refuted], report.stale) == (["write"], ())
 
 

@@ -23,7 +23,7 @@ def needs_a_long_search(tmp_path, monkeypatch):
     """No earlier sketch serves, and no brief search finds one."""
     own_cache(tmp_path, monkeypatch)
     instead_of(monkeypatch, try_earlier_proofs, lambda _: None)
-    with_budgets(monkeypatch, BRIEF_SKETCH=1)
+    with_budgets(monkeypatch, BRIEF_RECOVERY_PROOF=1)
 
 
 def verdicts(*options):
@@ -37,10 +37,10 @@ def test_a_proved_machine_has_the_whole_budget():
 
 
 def test_a_machine_that_lacks_a_lemma_has_it_only_on_request(monkeypatch):
-    with_budgets(monkeypatch, FEW_GUESSES=0, GUESSES=0)
-    with_budgets(monkeypatch, FIRST_LESSON=0, SECOND_LESSON=0, THIRD_LESSON=0, LAST_LESSON=0)
-    with_budgets(monkeypatch, SHORT=100, SECOND_SEARCH=100, LAST_SEARCH=100, MOST_AFFORDABLE=0)
-    with_budgets(monkeypatch, FIRST_TURN=100, SHORT_TURN=100, LONG_TURN=100, MOST_SAMPLED=100)
+    with_budgets(monkeypatch, BRIEF_GUESSING=0, FULL_GUESSING=0)
+    with_budgets(monkeypatch, FIRST_LEARNING=0, SECOND_LEARNING=0, THIRD_LEARNING=0, LAST_LEARNING=0)
+    with_budgets(monkeypatch, SHORT_SEARCH_STATES=100, TRIAL_BFS=100, LAST_SEARCH=100, MAX_AFFORDABLE_BFS=0)
+    with_budgets(monkeypatch, FIRST_SAMPLE=100, SHORT_SAMPLE=100, LONG_SAMPLE=100, MAX_SAMPLE=100)
     project("", redesign("right-joinable"), ONE_SIZE)
     found = verdicts()
     assert found["Durability"] == "inconclusive"
