@@ -1,8 +1,8 @@
 """Checks symmetry reduction by searching a protocol both with and without it, for `--symmetry=audit`.
 
 States that differ only in the names of replicas form an orbit. The search with symmetry must store exactly one state of
-each orbit, and the search without symmetry stores them all. `_decide/methods/search_statistics.py` calls this after the first
-search. Any disagreement is a bug in the checker.
+each orbit, and the search without symmetry stores them all. `_decide/methods/search_statistics.py` calls this after
+the first search. Any disagreement is a bug in the checker.
 """
 
 from __future__ import annotations

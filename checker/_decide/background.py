@@ -108,7 +108,7 @@ def collect_worker_proof(check: RecoveryCheck, team: Team) -> InvariantOutcome |
 
 
 def wait_for_proof(team: Team) -> InvariantOutcome | None:
-    """Wait for the result of `prove_recovery`, and raise it if it is an `Unproved`."""
+    """Wait for the result of `prove_recovery`, and raise it if it is a `RecoveryNotProved`."""
     answer: InvariantOutcome | RecoveryNotProved | None = None
     while team.busy:
         # This raises once the time limit has passed.

@@ -49,7 +49,7 @@ def find_blamed_edits(trace: Trace) -> list[BlamedEdit]:
     edits_by_lines: dict[tuple[str, ...], BlamedEdit] = {}
     with suppress(TidegaugeError):  # the file may have changed since
         edits = traits_of(trace._spec._resized(dict(trace.bounds)).protocol_source).edits() if trace._spec else None
-        # `_attempted` is the trace, followed by an attempt to recover if it ends stuck (`_stall`).
+        # `_with_recovery_attempt` is the trace, followed by an attempt to recover if it ends stuck (`_stall`).
         for edit in _blame_steps(
             trace._with_recovery_attempt, trace._obstacle if trace._stall else Obstacle(""), edits
         ):

@@ -6,7 +6,7 @@ partial evaluator: a test of a feature gives way to the branch that is taken, a 
 function, and `hook(...)` becomes the calls of its handlers.
 
 The values come from watching the model while it is staged, that is, run on symbolic states. Each observed call of a
-function is a `Context`, with the values of its names and the rules then in force (`mechanisms`). An expression is
+function is a `CallContext`, with the values of its names and the rules then in force (`mechanisms`). An expression is
 constant if it names only features and rules, and has the same value in every context.
 
 One call may come to several functions, such as an action and its handlers. These callees are listed in order, each with
@@ -281,9 +281,8 @@ class KafkaPrinter(Pruner):
             case ast.Expr(ast.Call(ast.Name("run_handler"), [function, *arguments], keywords)):
                 if callees := self._unique_callees(function):
                     return [indent + line for line in self._format_calls(callees, arguments, keywords)]
-                return [
-                    f"{indent}{self.render_expression(function)}({', '.join(map(ast.unparse, (*arguments, *keywords)))})"
-                ]
+                argument_text = ", ".join(map(ast.unparse, (*arguments, *keywords)))
+                return [f"{indent}{self.render_expression(function)}({argument_text})"]
             case ast.Expr(ast.Call(function, arguments, keywords)):
                 # An ordinary call is expanded only if it does nothing, or runs several functions.
                 callees = self._unique_callees(function)
@@ -313,9 +312,9 @@ class KafkaPrinter(Pruner):
                     for keyword in keywords
                     if argument_count is None or keyword.arg in keyword_names
                 ]
-                lines.append(
-                    f"{self._format_function_name(function)}({', '.join([*map(self.render_expression, arguments[:argument_count]), *named_args])})"
-                )
+                function_name = self._format_function_name(function)
+                positional_args = map(self.render_expression, arguments[:argument_count])
+                lines.append(f"{function_name}({', '.join([*positional_args, *named_args])})")
         return lines
 
     def render_expression(self, node: ast.expr) -> str:

@@ -47,7 +47,7 @@ def command(
     from tidegauge.checker._decide.proofs.request import choose_proof
 
     with options.clock(SILENT).phase(LOADING), sized_for_proofs():
-        # `requested` returns the spec to prove, and the prover for fixed bounds or for all sizes.
+        # `choose_proof` returns the spec to prove, and the prover for fixed bounds or for all sizes.
         loaded_spec, certify = choose_proof(load_spec(spec), all_sizes, {**model.features, **model.bounds})
         loaded_spec = changed(loaded_spec, model)
     # the spec lists several sizes, but a proof uses only one

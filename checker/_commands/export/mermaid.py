@@ -92,8 +92,9 @@ class _Diagram:
         yield from self._render_highlight(notes, "200, 40, 30")
 
     def _render_highlight(self, texts: Sequence[str], colour: str) -> Iterator[str]:
+        note = "<br/>".join(_wrap_and_escape(text, WIDE_LINE) for text in texts)
         yield f"    rect rgba({colour}, 0.2)"
-        yield f"    Note over {self._format_span(())}: {'<br/>'.join(_wrap_and_escape(text, WIDE_LINE) for text in texts)}"
+        yield f"    Note over {self._format_span(())}: {note}"
         yield "    end"
 
 

@@ -216,7 +216,8 @@ class SpaceTime:
             width = round(len(text) * self._spacing.size * 0.5)
             left_x = x - {"start": 0, "middle": width // 2, "end": width}[anchor]
             top = y + self._line_height * row
-            patch = f'<rect x="{left_x}" y="{top + 1}" width="{width}" height="{self._line_height}" fill="{PAPER}" opacity="0.8"/>'
+            geometry = f'x="{left_x}" y="{top + 1}" width="{width}" height="{self._line_height}"'
+            patch = f'<rect {geometry} fill="{PAPER}" opacity="0.8"/>'
             self._texts.append(
                 patch + label(x, top + self._spacing.size, text, self._spacing.size, colour, anchor=anchor)
             )

@@ -1,8 +1,8 @@
 """The text and JSON reports of `tidegauge lemmas`, which helps a user to write the lemmas for an inductive proof.
 
-A `Round` is one attempt at the proof. If it succeeded at small bounds and went on to larger ones, `smaller_spec` has
-the small bounds. If it failed, its review lists the claims that are false or not inductive. Kafka's lemmas are built
-from named terms, which a user may restate to fit a changed design.
+A `LemmaRound` is one attempt at the proof. If it succeeded at small bounds and went on to larger ones, `smaller_spec`
+has the small bounds. If it failed, its review lists the claims that are false or not inductive. Kafka's lemmas are
+built from named terms, which a user may restate to fit a changed design.
 """
 
 from __future__ import annotations

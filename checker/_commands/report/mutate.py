@@ -137,7 +137,8 @@ def _format_wrong_entries(report: MutationReport, width: int) -> Iterator[Line]:
     yield line("Explanations that are wrong:", Style.HEADING)
     for result in report.refuted:
         assert result.equivalent is not None
-        text = f"{result.mutant.action}, {result.mutant.change.value}: {result.mutant.source} is caught: {_describe(result)}"
+        mutant = result.mutant
+        text = f"{mutant.action}, {mutant.change.value}: {mutant.source} is caught: {_describe(result)}"
         yield from wrapped(f"{_format_location(result.equivalent)}: {text}", width, Style.BAD, margin="  ")
     for entry in report.stale:
         text = f"{_format_location(entry)}: no mutant matches {entry.source!r}"

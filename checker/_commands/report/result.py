@@ -174,11 +174,8 @@ def _encode_result(spec: Spec, outcome: Outcome, stored: Mapping[str, Path]) -> 
             None if invariant.verdict is Verdict.INCONCLUSIVE else invariant.method
         )
         may_be_long = invariant.method == QUICK or outcome.method in (QUICK, SIZELESS)
-        if (
-            invariant.verdict is Verdict.VIOLATED
-            and may_be_long
-            and (invariant._is_stall or not invariant.is_about_runs)
-        ):
+        has_finite_trace = invariant._is_stall or not invariant.is_about_runs
+        if invariant.verdict is Verdict.VIOLATED and may_be_long and has_finite_trace:
             document["invariants"][invariant.name]["shortest"] = invariant.method != QUICK
     for name, _, _, failure in outcome._scenarios:
         path = stored.get(f"scenario_{name}")

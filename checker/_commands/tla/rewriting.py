@@ -140,9 +140,8 @@ class Rewriter:
                 if part.op is not Op.FIELD or part.args[0] is not a:
                     return self.simplify(part, facts)
             case Op.ENTRY if a.op is Op.PUT:
-                return self.simplify(
-                    t.choose(t.equal(b, a.args[1]), a.args[2], rebuild_term(term, a.args[0], b)), facts
-                )
+                old_entry = rebuild_term(term, a.args[0], b)
+                return self.simplify(t.choose(t.equal(b, a.args[1]), a.args[2], old_entry), facts)
             case Op.ENTRY if a.op is Op.MAPPED and not b.level and all(map(facts.holds, list_read_conditions(term))):
                 return self.simplify(t.substitute(a.args[1], {a.value: b}), facts)
             case Op.HAS if a.op in (Op.UNION, Op.MINUS):

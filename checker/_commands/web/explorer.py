@@ -88,7 +88,7 @@ class Explorer:
         state = self.trace_of(walk).states[-1]
         value_texts = []
 
-        def record_value(value: object) -> bool:  # `formula_in` expects a condition
+        def record_value(value: object) -> bool:  # `stage_for_state` expects a condition
             value_texts.append(format_value_in(state, value))
             return True
 

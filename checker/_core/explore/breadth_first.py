@@ -163,44 +163,41 @@ def explore(
     if storage is not None:
         storage.require()
     max_states = MOST_STATES if limits.max_states is None else limits.max_states
-    if max_states < 1:
-        raise ValueError(f"max_states must be at least 1, not {max_states}")
-    if not 0 <= predicates <= 64 or stop_mask >> predicates:
-        raise ValueError(f"stop_mask {stop_mask:#x} does not fit {predicates} predicates, of which there may be 64")
-    # This creates the store that takes over once the search has `switch_at_states` states.
+    _require_valid_ranges(max_states, predicates, stop_mask)
+    # This creates the store that takes over once the search has `switch_at` states.
     make_shared_store: Callable[[VisitedStore, Sequence[int]], SharedStore | None] | None = None
     if cluster is not None:
         from tidegauge.checker._core.explore.cluster.coordinator import ClusterStore
 
-        make_shared_store = partial(
-            ClusterStore, functions, most_states=limits.max_states or sys.maxsize, gather=cluster
-        )
+        cluster_capacity = limits.max_states or sys.maxsize
+        make_shared_store = partial(ClusterStore, functions, most_states=cluster_capacity, gather=cluster)
     elif workers > 1 or storage is not None:
         make_shared_store = partial(
             _create_sharded_store, functions, most_states=max_states, threads=workers, storage=storage, cache=cache
         )
     # Created in the call below, since a variable here would keep it alive after a larger store has replaced it.
     make_store = partial(VisitedStore, functions, predicates, max_states, cache)
-    if cluster:
-        switch_at_states = WORTH_SENDING
-    elif storage and storage.last:
-        switch_at_states = 0  # the search is resumed, and only the shared store can read a checkpoint
-    else:
-        switch_at_states = WORTH_SHARING
+    switch_at = WORTH_SENDING if cluster else _choose_sharing_threshold(storage)
     reporter = _ProgressReporter(progress)
     is_interrupted = interrupted or (lambda: False)
     optimiser = None if cluster else optimiser_of(functions.code)  # a cluster's hosts compile their own code
     return _Search(
-        make_store(),
-        limits,
-        stop_mask,
-        enough,
-        reporter,
-        is_interrupted,
-        make_shared_store,
-        switch_at_states,
-        optimiser,
+        make_store(), limits, stop_mask, enough, reporter, is_interrupted, make_shared_store, switch_at, optimiser
     ).run(initial_states)
+
+
+def _choose_sharing_threshold(storage: Storage | None) -> int:
+    """Return the number of states at which the store that threads share takes over."""
+    if storage and storage.last:
+        return 0  # the search is resumed, and only the shared store can read a checkpoint
+    return WORTH_SHARING
+
+
+def _require_valid_ranges(max_states: int, predicates: int, stop_mask: int) -> None:
+    if max_states < 1:
+        raise ValueError(f"max_states must be at least 1, not {max_states}")
+    if not 0 <= predicates <= 64 or stop_mask >> predicates:
+        raise ValueError(f"stop_mask {stop_mask:#x} does not fit {predicates} predicates, of which there may be 64")
 
 
 def _create_sharded_store(*arguments: Any, storage: Storage | None, **settings: Any) -> SharedStore | None:

@@ -141,9 +141,8 @@ def prove_inductive(
     group = Group()
     if symmetry:
         with any_state.scratch():
-            group = prove_symmetry_group(
-                _symmetry_problem(protocol, given, already_proved, claims), budget, any_state, cache
-            )
+            symmetry_problem = _symmetry_problem(protocol, given, already_proved, claims)
+            group = prove_symmetry_group(symmetry_problem, budget, any_state, cache)
         steps = orbit_representatives(protocol, group)
 
     problem = Problem.of(protocol.cells, steps, already_proved.expr, claims, budget)
@@ -155,13 +154,11 @@ def prove_inductive(
 
     proved = tuple(claim for claim in surviving_claims if claim is not normal_form_claim)
     failures = (failure for failure in (*false_initially, *not_inductive) if failure.name != NORMAL_FORM)
-    candidates_by_name = {claim.name: claim for claim in candidates}
+    by_name = {claim.name: claim for claim in candidates}
     return InductionCertificate(
         protocol.content_hash,
         proved=(*given.proved, *proved) if given else proved,
-        dropped=tuple(
-            _point_to_violating_step(protocol, failure, candidates_by_name[failure.name]) for failure in failures
-        ),
+        dropped=tuple(_point_to_violating_step(protocol, failure, by_name[failure.name]) for failure in failures),
         invariant=conjunction(claim.expr for claim in (already_proved, *surviving_claims)),
         normal_form=normal_form_claim in surviving_claims,
         out_of_domain=out_of_domain,

@@ -317,8 +317,10 @@ def _explain_update(renaming: Renaming, step: Step, twin: Step, state: State) ->
     expected_value = renaming.value(source, step_value)
     text = (
         f"from this state {step_text(protocol, step)} leads to "
-        f"{protocol.cells[source].path} = {_format_value(domain, step_value)}; from the same state with {renaming.text}, "
-        f"{step_text(protocol, twin)} should lead to {protocol.cells[target].path} = {_format_value(domain, expected_value)}, "
+        f"{protocol.cells[source].path} = {_format_value(domain, step_value)}; "
+        f"from the same state with {renaming.text}, "
+        f"{step_text(protocol, twin)} should lead to "
+        f"{protocol.cells[target].path} = {_format_value(domain, expected_value)}, "
         f"but leads to {_format_value(domain, twin_value)}"
     )
     writers = [update for update in step.updates if update.cell == source]

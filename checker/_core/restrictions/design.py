@@ -352,7 +352,8 @@ def _check_durable_declared(spec: Spec, variables: Sequence[str]) -> Iterator[Ca
     missing = [name for name in variables if name not in declared and name.partition(".")[2] not in declared]
     if missing:
         problem = f"A crash keeps or reads {listed(missing)}, as if every change were on disk at once."
-        advice = f"Reset it in lose_power, or {declaration_advice(DURABLE, [*declared, *missing], line_in_own_file(spec, DURABLE))}."
+        how_to_declare = declaration_advice(DURABLE, [*declared, *missing], line_in_own_file(spec, DURABLE))
+        advice = f"Reset it in lose_power, or {how_to_declare}."
         belief = "It then stands for the disk itself, so keep what a broker believes of the disk in a second variable."
         yield Caveat(CaveatKind.UNDECLARED, f"{problem} {advice} {belief}", DURABLE)
 

@@ -226,10 +226,8 @@ def _find_culprits(stall: Stall, trace_steps: Sequence[_Suspect], kafka: Usual) 
     )
     # Among suspects of equal priority, prefer those after which the search reaches a higher rank soonest.
     for _, tied_suspects in groupby(sorted(suspects, key=priority), priority):
-        trials = (
-            (_distance_to_progress(runs, suspect.state, top_rank, suspect), suspect)
-            for suspect in islice(tied_suspects, _MAX_SUSPECTS_TRIED)
-        )
+        to_try = islice(tied_suspects, _MAX_SUSPECTS_TRIED)
+        trials = ((_distance_to_progress(runs, suspect.state, top_rank, suspect), suspect) for suspect in to_try)
         yield from (suspect for distance, suspect in sorted(trials, key=lambda pair: pair[0]) if distance)
 
 

@@ -104,10 +104,8 @@ def explain_guard_as_written(protocol: Protocol, step: Step, state: State) -> Re
         return reason
     names = SourceNames(protocol, step, state, [condition.expr])
     values = ", ".join(describe_deciding_values(protocol, state, [condition.expr], names))
-    return replace(
-        reason,
-        comparison=f"`{_extract_require_argument(quote_expression(condition.place), names.argument_index)}` is false: {values}",
-    )
+    condition_source = _extract_require_argument(quote_expression(condition.place), names.argument_index)
+    return replace(reason, comparison=f"`{condition_source}` is false: {values}")
 
 
 def _extract_require_argument(call: str, number: int) -> str:
@@ -339,7 +337,9 @@ def _describe_comparison(protocol: Protocol, expr: Expr, state: State) -> str:
         left, right = right, left
         relation = _MIRRORED_RELATIONS[relation]
     text = f"{_format_operand(protocol, left, right)} {relation} {_format_operand(protocol, right, left)}"
-    return f"{text}, which would be {_format_operand_value(protocol, left, state)} {relation} {_format_operand_value(protocol, right, state, left)}"
+    left_value = _format_operand_value(protocol, left, state)
+    right_value = _format_operand_value(protocol, right, state, left)
+    return f"{text}, which would be {left_value} {relation} {right_value}"
 
 
 def _find_blamed_part(expr: Expr, state: State) -> tuple[Expr, bool]:

@@ -71,7 +71,8 @@ class RecoveryCheck(Group):
     options: Options
     clock: Clock
     command: Command = field(default_factory=Command)
-    #: Returns the proof that a background process has made, or raises its `Unproved`. None if there is no such process.
+    #: Returns the proof that a background process has made, or raises its `RecoveryNotProved`. None if there is no such
+    #: process.
     wait_for_worker: Callable[[], InvariantOutcome | None] | None = field(default=None, init=False)
     #: The same check on a network that loses every kind of message that the spec does not list as reliable.
     lossy_check: RecoveryCheck | None = field(default=None, init=False)

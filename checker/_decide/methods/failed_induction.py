@@ -5,7 +5,7 @@ unreachable, and a step from there that breaks a lemma or an invariant. The fail
 those predicates were proved, and at which step each of the others was dropped.
 
 The plans call `explain_failed_step` soon after the failure, and `record_final_cti` once the search for lemmas has
-failed too. Both write to `check.account`, the notes for the report: a sentence on the step, and lines of advice on
+failed too. Both write to `check.notes`, the notes for the report: a sentence on the step, and lines of advice on
 which lemmas to fix or write. A machine, which is a user's edited copy of a shipped state machine, gets the fuller
 analysis of `review.py`.
 """

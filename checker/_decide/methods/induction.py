@@ -4,9 +4,10 @@ The prover uses the Houdini algorithm (Flanagan and Leino, 2001): it drops the c
 the rest are inductive. It works in rounds. The first round has only the lemmas as candidates, and the next adds the
 invariants. Its certificate says which candidates were proved, and where the others were dropped.
 
-The plans call the `prove_…` functions, which yield each proof as `Inductive` evidence. A failure is no counterexample,
-since a lemma may just be missing. `check.whole` is the protocol with all its properties, and `check.provable` has the
-invariants that are left to prove. `TooWide` means that a number has too many values for the SAT encoding.
+The plans call the `prove_…` functions, which yield each proof as `InductiveProof` evidence. A failure is no
+counterexample, since a lemma may just be missing. `check.full_protocol` is the protocol with all its properties, and
+`check.invariants_to_prove` has the invariants that are left to prove. `TooWide` means that a number has too many values
+for the SAT encoding.
 """
 
 from __future__ import annotations
@@ -33,7 +34,7 @@ if TYPE_CHECKING:
 
 @dataclass
 class InductionAttempt:
-    """An attempt to prove goals by induction. `check.shared(InductionAttempt)` is the check's latest attempt."""
+    """An attempt to prove goals by induction. `check.compute_once(InductionAttempt)` is the check's latest attempt."""
 
     check: BoundedCheck
     goals: Sequence[Predicate] = ()

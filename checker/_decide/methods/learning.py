@@ -6,8 +6,8 @@ proved. The plans call `learn_lemmas` several times with growing limits on SAT q
 learner.
 
 Neither the learner nor the cache is trusted. Lemmas become evidence only when the induction checker has proved them.
-`check.whole` is the protocol with all its properties. `TooWide` means that a number has too many values for the SAT
-encoding, so that nothing can be learned.
+`check.full_protocol` is the protocol with all its properties. `TooWide` means that a number has too many values for the
+SAT encoding, so that nothing can be learned.
 """
 
 from __future__ import annotations

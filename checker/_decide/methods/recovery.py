@@ -174,7 +174,7 @@ def try_earlier_proofs(check: RecoveryCheck) -> Iterator[Evidence]:
 
 
 def require_coverage(check: RecoveryCheck) -> None:
-    """Raise `Unproved` if the extended protocol may lack runs of the spec's own, so that no proof about it could count.
+    """Raise `RecoveryNotProved` if the extended protocol may lack runs of the spec's own, which voids its proofs.
 
     That can happen if the user's code reads the bound on epochs.
     """
@@ -217,7 +217,7 @@ def _load_earlier_proofs(check: RecoveryCheck) -> list[CandidateProof]:
 
 
 def _verify_candidate(check: RecoveryCheck, candidate: CandidateProof) -> Recovers:
-    """Have the trusted checker certify a candidate, and cache the candidate. Raises `Unproved`."""
+    """Have the trusted checker certify a candidate, and cache the candidate. Raises `RecoveryNotProved`."""
     from tidegauge.checker._core.prove.recovery_proof import certify_recovery
     from tidegauge.checker._core.prove.rounds import extend_with_learned_lemmas
     from tidegauge.checker._heuristics.learn.lemmas import restore_lemmas

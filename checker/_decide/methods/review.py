@@ -13,7 +13,7 @@ predicate comes with a counterexample to induction (CTI): a possibly unreachable
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from dataclasses import replace
 from functools import cache, partial
 
@@ -30,7 +30,7 @@ from tidegauge.checker._decide.methods.induction import find_dropped_lemmas
 from tidegauge.checker._decide.methods.replayer import drop_needless_steps
 from tidegauge.checker._heuristics.learn.refutation import refute_by_walks
 from tidegauge.model.language.evaluate import evaluate
-from tidegauge.model.language.protocol import Predicate
+from tidegauge.model.language.protocol import Predicate, Protocol, Step
 
 
 def review_failed_proof(check: BoundedCheck, certificate: InductionCertificate) -> Review:
@@ -66,14 +66,7 @@ def review_failed_proof(check: BoundedCheck, certificate: InductionCertificate) 
         for predicate in unimplied_goals:
             if predicate.name not in refutations:
                 support.mark_needed(predicate)
-        # Each action is reported by its first step that fails, up to symmetry. An odd step, such as a broker's fetch
-        # from itself, therefore comes last. New actions go first, and then edited ones.
-        steps = sorted(
-            representative_steps(protocol, certificate), key=lambda step: has_repeated_argument(protocol, step)
-        )
-        support.close_under_steps(
-            sorted(steps, key=lambda step: (step.action not in new_actions, step.action not in edited_actions))
-        )
+        support.close_under_steps(_order_steps(protocol, certificate, new_actions, edited_actions))
         # A false lemma matters only if it would have ruled out a failure.
         relevant_names = {
             lemma.name
@@ -93,27 +86,34 @@ def review_failed_proof(check: BoundedCheck, certificate: InductionCertificate) 
         for predicate in (*false_to_report, *support.needed_claims)
     ]
     if model_errors := [failure for failure in support.counterexamples if failure.name == IN_DOMAINS]:
-        problems.append(
-            _mark_as_broken(
-                check,
-                UnprovedClaim(IN_DOMAINS, "", is_user_written=True, failure_kind=FailureKind.BROKEN),
-                model_errors,
-            )
-        )
-
-    def report_order(problem: UnprovedClaim) -> tuple[bool, int, bool]:
-        """Sort the user's predicates first, then by kind of problem, and then prefer what an edited action breaks."""
-        return (
-            not problem.is_user_written,
-            [*FailureKind].index(problem.failure_kind),
-            set(edited_actions).isdisjoint(problem.actions),
-        )
-
-    problems.sort(key=report_order)
+        domain_claim = UnprovedClaim(IN_DOMAINS, "", is_user_written=True, failure_kind=FailureKind.BROKEN)
+        problems.append(_mark_as_broken(check, domain_claim, model_errors))
+    problems.sort(key=lambda problem: _rank_for_report(problem, edited_actions))
     reported_names = {problem.name for problem in problems}
     unneeded_names = tuple(lemma.name for lemma in dropped_lemmas if lemma.name not in reported_names)
     proof_review = Review(not unimplied_goals, tuple(problems), unneeded_names, refutations)
     return replace(proof_review, history=edits.history, edits=edits) if edits else proof_review
+
+
+def _order_steps(
+    protocol: Protocol, certificate: InductionCertificate, new_actions: Collection[str], edited_actions: Collection[str]
+) -> list[Step]:
+    """Return the steps up to symmetry, with those of new actions first, and then those of edited ones.
+
+    Each action is reported by its first step that fails. An odd step, such as a broker's fetch from itself, therefore
+    comes last.
+    """
+    steps = sorted(representative_steps(protocol, certificate), key=lambda step: has_repeated_argument(protocol, step))
+    return sorted(steps, key=lambda step: (step.action not in new_actions, step.action not in edited_actions))
+
+
+def _rank_for_report(problem: UnprovedClaim, edited_actions: Collection[str]) -> tuple[bool, int, bool]:
+    """Sort the user's predicates first, then by kind of problem, and then prefer what an edited action breaks."""
+    return (
+        not problem.is_user_written,
+        [*FailureKind].index(problem.failure_kind),
+        set(edited_actions).isdisjoint(problem.actions),
+    )
 
 
 def _classify_problem(

@@ -42,7 +42,7 @@ _MODEL_ERROR_MESSAGE: Final = (
 
 
 def make_sampler(check: BoundedCheck) -> WidthSearch:
-    """Make the sampler. Callers get it through `check.shared`, so that a check has only one.
+    """Make the sampler. Callers get it through `check.compute_once`, so that a check has only one.
 
     Sampling has no use for symmetry. But unless the model is huge, it reuses the breadth-first search's compiled code.
     """

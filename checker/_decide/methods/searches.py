@@ -11,8 +11,8 @@ They differ in what they look for, and in when they stop:
     try_remainder        the same within a budget, so that other searches and proofs may follow
 
 A witness is a condition that some run must reach. The searches yield evidence: `Reached` for a trace, `Exhausted` if a
-complete search found no trace, and `Ran` for the actions taken. They also yield their statistics as a `Counted`, whose
-`is_final` ends the plan.
+complete search found no trace, and `ActionsTaken` for the actions taken. They also yield their statistics as a
+`Counted`, whose `is_final` ends the plan.
 """
 
 from __future__ import annotations

@@ -1,9 +1,9 @@
 """Turns a finished check at fixed bounds into an `Outcome`, from which reports, JSON and the exit code come.
 
-A `BoundedCheck` collects evidence while its searches and proofs run, and its owner then calls `outcome_of`. Besides a
-verdict for each property, the outcome has warnings that `holds` may be vacuous: actions that are never enabled,
-variables that are never written, properties that are trivially true, and thresholds such as `offset > 4000` that the
-bounds never reach.
+A `BoundedCheck` collects evidence while its searches and proofs run, and its owner then calls `build_bounded_outcome`.
+Besides a verdict for each property, the outcome has warnings that `holds` may be vacuous: actions that are never
+enabled, variables that are never written, properties that are trivially true, and thresholds such as `offset > 4000`
+that the bounds never reach.
 
 `method` is the `--method` that the outcome reports. `QUICK` accepts any counterexample, and not only a shortest one.
 `check.limit` is the resource limit or Ctrl-C that has ended the check, if any.

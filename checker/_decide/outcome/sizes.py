@@ -118,9 +118,9 @@ def build_machine_outcome(check: MachineCheck) -> Outcome:
     # The machine is proved for all sizes.
     holds_in_any_cluster = all(is_for_any_cluster(verdict._bounds) for verdict in check.verdicts)
     leaves_clusters_open = not (holds_in_any_cluster or check.spec_states_cluster)
-    # `limiting` has the bounds that may still keep a threshold out of reach, which are now only the fixed bounds. The
-    # number of replicas is exempt, since other clusters were tried. It is not exempt after learned lemmas, which often
-    # fit only one cluster, and so say nothing of where to look in the others.
+    # `limiting_bounds` has the bounds that may still keep a threshold out of reach, which are now only the fixed
+    # bounds. The number of replicas is exempt, since other clusters were tried. It is not exempt after learned lemmas,
+    # which often fit only one cluster, and so say nothing of where to look in the others.
     check.base_check.limiting_bounds = check.fixed_bounds - {REPLICAS_BOUND}
     if leaves_clusters_open and check.base_check.notes.suggestion:
         check.base_check.limiting_bounds = check.fixed_bounds
@@ -129,7 +129,8 @@ def build_machine_outcome(check: MachineCheck) -> Outcome:
     if leaves_clusters_open and not check.warnings:  # else there is nothing more to say of clusters
         notes.append(_explain_single_cluster(check))
     if check.possibly_blocked_actions:
-        text = f"At some larger size, the edit may block or weaken {listed(check.possibly_blocked_actions)}. That can hide a loss."
+        action_names = listed(check.possibly_blocked_actions)
+        text = f"At some larger size, the edit may block or weaken {action_names}. That can hide a loss."
         outcome = outcome._with_findings(Caveat(CaveatKind.LARGER_BOUNDS, text))
     return _add_size_notes(check, outcome, " ".join(filter(None, notes)))
 

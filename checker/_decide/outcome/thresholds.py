@@ -69,11 +69,7 @@ def out_of_reach(
             raised_bounds = {name: sizes[name] + (1 if is_kafka and name == REPLICAS_BOUND else rise) for name in names}
             if measurement := _measure_margins(spec, lowered_bounds | raised_bounds, at):
                 new_margins, _ = measurement
-                return {
-                    candidate
-                    for candidate, distance in constant_margins.items()
-                    if new_margins.get(candidate, distance) < distance
-                }
+                return _find_shrunk_margins(constant_margins, new_margins)
         return None
 
     thresholds: dict[str, Exercise] = {}
@@ -89,22 +85,26 @@ def out_of_reach(
         only_site = site if is_threshold else None
         # Try the partners first, since raising a partner alone may be enough.
         ordered_bounds = sorted(bound_names, key=lambda name: name not in partners.values())
-        bound = next(
-            (name for name in ordered_bounds if comparison in (shrinking_comparisons(name, at=only_site) or ())), ""
-        )
-        if bound:  # advise this bound, and those that would then limit it
-            to_raise = [
-                bound,
-                *(name for name in bound_names if partners[name] == bound and used_bounds[name] <= used_bounds[bound]),
-            ]
-        elif is_threshold:
-            to_raise = bound_names
-        else:
+        effective = (name for name in ordered_bounds if comparison in (shrinking_comparisons(name, at=only_site) or ()))
+        bound = next(effective, "")
+        if not bound and not is_threshold:
             continue
+        to_raise = _add_limiting_bounds(bound, bound_names, partners, used_bounds) if bound else bound_names
         not_exercised = _describe_threshold(site, to_raise)
         affected_properties = spec.invariants if owner == ACTIONS else [owner]
         thresholds = dict.fromkeys(affected_properties, not_exercised) | thresholds  # an earlier threshold stays
     return thresholds
+
+
+def _find_shrunk_margins(before: Mapping[_Comparison, int], after: Mapping[_Comparison, int]) -> set[_Comparison]:
+    return {comparison for comparison, distance in before.items() if after.get(comparison, distance) < distance}
+
+
+def _add_limiting_bounds(
+    bound: str, names: Collection[str], partners: Mapping[str, str], sizes: Mapping[str, int]
+) -> list[str]:
+    """Return `bound`, followed by the bounds that would limit it once it is raised."""
+    return [bound, *(name for name in names if partners[name] == bound and sizes[name] <= sizes[bound])]
 
 
 def _select_bounds(spec: Spec, names: Collection[str], among: Collection[str] | None, is_kafka: bool) -> list[str]:

@@ -1,8 +1,8 @@
 """The searches and proofs at fixed bounds that several plans in this package use.
 
 A plan is a list of rows that a check runs in order. A `Row` has a label for the log, and a function that it calls with
-the `budget` if all conditions under `when` hold. So `SHORT_BFS` always searches breadth first, up to `budgets.SHORT`
-states.
+the `budget` if all conditions under `when` hold. So `SHORT_BFS` always searches breadth first, up to
+`budgets.SHORT_SEARCH_STATES` states.
 
 An inductive proof gets its lemmas from three sources, in order of cost. They are handwritten, guessed from templates,
 or learned from sampled states. Guessing applies only to a machine, which is a user's edited copy of a shipped state

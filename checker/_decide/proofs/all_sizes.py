@@ -60,10 +60,7 @@ def certify_all_sizes(
     the value of a bound.
     """
     want_no_audit(options)
-    for name in SIZES:
-        if name in fixed_bounds and name not in spec.unbounded:
-            message = f"a proof for all sizes takes no number for {name}"
-            raise UsageError(message, instead=f"Leave out {option_of(name)}")
+    _reject_fixed_sizes(spec, fixed_bounds)
     clock = options.clock(observer)
     may_be_symbolic = lifted_bounds(spec, fixed_bounds)
     inherited_counts = (name for name in COUNTS if name in inherited and name not in spec.unbounded)
@@ -83,18 +80,11 @@ def certify_all_sizes(
             attempt = start_proof(certification.spec, symbolic_bounds, options, clock, SolverContext(seed, on_refuted))
             certificate = attempt.small_bounds_proof[0]
             scope = Scope.of_any(symbolic_bounds, certification.spec)
-            small_result = update_certification(
-                certification,
-                attempt.protocol,
-                certificate,
-                [InductiveProof.of(*attempt.small_bounds_proof, certification.spec)],
-            )
+            small_proof = InductiveProof.of(*attempt.small_bounds_proof, certification.spec)
+            small_result = update_certification(certification, attempt.protocol, certificate, [small_proof])
             certification = _restate_for_all_sizes(small_result, (), attempt.failures)
-            holds_at_small = small_result.in_domains and all(
-                claim.status is Status.LIVENESS for claim in small_result.unproved
-            )
+            holds_at_small = _is_safety_proved(small_result)
             tell_plan(observer, f"{'✓' if holds_at_small else '✗'} Proof at small bounds\n… Proof for all sizes")
-
             proved_names = _finish_proof(attempt, certification.spec, scope)
             certification = _restate_for_all_sizes(small_result, proved_names, attempt.failures)
             steps_checked, all_steps = attempt.step_counts
@@ -112,6 +102,17 @@ def certify_all_sizes(
         return add_counterexamples(certification, check.run_plan(REFUTATION))
     except KeyboardInterrupt as interruption:
         return replace(certification, stopped=reason_of(interruption))
+
+
+def _reject_fixed_sizes(spec: Spec, fixed_bounds: Collection[str]) -> None:
+    for name in SIZES:
+        if name in fixed_bounds and name not in spec.unbounded:
+            message = f"a proof for all sizes takes no number for {name}"
+            raise UsageError(message, instead=f"Leave out {option_of(name)}")
+
+
+def _is_safety_proved(certification: Certification) -> bool:
+    return certification.in_domains and all(claim.status is Status.LIVENESS for claim in certification.unproved)
 
 
 def _finish_proof(attempt: AllSizesAttempt, spec: Spec, scope: Scope) -> list[str]:

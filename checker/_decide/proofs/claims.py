@@ -5,8 +5,8 @@ result is a `Certification`, which has a `Claim` with the status of each invaria
 has a counterexample to induction (CTI), and after a proof any signs that the proof is vacuous.
 
 Most functions here take the `Certification` so far and return it with more added. So a resource limit or Ctrl-C at any
-point still gives what is known by then. `check.whole` is the protocol with all its properties, and `check.account` has
-the notes that its searches and proofs have left for the report.
+point still gives what is known by then. `check.full_protocol` is the protocol with all its properties, and
+`check.notes` has the notes that its searches and proofs have left for the report.
 """
 
 from __future__ import annotations

@@ -1,6 +1,6 @@
 """Implements `tidegauge lemmas`, which gives quick feedback to a user who is writing an inductive proof by hand.
 
-The user edits the lemmas and runs the command, round after round. Each `Round` has a counterexample, a proof, or a
+The user edits the lemmas and runs the command, round after round. Each `LemmaRound` has a counterexample, a proof, or a
 review that says which lemmas are false and which steps break the others. Unlike `certify`, the command never runs the
 slow lemma learner.
 """

@@ -57,7 +57,7 @@ _DOUBTFUL_STEP_REASON: Final = (
 
 
 class RecoveryEngine:
-    """Runs both searches on one protocol. Its methods raise `LimitReached`, `TooWide` and `Unproved`.
+    """Runs both searches on one protocol. Its methods raise `LimitReached`, `TooWide` and `RecoveryNotProved`.
 
     If the constructor's last argument is false, `find_stuck_state` only draws the samples, which a proof needs too.
     """

@@ -156,16 +156,7 @@ def _top_level_schemas() -> dict[str, Schema]:
         },
         "reachable": _name_list_schema("Witnesses: predicates that must be reachable."),
         "never_enabled": _name_list_schema("Actions that may stay disabled at these bounds."),
-        "restricts": _name_list_schema(
-            "Actions of Kafka that custom code is meant to block; gate --strict fails on any other."
-        ),
-        "durable": _name_list_schema(
-            "For a machine: the new variables of a broker that a crash keeps, or takes for the disk."
-        ),
-        "reliable": _name_list_schema(
-            "For a machine: the kinds of message whose loss would leave the partition stuck."
-        ),
-        "strictness": {"description": "For a machine: with 2, gate --strict fails on more warnings.", "enum": [1, 2]},
+        **_strict_gate_schemas(),
         "bounds": _any_bounds_schema("How large the model is."),
         FEATURES: _table_schema("Single rules in which the spec differs from its variant.", _feature_schemas())
         | {"additionalProperties": {"type": "string"}},
@@ -186,6 +177,22 @@ def _top_level_schemas() -> dict[str, Schema]:
             "description": "auto tries induction; quick also stops at the first counterexample; "
             "all-sizes chooses the bounds, and holds only by a proof for all sizes.",
         },
+    }
+
+
+def _strict_gate_schemas() -> dict[str, Schema]:
+    """Return the schemas of the keys that decide what `gate --strict` accepts."""
+    return {
+        "restricts": _name_list_schema(
+            "Actions of Kafka that custom code is meant to block; gate --strict fails on any other."
+        ),
+        "durable": _name_list_schema(
+            "For a machine: the new variables of a broker that a crash keeps, or takes for the disk."
+        ),
+        "reliable": _name_list_schema(
+            "For a machine: the kinds of message whose loss would leave the partition stuck."
+        ),
+        "strictness": {"description": "For a machine: with 2, gate --strict fails on more warnings.", "enum": [1, 2]},
     }
 
 

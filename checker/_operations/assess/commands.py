@@ -41,9 +41,11 @@ _CONNECTION_OPTION: Final = rf"--?(?:bootstrap-server|bootstrap-controller|comma
 _PAIR: Final = r"(?!confluent)[\w.-]++(?:=(?>\[[^\]\s]*\]|[^\s,=]*))?"
 #: What the arguments of each program may be made of. A variable may stand for a value, but not for a name.
 _ALLOWED_ARGUMENTS: Final = {
-    "kafka-topics": rf"{_CONNECTION_OPTION}|--(?:create|list|describe|if-not-exists|exclude-internal|[a-z-]+-partitions)"
+    "kafka-topics": rf"{_CONNECTION_OPTION}"
+    r"|--(?:create|list|describe|if-not-exists|exclude-internal|[a-z-]+-partitions)"
     rf"|(?:--partitions|{_FACTOR}|{_ASSIGNMENT}) (?:-1|{_VALUE})|--config {_PAIR}(?:,{_PAIR})*",
-    "kafka-configs": rf"{_CONNECTION_OPTION}|--(?:describe|alter|all|entity-default)|--(?:entity-type|entity-name|user) {_VALUE}"
+    "kafka-configs": rf"{_CONNECTION_OPTION}|--(?:describe|alter|all|entity-default)"
+    rf"|--(?:entity-type|entity-name|user) {_VALUE}"
     rf"|--(?:add|delete)-config {_PAIR}(?:,{_PAIR})*",
     "kafka-console-producer": rf"--?(?:bootstrap-server|broker-list|topic|property) {_VALUE}",
     "kafka-features": rf"{_CONNECTION_OPTION}|describe",

@@ -201,7 +201,8 @@ class _Resolver:
 
     def _explain_assumed_elr(self) -> Iterator[str]:
         if self._release.elr_by_default and self._pre_elr_version:
-            yield f"{self._pre_elr_version.where}: a cluster created at {self._pre_elr_version.text} has no ELR until it is enabled."
+            version = self._pre_elr_version
+            yield f"{version.where}: a cluster created at {version.text} has no ELR until it is enabled."
         elif self._release.elr_by_default:
             yield f"An upgraded cluster may have {ELR}=0: add the output of kafka-features describe."
 

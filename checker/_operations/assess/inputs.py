@@ -9,7 +9,7 @@ from __future__ import annotations
 
 import re
 from collections import defaultdict
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import Final
 
@@ -172,6 +172,26 @@ def _read_properties(inputs: Inputs, content: bytes, file: str) -> None:
         instead = f"Leave out this file and pass --set {ACKS}=VALUE"
         raise UsageError(f"assess reads {ACKS}, but not {acks_alias.name}", where=acks_alias.where, instead=instead)
     is_client = not is_node and any(name in settings for name in _CLIENT_KEYS)
+    _reject_misplaced_keys(settings, is_node, is_client)
+    if re.fullmatch(r"\W*(?!all)(?i:all)\W*", _get_text(settings, ACKS)):
+        raise UsageError(
+            "Kafka's producer rejects this acks", where=settings[ACKS].where, instead="Write all in lower case"
+        )
+    inputs.not_modelled.update(name for name in settings if name in NOT_MODELLED)
+    values = {name: setting for name, setting in settings.items() if name in (*NODE_SETTINGS, ACKS)}
+    if is_node or values.keys() - {ACKS}:
+        inputs._origins.append(Origin(Syntax.PROPERTIES, SourceLocation(file, 0)))
+    if is_client or ACKS in values:
+        inputs._producer_files.append(file)
+    if is_node:
+        node_id = _get_text(settings, "node.id") or _get_text(settings, "broker.id")
+        inputs.static.append(Node(values, node_id, _get_text(settings, _ROLES)))
+    else:
+        (inputs.producers if is_client else inputs.fragments).append(values)
+
+
+def _reject_misplaced_keys(settings: Mapping[str, Setting], is_node: bool, is_client: bool) -> None:
+    """Raise `UsageError` for a setting that has no effect in this kind of properties file."""
     misplaced_keys: tuple[str, ...] = ()
     owner = "broker or producer"
     if is_node:
@@ -184,24 +204,6 @@ def _read_properties(inputs: Inputs, content: bytes, file: str) -> None:
         if name in settings:
             instead = f"Remove it; if the value is in effect by other means, pass --set {name}=VALUE"
             raise UsageError(f"{name} has no effect in {owner} properties", where=settings[name].where, instead=instead)
-    if re.fullmatch(r"\W*(?!all)(?i:all)\W*", _get_text(settings, ACKS)):
-        raise UsageError(
-            "Kafka's producer rejects this acks", where=settings[ACKS].where, instead="Write all in lower case"
-        )
-    inputs.not_modelled.update(name for name in settings if name in NOT_MODELLED)
-    values = {name: setting for name, setting in settings.items() if name in (*NODE_SETTINGS, ACKS)}
-    if is_node or values.keys() - {ACKS}:
-        inputs._origins.append(Origin(Syntax.PROPERTIES, SourceLocation(file, 0)))
-    if is_client or ACKS in values:
-        inputs._producer_files.append(file)
-    if is_node:
-        inputs.static.append(
-            Node(
-                values, _get_text(settings, "node.id") or _get_text(settings, "broker.id"), _get_text(settings, _ROLES)
-            )
-        )
-    else:
-        (inputs.producers if is_client else inputs.fragments).append(values)
 
 
 def _require_kraft(node: Values) -> None:

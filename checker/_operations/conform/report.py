@@ -112,7 +112,8 @@ def difference_lines(version: str, differences: Sequence[Difference], width: int
 def _narrate_steps(difference: Difference) -> Iterator[str]:
     question = difference.question
     if "cache" in question:
-        yield f"The epoch cache is {_describe_answer(question['cache'])}. {_CACHE_EVENTS[question['ask']].format(**question)}"
+        event_text = _CACHE_EVENTS[question["ask"]].format(**question)
+        yield f"The epoch cache is {_describe_answer(question['cache'])}. {event_text}"
         return
     if "reset" in question:
         yield f"{_CONSUMER} {_CONSUMER_EVENTS[question['event']]}".format(**question)

@@ -89,7 +89,8 @@ def draw_refresh(before: Snapshot, after: Snapshot, epoch: int) -> tuple[Drawn, 
 def describe_validate(before: Snapshot, after: Snapshot, leader: str) -> str:
     starts = epoch_starts(before.replicas[leader].epoch_cache)
     asked_epoch = before.consumer.position.epoch
-    return f"The consumer asks {leader} (epoch cache: {starts}) where epoch {asked_epoch} ends, and {_format_outcome(after)}."
+    outcome = _format_outcome(after)
+    return f"The consumer asks {leader} (epoch cache: {starts}) where epoch {asked_epoch} ends, and {outcome}."
 
 
 def draw_validate(before: Snapshot, after: Snapshot, leader: str) -> tuple[Drawn, ...]:
@@ -145,7 +146,8 @@ def describe_commit(before: Snapshot, after: Snapshot) -> str:
 
 
 def describe_restart(before: Snapshot, after: Snapshot, epoch: int) -> str:
-    return f"A new consumer starts at the committed {_format_position(after.committed_position)}, and {_format_metadata(after)}."
+    position = _format_position(after.committed_position)
+    return f"A new consumer starts at the committed {position}, and {_format_metadata(after)}."
 
 
 def describe_acknowledge(before: Snapshot, after: Snapshot, leader: str) -> str:

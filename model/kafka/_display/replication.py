@@ -230,7 +230,8 @@ def describe_send_fetch(
     if replica.answers[leader].diverges_at is None:
         outcome = f"{leader} records that offset, and its response is in flight"
     elif _lookup:
-        return f"{_format_diverging_fetch(before, follower, leader, *_lookup(before, follower, leader))}; the response is in flight."
+        fetch_text = _format_diverging_fetch(before, follower, leader, *_lookup(before, follower, leader))
+        return f"{fetch_text}; the response is in flight."
     else:
         outcome = f"{leader} finds that the logs diverge, and its response is in flight"
     return f"{follower} fetches from {leader} at offset {len(replica.log)}: {outcome}."

@@ -5,8 +5,8 @@ translations agree. The project's tests have made that costly check for the ship
 the check for each action that this module returns.
 
 An action counts as unedited if both its translations and its largest constants equal the original's, and the original's
-variables keep their types. Symbolic translations are compared by their `Outline`, which has a digest of each type and
-each action.
+variables keep their types. Symbolic translations are compared by their `SystemDigests`, which has a digest of each type
+and each action.
 """
 
 from __future__ import annotations
