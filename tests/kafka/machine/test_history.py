@@ -18,7 +18,7 @@ from tidegauge.checker._core.prove.all_sizes.system import System
 from tidegauge.checker._decide.groups.spec_variants import add_auxiliaries
 from tidegauge.checker._kafka.machine import history
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec._internal.guesses import Auxiliaries
+from tidegauge.checker.spec._internal.guesses import Aids
 from tidegauge.checker.spec._internal.symbolic import symbolic_form
 from tidegauge.checker.spec.proof import CLUSTER
 from tidegauge.checker.spec.protocol_source import sized_for_proofs
@@ -185,7 +185,7 @@ def test_its_twin_is_violated(name, most):
 
 @pytest.mark.slow
 def test_both_stagings_of_the_history_agree():
-    spec = add_auxiliaries(load_spec(project("", spec="progress = []")), Auxiliaries(has_history=True))
+    spec = add_auxiliaries(load_spec(project("", spec="progress = []")), Aids(has_history=True))
     with room_for_depth(), sized_for_proofs():
         EncodingPair(
             System(symbolic_form(spec, CLUSTER)[0]), spec.full_protocol(), spec.all_bounds()
