@@ -96,7 +96,7 @@ def out_of_reach(
     return thresholds
 
 
-def _find_shrunk_margins(before: Mapping[_Comparison, int], after: Mapping[_Comparison, int]) -> set[_Comparison]:
+def _find_shrunk_margins(before: Mapping[_Comparison, float], after: Mapping[_Comparison, float]) -> set[_Comparison]:
     return {comparison for comparison, distance in before.items() if after.get(comparison, distance) < distance}
 
 
