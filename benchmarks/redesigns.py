@@ -32,7 +32,7 @@ CHECKS = {
 }
 
 
-def _edited(text: str, diff: str) -> str:
+def apply_diff(text: str, diff: str) -> str:
     for hunk in (ROOT / f"tests/data/redesigns/{diff}.diff").read_text(encoding="utf-8").split("@@\n")[1:]:
         old, new = ("".join(line[1:] for line in hunk.splitlines(True) if line[0] != sign) for sign in "+-")
         if old not in text:
@@ -50,7 +50,7 @@ def seconds(name: str, python: str) -> float:
         has_messages = (diff or name).startswith("messages")
         command_cost(["new", "mine", "--machine", *["--messages"] * has_messages], cache, python=python)
         if diff:
-            file.write_text(_edited(file.read_text(encoding="utf-8"), diff), encoding="utf-8")
+            file.write_text(apply_diff(file.read_text(encoding="utf-8"), diff), encoding="utf-8")
         return command_cost(["check", str(file), "--workers=1", "--quiet"], cache, code, python)[0]
 
 

@@ -28,7 +28,6 @@ from tidegauge.checker._decide.outcome.thresholds import out_of_reach
 from tidegauge.checker._decide.plans.recovery_plans import BRIEF_RECOVERY, RECOVERY, STUCK_STATE_SEARCH
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.model._internal.seen import warn
 from tidegauge.model.errors import TidegaugeError
 
@@ -82,7 +81,7 @@ def prove_recovery(spec: Spec, options: Options) -> InvariantOutcome | RecoveryN
     failure is dropped too.
     """
     plan = RECOVERY
-    if traits_of(spec.protocol_source).edits():
+    if spec._edits:
         plan = BRIEF_RECOVERY
     with suppress(TidegaugeError), redirect_stderr(StringIO()):
         try:

@@ -15,7 +15,6 @@ from typing import TYPE_CHECKING
 
 from tidegauge.checker._decide.command import Command
 from tidegauge.checker.options import AUTO, QUICK, SEARCH, Options
-from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec.proof import SIZELESS
 from tidegauge.model.errors import UsageError
 
@@ -55,7 +54,7 @@ def choose_sizes(spec: Spec, options: Options, command: Command) -> Sizes:
     has_invariants = any(name not in spec.vocabulary().progress for name in spec.invariants)
     is_default_question = not (spec.queries or options.method or needing_search(options))
     wants_all_sizes = is_default_question and spec.method == SIZELESS  # given bounds change `spec.method`
-    if traits_of(spec.protocol_source).edits():  # a machine
+    if spec._edits:  # a machine
         is_check_or_gate = command.may_stop_early or command.judges_idle
         return Sizes.MACHINE if wants_all_sizes and has_invariants and is_check_or_gate else Sizes.BASE_ONLY
     if not (has_invariants or spec.queries):  # only temporal properties

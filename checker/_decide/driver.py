@@ -27,7 +27,6 @@ from tidegauge.checker._decide.stated_bounds import check_at_stated_bounds
 from tidegauge.checker.options import AUTO, QUICK, Options
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind
-from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec.proof import SIZELESS, SIZES
 from tidegauge.model.errors import UsageError
 from tidegauge.model.language._internal.recovery import RECOVERABILITY, Recovery
@@ -37,7 +36,7 @@ def run_all_phases(conclusion: Conclusion) -> None:
     """Run every plan of a check. The conclusion supplies the spec and options, and receives the results."""
     spec = conclusion.spec
     expects_pass = spec._expects_all_to_hold and not conclusion.options._needs_lengths
-    if conclusion.command.judges_idle and expects_pass and traits_of(spec.protocol_source).edits():
+    if conclusion.command.judges_idle and expects_pass and spec._edits:
         conclusion.command = replace(
             conclusion.command, may_stop_early=True
         )  # one counterexample fails a machine's gate
@@ -126,4 +125,4 @@ def _is_legacy_machine(spec: Spec) -> bool:
     states_method_or_size = spec._is_in_own_file("method") or any(
         spec._is_in_own_file("bounds", name) for name in SIZES
     )
-    return not states_method_or_size and traits_of(spec.protocol_source).edits() is not None
+    return not states_method_or_size and spec._edits is not None

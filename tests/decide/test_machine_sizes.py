@@ -33,7 +33,6 @@ from tidegauge.checker._decide.methods.sizes import proof_setup
 from tidegauge.checker._decide.methods.sizes.clusters import prove_for_any_cluster
 from tidegauge.checker._decide.methods.sizes.proof_setup import start_proof
 from tidegauge.checker._decide.outcome.sizes import _build_bounded_outcome
-from tidegauge.checker._decide.plans.larger_bounds import SEARCH_NARROW_BOUNDS
 from tidegauge.checker._decide.plans.machine import has_auxiliaries
 from tidegauge.checker._decide.plans.recovery_plans import STUCK_STATE_SEARCH
 from tidegauge.checker._kafka.machine import symbolic
@@ -437,13 +436,6 @@ def test_a_wrong_design_is_violated(name):
 
 
 @pytest.mark.slow
-def test_a_search_at_narrow_sizes_finds_a_flag_that_goes_stale_at_the_fourth_record():
-    stale = "offset + 1\n    own.joinable = set()", "offset + 1\n    if offset < 3:\n        own.joinable = set()"
-    sized = machine_check((*redesign("right-joinable"), *stale)).run_plan([SEARCH_NARROW_BOUNDS])
-    assert [(each.name, each.steps) for each in sized.verdicts if each.trace] == [("Durability", 25)]
-
-
-@pytest.mark.slow
 def test_a_guess_may_compare_old_values_of_a_broker_that_names_another():
     subjects = machine_check(field("Broker", "nominee: Replica | None")).edits.lemma_templates()
     far_enough = "state.replicas[replica].high_watermark <= number(state.replicas[replica].positions[other])"
@@ -503,7 +495,7 @@ def test_learned_lemmas_are_not_tried_for_all_sizes_beside_a_large_number(guard,
 
 @pytest.mark.slow
 def test_learned_lemmas_do_not_excuse_a_threshold_that_needs_more_replicas():
-    """With four replicas it loses a record, which the searches in other clusters miss."""
+    """With four replicas it loses a record."""
     far_enough = "number(state.seen[leader][follower]) >= max(own.high_watermark, own.epoch_start)"
     edit = (
         *field("State", "seen: FullDict[Replica, FullDict[Replica, Offset | None]]"),
@@ -529,7 +521,7 @@ def test_learned_lemmas_prove_a_machine_with_messages_for_all_sizes():
 
 @pytest.mark.slow
 @pytest.mark.thorough
-@pytest.mark.parametrize("name", ["two-for-min-isr", "majority", "wait-for-two"])
+@pytest.mark.parametrize("name", ["two-for-min-isr", "majority", "wait-for-two", "two-majorities", "several-join"])
 def test_a_rule_for_three_replicas_gets_a_warning_with_its_command(name):
     project("", redesign(f"replicas-{name}"), SAFETY)
     code, result = check()

@@ -11,16 +11,13 @@ from typed_edits import COMMITS, action, field, project
 from tidegauge.checker._base.limits import LimitReached
 from tidegauge.checker._base.observer import SILENT
 from tidegauge.checker._base.verdict import Stopped, Verdict
-from tidegauge.checker._decide.command import CHECK
 from tidegauge.checker._decide.groups.bounded import BoundedCheck
 from tidegauge.checker._decide.groups.machine import MachineCheck
 from tidegauge.checker._decide.groups.rows import Row
-from tidegauge.checker._decide.methods import guessing, induction, learning, searches
+from tidegauge.checker._decide.methods import guessing, induction, learning, searches, walks
 from tidegauge.checker._decide.methods.ruled_out import rule_out_smaller_bounds
-from tidegauge.checker._decide.methods.sizes import subchecks
 from tidegauge.checker._decide.outcome.bounded import build_bounded_outcome
 from tidegauge.checker._decide.plans import budgets
-from tidegauge.checker._decide.plans.larger_bounds import specs_for_long_runs, specs_with_one_larger_bound
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
 
@@ -62,31 +59,22 @@ def test_a_loss_at_smaller_bounds_is_replayed_at_the_specs_own(monkeypatch):
     assert (dict(trace.bounds)["log_size"], outcome._account.ruled_out) == (3, None)
 
 
-def test_few_sizes_are_searched_and_one_is_above_the_edits_number():
-    spec = load_spec(project("", action("idle(replica: Replica)", "require(len(own.log) == 4)"), TWO))
-    own = BoundedCheck.from_spec(spec, OPTIONS, clock := OPTIONS.clock(SILENT))
-    check = MachineCheck(spec, spec.invariants, OPTIONS, clock, CHECK, base_check=own)
-    sizes = [each.all_bounds() for each in (*specs_for_long_runs(check), *specs_with_one_larger_bound(check))]
-    assert len(sizes) == 5
-    assert min(sizes[0][name] for name in ("log_size", "records", "epochs", "crashes")) > 4
-
-
 @pytest.fixture
 def events(monkeypatch):
-    """The turns of learning and the searches at larger bounds. Only the third turn can prove anything."""
+    """The turns of learning and of the walks. Only the third turn of learning can prove anything."""
     found = []
 
     def lesson(check, work):
         found.append(work)
         return induction.prove_by_induction(check) if work >= 60_000 else ()
 
-    def noted(check, spec, plan):
-        if spec.all_bounds() == next(specs_for_long_runs(check)).all_bounds():
-            found.append("larger")
-        return subchecks.sample_fewest_replicas(check, spec, plan)
+    def noted(check, states):
+        found.append(("walks", states))
+        return walks.take_turn(check, states)
 
     instead_of(monkeypatch, learning.learn_lemmas, lesson)
-    instead_of(monkeypatch, subchecks.sample_fewest_replicas, noted)
+    instead_of(monkeypatch, walks.take_turn, noted)
+    with_budgets(monkeypatch, FIRST_WALKS=500_000)
     monkeypatch.setattr(MachineCheck, "written_lemmas_suffice", False)
     for method in (induction.prove_optimistically, induction.prove_by_induction, guessing.guess_with_history):
         instead_of(monkeypatch, method, lambda *_: ())
@@ -100,33 +88,28 @@ def checked(edit):
 
 
 @pytest.mark.slow
-def test_a_loss_at_a_narrow_size_is_found_before_any_lesson(events):
-    code, _ = checked((COMMITS, f"require(offset > 2 or {COMMITS[8:]}"))
-    assert (code, events) == (1, [])
-
-
-@pytest.mark.slow
-def test_a_loss_at_larger_bounds_is_found_before_the_longest_lessons(events, monkeypatch):
-    instead_of(monkeypatch, subchecks.search_for_violation, lambda *_: ())
+def test_a_loss_at_larger_bounds_is_found_before_any_lesson(events):
     code, result = checked((COMMITS, f"require(offset > 2 or {COMMITS[8:]}"))
-    assert (code, events) == (1, [6_000, 20_000, "larger"])
-    assert result["bounds"]["log_size"] > 3
+    assert (code, events) == (1, [("walks", 500_000)])
+    assert result["bounds"]["log_size"] == 4
 
 
 @pytest.mark.slow
 @pytest.mark.thorough
-def test_larger_bounds_are_searched_only_once(events):
-    assert (checked(())[0], events.count("larger")) == (0, 1)
+def test_the_walks_take_turns_with_the_learner_and_double(events):
+    assert checked(())[0] == 0
+    assert events[:6] == [("walks", 500_000), 6_000, ("walks", 1_000_000), 20_000, ("walks", 2_000_000), 60_000]
 
 
 @pytest.mark.slow
 @pytest.mark.thorough
-def test_a_model_error_at_larger_bounds_leaves_the_first_ones_their_proof(events, monkeypatch):
-    instead_of(monkeypatch, searches.try_remainder, lambda *_: ())  # so that the error has no trace
+def test_a_model_error_at_larger_bounds_is_reported_if_no_wider_proof_is_found(events):
     looks = action("look(replica: Replica)", "own.seen = len(own.log)")
-    code, result = checked((*field("Broker", "seen: Annotated[int, Range(0, 3)]"), *looks))
-    assert events[2:4] == ["larger", 60_000]
-    assert (code, result["invariants"]["Durability"]["verdict"]) == (3, "holds")
+    project("", (*field("Broker", "seen: Annotated[int, Range(0, 3)]"), *looks), TWO)
+    ended = tidegauge("check", FILE, "--workers=1", "--no-cache")
+    assert 60_000 in events  # the first bounds still get their proof
+    assert ended.code == 2
+    assert "seen" in ended.err
 
 
 @pytest.mark.slow
@@ -136,7 +119,7 @@ def test_larger_bounds_do_not_overtake_an_expected_violation(events):
     own = "\nactions = [", f"\n@invariant\ndef few_acks(state: State) -> bool:\n    return {late}\n\n\nactions = ["
     project("", (*own, "agreement]", "agreement, few_acks]"), f"{TWO}\nexpect.FewAcks = {{ violated = 16 }}")
     assert tidegauge("gate", "mine", "--workers=1", "--no-cache").code == 0
-    assert "larger" not in events
+    assert ("walks", 500_000) not in events
 
 
 @pytest.mark.slow
@@ -146,7 +129,7 @@ def test_recovery_is_decided_before_larger_bounds_and_the_exit_code_waits(monkey
         raise LimitReached(Stopped.TIME_LIMIT)
 
     monkeypatch.setattr(MachineCheck, "written_lemmas_suffice", False)
-    instead_of(monkeypatch, subchecks.sample_fewest_replicas, ended)
+    instead_of(monkeypatch, walks.take_later_turn, ended)
     project("", spec="bounds = { replicas = 2, crashes = 0 }")
     ended = tidegauge("check", FILE, "--workers=1", "--json=-")
     verdicts = {name: each["verdict"] for name, each in json.loads(ended.out)["invariants"].items()}

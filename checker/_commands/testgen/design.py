@@ -16,7 +16,6 @@ import numpy as np
 from tidegauge.checker._commands.testgen.vectors import Array, are_all_true, choose_integer_type, evaluate_nodes
 from tidegauge.checker._core.results.mutants import numbered_parts
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec._internal.keys import TESTGEN
 from tidegauge.checker.spec.table import Table
 from tidegauge.model.errors import SourceLocation
@@ -31,7 +30,7 @@ class Design:
     """A spec's protocol with the declarations of its table `[testgen]`. Raises `SpecError` if they are wrong."""
 
     def __init__(self, spec: Spec) -> None:
-        self._edits = traits_of(spec.protocol_source).edits()
+        self._edits = spec._edits
         self.protocol = self._edits.as_written() if self._edits else spec.protocol()
         actions = self.protocol.action_named
         steps = self.protocol.steps

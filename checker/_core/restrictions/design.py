@@ -248,7 +248,7 @@ def describe_assumptions(spec: Spec, without: Collection[str] = ()) -> dict[str,
     The sentences name no bounds, so results for two sizes can be compared. The actions in `without` are left out.
     """
     with prints_aside(), sized_for_proofs(), room_for_depth():
-        edits = traits_of(spec.protocol_source).edits()
+        edits = spec._edits
         assert edits is not None
         restrictions = _machine_restrictions(spec, edits, _find_differences(spec, without))
         restrictions = [difference for difference in restrictions if difference.action not in without]
@@ -304,7 +304,7 @@ def _compare_with_base(spec: Spec, stopped: Stopped | None, any_size: Collection
     larger_spec = raise_bounds_above_constants(spec, any_size)
     all_differences = _find_differences(larger_spec)
     changes = [difference for difference in all_differences if difference.kind == CHANGES]
-    if edits := traits_of(larger_spec.protocol_source).edits():
+    if edits := larger_spec._edits:
         caveats = [*_check_durable_declared(larger_spec, edits.fault_model().durable_variables())]
         assumption = assumption_of(larger_spec)
         if assumption != assumption_of(spec):

@@ -34,7 +34,6 @@ from tidegauge.checker._decide.command import Command
 from tidegauge.checker._decide.groups.group import Group, RefutedElsewhere
 from tidegauge.checker.options import AUTO, QUICK, Options
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec._internal.edits import Edits
 from tidegauge.checker.spec.protocol_source import MOST_BITS
 from tidegauge.model.language.expr import FALSE
@@ -154,7 +153,7 @@ class BoundedCheck(Group):
     @property
     def edits(self) -> Edits | None:
         """How a machine differs from its original. None for any other protocol."""
-        return traits_of(self.spec.protocol_source).edits() if self.spec else None
+        return self.spec._edits if self.spec else None
 
     @property
     def queried_witnesses(self) -> tuple[str, ...]:

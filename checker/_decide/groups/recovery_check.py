@@ -34,7 +34,6 @@ from tidegauge.checker._decide.partial_results import current_results
 from tidegauge.checker._decide.store import recall
 from tidegauge.checker.options import AUTO, Options
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec._internal.guesses import NO_AUXILIARIES, Aids
 from tidegauge.checker.spec.proof import SIZELESS
 from tidegauge.checker.spec.protocol_source import prints_aside, sized_for_proofs
@@ -56,7 +55,7 @@ def choose_recovery_bounds(spec: Spec, options: Options, clock: Clock) -> Spec:
     """Choose the bounds that the spec leaves open. Logs are longer than any number in its code, if affordable."""
     if spec.method != SIZELESS and not spec._is_unsized:
         return spec
-    if not traits_of(spec.protocol_source).edits():  # a machine has bounds of its own
+    if not spec._edits:  # a machine has bounds of its own
         check = AllSizesCheck(spec, (), options, clock, Command())
         bounds = check.bounds_table.for_recovery(check.largest_constant)
         spec = spec._resized({name: bounds[name] for name in check.symbolic_bounds})

@@ -40,7 +40,7 @@ def add_auxiliaries(spec: Spec, auxiliaries: Aids) -> Spec:
     """Return a machine's spec with what a proof needs added: guessed lemmas, and history variables about past
     epochs.
     """
-    edits = traits_of(spec.protocol_source).edits()
+    edits = spec._edits
     assert edits is not None
     return replace(spec, protocol_source=edits.with_auxiliaries(auxiliaries))
 

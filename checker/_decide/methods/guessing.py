@@ -6,7 +6,7 @@ to use. The plans try both before the lemma learner (`learning.py`), which costs
 
 Neither kind of auxiliary is trusted. The induction checker proves the `augmented` check, which is the same question
 with the auxiliaries added. It then verifies that the proof carries over to the machine without them. `max_queries`
-limits the questions to the SAT solver.
+limits the questions to the SAT solver, of which a hard one counts several times.
 """
 
 from __future__ import annotations
@@ -25,6 +25,7 @@ from tidegauge.checker._decide.groups.spec_variants import BOUNDS_ERRORS, add_au
 from tidegauge.checker._decide.methods.action_coverage import ActionCoverage
 from tidegauge.checker._decide.methods.induction import InductionAttempt, latest_certificate
 from tidegauge.checker._decide.methods.learning import LemmaLearning
+from tidegauge.checker._decide.methods.walks import Walks
 from tidegauge.checker._decide.store import recall, remember
 from tidegauge.checker.spec._internal.guesses import NO_AUXILIARIES, Aids, guesses_as_source
 from tidegauge.checker.spec.protocol_source import prints_aside, sized_for_proofs
@@ -34,6 +35,8 @@ if TYPE_CHECKING:
     from tidegauge.checker._core.prove.induction import InductionCertificate
 
 _HISTORY_ONLY: Final = Aids(has_history=True)
+#: While lemmas are selected, the random walks get so many states for each query, which is about a quarter of the time.
+_WALK_STATES_PER_QUERY: Final = 1_000
 
 
 class GuessedLemmas(NamedTuple):
@@ -136,8 +139,9 @@ def _guess_and_prove(
     guesses = recall(cache, key, GuessedLemmas)
     # Select anew if that was never tried, or only with a smaller budget.
     if guesses is None or (guesses.gave_up and guesses.queries_used <= max_queries):
-        guesses = _select_guesses(augmented, goals, auxiliaries.has_history, max_queries)
+        guesses = _select_guesses(augmented, goals, auxiliaries.has_history, max_queries, check.compute_once(Walks))
         remember(cache, key, guesses)
+    yield from check.compute_once(Walks).emit_violation()
     # Ignore cached lemmas that cost more than this budget, so that the result does not depend on the cache.
     if guesses.source and guesses.queries_used <= max_queries:
         auxiliaries = auxiliaries._replace(guesses=guesses.source)
@@ -146,9 +150,12 @@ def _guess_and_prove(
 
 
 def _select_guesses(
-    check: BoundedCheck, goals: Sequence[Predicate], has_history: bool, max_queries: int
+    check: BoundedCheck, goals: Sequence[Predicate], has_history: bool, max_queries: int, walks: Walks
 ) -> GuessedLemmas:
-    """Select the guesses that the goals need, within the budget."""
+    """Select the guesses that the goals need, within the budget.
+
+    If the walks have begun, they continue each time that the work doubles. Their counterexample ends the selection.
+    """
     from tidegauge.checker._core.prove.circuit import TooWide
     from tidegauge.checker._heuristics.learn.batch_circuit import GaveUp
     from tidegauge.checker._heuristics.learn.selection import select_guesses
@@ -161,7 +168,9 @@ def _select_guesses(
         want_time()
         if check.clock.observer.interrupted():
             raise LimitReached(Stopped.INTERRUPTED, "guessing lemmas")
-        if queries_used > max_queries:
+        if walks.turns:
+            walks.advance(_WALK_STATES_PER_QUERY << queries_used.bit_length())
+        if queries_used > max_queries or walks.trace:
             raise GaveUp
 
     edits = check.edits
@@ -184,4 +193,4 @@ def _select_guesses(
         _lemmas, guesses = selection or ([], [])
         if guesses:
             return GuessedLemmas(guesses_as_source(guesses), len(guesses), queries_used)
-    return GuessedLemmas(queries_used=queries_used, gave_up=queries_used > max_queries)
+    return GuessedLemmas(queries_used=queries_used, gave_up=queries_used > max_queries or bool(walks.trace))

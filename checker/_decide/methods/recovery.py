@@ -32,7 +32,6 @@ from tidegauge.checker._decide.methods.last_counterexample import replay_last_co
 from tidegauge.checker._decide.methods.replayer import StuckRunFinder
 from tidegauge.checker._decide.store import recall, remember
 from tidegauge.checker.options import QUICK
-from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec._internal.guesses import NO_AUXILIARIES, Aids
 from tidegauge.checker.spec.protocol_source import prints_aside
 from tidegauge.model.errors import TraceError
@@ -132,7 +131,7 @@ def find_auxiliaries(check: RecoveryCheck, plan: Plan) -> None:
     same result.
     """
     spec = check.base_check.spec or check.spec
-    edits = traits_of(spec.protocol_source).edits()
+    edits = spec._edits
     assert edits is not None
     # The invariants are proved without the message losses that a lossy check has added.
     spec = replace(spec, protocol_source=edits.with_lossy_messages(()), invariants=(), reachable=(), expect={})
@@ -208,7 +207,7 @@ def _load_earlier_proofs(check: RecoveryCheck) -> list[CandidateProof]:
     """
     from tidegauge.checker._heuristics.recovery.candidate_proof import CandidateProof
 
-    edits = traits_of(check.spec.protocol_source).edits()
+    edits = check.spec._edits
     shipped_proof = CandidateProof.read(edits.recovery_proof_file) if edits else None
     last_proof = recall(check.options.kept(), check.project_key, CandidateProof)
     if last_proof == shipped_proof:

@@ -39,6 +39,8 @@ class Walks:
     specs: Iterable[Spec] = ()
     seed: int = 0
     turns: int = 0
+    #: The largest budget so far.
+    states: int = 0
     trace: Trace | None = None
     model_error: ModelFault | None = None
 
@@ -65,31 +67,38 @@ class Walks:
         search.ceilings = bounds_table_of(check.spec).list_walk_ceilings(protocol)
         return search
 
-    def find_violation(self, max_states: int) -> Trace | None:
+    def advance(self, max_states: int) -> None:
         """Continue up to `max_states` in all, unless the cache says that this has found nothing before."""
+        if self.trace or max_states <= self.states:
+            return
+        self.states = max_states
         max_states = self.check.cap_states(max_states)
         key = self.staged.make_cache_key(__name__, max_states, self.seed)
-        if not (self.trace or recall(self.check.cache, key, bool)):
+        if not recall(self.check.cache, key, bool):
             self.trace = self.search.advance(max_states, names_of(self.check.protocol.invariants))
             self.model_error = self.search.fault
             remember(self.check.cache, key, not (self.trace or self.model_error))
-            if self.trace:
-                self.trace = self.search.shrink_trace(self.trace)
-        return self.trace
+        if self.trace:
+            self.trace = self.search.shrink_trace(self.trace)
+
+    def emit_violation(self) -> Iterator[Evidence]:
+        """Yield the counterexample, if any. At other bounds it only ends the check's plan, for `adopt_violation`."""
+        check = self.check
+        if self.trace:
+            yield check.confirm_trace(self.trace, QUICK) if self.staged is check else RefutedElsewhere(check.scope, ())
 
 
 def take_turn(check: BoundedCheck, max_states: int) -> Iterator[Evidence]:
-    """Give the walks their next turn. A counterexample at other bounds only ends the plan, for `adopt_violation`."""
     walks = check.compute_once(Walks)
     walks.turns += 1
-    if trace := walks.find_violation(max_states):
-        yield check.confirm_trace(trace, QUICK) if walks.staged is check else RefutedElsewhere(check.scope, ())
+    walks.advance(max_states)
+    return walks.emit_violation()
 
 
 def take_later_turn(check: MachineCheck, max_states: int) -> Iterator[Evidence]:
-    """Give the walks a turn after the invariants are proved at the base bounds."""
-    if any(take_turn(check.base_check, max_states)):
-        yield from adopt_violation(check)
+    """Give the walks a turn after the plan at the base bounds has ended."""
+    take_turn(check.base_check, max_states)
+    return adopt_violation(check)
 
 
 def adopt_violation(check: MachineCheck) -> Iterator[Evidence]:

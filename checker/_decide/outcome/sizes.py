@@ -22,6 +22,7 @@ from tidegauge.checker._core.results.outcome import Exercise, InvariantOutcome, 
 from tidegauge.checker._decide.groups.all_sizes import AllSizesCheck
 from tidegauge.checker._decide.groups.bounded import CHECK_ENDING_LIMITS
 from tidegauge.checker._decide.groups.machine import MachineCheck
+from tidegauge.checker._decide.methods.sizes.all_sizes_proof import prove_for_all_sizes
 from tidegauge.checker._decide.methods.sizes.clusters import SINGLE_CLUSTER_PREFIX
 from tidegauge.checker._decide.outcome.bounded import build_bounded_outcome
 from tidegauge.checker._decide.partial_results import current_results
@@ -174,6 +175,8 @@ def _build_bounded_outcome(check: MachineCheck) -> Outcome:
         reason = "The written lemmas do not prove the invariants, so there is no proof for all sizes."
     elif base_check.notes.learned and not base_check.notes.guesses:
         reason = _LEARNED_LEMMAS_REASON
+        if check.has_run(prove_for_all_sizes):
+            reason += f" {check.no_proof_reason}"
     else:
         reason = check.no_proof_reason
     if check.has_fallback_proof:

@@ -25,6 +25,7 @@ from tidegauge.checker._decide.methods import (
     searches,
     walks,
 )
+from tidegauge.checker._decide.methods.failed_induction import is_machine
 from tidegauge.checker._decide.methods.last_counterexample import replay_last_counterexample
 from tidegauge.checker._decide.plans import budgets
 from tidegauge.checker._decide.plans import conditions as c
@@ -83,7 +84,7 @@ _CHEAP_ANSWERS: Final[Plan] = [
             Row(
                 "mined losses",
                 known_runs.replay_mutant_violations,
-                when=[c.is_machine],
+                when=[is_machine],
                 plan=[Block([SHORT_BFS], when=[unless(c.is_huge_model)])],
             ),
             REPLAY_LAST_STUCK_RUN,
@@ -91,7 +92,7 @@ _CHEAP_ANSWERS: Final[Plan] = [
         when=[c.is_quick],
     ),
     # This uses only the handwritten lemmas, and gives up at the first step that breaks one.
-    Row("expected proof", induction.prove_optimistically, when=[c.expects_cheap_proof, c.replays_reach_witnesses]),
+    Row("expected proof", induction.prove_optimistically, when=[c.expects_cheap_proof, known_runs.reach_all_witnesses]),
     Block([SAMPLE_HUGE_MODEL], when=[c.is_quick]),
     Block([SHORT_BFS], when=[c.needs_short_search]),
     Row(
@@ -111,7 +112,7 @@ REPORT_FAILED_STEP: Final = Row("failed step", failed_induction.explain_failed_s
 #: Searches that come before the costly lemma learner. For a machine they also come before the failed step is explained,
 #: since most of its deep bugs cost less to find than that explanation.
 _SEARCH_BEFORE_LEARNING: Final[Plan] = [
-    Block([REPORT_FAILED_STEP], when=[unless(c.is_machine)]),
+    Block([REPORT_FAILED_STEP], when=[unless(is_machine)]),
     Block(
         [
             TRIAL_BFS,
@@ -121,7 +122,7 @@ _SEARCH_BEFORE_LEARNING: Final[Plan] = [
     ),
     Block(
         [Block(LONG_SAMPLING, when=[c.exceeds_short_bfs, c.wants_counterexample]), REPORT_FAILED_STEP],
-        when=[c.is_machine],
+        when=[is_machine],
     ),
 ]
 
@@ -183,7 +184,7 @@ _AFTER_INDUCTION: Final[Plan] = [
     Row(
         "what is ruled out",
         ruled_out.rule_out_smaller_bounds,
-        when=[c.is_machine, c.exceeds_short_bfs, c.wants_counterexample, c.has_no_depth_limit],
+        when=[is_machine, c.exceeds_short_bfs, c.wants_counterexample, c.has_no_depth_limit],
         plan=[Row("search", searches.try_remainder, budget=budgets.LAST_SEARCH)],
     ),
     LEARN_DEAD_ACTION_LEMMAS,

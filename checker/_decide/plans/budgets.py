@@ -1,8 +1,9 @@
 """The limits on how much work each search or proof in a plan may do.
 
 A budget is a function from the running check to a number, which the plan passes to the search or proof. It counts
-states or solver queries and never seconds, so that no result depends on the computer. Most budgets are constants. The
-others balance a search against a proof by `check.size`: the model's steps times the scalar cells in its state.
+states or solver queries and never seconds, so that no result depends on the computer. A hard query counts several
+times, according to the solver's own work. Most budgets are constants. The others balance a search against a proof by
+`check.size`: the model's steps times the scalar cells in its state.
 """
 
 from __future__ import annotations
@@ -47,7 +48,7 @@ LONG_SAMPLE: Final = FixedBudget(10_000_000)
 MAX_SAMPLE: Final = FixedBudget(20_000_000)
 
 # States of the random walks, in their first turn and in each other cluster
-FIRST_WALKS: Final = FixedBudget(4_000_000)
+FIRST_WALKS: Final = FixedBudget(8_000_000)
 CLUSTER_WALKS: Final = FixedBudget(500_000)
 
 # SAT queries of the lemma learner. The first four are running totals too.

@@ -41,7 +41,6 @@ from tidegauge.checker._decide.plans.shared_rows import (
     learning_row,
 )
 from tidegauge.checker.options import QUICK
-from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec.proof import SIZELESS
 from tidegauge.model.language._internal.recovery import RECOVERABILITY
 
@@ -101,7 +100,7 @@ def tests_vacuity(conclusion: Conclusion) -> bool:
 
 
 def is_machine(conclusion: Conclusion) -> bool:
-    return traits_of(conclusion.spec.protocol_source).edits() is not None
+    return conclusion.spec._edits is not None
 
 
 def lacks_a_lemma(conclusion: Conclusion) -> bool:
@@ -118,7 +117,7 @@ def has_good_verdict(conclusion: Conclusion) -> bool:
 
 def limits_messages(conclusion: Conclusion) -> bool:
     """Some kind of message has `per_pair`, a limit on how many can be in flight from one actor to another."""
-    edits = traits_of(conclusion.spec.protocol_source).edits()
+    edits = conclusion.spec._edits
     return bool(edits and edits.fault_model().per_pair())
 
 
@@ -139,7 +138,7 @@ def would_pass(conclusion: Conclusion) -> bool:
 
 def crash_reads_new_variable(conclusion: Conclusion) -> bool:
     """A variable that the edit has added may keep a broker from crashing."""
-    edits = traits_of(conclusion.spec.protocol_source).edits()
+    edits = conclusion.spec._edits
     return bool(edits and edits.fault_model().crash_blocking_states())
 
 

@@ -16,8 +16,9 @@ from typing import Any, Final
 
 from tidegauge.checker._decide.groups.bounded import BoundedCheck
 from tidegauge.checker._decide.groups.group import Group
-from tidegauge.checker._decide.methods import failed_induction, guessing, known_runs, sampling, searches
+from tidegauge.checker._decide.methods import known_runs, sampling, searches
 from tidegauge.checker._decide.methods.action_coverage import ActionCoverage
+from tidegauge.checker._decide.methods.failed_induction import is_machine
 from tidegauge.checker._decide.methods.last_counterexample import load_last_counterexample
 from tidegauge.checker._decide.methods.learning import LemmaLearning
 from tidegauge.checker._decide.plans import budgets
@@ -94,15 +95,6 @@ def has_last_stuck_run(check: Group) -> bool:
 # The model
 
 
-def is_machine(check: BoundedCheck) -> bool:
-    return failed_induction.is_machine(check)
-
-
-def reads_history(check: BoundedCheck) -> bool:
-    """The user's lemmas read the history variables, which record past epochs and exist only in proofs."""
-    return guessing.reads_history(check)
-
-
 def can_use_history(check: BoundedCheck) -> bool:
     """It is a machine with new messages or variables, or its lemmas read the history."""
     edits = check.edits
@@ -131,11 +123,6 @@ def expects_cheap_proof(check: BoundedCheck) -> bool:
     """Every invariant is expected to hold, and a proof is cheaper than a search, as for a machine."""
     is_huge_design = is_huge_model(check) and check.has_user_code  # in which a bug is likely, and found sooner
     return check.expects_proof and check.size >= TINY_MODEL_SIZE and not is_huge_design
-
-
-def replays_reach_witnesses(check: BoundedCheck) -> bool:
-    """Replaying the shipped runs reaches every witness. Then a proof needs no search beside it, and no compiler."""
-    return known_runs.reach_all_witnesses(check)
 
 
 def is_worth_compiling(check: BoundedCheck) -> bool:

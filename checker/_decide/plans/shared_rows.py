@@ -23,6 +23,7 @@ from tidegauge.checker._decide.methods import (
     sampling,
     searches,
 )
+from tidegauge.checker._decide.methods.failed_induction import is_machine
 from tidegauge.checker._decide.plans import budgets
 from tidegauge.checker._decide.plans import conditions as c
 from tidegauge.checker._decide.plans.budgets import FixedBudget
@@ -49,9 +50,9 @@ INDUCTION: Final = Row("induction", induction.prove_by_induction, when=[c.has_in
 REUSE_CACHED_LEMMAS: Final = Row("recalled lemmas", learning.reuse_cached_lemmas, when=[c.needs_lemmas])
 #: For a machine whose own lemmas read the history. `INDUCTION` leaves those lemmas out.
 INDUCTION_WITH_HISTORY: Final = Row(
-    "induction with history", guessing.prove_with_history, when=[c.reads_history, c.has_invariant_to_prove]
+    "induction with history", guessing.prove_with_history, when=[guessing.reads_history, c.has_invariant_to_prove]
 )
-_MAY_GUESS_WITHOUT_HISTORY: Final = (c.is_machine, c.needs_lemmas, c.unless(c.reads_history))
+_MAY_GUESS_WITHOUT_HISTORY: Final = (is_machine, c.needs_lemmas, c.unless(guessing.reads_history))
 #: Finds easy lemmas about a new message or variable. Only a proof without history can cover any number of replicas.
 GUESS_BRIEFLY: Final = Row(
     "few guesses", guessing.guess_lemmas, when=_MAY_GUESS_WITHOUT_HISTORY, budget=budgets.BRIEF_GUESSING
@@ -59,7 +60,7 @@ GUESS_BRIEFLY: Final = Row(
 GUESS_WITH_HISTORY: Final = Row(
     "guesses with history",
     guessing.guess_with_history,
-    when=[c.is_machine, c.needs_lemmas, c.can_use_history],
+    when=[is_machine, c.needs_lemmas, c.can_use_history],
     budget=budgets.FULL_GUESSING,
 )
 GUESS_LEMMAS: Final = Block([GUESS_BRIEFLY, GUESS_WITH_HISTORY])

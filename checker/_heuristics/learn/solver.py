@@ -16,10 +16,12 @@ from pysat.solvers import MinisatGH
 from tidegauge.checker._core.prove.circuit import FALSE, IF, TRUE, Literal
 from tidegauge.checker._heuristics.learn.batch_circuit import Array, BatchCircuit, CircuitEvaluator, GaveUp
 
-#: A query runs in slices, so that it can be interrupted. The first slice counts as one unit of work.
+#: A query runs in slices, so that it can be interrupted.
 _MAX_SLICES: Final = 200
 _CONFLICTS_PER_SLICE: Final = 2_000
-_WORK_PER_EXTRA_SLICE: Final = 100
+#: A slice costs one unit of work, and one more for so many propagations. Those take most of the solver's time, and
+#: their number is the same on every computer.
+_PROPAGATIONS_PER_WORK_UNIT: Final = 50_000
 _add_clause: Final = pysolvers.minisatgh_add_cl
 
 
@@ -31,6 +33,7 @@ class CircuitSolver:
     ) -> None:
         self._circuit = circuit
         self._charge_work = charge_work
+        self._propagations = 0
         self._wrapper = MinisatGH()
         self._sat = self._wrapper.minisat
         self.gates = list(range(circuit.input_count))
@@ -87,10 +90,13 @@ class CircuitSolver:
     def is_satisfiable(self, query: Literal, activations: Iterable[int] = ()) -> bool:
         """Return whether the query can be true under the activation literals. Raise `GaveUp` if that is too hard."""
         assumptions = [self.encode(query), *activations]
-        for slice_number in range(_MAX_SLICES):
-            self._charge_work(_WORK_PER_EXTRA_SLICE if slice_number else 1)
+        for _ in range(_MAX_SLICES):
             pysolvers.minisatgh_cbudget(self._sat, _CONFLICTS_PER_SLICE)
-            if (answer := pysolvers.minisatgh_solve_lim(self._sat, assumptions, 0, 0)) is not None:
+            answer = pysolvers.minisatgh_solve_lim(self._sat, assumptions, 0, 0)
+            propagations = pysolvers.minisatgh_acc_stats(self._sat)["propagations"]
+            self._charge_work(1 + (propagations - self._propagations) // _PROPAGATIONS_PER_WORK_UNIT)
+            self._propagations = propagations
+            if answer is not None:
                 return bool(answer)
         raise GaveUp
 

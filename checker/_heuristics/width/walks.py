@@ -64,17 +64,21 @@ class WalkSearch(WidthSearch):
 
 
 class _Starts:
-    """The states from which a width search may start, with their paths, by partition (set of false lemmas)."""
+    """The states from which a width search may start, with their paths.
+
+    A partition is a set of false lemmas. It keeps the latest start for each length of path, so that they stay varied.
+    """
 
     def __init__(self, rng: np.random.RandomState) -> None:
         self._rng = rng
         self._uses: Counter[int] = Counter()
-        self.by_partition: defaultdict[int, list[tuple[State, Path]]] = defaultdict(list)
+        self.by_partition: defaultdict[int, dict[int, tuple[State, Path]]] = defaultdict(dict)
 
     def collect_from(self, search_pass: SearchPass) -> None:
         for position, (partition, index) in enumerate(self._rng.permutation(search_pass.list_shallowest()).tolist()):
             if position < _FURTHER_STARTS or partition not in self.by_partition:
-                self.by_partition[partition].append((search_pass.unpack_state(index), search_pass.path_to(index)))
+                path = search_pass.path_to(index)
+                self.by_partition[partition][len(path[1])] = search_pass.unpack_state(index), path
 
     def choose(self) -> tuple[State, Path]:
         """Draw a number of false lemmas, take its least used partition, and return the nearer of two starts there.
@@ -85,5 +89,5 @@ class _Starts:
         partitions = (partition for partition in self.by_partition if partition & FALSE_COUNT_MASK == false_count)
         partition = min(partitions, key=self._uses.__getitem__)
         self._uses[partition] += 1
-        starts = sorted(self.by_partition[partition], key=lambda start: len(start[1][1]))
-        return starts[min(self._rng.randint(len(starts), size=2))]
+        starts = self.by_partition[partition]
+        return starts[min(self._rng.choice([*starts], size=2))]

@@ -94,8 +94,8 @@ class KafkaBounds:
         """Yield generous bounds, and then smaller ones for a design whose states would be too large."""
         size = min(max(least_bound_above(largest_constant), _WALK_LOG_SIZE), _MAX_RECORDS - 1)
         yield dict.fromkeys(COUNTS, _MAX_CRASHES) | _log_bounds(size) | {"epochs": _WALK_EPOCHS}
+        yield _FIRST_LOOK | _log_bounds(4)
         yield _FIRST_LOOK
-        yield _SMALL
 
     def list_walk_ceilings(self, protocol: Protocol) -> list[dict[int, int]]:
         """Leave one epoch for the search that follows a walk, and keep the logs short in half of the batches."""

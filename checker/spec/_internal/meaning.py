@@ -36,7 +36,7 @@ def caveats_of(spec: Spec) -> list[Caveat]:
     texts = {CaveatKind.ASSUMES: assumption_of(spec), CaveatKind.FIXES: fixes_text(spec)}
     texts |= {CaveatKind.MERGES: merges_text(spec), CaveatKind.WEAKENED: weakened_text(spec)}
     # Only a user's edited copy of the one-file model of Kafka has edits.
-    edits = traits_of(spec.protocol_source).edits()
+    edits = spec._edits
     with suppress(TidegaugeError), sized_for_proofs():
         texts[CaveatKind.IN_FLIGHT] = in_flight_text(edits.fault_model().per_pair()) if edits else ""
     merge_caveats = (Caveat(CaveatKind.MERGED, steps) for steps in traits_of(spec.protocol_source).merged_steps())

@@ -20,7 +20,6 @@ from tidegauge.checker._decide.groups.rows import Plan
 from tidegauge.checker._decide.outcome.bounded import build_bounded_outcome
 from tidegauge.checker.options import QUICK
 from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind
-from tidegauge.checker.spec._internal.choice import traits_of
 
 _VIOLATION_NOTE: Final = (
     "This run has one more message in flight than per_pair allows. A real network has no such limit."
@@ -32,7 +31,7 @@ _MODEL_ERROR_NOTE: Final = (
 
 def search_with_extra_message(conclusion: Conclusion, search_plan: Plan) -> None:
     """Search with each `per_pair` raised by one. A counterexample replaces the verdicts on the invariants."""
-    edits = traits_of(conclusion.spec.protocol_source).edits()
+    edits = conclusion.spec._edits
     assert edits is not None
     invariant_names = tuple(
         name for name in conclusion.spec.invariants if name not in conclusion.spec.vocabulary().progress

@@ -22,7 +22,6 @@ from tidegauge.checker._decide.groups.rows import Plan
 from tidegauge.checker._decide.methods.findings.stuck_states import spec_above_edited_constants
 from tidegauge.checker.options import QUICK
 from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind
-from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec._internal.keys import ANY_CRASH
 from tidegauge.checker.spec.proof import CLUSTER
 from tidegauge.checker.spec.protocol_source import prints_aside
@@ -51,7 +50,7 @@ def search_for_blocked_crash(conclusion: Conclusion, search_plan: Plan) -> None:
     options = replace(options, scratch=None, checkpoint=None, resume=None, cluster=None)
     for spec in filter(None, (conclusion.spec, spec_above_edited_constants(conclusion.spec))):
         with conclusion.clock.phase("staging"), prints_aside():
-            edits = traits_of(spec.protocol_source).edits()
+            edits = spec._edits
             assert edits is not None
             # For each broker, the condition on a state under which the broker cannot crash.
             cannot_crash = edits.fault_model().crash_blocking_states()

@@ -26,7 +26,6 @@ from tidegauge.checker._decide.methods.findings.stuck_states import find_stuck_a
 from tidegauge.checker.options import QUICK
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind
-from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec._internal.keys import RELIABLE
 from tidegauge.checker.spec._internal.meaning import declaration_advice, line_in_own_file
 from tidegauge.model.errors import TraceError
@@ -38,7 +37,7 @@ _LOSS_ACTION_PREFIX: Final = "lose "
 
 def make_lossy_check(check: RecoveryCheck) -> RecoveryCheck | None:
     """Return a check in which the undeclared reliable messages can be lost, or None if no such check is needed."""
-    edits = traits_of(check.spec.protocol_source).edits()
+    edits = check.spec._edits
     if edits and check.command.tests_vacuity and (kinds := _undeclared_reliable_kinds(check.spec)):
         lossy_spec = replace(check.spec, protocol_source=edits.with_lossy_messages(kinds))
         return RecoveryCheck(lossy_spec, check.options, check.clock, Command())
@@ -47,7 +46,7 @@ def make_lossy_check(check: RecoveryCheck) -> RecoveryCheck | None:
 
 def _undeclared_reliable_kinds(spec: Spec) -> list[str]:
     """Return the kinds of message that always arrive, although the spec does not list them as reliable."""
-    edits = traits_of(spec.protocol_source).edits()
+    edits = spec._edits
     assert edits is not None
     return [name for name in edits.fault_model().lossless_kinds() if name not in spec.document.data.get(RELIABLE, [])]
 

@@ -32,7 +32,6 @@ from tidegauge.checker._decide.outcome.thresholds import out_of_reach
 from tidegauge.checker.options import AUTO, Options
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind
-from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec._internal.meaning import is_for_all_sizes
 from tidegauge.checker.spec._internal.symbolic import fixed_fault_counts
 from tidegauge.checker.spec.proof import SIZELESS
@@ -100,7 +99,7 @@ def record_unreached_thresholds(conclusion: Conclusion) -> None:
 
 def spec_above_edited_constants(spec: Spec) -> Spec | None:
     """Return a machine's spec with longer logs and more crashes, or None if no constant in its edit calls for them."""
-    edits = traits_of(spec.protocol_source).edits()
+    edits = spec._edits
     if not edits or spec.method != SIZELESS:
         return None
     bounds = bounds_table_of(spec).for_stuck_states(edits.largest_number())

@@ -5,15 +5,15 @@ leader that commits as soon as `len(isr) >= 2` is safe with min ISR 2, and wrong
 hold at the spec's own bounds, the plan `MACHINE` calls:
 
 1. `prove_for_any_cluster`, an inductive proof in which both numbers are symbolic;
-2. `search_cti_cluster`, in the smallest cluster in which that proof has a counterexample to induction (CTI);
-3. `search_other_clusters`, in seven clusters of up to five replicas.
+2. `search_other_clusters`, first in the smallest cluster in which that proof has a counterexample to induction (CTI),
+   and then in seven clusters of up to five replicas.
 
 Only the proof can change a verdict. A violation in another cluster becomes a warning.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator
 from contextlib import suppress
 from dataclasses import replace
 from typing import TYPE_CHECKING, Final
@@ -28,8 +28,8 @@ from tidegauge.checker._decide.groups.spec_variants import BOUNDS_ERRORS, derive
 from tidegauge.checker._decide.methods.findings import shortcuts
 from tidegauge.checker._decide.methods.sizes import all_sizes_proof
 from tidegauge.checker._decide.methods.walks import Walks, replay_at_least_bounds
+from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind
-from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec._internal.meaning import cluster_text
 from tidegauge.checker.spec.proof import CLUSTER
 from tidegauge.checker.spec.wording import checking
@@ -38,6 +38,8 @@ if TYPE_CHECKING:
     from tidegauge.checker._core.prove.all_sizes.attempt import AllSizesAttempt
 
 SINGLE_CLUSTER_PREFIX: Final = "The proof is for one cluster"
+#: The cluster with a CTI is the likeliest to have a bug, so it gets this many times the budget of another.
+_CTI_BUDGET_FACTOR: Final = 8
 
 
 def prove_for_any_cluster(check: MachineCheck, solver_budget: int | None = None) -> Iterator[Evidence]:
@@ -51,7 +53,7 @@ def prove_for_any_cluster(check: MachineCheck, solver_budget: int | None = None)
     from tidegauge.checker._decide.methods.sizes.proof_setup import start_proof
 
     small_spec = check.spec_at(check.bounds_table.SMALL)
-    edits = traits_of(small_spec.protocol_source).edits()
+    edits = small_spec._edits
     parameterized_source = edits.in_any_cluster() if edits else None
     # The proof assumes that min ISR <= replicas. Otherwise it would not cover the spec's own cluster.
     if parameterized_source is None or not check.min_isr_fits_replicas:
@@ -114,27 +116,25 @@ def _record_cti(check: MachineCheck, attempt: AllSizesAttempt) -> None:
         return
     check.single_cluster_reason = f"{SINGLE_CLUSTER_PREFIX}: with {cluster_text(*cluster)}, {action} may {consequence}."
     if broken_name != IN_DOMAINS:
-        check.cti_cluster_bounds = check.bounds_table.in_cluster(*cluster, check.symbolic_bounds)
-
-
-def search_cti_cluster(check: MachineCheck, max_states: int, search_plan: Plan) -> None:
-    """Search the cluster in which the proof has failed, to see whether the failure is a real bug."""
-    assert check.cti_cluster_bounds is not None
-    with suppress(*BOUNDS_ERRORS):
-        _search_and_warn(check, check.cti_cluster_bounds, max_states, search_plan)
+        check.cti_cluster = cluster
 
 
 def search_other_clusters(check: MachineCheck, max_states: int, search_plan: Plan) -> None:
-    """Search each of the usual clusters in which induction is not known to hold, and stop at the first violation."""
-    for cluster in check.bounds_table.OTHER_CLUSTERS:
+    """Search each cluster in which induction is not known to hold, and stop at the first violation."""
+    for cluster in filter(None, dict.fromkeys((check.cti_cluster, *check.bounds_table.OTHER_CLUSTERS))):
         bounds = check.bounds_table.in_cluster(*cluster, check.symbolic_bounds)
         with suppress(*BOUNDS_ERRORS):
-            if not (check.warnings or cluster in check.searched_clusters or _is_inductive(check, bounds)):
-                _search_and_warn(check, bounds, max_states, search_plan)
+            spec = derive_spec(check.spec, bounds, check.invariant_names)
+            if cluster == check.cti_cluster:
+                _search_and_warn(check, spec, cluster, _CTI_BUDGET_FACTOR * max_states, search_plan)
+            elif check.edits.actions() and not _is_inductive(check, spec):
+                _search_and_warn(check, spec, cluster, max_states, search_plan)
+        if check.warnings:
+            return
 
 
-def _is_inductive(check: MachineCheck, bounds: Mapping[str, int]) -> bool:
-    """Whether a cheap test shows that induction holds at these bounds.
+def _is_inductive(check: MachineCheck, spec: Spec) -> bool:
+    """Whether a cheap test shows that induction holds at the bounds of this spec.
 
     Unedited actions preserve Kafka's lemmas in every cluster, so only the edited actions are tested. Any other lemma
     or invariant would have to be tested at every action, which takes longer than the walks.
@@ -143,25 +143,22 @@ def _is_inductive(check: MachineCheck, bounds: Mapping[str, int]) -> bool:
     has_only_kafkas_claims = all(is_library_code(claim.place) for claim in (*protocol.lemmas, *protocol.invariants))
     if protocol._terms or not (check.written_lemmas_suffice and has_only_kafkas_claims):
         return False
-    spec = derive_spec(check.spec, bounds, check.invariant_names)
     return all_sizes_proof.has_cti(check, spec, check.edits.actions()) is False
 
 
-def _search_and_warn(check: MachineCheck, bounds: Mapping[str, int], max_states: int, search_plan: Plan) -> None:
+def _search_and_warn(check: MachineCheck, spec: Spec, cluster: tuple[int, int], max_states: int, plan: Plan) -> None:
     """Run the plan and then the walks in another cluster, and add a warning for a violation."""
-    replicas, min_isr = (bounds[name] for name in CLUSTER)
-    walks = Walks(check.base_check, [derive_spec(check.spec, bounds, check.invariant_names)])
+    walks = Walks(check.base_check, [spec])
     if walks.staged is check.base_check:  # the design cannot be built in this cluster
         return
-    subcheck = walks.staged.run_plan(search_plan)
-    if not (subcheck.violated_invariants or subcheck.limit) and walks.find_violation(max_states):
-        subcheck = replay_at_least_bounds(check, walks) or subcheck
-        bounds = subcheck.bounds
+    walks.staged.run_plan(plan).raise_if_stopped()
+    if not walks.staged.violated_invariants:
+        walks.advance(max_states)
+    subcheck = replay_at_least_bounds(check, walks) or walks.staged
     if trace := next(map(subcheck.trace_to, subcheck.violated_invariants), None):
         violation = f"{trace.predicate.name} is violated in {steps_text(len(trace.steps))}"
-        command = f"{checking(check.spec)} {flags_text(dict(bounds))}"
-        text = f"With {cluster_text(replicas, min_isr)}, {violation}: `{command}`."
+        flags = flags_text({name: subcheck.bounds[name] for name in (*CLUSTER, *check.symbolic_bounds)})
+        text = f"With {cluster_text(*cluster)}, {violation}: `{checking(check.spec)} {flags}`."
         check.warnings.append(Caveat(CaveatKind.OTHER_CLUSTER, text))
-    subcheck.raise_if_stopped()
-    if not (trace or walks.model_error):
-        check.searched_clusters.append((replicas, min_isr))
+    elif not walks.model_error:
+        check.searched_clusters.append(cluster)

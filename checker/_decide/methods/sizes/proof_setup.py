@@ -26,7 +26,6 @@ from tidegauge.checker._decide.groups.spec_variants import add_auxiliaries
 from tidegauge.checker._decide.methods.sizes.unedited_actions import find_unedited_actions
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec._internal.guesses import NO_AUXILIARIES, Aids
 from tidegauge.checker.spec._internal.symbolic import induction_protocol_at, symbolic_form
 from tidegauge.checker.spec.protocol_source import prints_aside, sized_for_proofs
@@ -48,7 +47,7 @@ def start_proof(
     """
     bounds = spec.all_bounds()
     fixed_bounds = {*bounds} - {*symbolic_bounds}
-    edits = traits_of(spec.protocol_source).edits()
+    edits = spec._edits
     if edits and edits.reads_history():
         auxiliaries = auxiliaries._replace(has_history=True)
 

@@ -28,7 +28,7 @@ _CACHE_KIND: Final = "outlines"
 
 def find_unedited_actions(spec: Spec, system: System, fixed_bounds: Collection[str]) -> set[str]:
     """Return the actions that equal the original's at any bounds. `system` is the spec's symbolic translation."""
-    edits = traits_of(spec.protocol_source).edits()
+    edits = spec._edits
     if not edits:
         return set()
     same_at_fixed_bounds = edits.unchanged_actions()

@@ -1,0 +1,171 @@
+"""Random walks find the bugs of a machine that need a long run or another cluster."""
+
+import json
+from dataclasses import replace
+from itertools import pairwise
+
+import pytest
+from command_line import own_cache, tidegauge
+from schedule import ran
+from typed_edits import COMMITS, action, project, redesign
+
+from tidegauge.checker._base.observer import SILENT
+from tidegauge.checker._base.verdict import Stopped
+from tidegauge.checker._commands.suite.judgement import Kind, SpecResult, notices_of, strictly
+from tidegauge.checker._core.results.outcome import unfinished
+from tidegauge.checker._decide.command import CHECK
+from tidegauge.checker._decide.groups.bounded import BoundedCheck
+from tidegauge.checker._decide.groups.machine import MachineCheck
+from tidegauge.checker._decide.methods import guessing, induction
+from tidegauge.checker._decide.methods.sizes import all_sizes_proof, clusters
+from tidegauge.checker._decide.methods.walks import Walks, take_later_turn
+from tidegauge.checker._decide.plans import budgets
+from tidegauge.checker._heuristics.width.search_pass import SearchPass, load_width_kernels
+from tidegauge.checker._kafka.spec.bounds_table import KafkaBounds
+from tidegauge.checker.options import Options
+from tidegauge.checker.spec import load_spec
+from tidegauge.model.language.evaluate import apply, enabled
+
+pytestmark = [pytest.mark.usefixtures("elsewhere"), pytest.mark.slow]
+
+SAFETY = "progress = []"
+TWO = f"{SAFETY}\nbounds = {{ replicas = 2 }}"
+
+
+def make_check(edit=(), spec_text=SAFETY, seed=0):
+    """Return the check of an edited machine on which nothing has run, and its walks."""
+    spec = load_spec(project("", edit, spec_text))
+    options = Options(method="quick", workers=1)
+    base_check = BoundedCheck.from_spec(spec, options, options.clock(SILENT), CHECK)
+    check = MachineCheck(spec, spec.invariants, options, base_check.clock, CHECK, base_check=base_check)
+    walks = base_check.compute_once(Walks)
+    walks.specs = check.generate_walk_specs()
+    walks.seed = seed
+    return check, walks
+
+
+def commit_blindly(condition):
+    return COMMITS, f"require({condition} or {COMMITS[8:]}"
+
+
+def test_walks_are_runs_of_the_evaluator_within_their_limits():
+    check, _ = make_check(spec_text=TWO)
+    protocol = check.base_check.protocol
+    search = Walks(check.base_check).search
+    batch = SearchPass(search._compiled, load_width_kernels(check.options.kept()), search._base_settings)
+    batch.run_walks({"lose_power": 0, "fence": 8}, search.ceilings[1])
+    states = [batch.unpack_state(index) for index in range(1_000)]
+    for index, (previous, state) in enumerate(pairwise(states), 1):
+        start, steps = batch.path_to(index)
+        parent = start if len(steps) == 1 else previous
+        assert enabled(steps[-1], parent)
+        assert apply(protocol, steps[-1], parent) == state != parent
+    used_bounds = check.bounds_table.measure_run(protocol, states)
+    assert used_bounds.items() >= {"log_size": 2, "epochs": 3, "crashes": 0}.items()
+
+
+def test_a_new_action_is_a_disturbance_by_what_it_does():
+    edit = (
+        *action("evict(replica: Replica)", "expire_session(state, replica)", by="by=Controller"),
+        *action("go_alone(leader: Replica)", "propose(state, leader, {leader})"),
+        *action("fence_nobody(replica: Replica)", "own.truncating = False"),
+    )
+    check, _ = make_check(edit, TWO)
+    assert check.edits.fault_model().find_disturbances(check.base_check.full_protocol) == {
+        *("evict", "go_alone", "propose_shrink", "lose_power"),
+        *("fence", "fence_leader", "fence_leader_and_elect", "elect_preferred"),
+    }
+
+
+@pytest.mark.parametrize(("condition", "log_size"), [("offset == 3", 4), ("log_size > 3", 6)])
+def test_a_trace_has_the_bounds_that_it_uses_unless_a_rule_reads_them(condition, log_size):
+    check, _ = make_check(commit_blindly(condition), TWO)
+    assert ran(check, (take_later_turn, 1_000_000)).is_refuted
+    assert check.last_subcheck.bounds["log_size"] == log_size
+
+
+def test_a_second_check_repeats_only_longer_walks(tmp_path, monkeypatch):
+    own_cache(tmp_path, monkeypatch)
+    check, _ = make_check(spec_text=TWO)
+    for budget, has_walked in (50_000, True), (50_000, False), (100_000, True):
+        walks = Walks(check.base_check)
+        walks.advance(budget)
+        assert (walks.search.states >= budget) == has_walked
+
+
+def test_guessing_does_not_keep_the_walks_waiting():
+    check, walks = make_check((*redesign("right-joinable"), *commit_blindly("offset == 3")), TWO)
+    ran(check.base_check, induction.prove_by_induction)
+    walks.turns = 1
+    assert ran(check.base_check, (guessing.guess_lemmas, 20_000)).is_refuted_elsewhere
+    assert walks.trace
+
+
+def test_a_loss_in_another_cluster_fails_only_a_new_project():
+    check, _ = make_check(redesign("replicas-two-majorities"))
+    clusters.search_other_clusters(check, budgets.CLUSTER_WALKS.amount, [])
+    outcome = unfinished((), Stopped.SETTLED)._with_findings(*check.warnings)
+    notices = tuple(notice for notice in notices_of(check.spec, outcome) if notice.kind is Kind.OTHER_CLUSTER)
+    assert "--replicas 2 --min-insync 1" in notices[0].fact
+    result = SpecResult("", "", (), check.spec, notices=notices)
+    assert strictly(result) == result
+    check.spec.path.write_text('protocol = "machine.py"\nstrictness = 2\n')
+    assert strictly(replace(result, spec=load_spec(check.spec.path))).exit_code == 1
+
+
+OWN_INVARIANT = (
+    *(
+        "\nactions = [",
+        "\n@invariant\ndef has_epoch(state: State) -> bool:\n    return state.next_epoch > 0\nactions = [",
+    ),
+    *("agreement]", "agreement, has_epoch]"),
+)
+
+
+@pytest.mark.parametrize(
+    ("edit", "has_cti", "searched_clusters"),
+    [((), False, []), ((), None, [(2, 2)]), (OWN_INVARIANT, False, [(2, 2)])],
+    ids=["inductive", "unknown", "own-invariant"],
+)
+def test_a_cluster_is_skipped_only_if_induction_holds_there(edit, has_cti, searched_clusters, monkeypatch):
+    monkeypatch.setattr(KafkaBounds, "OTHER_CLUSTERS", [(2, 2)])
+    monkeypatch.setattr(MachineCheck, "written_lemmas_suffice", True)
+    monkeypatch.setattr(all_sizes_proof, "has_cti", lambda *_: has_cti)
+    check, _ = make_check((*commit_blindly("offset < 0"), *edit))
+    clusters.search_other_clusters(check, 1, [])
+    assert check.searched_clusters == searched_clusters
+
+
+@pytest.mark.thorough
+@pytest.mark.parametrize("seed", range(3))
+@pytest.mark.parametrize(
+    "name",
+    [
+        "stale-flag-at-fourth-record",
+        "stale-flag-after-five-records",
+        "response-read-late",
+        "repeated-truncation-answer-first-try",
+        "best-log-recovery-fix",
+        "best-log-recovery-fix-unfenced",
+    ],
+)
+def test_two_turns_find_a_deep_bug_with_any_seed(name, seed):
+    _, walks = make_check(redesign(name), seed=seed)
+    assert walks.search.advance(2 * budgets.FIRST_WALKS.amount, ["Durability", "Agreement"])
+
+
+@pytest.mark.thorough
+@pytest.mark.parametrize("seed", range(3))
+def test_a_loss_with_four_replicas_is_found_with_any_seed(seed):
+    check, walks = make_check(redesign("replicas-several-join"), seed=seed)
+    walks.specs = [check.spec._resized(check.bounds_table.in_cluster(4, 2, ()))]
+    assert walks.search.advance(budgets.CLUSTER_WALKS.amount, ["Durability"])
+
+
+@pytest.mark.thorough
+def test_a_bug_that_needs_three_elections_by_votes_is_found():
+    """Kafka's lemmas are false in its ordinary runs, and so give a search little direction."""
+    file = project("", redesign("votes-commit-older-epoch"), SAFETY)
+    ended = tidegauge("check", str(file), "--workers=1", "--json=-")
+    assert ended.code == 1
+    assert json.loads(ended.out)["bounds"]["epochs"] >= 4
