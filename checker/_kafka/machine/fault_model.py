@@ -89,7 +89,8 @@ class FaultModel:
         """Return the actions that upset a healthy partition, given the copy with Kafka's properties.
 
         Each step is judged by what it would do in the initial state. It disturbs if `Recoverability` would not count it
-        as fault-free there, or if it asks for a smaller ISR. A client's write is ordinary work.
+        as fault-free there, or if it asks for a smaller ISR. A client's write is ordinary work, and so is an
+        action that runs only without a leader.
         """
         healthy = variant.initial[0]
         clause = recovery_of(variant._including([RECOVERABILITY])).clauses[0]
@@ -101,7 +102,9 @@ class FaultModel:
                 ordinary.discard(step.action)
             elif "next_record" in dict(effect):
                 ordinary.add(step.action)
-        return variant.action_named.keys() - ordinary
+        leader = cells_of(variant, "quorum.leader")[0]
+        is_led = {leader.number: ex.constant(healthy[leader.number], leader.domain.sort)}
+        return {step.action for step in variant.steps if substitute_cells(step.enabled, is_led) is not ex.FALSE} - ordinary
 
     def has_original_assumption(self) -> bool:
         """Whether every crash has the original's condition on the recovering brokers, at these bounds."""
