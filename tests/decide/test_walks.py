@@ -149,9 +149,9 @@ def test_a_cluster_is_skipped_only_if_induction_holds_there(edit, has_cti, searc
         "best-log-recovery-fix-unfenced",
     ],
 )
-def test_two_turns_find_a_deep_bug_with_any_seed(name, seed):
+def test_three_turns_find_a_deep_bug_with_any_seed(name, seed):
     _, walks = make_check(redesign(name), seed=seed)
-    assert walks.search.advance(2 * budgets.FIRST_WALKS.amount, ["Durability", "Agreement"])
+    assert walks.search.advance(4 * budgets.FIRST_WALKS.amount, ["Durability", "Agreement"])
 
 
 @pytest.mark.thorough

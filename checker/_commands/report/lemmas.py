@@ -19,7 +19,6 @@ from tidegauge.checker._core.results.certify.review import FailureKind, Review, 
 from tidegauge.checker._core.results.certify.round import LemmaRound
 from tidegauge.checker._core.trace.compact import run_of
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec._internal.meaning import assumption_of, spec_display_name
 from tidegauge.checker.spec.proof import SIZES
 from tidegauge.checker.spec.wording import bounds_text, checking
@@ -29,7 +28,7 @@ _MAX_FAILURES_SHOWN: Final = 4
 
 
 def _list_restated_terms(attempt: LemmaRound) -> list[str]:
-    edits = traits_of(attempt.spec.protocol_source).edits()
+    edits = attempt.spec._edits
     if not edits:
         return []
     return [*edits.as_written()._terms]

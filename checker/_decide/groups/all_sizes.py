@@ -53,8 +53,6 @@ class AllSizesCheck(Group):
     command: Command
     #: The checks at fixed bounds whose evidence this check has adopted.
     subchecks: list[BoundedCheck] = field(default_factory=list, init=False)
-    #: The numbers of replicas with which the table's series of growing bounds has been searched for a bug.
-    replica_counts_tried: set[int] = field(default_factory=set, init=False)
     #: The last action at which the induction for all sizes has failed.
     failed_action: str = field(default="", init=False)
     #: The report's sentence on why there is no proof for all sizes, if there is none.

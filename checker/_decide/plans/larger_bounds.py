@@ -12,6 +12,7 @@ replicas.
 from __future__ import annotations
 
 from collections.abc import Iterator
+from functools import partial
 from typing import Final
 
 from tidegauge.checker._decide.groups.all_sizes import AllSizesCheck
@@ -42,14 +43,9 @@ def has_large_constant(check: AllSizesCheck) -> bool:
     return check.largest_constant > 2
 
 
-def fewest_replicas_untried(check: AllSizesCheck) -> bool:
-    """The growing bounds have not been tried with the fewest replicas."""
-    return all_sizes_proof.count_replicas(with_fewest_replicas(check.spec)) not in check.replica_counts_tried
-
-
-def all_replicas_untried(check: AllSizesCheck) -> bool:
-    """The growing bounds have not been tried with the spec's own number of replicas."""
-    return all_sizes_proof.count_replicas(check.spec) not in check.replica_counts_tried
+def has_spare_replicas(check: AllSizesCheck) -> bool:
+    """The spec has more than the fewest replicas."""
+    return with_fewest_replicas(check.spec).used_bounds() != check.bounds
 
 
 def has_last_trace(check: AllSizesCheck) -> bool:
@@ -76,15 +72,17 @@ REPLAY_LAST_TRACE: Final = Row(
 GROW_WITH_FEWEST_REPLICAS: Final = Row(
     "growing bounds, fewest replicas",
     subchecks.sample_fewest_replicas,
-    when=[fewest_replicas_untried, is_undecided],
-    for_specs=all_sizes_proof.cti_specs_fewest_replicas,
+    when=[is_undecided],
+    once=True,
+    for_specs=partial(all_sizes_proof.specs_with_cti, set_replicas=with_fewest_replicas),
     plan=BRIEF_SAMPLING,
 )
 _GROW_WITH_ALL_REPLICAS: Final = Row(
     "growing bounds",
     subchecks.run_subcheck,
-    when=[all_replicas_untried, is_undecided],
-    for_specs=all_sizes_proof.cti_specs_all_replicas,
+    when=[has_spare_replicas, is_undecided],
+    once=True,
+    for_specs=all_sizes_proof.specs_with_cti,
     plan=BRIEF_SAMPLING,
 )
 SAMPLE_GROWING_BOUNDS: Final[Plan] = [GROW_WITH_FEWEST_REPLICAS, _GROW_WITH_ALL_REPLICAS]

@@ -185,12 +185,12 @@ class SearchPass:
         self._counts[STORED_COUNT] = count
         return _STATES_PER_WALK_STEP * WALK_BATCH_STEPS
 
-    def list_shallowest(self) -> list[tuple[int, int]]:
-        """Return each partition that has a false lemma, with the index of its shallowest state."""
+    def list_shallowest(self) -> Any:
+        """Return a row for each partition that has a false lemma: the partition and the index of its shallowest state."""
         indices = np.flatnonzero(self._partitions[: self._counts[STORED_COUNT]])
         indices = indices[np.argsort(self._depths[indices], kind="stable")]
         partitions, first_positions = np.unique(self._partitions[indices], return_index=True)
-        return list(zip(partitions, indices[first_positions], strict=True))
+        return np.column_stack((partitions, indices[first_positions]))
 
     def _call_kernel(self, kernel: str, count: int) -> int:
         self._arguments[-1] = count
@@ -247,30 +247,27 @@ def _allocate_arrays(compiled_protocol: Prepared, settings: PassSettings) -> dic
         "parents": max_parents,
         "successors": step_slots * words,
         "partitions": max_batch + WALK_BATCH_STEPS,
-    }
-    sizes |= {
         "steps": step_slots,
         "allowed": step_slots,
         "taken": step_slots,
         "seen": RECENT_HASH_SLOTS,
         "slots": ROW_INDEX_SLOTS,
         "last": words,
+        "rows": MAX_BYTES // 8 + max_batch * len(atoms),
+        "registers": settings.lemma_program.size // 8 + 8,
     }
-    sizes |= {"rows": MAX_BYTES // 8 + max_batch * len(atoms), "registers": settings.lemma_program.size // 8 + 8}
     arrays: dict[str, Any] = {name: np.zeros(size, np.int64) for name, size in sizes.items()}
     padding_words = -arrays["registers"].ctypes.data % _CACHE_LINE_BYTES // 8
     arrays["registers"] = arrays["registers"][padding_words:]
     arrays["allowed"][[step.number for step in settings.steps]] = 1
     arrays["counts"].view(np.uint64)[UNMET_TARGETS] = settings.target_mask
-    arrays |= {
+    return arrays | {
         "states": np.zeros((max_states, words), np.uint64),
         # Clearing these two would take as long as a short pass.
         "links": np.empty(max_states, np.int64),
         "depths": np.empty(max_states, np.int64),
         "ceilings": np.zeros((len(compiled_protocol.protocol.cells) + 1, 4), np.int64),
         "split": _words_with_bits(settings.split_bits, words),
-    }
-    return arrays | {
         "cells": cells,
         "atoms": atoms,
         "code": settings.lemma_program.code,

@@ -104,7 +104,9 @@ class FaultModel:
                 ordinary.add(step.action)
         leader = cells_of(variant, "quorum.leader")[0]
         is_led = {leader.number: ex.constant(healthy[leader.number], leader.domain.sort)}
-        return {step.action for step in variant.steps if substitute_cells(step.enabled, is_led) is not ex.FALSE} - ordinary
+        return {
+            step.action for step in variant.steps if substitute_cells(step.enabled, is_led) is not ex.FALSE
+        } - ordinary
 
     def has_original_assumption(self) -> bool:
         """Whether every crash has the original's condition on the recovering brokers, at these bounds."""

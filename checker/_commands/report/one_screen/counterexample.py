@@ -150,7 +150,7 @@ def command_lines(spec: Spec, traces: Sequence[Trace], stored: Mapping[str, Path
         noun = "traces" if len(explain_commands) > 1 else "trace"
         purpose = f"print the other {noun}, and draw this one" if explain_commands else "draw this trace"
         command = exporting(spec, first_path, _to=Path("out.svg"))
-        if traits_of(spec.protocol_source).edits() and first_path == last_counterexample(spec):
+        if spec._edits and first_path == last_counterexample(spec):
             command = shlex.join(["tidegauge", "export", project_name(spec), "-o", "out.svg"])
         yield from wrapped(f"--verbose shows every variable. To {purpose}:", width, Style.FAINT)
         yield from map(line, (*explain_commands, command))

@@ -67,7 +67,7 @@ def scope_lines(spec: Spec, outcome: Outcome, width: int) -> Iterator[Line]:
         yield from labelled("changed", "" if is_renamed else rules_of(spec.changed_features), width)
     else:
         title = spec.title + (spec.source and f" ({spec.source})")
-        yield from labelled("rules", "" if traits_of(spec.protocol_source).edits() else title, width)
+        yield from labelled("rules", "" if spec._edits else title, width)
         is_shipped = spec.path is not None and spec.path.resolve() in shipped_specs().values()
         is_plain = has_trace and is_shipped and not spec.changed_features
         yield from labelled("built on" if spec.built_on else "changed", "" if is_plain else rules_text(spec), width)

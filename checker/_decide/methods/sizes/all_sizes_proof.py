@@ -18,7 +18,7 @@ from tidegauge.checker._core.evidence.verdict import Evidence, InductiveProof
 from tidegauge.checker._decide.groups.all_sizes import AllSizesCheck
 from tidegauge.checker._decide.groups.machine import MachineCheck
 from tidegauge.checker._decide.groups.rows import Plan
-from tidegauge.checker._decide.groups.spec_variants import BOUNDS_ERRORS, with_fewest_replicas
+from tidegauge.checker._decide.groups.spec_variants import BOUNDS_ERRORS
 from tidegauge.checker._decide.methods.action_coverage import actions_with_user_code
 from tidegauge.checker._decide.methods.findings import shortcuts
 from tidegauge.checker.spec import Spec
@@ -26,7 +26,6 @@ from tidegauge.checker.spec._internal.guesses import NO_AUXILIARIES
 from tidegauge.checker.spec._internal.symbolic import protocol_for_induction
 from tidegauge.checker.spec.protocol_source import prints_aside
 from tidegauge.model.errors import ModelError
-from tidegauge.model.language._symbolic.terms import REPLICAS_BOUND
 
 
 def prove_for_all_sizes(check: AllSizesCheck, solver_budget: int | None, search_plan: Plan = ()) -> Iterator[Evidence]:
@@ -85,13 +84,12 @@ def prove_for_all_sizes(check: AllSizesCheck, solver_budget: int | None, search_
         yield proof
 
 
-def specs_with_cti(check: AllSizesCheck, set_replicas: Callable[[Spec], Spec]) -> Iterator[Spec]:
+def specs_with_cti(check: AllSizesCheck, set_replicas: Callable[[Spec], Spec] = lambda spec: spec) -> Iterator[Spec]:
     """Yield the spec at each of the growing bounds at which induction fails.
 
     Go on after the first, since a CTI may be reachable only at larger bounds. `set_replicas` chooses the number of
     replicas for the test of induction. The yielded specs keep their own number.
     """
-    check.replica_counts_tried.add(count_replicas(set_replicas(check.spec)))
     # Bounds that differ only in a number that the spec fixes, such as its crashes, are tried once.
     unique_bounds = {
         tuple(bounds[name] for name in check.symbolic_bounds): bounds for bounds in check.bounds_table.growing_bounds()
@@ -109,18 +107,6 @@ def specs_with_cti(check: AllSizesCheck, set_replicas: Callable[[Spec], Spec]) -
     for spec in specs:
         if has_cti(check, set_replicas(spec), suspect_actions):
             yield spec
-
-
-def cti_specs_fewest_replicas(check: AllSizesCheck) -> Iterator[Spec]:
-    return specs_with_cti(check, with_fewest_replicas)
-
-
-def cti_specs_all_replicas(check: AllSizesCheck) -> Iterator[Spec]:
-    return specs_with_cti(check, lambda spec: spec)
-
-
-def count_replicas(spec: Spec) -> int:
-    return spec.all_bounds()[REPLICAS_BOUND]
 
 
 def has_cti(check: AllSizesCheck, spec: Spec, suspect_actions: Collection[str]) -> bool | None:
