@@ -4,6 +4,7 @@ import json
 from dataclasses import replace
 from itertools import pairwise
 
+import machine_edits
 import pytest
 from command_line import own_cache, tidegauge
 from schedule import ran
@@ -18,7 +19,7 @@ from tidegauge.checker._decide.groups.bounded import BoundedCheck
 from tidegauge.checker._decide.groups.machine import MachineCheck
 from tidegauge.checker._decide.methods import guessing, induction
 from tidegauge.checker._decide.methods.sizes import all_sizes_proof, clusters
-from tidegauge.checker._decide.methods.walks import Walks, take_later_turn
+from tidegauge.checker._decide.methods.walks import Walks, take_later_turn, take_turn
 from tidegauge.checker._decide.plans import budgets
 from tidegauge.checker._heuristics.width.search_pass import SearchPass, load_width_kernels
 from tidegauge.checker._kafka.spec.bounds_table import KafkaBounds
@@ -91,6 +92,21 @@ def test_a_second_check_repeats_only_longer_walks(tmp_path, monkeypatch):
         walks = Walks(check.base_check)
         walks.advance(budget)
         assert (walks.search.states >= budget) == has_walked
+
+
+def test_a_copy_of_the_first_machine_walks_at_its_own_bounds():
+    machine_edits.project(spec=TWO)
+    options = Options(method="quick", workers=1)
+    check = BoundedCheck.from_spec(load_spec("mine/machine.py"), options, options.clock(SILENT))
+    search = Walks(check).search
+    assert search.advance(1, ["Durability"]) is None
+    assert "lose_power" in search.disturbances
+
+
+def test_a_check_of_one_size_keeps_the_trace_of_its_walks():
+    check, walks = make_check((COMMITS, ""), TWO)
+    walks.specs = ()
+    assert ran(check.base_check, (take_turn, 1_000_000)).violated_invariants
 
 
 def test_guessing_does_not_keep_the_walks_waiting():

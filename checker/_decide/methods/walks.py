@@ -61,7 +61,7 @@ class Walks:
         check = self.check
         assert check.spec
         assert check.edits
-        protocol = self.staged.protocol
+        protocol = self.staged.protocol.selecting(names_of(check.protocol.invariants), ())
         search = WalkSearch(compiled(protocol, None, check.options, check.clock), check.options, check.clock, self.seed)
         search.disturbances = check.edits.fault_model().find_disturbances(check.full_protocol)
         search.ceilings = bounds_table_of(check.spec).list_walk_ceilings(protocol)
@@ -69,7 +69,7 @@ class Walks:
 
     def advance(self, max_states: int) -> None:
         """Continue up to `max_states` in all, unless the cache says that this has found nothing before."""
-        if self.trace or max_states <= self.states:
+        if self.trace or max_states <= self.states or self.check.options.depth:  # a walk may be of any length
             return
         self.states = max_states
         max_states = self.check.cap_states(max_states)

@@ -186,7 +186,7 @@ class SearchPass:
         return _STATES_PER_WALK_STEP * WALK_BATCH_STEPS
 
     def list_shallowest(self) -> Any:
-        """Return a row for each partition that has a false lemma: the partition and the index of its shallowest state."""
+        """Return rows of a partition that has a false lemma, and the index of its shallowest state."""
         indices = np.flatnonzero(self._partitions[: self._counts[STORED_COUNT]])
         indices = indices[np.argsort(self._depths[indices], kind="stable")]
         partitions, first_positions = np.unique(self._partitions[indices], return_index=True)

@@ -37,7 +37,7 @@ def test_a_proved_machine_has_the_whole_budget():
 
 
 def test_a_machine_that_lacks_a_lemma_has_it_only_on_request(monkeypatch):
-    with_budgets(monkeypatch, BRIEF_GUESSING=0, FULL_GUESSING=0)
+    with_budgets(monkeypatch, BRIEF_GUESSING=0, FULL_GUESSING=0, FIRST_WALKS=0)
     with_budgets(monkeypatch, FIRST_LEARNING=0, SECOND_LEARNING=0, THIRD_LEARNING=0, LAST_LEARNING=0)
     with_budgets(monkeypatch, SHORT_SEARCH_STATES=100, TRIAL_BFS=100, LAST_SEARCH=100, MAX_AFFORDABLE_BFS=0)
     with_budgets(monkeypatch, FIRST_SAMPLE=100, SHORT_SAMPLE=100, LONG_SAMPLE=100, MAX_SAMPLE=100)
