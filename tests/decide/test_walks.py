@@ -7,7 +7,7 @@ from itertools import pairwise
 import machine_edits
 import pytest
 from command_line import own_cache, tidegauge
-from schedule import ran
+from schedule import instead_of, ran
 from typed_edits import COMMITS, action, project, redesign
 
 from tidegauge.checker._base.observer import SILENT
@@ -17,7 +17,7 @@ from tidegauge.checker._core.results.outcome import unfinished
 from tidegauge.checker._decide.command import CHECK
 from tidegauge.checker._decide.groups.bounded import BoundedCheck
 from tidegauge.checker._decide.groups.machine import MachineCheck
-from tidegauge.checker._decide.methods import guessing, induction
+from tidegauge.checker._decide.methods import guessing, induction, sampling, searches
 from tidegauge.checker._decide.methods.sizes import all_sizes_proof, clusters
 from tidegauge.checker._decide.methods.walks import Walks, take_later_turn, take_turn
 from tidegauge.checker._decide.plans import budgets
@@ -54,7 +54,7 @@ def test_walks_are_runs_of_the_evaluator_within_their_limits():
     protocol = check.base_check.protocol
     search = Walks(check.base_check).search
     batch = SearchPass(search._compiled, load_width_kernels(check.options.kept()), search._base_settings)
-    batch.run_walks({"lose_power": 0, "fence": 8}, search.ceilings[1])
+    batch.run_walks([step.action != "lose_power" for step in protocol.steps], search.ceilings[1])
     states = [batch.unpack_state(index) for index in range(1_000)]
     for index, (previous, state) in enumerate(pairwise(states), 1):
         start, steps = batch.path_to(index)
@@ -179,8 +179,12 @@ def test_a_loss_with_four_replicas_is_found_with_any_seed(seed):
 
 
 @pytest.mark.thorough
-def test_a_bug_that_needs_three_elections_by_votes_is_found():
-    """Kafka's lemmas are false in its ordinary runs, and so give a search little direction."""
+@pytest.mark.parametrize("has_searches", [True, False], ids=["whole-plan", "learner"])
+def test_a_bug_that_needs_three_elections_by_votes_is_found(has_searches, monkeypatch):
+    """Kafka's lemmas are false in its ordinary runs, so a search may miss it, and the learner must not."""
+    if not has_searches:
+        for method in take_turn, sampling.sample_states, sampling.sample_unless_cached, searches.try_remainder:
+            instead_of(monkeypatch, method, lambda *_: ())
     file = project("", redesign("votes-commit-older-epoch"), SAFETY)
     ended = tidegauge("check", str(file), "--workers=1", "--json=-")
     assert ended.code == 1

@@ -165,13 +165,13 @@ class SearchPass:
             self.expanded_count += len(entries)
             count = self._call_kernel("generate", len(entries))
 
-    def run_walks(self, rarities: Mapping[str, int], ceilings: Mapping[int, int]) -> int:
+    def run_walks(self, rarities: Sequence[int], ceilings: Mapping[int, int]) -> int:
         """Run a batch of random walks in place of the pass, and return its cost in evaluated states.
 
-        An action has the rarity 1 unless it is listed, and 0 switches it off. `ceilings` limits the values of cells.
+        Each step has a rarity, and 0 switches it off. `ceilings` limits the values of cells.
         """
         packing = self._compiled.packing
-        self._arrays["allowed"][:-1] = [rarities.get(step.action, 1) for step in packing.protocol.steps]
+        self._arrays["allowed"][:-1] = rarities
         for row, (cell, highest) in enumerate(ceilings.items()):
             position = packing.positions[cell]
             self._arrays["ceilings"][row] = position.shift, 2**position.bits - 1, position.word, highest

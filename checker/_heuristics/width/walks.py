@@ -24,8 +24,12 @@ from tidegauge.checker._heuristics.width.search_pass import Path, SearchPass, lo
 from tidegauge.checker._heuristics.width.tables import FALSE_COUNT_MASK
 from tidegauge.model.language.protocol import State
 
-#: In a batch, a disturbance is either never taken or eight times as rare as an ordinary step.
+#: In each batch, an action draws how rarely it is taken, where 0 means never. Ordinary actions differ too, which lets
+#: followers lag or brokers stay fenced.
 _DISTURBANCE_RARITIES: Final = (0, 8)
+_ORDINARY_RARITIES: Final = (1, 1, 1, 1, 8)
+#: The chance after each pass that all starts are dropped. Otherwise harmless starts would crowd out the new ones.
+_RESTART_PROBABILITY: Final = 0.25
 _BATCHES_PER_PASS: Final = 40
 _MAX_SPLIT_BITS: Final = 8
 #: A pass adds a start for each new set of false lemmas, and for so many of the known sets.
@@ -48,9 +52,12 @@ class WalkSearch(WidthSearch):
         for initial in cycle(self._protocol.initial):
             settings = replace(self._base_settings, initial=[initial], seed=rng.randint(2**31))
             ceiling = self.ceilings[rng.randint(len(self.ceilings))]
-            rarities = {action: rng.choice(_DISTURBANCE_RARITIES) for action in sorted(self.disturbances)}
+            rarities = {
+                action: rng.choice(_DISTURBANCE_RARITIES if action in self.disturbances else _ORDINARY_RARITIES)
+                for action in self._protocol.action_named
+            }
             walks = SearchPass(self._compiled, kernels, settings)
-            yield walks, walks.run_walks(rarities, ceiling)
+            yield walks, walks.run_walks([rarities[step.action] for step in self._protocol.steps], ceiling)
             starts.collect_from(walks)
             if not starts.by_partition:
                 continue
@@ -61,6 +68,8 @@ class WalkSearch(WidthSearch):
             for count in islice(search_pass.run_batches(), _BATCHES_PER_PASS):
                 yield search_pass, count
             starts.collect_from(search_pass)
+            if rng.rand() < _RESTART_PROBABILITY:
+                starts.by_partition.clear()
 
 
 class _Starts:

@@ -93,7 +93,7 @@ class KafkaBounds:
     def for_walks(self, largest_constant: int) -> Iterator[Bounds]:
         """Yield generous bounds, and then smaller ones for a design whose states would be too large."""
         size = min(max(least_bound_above(largest_constant), _WALK_LOG_SIZE), _MAX_RECORDS - 1)
-        yield dict.fromkeys(COUNTS, _MAX_CRASHES) | _log_bounds(size) | {"epochs": _WALK_EPOCHS}
+        yield dict.fromkeys(COUNTS, _MAX_CRASHES) | {"log_size": size, "records": _MAX_RECORDS, "epochs": _WALK_EPOCHS}
         yield _FIRST_LOOK | _log_bounds(4)
         yield _FIRST_LOOK
 
