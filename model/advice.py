@@ -61,6 +61,7 @@ _TYPE_ERRORS: Final = {
     r"operand.*'SetValue'": "Put the symbolic set first; its complement is full_set(Domain) - s",
     r"operand.*'Truth'": "Write where(condition, 1, 0) to compute with a condition",
     r"indices must be.*Member": "Keep the table in a Map, or write first(cases, otherwise=...)",
+    r"^Messages\.(bag|per_pair|lossy|duplicating)": "Call it on an instance, as in Net().per_pair(2) or Net().lossy()",
     r"^Enum\.": 'Write Enum("Name", ("first", "second"))',
     r"^Scalarset\.": 'Write Scalarset("Name", count)',
     r"^Range\.": _NAMES["nat int integer"],

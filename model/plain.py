@@ -36,14 +36,18 @@ from tidegauge.model.language import (
     require,
     reset,
 )
+from tidegauge.model.language._internal.messages import Messages as Messages
 from tidegauge.model.language._internal.typed import BoundedList as BoundedList
 from tidegauge.model.language._internal.typed import FullDict as FullDict
 from tidegauge.model.language._internal.typed import Individual as Individual
+from tidegauge.model.language._internal.typed import MessageSet as MessageSet
+from tidegauge.model.language._internal.typed import NotNone as NotNone
 from tidegauge.model.language._internal.typed import Struct as Struct
+from tidegauge.model.language._internal.typed import make_sparse_map as _make_sparse_map
 from tidegauge.model.language._plain.flat import parameter as parameter
 from tidegauge.model.language.domains import Scalar as _Scalar
 
-# The five names above are imported by name. In this list, they would replace those of a released file.
+# Users import `Struct` and its neighbours by name. In this list, they would replace those of a released file.
 __all__ = [
     "UNDEFINED",
     "Bool",
@@ -80,4 +84,4 @@ __all__ = [
 
 def Dict(key: _Scalar, value: _Scalar) -> Map:  # noqa: N802  # a domain, like the others
     """A dict that may lack keys, and lists them in ascending order. It is stored as `Map(key, Option(value))`."""
-    return Map(key, Option(value), _is_sparse=True)
+    return _make_sparse_map(key, value)

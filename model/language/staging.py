@@ -100,12 +100,13 @@ class _StagingContext:
     initialised: set[int] = field(default_factory=set)
     only: Container[str] | None = None  # the steps to stage, as traces name them; by default all
 
-    def new_draft(self, shows_gaps: bool = False) -> Draft:
+    def new_draft(self, shows_gaps: bool = False, checks_sent_keys: bool = False) -> Draft:
         cells = list(self.cells)
         if self.has_after:
             cells += map(ex.shifted(self.cells, len(self.cells)).__getitem__, self.cells)
         draft = Draft(cells, shows_gaps, self.staged)
         draft._record = self.record
+        draft.checks_sent_keys = checks_sent_keys
         return draft
 
     @cached_property
@@ -280,11 +281,17 @@ def _stage_action(stage: _StagingContext, function: ActionFunction) -> tuple[Act
         labels = map("=".join, omit_default_arguments(argument_texts, messages).items())
         if stage.only is not None and f"{name}({', '.join(labels)})" not in stage.only:
             continue
-        if _run_action(stage, draft := stage.new_draft(), body, parameters, arguments):
+        draft = stage.new_draft()
+        if _run_action(stage, draft, body, parameters, arguments) and draft.has_unproved_send():
+            # Only such a step gets the tests, which would change the content hash of a step that needs none.
+            draft = stage.new_draft(checks_sent_keys=True)
+            _run_action(stage, draft, body, parameters, arguments)
+        if not draft.is_ruled_out:
             step = step_of(stage.record, draft, name, arguments)
             steps.append(replace(step, fair_where=_stage_fair_where(stage, function, parameters, arguments)))
         if draft.reads:
-            _check_reads(stage, stage.new_draft(shows_gaps=True), body, parameters, arguments)
+            gap_draft = stage.new_draft(shows_gaps=True, checks_sent_keys=draft.checks_sent_keys)
+            _check_reads(stage, gap_draft, body, parameters, arguments)
         possible = possible or not draft.impossible
         assigns = assigns or bool(draft.assigned)
     if function.fairness is not None and steps and not assigns:

@@ -32,6 +32,7 @@ from tidegauge.model.language import expr as ex
 from tidegauge.model.language._internal.containers import view
 from tidegauge.model.language._internal.draft import Draft, being_staged
 from tidegauge.model.language._internal.messages import COPIES, Kind, networks
+from tidegauge.model.language._internal.typed import DICT_FLAG
 from tidegauge.model.language.domains import BOOL, INT, Bool, Domain, Map, Option, Range, Record, Scalar, Sequence, Set
 from tidegauge.model.language.protocol import Protocol
 from tidegauge.model.language.scalars import Member, number
@@ -315,7 +316,8 @@ class LemmaTemplates:
                     atoms[_equality_atom(text, role, is_new)] = self._is_broker(expr, broker)
             elif domain.sort not in (BOOL, INT) and is_new:
                 for code in domain.without_none.codes():
-                    atoms[_equality_atom(text, f'"{domain.show(code)}"')] = ex.equal(expr, ex.constant(code, expr.sort))
+                    literal = domain.show(code) if domain.sort == DICT_FLAG.sort else f'"{domain.show(code)}"'
+                    atoms[_equality_atom(text, literal)] = ex.equal(expr, ex.constant(code, expr.sort))
 
         # A broker's new flag, set or name may remember a comparison between two of its old values.
         replica_values = [value for value in values if "state.replicas[replica]" in value.text]

@@ -137,7 +137,9 @@ class Traits:
     ) -> tuple[Form, dict[str, int]]:
         """Return the protocol with unknown bounds, and the least value of each unknown, or raise `UsageError`."""
         problem = "a custom protocol has no symbolic form, because its bounds are plain numbers"
-        raise UsageError(problem, where=place("protocol"), instead="Use the Kafka model with custom mechanisms")
+        raise UsageError(
+            problem, where=place("protocol"), instead="Run check or certify at fixed bounds, and raise them with --set"
+        )
 
     def require_all_sizes_support(self) -> None:
         """Raise `UsageError` or `ModelError` unless the method `all-sizes` can check the protocol."""

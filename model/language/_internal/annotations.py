@@ -114,7 +114,7 @@ def _find_parameter_domain(
 ) -> Scalar | Kind:
     annotation = parameter.annotation
     domain = _resolve_annotation(annotation, function, domains) if isinstance(annotation, str) else annotation
-    message_kinds = is_struct(domain) and vars(domain)["__kinds__"]
+    message_kinds = is_struct(domain) and vars(domain).get("__kinds__")
     domain = message_kinds[0] if message_kinds else as_domain(domain)
     if isinstance(domain, Scalar | Kind):
         return domain

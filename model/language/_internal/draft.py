@@ -46,6 +46,7 @@ class Reliance:
     what: str
     place: SourceLocation | None
     instead: str = ""
+    is_sent_key: bool = False
 
     def is_met(self, known: Known) -> bool:
         """Return whether interval analysis proves the obligation, given the `known` ranges of expressions."""
@@ -74,6 +75,8 @@ class Draft(Source):
         self.assigned: dict[int, SourceLocation | None] = {}
         self._overwritten: list[tuple[int, SourceLocation | None]] = []
         self.reliances: list[Reliance] = []
+        # Whether a send tests its key fields in each state. Otherwise interval analysis must show them to be in range.
+        self.checks_sent_keys = False
         self.popped: list[Expr] = []
         self._record: Record | None = None  # the variables, where the cells began as reads of them
         self._faults = Faults()
@@ -147,6 +150,11 @@ class Draft(Source):
 
     def rely_on(self, value: Expr, domain: Scalar, what: str) -> None:
         self.reliances.append(Reliance(value, domain, what, here()))
+
+    def has_unproved_send(self) -> bool:
+        """Return whether interval analysis leaves open that a key field of a sent message is outside its domain."""
+        sent_keys = [key for key in self.reliances if key.is_sent_key and not key.is_met({})]
+        return any(not key.is_met(facts(conjunct.expr for conjunct in self.guard)) for key in sent_keys)
 
     def forbid(self, leaf: int, clash: Clash) -> None:
         """Make the step a model error in the states where the clash occurs."""

@@ -21,7 +21,7 @@ from typing import Any
 from tidegauge.model.errors import ModelError, nearest
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language._internal import pairs
-from tidegauge.model.language._internal.clashes import Clash, Effect, Misuse
+from tidegauge.model.language._internal.clashes import NO_CELL, Clash, Effect, Misuse, Raised
 from tidegauge.model.language._internal.composites import Composite, Value, load
 from tidegauge.model.language._internal.conditional import only_if
 from tidegauge.model.language._internal.containers import RECORD_VALUE_CLASSES, RecordValue, copy_of
@@ -36,13 +36,13 @@ from tidegauge.model.language._internal.messages import (
 )
 from tidegauge.model.language._internal.methods import StrictMethods
 from tidegauge.model.language._internal.source_location import here
-from tidegauge.model.language.domains import Domain, Map, Record, Scalar, Scalarset
+from tidegauge.model.language.domains import INT, Domain, Map, Record, Scalar, Scalarset
 from tidegauge.model.language.formula import Binding
 from tidegauge.model.language.gaps import lowest
 from tidegauge.model.language.lacking import lacks
 from tidegauge.model.language.marks import ActionFunction
 from tidegauge.model.language.quantifiers import all_of, any_of, count, implies, maximum
-from tidegauge.model.language.scalars import Number, Truth, as_truth, lift_key, none
+from tidegauge.model.language.scalars import Number, Truth, as_truth, lift_key, none, number
 from tidegauge.model.language.shapes import leaves_of
 
 Fields = Mapping[str, Value]
@@ -88,14 +88,27 @@ class KindValue(StrictMethods):
         self._kind = kind
         self._net = net
 
-    def send(self, /, **fields: Value) -> None:
+    def send(self, message: Any = ..., /, **fields: Value) -> None:
         """Add a message. A set that has it is unchanged. It is a model error if its key has another payload, or if a
         bag is full. Under `per_pair` it is always added, and a full pair loses its oldest."""
         kind = self._kind
+        if message is not ...:
+            if fields:
+                raise ModelError("send() got both a message and fields", where=here(), instead="Give only one of them")
+            fields = _unpack_message(message, kind)
         _require_known_fields(kind, fields)
         if missing := [name for name in kind.record.fields if name not in fields]:
             raise ModelError(f"{kind.name} lacks {', '.join(missing)}", where=here(), instead="Give each field a value")
-        self._add(tuple(fields[name] for name in kind.address), {name: fields[name] for name in kind.payload})
+        keys = tuple(fields[name] for name in kind.address)
+        payload = {name: fields[name] for name in kind.payload}
+        draft = draft_of("a message")
+        if draft.is_symbolic or not draft.checks_sent_keys:  # with unknown bounds, `_put` always checks them
+            self._add(keys, payload)
+            return
+        keys_are_valid = all_of([self._check_key(name, fields[name]) for name in kind.address])
+        if keys_are_valid.expr is not ex.FALSE:
+            with only_if(keys_are_valid):
+                self._add(keys, payload)
 
     def broadcast(self, receivers: Value = None, /, **fields: Value) -> None:
         """Send to each member of a set: by default to every `receiver`, even the sender."""
@@ -152,7 +165,7 @@ class KindValue(StrictMethods):
             self._forbid_none_field(keys, new_slot, name)
             instead = f"Move {name} from the payload of {kind.name} into its key, or discard the old message first"
             if not kind.lacking_ends:
-                instead = f'To keep both, write .per_pair(2, "{kind.name}") after Messages(…)'
+                instead = f'To keep both, write .per_pair(2, "{kind.name}") after Messages(…) or Net()'
             advice = Misuse(f"sends a message with another {name} under the occupied key", instead)
             self._fail_if(
                 keys, is_occupied(kind, old_slot) & (getattr(old_slot, name) != getattr(new_slot, name)), advice
@@ -206,6 +219,18 @@ class KindValue(StrictMethods):
 
     # The methods that work on single cells
 
+    def _check_key(self, name: str, value: Value) -> Truth:
+        """Return the condition that a key field is in its domain, and make the step a model error elsewhere."""
+        domain = self._kind.keys[name]
+        key = lift_key(value, domain)
+        if domain.covers(key.low, key.high):
+            return as_truth(True)
+        is_valid = (number(key) >= domain.low) & (number(key) <= domain.high) if key.sort == INT else value != none
+        instead = "Widen the field's domain. For a value x that may be None, write require(x is not None) first"
+        problem = Raised(f"sends {self._kind.name} with its field {name} outside {domain}", instead)
+        draft_of("a message").forbid(NO_CELL, Clash(ex.negate(is_valid.expr), 1, problem, _effect=Effect.STOPS))
+        return as_truth(is_valid)
+
     def _select_keys(self, fields: Fields, domains: Mapping[str, Scalar]) -> Iterator[tuple[Keys, Truth]]:
         """Yield each combination of keys that may match the fields, with the condition that it does."""
         _require_known_fields(self._kind, fields)
@@ -232,7 +257,7 @@ class KindValue(StrictMethods):
             description = f"the field {name} of {self._kind.name}"
             instead = "Rule that out above this line. For a value x that may be None, write require(x is not None)"
             draft_of("a message").reliances.append(
-                Reliance(lift_key(key, domain), domain, description, here(), instead)
+                Reliance(lift_key(key, domain), domain, description, here(), instead, is_sent_key=True)
             )
         slot = self._slot(keys)
         load(slot)  # it is overwritten on purpose
@@ -394,6 +419,18 @@ def _fields_of(message: object, kind: Kind) -> Fields:
     if not isinstance(message, MessageValue) or message._kind.origin is not kind.origin:
         raise ModelError(f"this is not a message of the kind {kind.name}", where=here(), instead="Give fields by name")
     return message._fields
+
+
+def _unpack_message(message: object, kind: Kind) -> dict[str, Value]:
+    """Return the fields to send for a received message, or for `Vote(…)`, which evaluates to a dict.
+
+    A type checker demands a fixed sender or receiver in `Vote(…)` too, although the state does not store it.
+    """
+    fields = dict(message if isinstance(message, dict) else _fields_of(message, kind))
+    for role, fixed_name in kind.ends.items():
+        if isinstance(fields.get(role), str) and fields[role] == fixed_name:
+            del fields[role]
+    return fields
 
 
 def read_message_argument(state: Value, kind: Kind, keys: Keys, is_required: bool) -> MessageValue:

@@ -8,17 +8,18 @@ and provers therefore see only ordinary cells. `message_values` has the operatio
 
 from __future__ import annotations
 
+import inspect
 import operator
 import sys
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field, replace
 from functools import cached_property, partial, reduce
 from itertools import product
-from typing import Any, Final, NamedTuple
+from typing import TYPE_CHECKING, Any, ClassVar, Final, NamedTuple, Self, cast, get_args, get_origin
 
 from tidegauge.model.errors import ModelError, SourceLocation, nearest
 from tidegauge.model.language._internal.source_location import here
-from tidegauge.model.language._internal.typed import Struct, is_struct
+from tidegauge.model.language._internal.typed import MessageSet, Struct, is_struct
 from tidegauge.model.language._syntax.sites import drops_result
 from tidegauge.model.language.domains import Domain, Map, Range, Record, Scalar, Sequence, Set, leaves, slot_domain
 
@@ -144,10 +145,42 @@ class Messages(Record):
 
     The fields of a kind are its key, except for those in `payload`; messages with the same key must be equal. Pictures
     use the fields `sender` and `receiver`, either of which may be a fixed name. `Net.vote` annotates a parameter.
+
+    A subclass declares the same domain in a form that type checkers understand:
+
+        class Net(Messages):
+            vote: MessageSet[Vote]
+
+        class State(Struct):
+            net: Net = Net().lossy()
     """
 
     _kinds: Mapping[str, Kind]
     _place: SourceLocation | None
+
+    __record__: ClassVar[Messages]  # the domain that a subclass declares, under the same name as in a `Struct`
+
+    def __init_subclass__(cls) -> None:
+        caller = sys._getframe(1)
+        hints = inspect.get_annotations(cls, globals=caller.f_globals, locals=caller.f_locals, eval_str=True)
+        if hasattr(cls, "__record__"):
+            raise ModelError(f"{cls.__name__} extends another network", instead="List all kinds in one class")
+        for name, hint in hints.items():
+            if get_origin(hint) is not MessageSet or name in vars(cls):
+                instead = f"Write {name}: MessageSet[X], where X is a Struct, and assign nothing"
+                raise ModelError(f"{cls.__name__}.{name} is not a kind of message", instead=instead)
+        if hints:
+            cls.__record__ = Messages(**{name: get_args(hint)[0] for name, hint in hints.items()})
+
+    if not TYPE_CHECKING:
+
+        def __new__(cls, /, *arguments, **kinds):
+            """Make `Net()` return the domain that the class declares, so that no later code meets the subclass."""
+            if not is_struct(cls):
+                return super().__new__(cls)
+            if arguments or kinds:
+                raise ModelError(f"{cls.__name__}() takes no arguments", instead="Declare each kind in its class")
+            return cls.__record__
 
     def __init__(self, /, **kinds: Record | type[Struct]) -> None:
         for name in filter({*dir(Messages), *Record.__dataclass_fields__}.__contains__, kinds):
@@ -162,13 +195,13 @@ class Messages(Record):
     def __getstate__(self) -> dict[str, object]:
         return {name: value for name, value in vars(self).items() if name != "_hash"}
 
-    def bag(self, copies: Any, *kinds: str) -> Messages:
+    def bag(self, copies: Any, *kinds: str) -> Self:
         """The same domain, in which these kinds, by default all, count up to `copies` equal messages."""
         if isinstance(copies, str) or operator.index(copies) < 1:
             raise ModelError(f"a bag cannot hold {copies!r} copies", where=here(), instead='Write bag(2, "kind", …)')
         return self._copy_with_change(kinds, partial(replace, bound=operator.index(copies)))
 
-    def per_pair(self, most: Any, *kinds: str) -> Messages:
+    def per_pair(self, most: Any, *kinds: str) -> Self:
         """The same domain, in which these kinds, by default all, keep up to `most` messages for each sender and
         receiver, whatever their fields. They are lossy, and a send to a full pair loses its oldest message."""
         if isinstance(most, str) or operator.index(most) < 1:
@@ -176,15 +209,15 @@ class Messages(Record):
             raise ModelError(f"a pair cannot hold {most!r} messages", where=here(), instead=instead)
         return self._copy_with_change(kinds, partial(_make_per_pair, most=operator.index(most)))
 
-    def lossy(self, *kinds: str) -> Messages:
+    def lossy(self, *kinds: str) -> Self:
         """The same domain, with an action `lose_KIND` for these kinds, by default all."""
         return self._copy_with_change(kinds, partial(replace, is_lossy=True))
 
-    def duplicating(self, *kinds: str) -> Messages:
+    def duplicating(self, *kinds: str) -> Self:
         """The same domain, with an action `duplicate_KIND`, which doubles the only copy of a message."""
         return self._copy_with_change(kinds, partial(replace, is_duplicating=True))
 
-    def _copy_with_change(self, names: Iterable[object], change: Callable[[Kind], Kind]) -> Messages:
+    def _copy_with_change(self, names: Iterable[object], change: Callable[[Kind], Kind]) -> Self:
         """Return a copy in which the named kinds are changed. Refuse a user's call that throws the copy away."""
         if drops_result(sys._getframe(2)):
             instead = f"Write Net = Net.{sys._getframe(1).f_code.co_name}(...) before Net is given to a variable"
@@ -195,7 +228,7 @@ class Messages(Record):
                 raise ModelError(f"there is no kind {name!r}", where=here(), instead=nearest(str(name), kinds))
             kinds[name] = change(kinds[name])
             _require_consistent(kinds[name])
-        return Messages()._set_kinds(kinds, self._place)
+        return cast(Self, Messages()._set_kinds(kinds, self._place))
 
 
 def _require_consistent(kind: Kind) -> None:

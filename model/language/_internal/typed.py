@@ -16,9 +16,20 @@ from __future__ import annotations
 import inspect
 import sys
 import typing
-from collections.abc import Collection, Iterator
+from collections.abc import Callable, Collection, Iterator
 from types import NoneType, UnionType
-from typing import TYPE_CHECKING, Annotated, Any, ClassVar, Final, TypeVar, dataclass_transform, get_args, get_origin
+from typing import (
+    TYPE_CHECKING,
+    Annotated,
+    Any,
+    ClassVar,
+    Final,
+    Generic,
+    TypeVar,
+    dataclass_transform,
+    get_args,
+    get_origin,
+)
 
 from tidegauge.model.errors import ModelError, nearest
 from tidegauge.model.language.domains import Bool, Enum, Map, Option, Range, Record, Scalar, Scalarset, Sequence, Set
@@ -26,6 +37,8 @@ from tidegauge.model.language.domains import Bool, Enum, Map, Option, Range, Rec
 _T = TypeVar("_T")
 _V = TypeVar("_V")
 _DOMAINS: Final = (Scalar, Map, Record, Sequence, Set)
+#: How a `dict[K, bool]` stores its values. An absent key is stored as none, for which a Boolean has no third code.
+DICT_FLAG: Final = Enum("DictFlag", ("False", "True"))
 _SUGGESTED_ANNOTATIONS: Final = {
     int: "Annotated[int, Range(0, 3)]",
     list: "Annotated[BoundedList[Entry], Range(0, 3)]",
@@ -71,6 +84,43 @@ class BoundedList(list[_T]):
         def truncate(self, length: int, /) -> None: ...
 
 
+class NotNone(Generic[_T]):
+    """A field `receiver: NotNone[Node]` holds a `Node`, but a type checker lets you give it a `Node | None`.
+
+    No type checker knows that `require(x is not None)` rules out `None`, so this leaves that test to tidegauge.
+    """
+
+    if TYPE_CHECKING:
+
+        def __get__(self, instance: object, owner: object) -> _T: ...
+
+        def __set__(self, instance: object, value: _T | None) -> None: ...
+
+
+class MessageSet(Generic[_T]):
+    """The messages of one kind, as a field of a subclass of `Messages`. Keywords name the fields of a message."""
+
+    if TYPE_CHECKING:  # `KindValue` implements these methods
+
+        def send(self, message: _T = ..., /, **fields: object) -> None:
+            """Add a message, which is given whole or field by field."""
+
+        def broadcast(self, receivers: Collection[object] = ..., /, **fields: object) -> None:
+            """Send to each member of a set: by default to every `receiver`, even the sender."""
+
+        def discard(self, message: _T = ..., /, **fields: object) -> None:
+            """Remove the message that the action was given, or the messages with these fields."""
+
+        def any(self, holds: Callable[[_T], object] = ..., /, **fields: object) -> bool:
+            """Return whether some message with these fields satisfies `holds`."""
+
+        def all(self, holds: Callable[[_T], object], /, **fields: object) -> bool:
+            """Return whether every message with these fields satisfies `holds`."""
+
+        def count(self, holds: Callable[[_T], object] = ..., /, **fields: object) -> int:
+            """Return how many messages with these fields satisfy `holds`."""
+
+
 @dataclass_transform(kw_only_default=True)
 class Struct:
     """A record whose fields are its annotations. `written` is its form in traces, such as `"{id}(e{epoch})"`. As a kind
@@ -114,6 +164,15 @@ def as_domain(value: Any) -> Any:
     return domain_of(value) if value is bool or is_struct(value) or get_origin(value) else value
 
 
+def make_sparse_map(key: Scalar, value: Scalar) -> Map:
+    """Return the domain of a dict that may lack keys."""
+    return Map(key, Option(DICT_FLAG if isinstance(value, Bool) else value), _is_sparse=True)
+
+
+def is_dict_of_flags(domain: Map) -> bool:
+    return domain._is_sparse and isinstance(domain.value, Option) and domain.value.sort == DICT_FLAG.sort
+
+
 def domain_of(hint: Any) -> Any:
     """Translate a type annotation to a domain. Raise `ModelError` for a type that has no finite domain."""
     if isinstance(hint, _DOMAINS):
@@ -133,15 +192,26 @@ def domain_of(hint: Any) -> Any:
         case [str(name)] if origin is typing.Literal:  # a fixed sender or receiver
             return name
         case [first_type, second_type] if origin in (typing.Union, UnionType) and NoneType in (first_type, second_type):
+            if bool in arguments:
+                instead = 'Write Annotated[str, Enum("Answer", ("unknown", "no", "yes"))], or use a dict[K, bool]'
+                raise ModelError("a bool cannot be None", instead=instead)
             return Option(domain_of(second_type if first_type is NoneType else first_type))
+        case [value] if origin is NotNone:
+            return domain_of(value)
+        case _ if origin is MessageSet:
+            raise ModelError("a MessageSet must be part of a network", instead="Declare it in class Net(Messages)")
         case [element] if origin is set:
+            if is_struct(element) or get_origin(element) is tuple:
+                instead = "For pairs (a, b), write FullDict[A, set[B]], with pairs[a].add(b) and `b in pairs[a]`"
+                raise ModelError("a set cannot hold a tuple or a Struct", instead=instead)
             return Set(domain_of(element))
         case [key, value] if origin is FullDict:
             return Map(domain_of(key), domain_of(value))
         case [key, value] if origin is dict:
-            if not isinstance(value_domain := domain_of(value), Range | Enum | Scalarset):
-                raise ModelError("a dict that may lack keys holds only numbers and names", instead="Write FullDict")
-            return Map(domain_of(key), Option(value_domain), _is_sparse=True)
+            if not isinstance(value_domain := domain_of(value), Bool | Range | Enum | Scalarset):
+                problem = "a dict that may lack keys holds only Booleans, numbers and names"
+                raise ModelError(problem, instead="Write FullDict")
+            return make_sparse_map(domain_of(key), value_domain)
     python_type = (get_origin(base) or base) if origin is Annotated else origin or hint
     python_type = {BoundedList: list, typing.Literal: str}.get(python_type, python_type)
     suggestion = _SUGGESTED_ANNOTATIONS.get(

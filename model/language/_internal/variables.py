@@ -76,7 +76,7 @@ def warn_of_large_kinds(variables: Mapping[str, Domain]) -> Iterator[Caution]:
         if kind is None or _count_keys(kind) < _MANY_KEYS or domain._place is None or domain._place.is_ours:
             continue
         problem = f"{kind.name} has a slot for each of its {_count_keys(kind):,} keys, which makes a check slow."
-        instead = f'To keep two messages for each pair, write .per_pair(2, "{kind.name}") after Messages(…).'
+        instead = f'To keep two messages for each pair, write .per_pair(2, "{kind.name}") after Messages(…) or Net().'
         if kind.lacking_ends:
             instead = "Move fields into its payload. Or give it a sender and a receiver, and write .per_pair(2)."
         yield Caution(domain._place, f"{problem} {instead}")

@@ -22,6 +22,7 @@ from tidegauge.model.language._internal.containers import MapValue, RecordValue,
 from tidegauge.model.language._internal.draft import drafts
 from tidegauge.model.language._internal.sets import SetValue
 from tidegauge.model.language._internal.sizeless import is_symbolic
+from tidegauge.model.language._internal.typed import DICT_FLAG, is_dict_of_flags
 from tidegauge.model.language._plain.files import VALUE_CLASSES
 from tidegauge.model.language._plain.functions import first_item
 from tidegauge.model.language._plain.items import (
@@ -29,6 +30,7 @@ from tidegauge.model.language._plain.items import (
     Items,
     Keys,
     entries_of,
+    fixed,
     items_of,
     reverse_items,
     start_iteration,
@@ -66,7 +68,7 @@ from tidegauge.model.language._symbolic import terms as t
 from tidegauge.model.language._symbolic.scalars import term_of, wrap
 from tidegauge.model.language.domains import INT
 from tidegauge.model.language.quantifiers import maximum
-from tidegauge.model.language.scalars import Choice, Member, Scalarlike, none
+from tidegauge.model.language.scalars import Choice, Member, Scalarlike, Truth, none
 
 _NO_KEY: Final = "uses a key that is not there", "Test it with `in` first, or write .get(key, default)"
 _NO_INDEX: Final = "uses an index that is out of range", "Compare it with len(...) first"
@@ -132,6 +134,8 @@ def _read_entry(owner: Any, key: Any) -> Any:
             return owner[_check_key(owner, key)]
         fail_if(negated(contains(key, owner)), *_NO_KEY)
         value = owner.get(unwrap_optional(key), none)
+        if is_dict_of_flags(owner._domain):
+            return value == "True"
         return value + 0 if owner._domain.value.sort == INT else value  # type: ignore[union-attr]  # an option
     if isinstance(owner, SequenceValue):
         return owner[_resolve_index(owner, key)]
@@ -224,9 +228,18 @@ def _store(owner: Any, is_field: bool, key: Any, value: Any) -> None:
     elif isinstance(_prepare_change(owner), MapValue):
         if owner._domain._is_sparse:
             fail_if(is_none(value), "stores None in a Dict", "Remove the key with del or pop")
+        if is_dict_of_flags(owner._domain):
+            value = _encode_flag(unwrap_optional(value))
         owner[_check_key(owner, key)] = convert_for_storing(value, owner._domain.value)
     else:
         owner[key] = value  # this raises an error that explains why it is not allowed
+
+
+def _encode_flag(value: Any) -> Any:
+    if not isinstance(value, Truth | bool):
+        refuse("this dict holds only True and False", "Write bool(...)")
+    stored_false, stored_true = fixed(DICT_FLAG)
+    return merge_branches(value, stored_true, stored_false)
 
 
 @in_each_case

@@ -41,6 +41,7 @@ from tidegauge.model.language._plain.values import (
     in_each_case,
     is_concrete,
     parts_of,
+    split_none,
     to_language_value,
     unwrap_optional,
     with_parts,
@@ -108,6 +109,8 @@ def call_language(function: Any, /, *args: Any, **kwargs: Any) -> Any:
 
     @in_each_case
     def run(*values: Any) -> Any:
+        if isinstance(owner, KindValue) and args and isinstance(split_none(values[0])[1], dict):  # send(Vote(…))
+            values = (convert_for_storing(values[0], owner._kind.record), *values[1:])
         converted = [*map(convert, values)]
         drafts[-1].allow_overwriting()
         return function(*converted[: len(args)], **dict(zip(kwargs, converted[len(args) :], strict=True)))
@@ -132,6 +135,9 @@ def _call_built_in(function: Any, args: tuple[Any, ...], kwargs: dict[str, Any])
         return Items("iterator", start_iteration([*itertools.islice(tuples, MAX_ITEMS + 1)]))
     if isinstance(owner, list | dict | set) and function.__name__ not in ("copy", "count", "index"):
         refuse_change()
+    if function in (getattr, setattr):
+        instead = "Write the field's name after a dot. Give a helper the field itself, as in helper(state.net.vote)"
+        refuse(f"{function.__name__} cannot be called here", instead)
     if module != "math" and function not in _CONSTANT_ONLY_BUILT_INS:
         is_for_debugging = function.__name__ in ("breakpoint", "format", "repr", "vars")
         instead = SEE_VALUES if is_for_debugging else "Write a list comprehension, or loop over range(len(...))"

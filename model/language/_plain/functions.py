@@ -55,10 +55,13 @@ from tidegauge.model.language._plain.values import (
 )
 from tidegauge.model.language._symbolic import terms as t
 from tidegauge.model.language._symbolic.scalars import COMPUTED, term_of, wrap
-from tidegauge.model.language.domains import Scalar, Set
+from tidegauge.model.language.domains import Range, Scalar, Set
 from tidegauge.model.language.quantifiers import maximum, minimum
 from tidegauge.model.language.scalars import Member, Number, Truth, lift
 
+_SET_ADVICE: Final = (
+    "Write {x for x in Domain if condition}, or a list, with [ ]. To change a set of the state, call add and discard"
+)
 _RANKING_ADVICE: Final = (
     "Give min or max a key= that is one number, such as 10 * a + b. A set's lowest is list(members)[0]"
 )
@@ -72,13 +75,16 @@ def set_of(values: Any = (), /) -> Any:
     if isinstance(values, SetValue | Scalar):
         return copy_of(values) if isinstance(values, SetValue) else full_set(values)
     items = items_of(values)
-    if not items or not all(isinstance(item.value, Member) for item in items):
-        instead = "Write a list, with [ ]. To change a set of the state, call add and discard"
-        if not is_fixed(items):
-            refuse("a computed set can only hold members of an Enum or a Scalarset", instead)
-        return {concrete(item.value, instead) for item in items}
-    sample = items[0].value
-    union = empty = empty_set(sample._term.domain if is_symbolic(sample) else sample.domain.without_none)
+    if items and all(isinstance(item.value, Member) for item in items):
+        sample = items[0].value
+        element = sample._term.domain if is_symbolic(sample) else sample.domain.without_none
+    elif is_fixed(items):
+        return {concrete(item.value, _SET_ADVICE) for item in items}
+    else:
+        element = _find_number_domain(items[0])
+        if not isinstance(element, Range) or any(_find_number_domain(item) != element for item in items[1:]):
+            refuse("the members of this set come from no single domain", _SET_ADVICE)
+    union = empty = empty_set(element)
     for value, is_there, loops, *_ in items:
         if not loops:
             part = merge_branches(is_there, empty.including(value), empty)
@@ -88,6 +94,15 @@ def set_of(values: Any = (), /) -> Any:
             refuse("this set has no symbolic form", "Write {x for x in domain if condition}")
         union = part if union is empty else union | part
     return union
+
+
+def _find_number_domain(item: Item) -> object:
+    """Return the domain from which a comprehension takes a number, or None if the domain is unknown."""
+    if not symbolic_draft():
+        return item.value.domain if isinstance(item.value, Number) else None
+    # A set that ignores the state must be unrolled to a Python set, which fits any domain, as it does with bounds.
+    reads_state = any(term.op is t.Op.STATE for term in t.walk([term_of(item.is_there, t.BOOLEAN)]))
+    return item.loops[0].over.domain.element if item.loops and reads_state else None
 
 
 def _quantify(values: Any, /, *, is_all: bool) -> Any:

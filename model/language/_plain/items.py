@@ -20,7 +20,7 @@ from tidegauge.model.language._internal.containers import MapValue, SequenceValu
 from tidegauge.model.language._internal.draft import symbolic_draft
 from tidegauge.model.language._internal.sets import SetValue, full_set
 from tidegauge.model.language._internal.sizeless import is_same, is_symbolic
-from tidegauge.model.language._internal.typed import as_domain
+from tidegauge.model.language._internal.typed import as_domain, is_dict_of_flags
 from tidegauge.model.language._plain.paths import (
     DISABLED,
     both,
@@ -227,6 +227,8 @@ def select_items(
 def entries_of(table: MapValue, pick: Callable[[Any, Any], Any], site: object) -> list[Item]:
     """Return `pick(key, value)` for each entry of a map. In a sparse map, a key whose value is none is absent."""
     keys = _list_items(table._domain.key, site)
+    if is_dict_of_flags(table._domain):
+        return select_items(keys, lambda key: table[key] != none, lambda key: pick(key, table[key] == "True"))
     if table._domain._is_sparse:
         return select_items(keys, lambda key: table[key] != none, lambda key: pick(key, split_none(table[key])[1]))
     return select_items(keys, lambda _: True, lambda key: pick(key, table[key]))

@@ -115,5 +115,5 @@ def _describe_assumption(spec: Spec, trace: Trace) -> Caveat:
         RELIABLE, [*spec.document.data.get(RELIABLE, []), *lost_kinds], line_in_own_file(spec, RELIABLE)
     )
     problem = f"If {listed(lost_kinds)} can be lost, the partition is stuck after: {'; '.join(compact.run_of(trace))}."
-    advice = f"Send it again, and write .lossy() after Messages(…). Or {how_to_declare}."
+    advice = f"Send it again, and write .lossy() after Messages(…) or Net(). Or {how_to_declare}."
     return Caveat(CaveatKind.UNDECLARED, f"{problem} {trace.ending} {advice}", RELIABLE)
