@@ -1,9 +1,8 @@
-"""Prints learned lemmas as Python source, which users can paste into their project to skip the learning next time.
+"""Prints learned lemmas as plain Python, which users can paste into their project to skip the learning next time.
 
 `_decide/methods/learning.py` asks for this after a proof. A learned clause names particular members of a scalarset (a
 set of interchangeable values, such as the replicas), and the source quantifies over them. For example, a clause about
-`hw[A]` becomes `all(... state.hw[replica1] ... for replica1 in state.hw)`. The source is plain Python if the user's
-file is, and otherwise in the explicit dialect.
+`hw[A]` becomes `all(... state.hw[replica1] ... for replica1 in state.hw)`.
 """
 
 from __future__ import annotations
@@ -12,6 +11,7 @@ import ast
 import re
 from collections.abc import Iterable
 from dataclasses import replace
+from functools import reduce
 from itertools import combinations, count
 from typing import Any, Final
 
@@ -26,15 +26,15 @@ from tidegauge.checker._heuristics.learn.lemmas import LearnedLemmas
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec.user_protocol import UserSource
-from tidegauge.model import language
 from tidegauge.model._sources import source_text
 from tidegauge.model.errors import ModelError
 from tidegauge.model.language._internal.messages import COPIES, Messages
 from tidegauge.model.language._internal.typed import DICT_FLAG
 from tidegauge.model.language._plain.compiling import compiled
-from tidegauge.model.language._plain.files import PLAIN, is_plain
+from tidegauge.model.language._plain.files import PLAIN
 from tidegauge.model.language.domains import BOOL, INT, Field, Key, Map, Option, Record, Scalarset, Set, Slot
-from tidegauge.model.language.expr import Expr, Op, constant, negate
+from tidegauge.model.language.expr import Expr, Op, add, cells_read, choose, constant, negate
+from tidegauge.model.language.gaps import lowest
 from tidegauge.model.language.protocol import Predicate, Protocol
 from tidegauge.model.language.show import show_expr
 from tidegauge.model.language.staging import adding
@@ -42,8 +42,8 @@ from tidegauge.model.language.staging import adding
 _MAX_LEMMAS: Final = 10
 _MAX_LEMMA_LENGTH: Final = 1_000  # in characters
 _OPERATORS: Final = {
-    Op.AND: "&",
-    Op.OR: "|",
+    Op.AND: "and",
+    Op.OR: "or",
     Op.EQUAL: "==",
     Op.LESS: "<",
     Op.ADD: "+",
@@ -51,7 +51,6 @@ _OPERATORS: Final = {
     Op.MULTIPLY: "*",
 }
 _NEGATED_OPERATORS: Final = {Op.EQUAL: "!=", Op.LESS: ">="}
-_IMPORTS: Final = ("Scalarset", "all_of", "implies", "lemma", "none", "where")
 
 
 def suggestion(
@@ -73,20 +72,14 @@ def suggestion(
         return None
     names_in_use = {predicate.name for predicate in (*protocol.lemmas, *protocol.properties, *protocol.witnesses)}
     names = (f"lemma_{number}" for number in count(1) if f"Lemma{number}" not in names_in_use)
-    # The last file is that of the user's own invariants, if there is one.
-    tree = ast.parse(source_text(str(spec.code[-1])) if spec.code else "")
-    writer = _PlainLemmaWriter if is_plain(tree) else _LemmaWriter
-    # A protocol's own classes can be named only in its file, so lemmas that need them must be pasted there.
-    class_names = {node.name for node in tree.body if isinstance(node, ast.ClassDef)}
-    is_own_protocol = type(spec.protocol_source) is UserSource and spec.user_invariants is None
-    classes = {domain.name: domain for domain in protocol.scalarsets if is_own_protocol and domain.name in class_names}
-    bodies = {next(names): writer(protocol, classes).format_clause(clause) for clause in learned.new_clauses}
-    source = "\n\n".join(f"@lemma\ndef {name}(state):\n    return {body}" for name, body in bodies.items())
-    imports = ", ".join(name for name in _IMPORTS if re.search(rf"\b{name}\b", source))
-    source = f"from {writer.module} import {imports}\n\n{source}"
+    classes = _find_individual_classes(spec, protocol)
     namespace = dict[str, Any](classes)
     goals = protocol.selecting(spec.invariants).invariants
     try:
+        bodies = {next(names): _LemmaWriter(protocol, classes).format_clause(clause) for clause in learned.new_clauses}
+        source = "\n\n".join(f"@lemma\ndef {name}(state):\n    return {body}" for name, body in bodies.items())
+        imports = "Scalarset, lemma" if "Scalarset(" in source else "lemma"
+        source = f"from {PLAIN} import {imports}\n\n{source}"
         exec(compiled(ast.parse(source), "<string>", namespace), namespace)
         pasted_lemmas = adding(replace(protocol, lemma_sources=()), [namespace[name] for name in bodies]).lemmas
         if proof is None or not _proof_carries_over(protocol, proof, zip(learned.lemmas, pasted_lemmas, strict=False)):
@@ -98,13 +91,21 @@ def suggestion(
     except (ModelError, SyntaxError):
         return None
     instruction = 'Save it as lemmas.py, and write own_invariants = "lemmas.py" in the spec:'
-    if spec.user_invariants is not None:
-        instruction = f"Add it to {spec.user_invariants.path.name}:"
-    elif any(f" in {name}\n" in source for name in classes):
-        instruction = f"Paste it into {spec.code[-1].name} above protocol(…), and pass lemmas=[{', '.join(bodies)}]:"
+    if any(f" in {name}\n" in source for name in classes):
+        instruction = f"Paste it above protocol(…), and pass lemmas=[{', '.join(bodies)}]:"
+    elif spec.user_invariants is not None:
+        instruction = f"Add it to {spec.user_invariants.path.name}, all of which must be plain Python:"
     text = f"With this source, induction alone succeeds at the bounds where these lemmas were learned. {instruction}"
     proves_goals = proof.in_domains and {*proof.names} >= {goal.name for goal in goals}
     return Suggestion(text, source, True) if proves_goals else None
+
+
+def _find_individual_classes(spec: Spec, protocol: Protocol) -> dict[str, Scalarset]:
+    """Return the scalarsets that a protocol of the user's own declares as classes, so that lemmas can name them."""
+    if type(spec.protocol_source) is not UserSource:
+        return {}
+    text = source_text(str(spec.protocol_source.path))
+    return {domain.name: domain for domain in protocol.scalarsets if f"\nclass {domain.name}(" in text}
 
 
 def _proof_carries_over(
@@ -126,13 +127,6 @@ def _proof_carries_over(
 class _LemmaWriter:
     """Writes one clause as source, and invents a quantified variable for each scalarset member that it meets."""
 
-    module = language.__name__
-    _operators = _OPERATORS
-    _none = "none"
-    _negation = "~{}"
-    _choice = "where({0}, {1}, {2})"
-    _none_tests = ("({} == none)", "({} != none)")
-
     def __init__(self, protocol: Protocol, class_names: Iterable[str]) -> None:
         self._protocol = protocol
         self._domain_by_sort = {domain.sort: domain for domain in protocol.named_domains}
@@ -140,42 +134,59 @@ class _LemmaWriter:
         self._iterable_by_sort = {
             domain.sort: f"Scalarset({domain.name!r}, {domain.count})" for domain in protocol.scalarsets
         } | {name: name for name in class_names}
-        for name, domain in protocol.variables.items():  # such a variable has all members, whatever their number
+        for name, domain in protocol.variables.items():  # a loop over such a variable works for any number of members
             if isinstance(domain, Map) and isinstance(domain.key, Scalarset) and not domain._is_sparse:
                 self._iterable_by_sort[domain.key.sort] = f"state.{name}"
 
     def format_clause(self, clause: Expr) -> str:
-        """Write `a | b | c` as `implies(~a & ~b, c)`, for all distinct values of the quantified variables."""
+        """Write `a or b or c` as `all(c for … if not a if not b)`, for all distinct values of the variables."""
         *other_disjuncts, conclusion = clause.args if clause.op is Op.OR else [clause]
         premises = [self._format_expr(negate(disjunct)) for disjunct in other_disjuncts]
-        conclusion_text = self._format_expr(conclusion)
+        conclusion_text = _tidy_condition(self._format_expr(conclusion))
+        if not self._variables:
+            return _tidy_condition(self._format_expr(clause))
         pairs = combinations(self._variables.items(), 2)
         inequalities = [f"({a} != {b})" for (member_a, a), (member_b, b) in pairs if member_a.sort == member_b.sort]
         loops = [f"for {name} in {self._iterable_by_sort[member.sort]}" for member, name in self._variables.items()]
-        return self._format_implication([*inequalities, *premises], conclusion_text, loops)
-
-    def _format_implication(self, premises: list[str], conclusion: str, loops: list[str]) -> str:
-        lines = [conclusion]
-        if premises:
-            lines = "implies(\n    {},\n    {},\n)".format("\n    & ".join(premises), *lines).splitlines()
-        if loops:
-            lines = ["all_of(", *(f"    {line}" for line in (*lines, *loops)), ")"]
-        return "\n    ".join(lines)
+        filters = [f"if {_tidy_condition(premise)}" for premise in inequalities + premises]
+        return "\n        ".join(["all(", conclusion_text, *loops, *filters]) + "\n    )"
 
     def _format_expr(self, expr: Expr) -> str:
-        if not expr.args:
-            return self._format_constant(expr) if expr.is_constant else self._format_cell(expr.value)
+        if expr.is_constant:
+            return self._format_constant(expr)
+        if expr.op is Op.READ:
+            text = self._format_cell(expr.value)
+            if expr.sort == INT and self._is_option(expr):  # the clause computes with the code of none
+                return f"({expr.low} if {text} is None else {text})"
+            return text
+        if expr.op is Op.ADD and self._is_member_count(expr):
+            return self._format_cell(min(cells_read(expr)), is_counted=True)
         if expr.op is Op.NOT and expr.args[0].op not in _NEGATED_OPERATORS:
-            return self._negation.format(self._format_expr(expr.args[0]))
+            return f"(not {self._format_expr(expr.args[0])})"
         if expr.op is Op.IF:
-            return self._choice.format(*map(self._format_expr, expr.args))
-        expr, operators = (expr.args[0], _NEGATED_OPERATORS) if expr.op is Op.NOT else (expr, self._operators)
+            return "({1} if {0} else {2})".format(*map(self._format_expr, expr.args))
+        expr, operators = (expr.args[0], _NEGATED_OPERATORS) if expr.op is Op.NOT else (expr, _OPERATORS)
         left, right = expr.args[:2]
-        is_option = left.op is Op.READ and isinstance(self._protocol.cells[left.value].domain, Option)
         # An optional variable stores `none` as its lowest value, so `x == low` and `x < low + 1` both test for it.
-        if is_option and expr.op in _NEGATED_OPERATORS and right is constant(left.low + (expr.op is Op.LESS)):
-            return self._none_tests[operators is _NEGATED_OPERATORS].format(self._format_cell(left.value))
+        if (
+            self._is_option(left)
+            and expr.op in _NEGATED_OPERATORS
+            and right is constant(left.low + (expr.op is Op.LESS))
+        ):
+            relation = "is" if operators is _OPERATORS else "is not"
+            return f"({self._format_cell(left.value)} {relation} None)"
         return f"({f' {operators[expr.op]} '.join(map(self._format_expr, expr.args))})"
+
+    def _is_option(self, expr: Expr) -> bool:
+        return expr.op is Op.READ and isinstance(self._protocol.cells[expr.value].domain, Option)
+
+    def _is_member_count(self, expr: Expr) -> bool:
+        """Return whether a sum counts all members of one set, or all true entries of one map."""
+        cells = self._protocol.cells
+        *container, key = cells[min(cells_read(expr))].path.parts
+        flags = [cell.read() for cell in cells if [*cell.path.parts[:-1]] == container]
+        summands = (choose(flag, constant(1), constant(0)) for flag in flags)
+        return isinstance(key, Key) and flags[0].sort == BOOL and expr is reduce(add, summands)
 
     def _format_constant(self, expr: Expr) -> str:
         if (domain := self._domain_by_sort.get(expr.sort)) is None:
@@ -184,40 +195,32 @@ class _LemmaWriter:
             stem = re.sub(r"\W", "_", expr.sort.lower())
             number = len(self._variables) + 1
             return self._variables.setdefault(expr, f"{stem}{number}")
-        if expr.value >= 0 and expr.sort == DICT_FLAG.sort and self.module == PLAIN:
-            return domain.show(expr.value)
-        return self._none if expr.value < 0 else repr(domain.to_json(expr.value))
+        if expr.value < 0:
+            return "None"
+        return repr(bool(expr.value) if domain == DICT_FLAG else domain.to_json(expr.value))
 
-    def _format_cell(self, number: int) -> str:
-        """Write the access to one scalar of the state, such as `state.log[replica1][0].epoch`, by following its
-        path.
+    def _format_cell(self, number: int, is_counted: bool = False) -> str:
+        """Write the access to one scalar of the state, such as `state.log[replica1][0].epoch`, by following its path.
+
+        If the scalar `is_counted`, it is a flag in a set or a map, and the result counts that container's true flags.
         """
-        path = self._protocol.cells[number].path
+        cell = self._protocol.cells[number]
+        parts = cell.path.parts[:-1] if is_counted else cell.path.parts
         text = "state"
-        is_plain_python = self.module == PLAIN
-        length_tests = []
         domain: Any = Record(**self._protocol.variables)
-        keys = [
-            self._format_constant(constant(part.code, part.domain.sort)) for part in path.parts if isinstance(part, Key)
-        ]
-        for part in path.parts:
-            if isinstance(domain, Messages) and isinstance(part, Field) and path.names[-1] == COPIES:
+        keys = [self._format_constant(constant(part.code, part.domain.sort)) for part in parts if isinstance(part, Key)]
+        length_tests = []
+        for part in parts:
+            if isinstance(domain, Messages) and isinstance(part, Field) and cell.path.names[-1] == COPIES:
                 # This scalar counts messages in flight, which source code can read only through `count`.
                 kind = domain._kinds[part.name]
                 fields = map("=".join, zip(kind.address, keys, strict=False))
                 count_call = f"{text}.{part.name}.count({', '.join(fields)})"
-                return self._choice.format(f"{count_call} > {keys[-1]}", 1, 0) if kind.per_pair else count_call
-            if isinstance(part, Key):
-                key = keys.pop(0)
-                # In plain Python, a loop over a set or a dict would skip the keys that are absent.
-                may_lack_key = is_plain_python and (isinstance(domain, Set) or domain._is_sparse)
-                if "[" not in text and isinstance(part.domain, Scalarset) and not may_lack_key:
-                    # Let the quantifier range over this container, which works for any number of replicas.
-                    self._iterable_by_sort[part.domain.sort] = f"{text}.members()" if isinstance(domain, Set) else text
-                if isinstance(domain, Set):
-                    text = f"({key} in {text})" if is_plain_python else f"{text}.has({key})"
-                    break
-                text = f"{text}.get({key})" if may_lack_key else f"{text}[{key}]"
+                return f"int({count_call} > {keys[-1]})" if kind.per_pair else count_call
+            if isinstance(domain, Set):
+                text = f"({keys.pop(0)} in {text})"
+            elif isinstance(part, Key):
+                text += (".get({})" if domain._is_sparse else "[{}]").format(keys.pop(0))
                 domain = domain.value
             elif isinstance(part, Slot):
                 length_tests.append(f"len({text}) > {part.index}")
@@ -227,33 +230,11 @@ class _LemmaWriter:
                 text = f"{text}.{part.name}"
                 domain = domain.fields[part.name]
             else:
-                text = f"len({text})" if is_plain_python else f"{text}.length"
-        if is_plain_python and length_tests:  # Python cannot read an unused slot, which holds the lowest value
-            cell_domain = self._protocol.cells[number].domain
-            return self._choice.format(" and ".join(length_tests), text, repr(cell_domain.to_json(cell_domain.low)))
-        return text
-
-
-class _PlainLemmaWriter(_LemmaWriter):
-    """Writes a clause in plain Python, as `all(conclusion for … if premise)`."""
-
-    module = PLAIN
-    _operators = _OPERATORS | {Op.AND: "and", Op.OR: "or"}
-    _none = "None"
-    _negation = "(not {})"
-    _choice = "({1} if {0} else {2})"
-    _none_tests = ("({} is None)", "({} is not None)")
-
-    def _format_implication(self, premises: list[str], conclusion: str, loops: list[str]) -> str:
-        if not loops:
-            return _tidy_condition(f"not ({' and '.join(premises)}) or {conclusion}" if premises else conclusion)
-        filters = [f"if {_tidy_condition(premise)}" for premise in premises]
-        return "\n        ".join(["all(", _tidy_condition(conclusion), *loops, *filters]) + "\n    )"
-
-    def _format_expr(self, expr: Expr) -> str:
-        text = super()._format_expr(expr)
-        if expr.op is Op.READ and expr.sort == INT and isinstance(self._protocol.cells[expr.value].domain, Option):
-            return f"({expr.low} if {text} is None else {text})"  # the clause computes with the code of none
+                text = f"len({text})"
+        if is_counted:
+            text = f"len({text})" if isinstance(domain, Set) else f"sum({text}.values())"
+        if length_tests:  # Python cannot read an unused slot, which holds the lowest value
+            return f"({text} if {' and '.join(length_tests)} else {self._format_constant(lowest(cell.domain))})"
         return text
 
 

@@ -153,8 +153,8 @@ class Draft(Source):
 
     def has_unproved_send(self) -> bool:
         """Return whether interval analysis leaves open that a key field of a sent message is outside its domain."""
-        sent_keys = [key for key in self.reliances if key.is_sent_key and not key.is_met({})]
-        return any(not key.is_met(facts(conjunct.expr for conjunct in self.guard)) for key in sent_keys)
+        guard = [conjunct.expr for conjunct in self.guard]
+        return any(key.is_sent_key and not key.is_met(facts(guard)) for key in self.reliances)
 
     def forbid(self, leaf: int, clash: Clash) -> None:
         """Make the step a model error in the states where the clash occurs."""

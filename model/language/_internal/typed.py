@@ -39,11 +39,6 @@ _V = TypeVar("_V")
 _DOMAINS: Final = (Scalar, Map, Record, Sequence, Set)
 #: How a `dict[K, bool]` stores its values. An absent key is stored as none, for which a Boolean has no third code.
 DICT_FLAG: Final = Enum("DictFlag", ("False", "True"))
-_SUGGESTED_ANNOTATIONS: Final = {
-    int: "Annotated[int, Range(0, 3)]",
-    list: "Annotated[BoundedList[Entry], Range(0, 3)]",
-    str: 'Annotated[str, Enum("Phase", ("idle", "busy"))]',
-}
 
 
 class _IndividualMeta(type):
@@ -155,6 +150,14 @@ class Struct:
             return fields
 
 
+_SUGGESTED_ANNOTATIONS: Final = {
+    int: "Annotated[int, Range(0, 3)]",
+    list: "Annotated[BoundedList[Entry], Range(0, 3)]",
+    str: 'Annotated[str, Enum("Phase", ("idle", "busy"))]',
+    MessageSet: "this field in a class Net(Messages), and give the state a field net: Net",
+}
+
+
 def is_struct(value: object) -> bool:
     return isinstance(value, type) and "__record__" in vars(value)
 
@@ -170,7 +173,7 @@ def make_sparse_map(key: Scalar, value: Scalar) -> Map:
 
 
 def is_dict_of_flags(domain: Map) -> bool:
-    return domain._is_sparse and isinstance(domain.value, Option) and domain.value.sort == DICT_FLAG.sort
+    return domain._is_sparse and domain.value == Option(DICT_FLAG)
 
 
 def domain_of(hint: Any) -> Any:
@@ -192,14 +195,9 @@ def domain_of(hint: Any) -> Any:
         case [str(name)] if origin is typing.Literal:  # a fixed sender or receiver
             return name
         case [first_type, second_type] if origin in (typing.Union, UnionType) and NoneType in (first_type, second_type):
-            if bool in arguments:
-                instead = 'Write Annotated[str, Enum("Answer", ("unknown", "no", "yes"))], or use a dict[K, bool]'
-                raise ModelError("a bool cannot be None", instead=instead)
             return Option(domain_of(second_type if first_type is NoneType else first_type))
         case [value] if origin is NotNone:
             return domain_of(value)
-        case _ if origin is MessageSet:
-            raise ModelError("a MessageSet must be part of a network", instead="Declare it in class Net(Messages)")
         case [element] if origin is set:
             if is_struct(element) or get_origin(element) is tuple:
                 instead = "For pairs (a, b), write FullDict[A, set[B]], with pairs[a].add(b) and `b in pairs[a]`"

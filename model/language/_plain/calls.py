@@ -51,6 +51,11 @@ from tidegauge.model.language.quantifiers import all_of
 #: These rearrange items without looking at them, so the items may be symbolic.
 _COMBINATORIC_FUNCTIONS: Final = (itertools.combinations, itertools.permutations, itertools.product)
 _CONSTANT_ONLY_BUILT_INS: Final = (divmod, float, pow, round, str)
+_ADVICE_BY_BUILT_IN: Final = {
+    **dict.fromkeys(("breakpoint", "format", "repr", "vars"), SEE_VALUES),
+    "getattr": "Write the field's name after a dot. Give a helper the field itself, as in helper(state.net.vote)",
+    "setattr": "Write owner.field = value",
+}
 
 #: Holds the rewritten function that is about to be called. It tells that function not to convert its result.
 pending_plain_calls: list[object] = []
@@ -135,12 +140,8 @@ def _call_built_in(function: Any, args: tuple[Any, ...], kwargs: dict[str, Any])
         return Items("iterator", start_iteration([*itertools.islice(tuples, MAX_ITEMS + 1)]))
     if isinstance(owner, list | dict | set) and function.__name__ not in ("copy", "count", "index"):
         refuse_change()
-    if function in (getattr, setattr):
-        instead = "Write the field's name after a dot. Give a helper the field itself, as in helper(state.net.vote)"
-        refuse(f"{function.__name__} cannot be called here", instead)
     if module != "math" and function not in _CONSTANT_ONLY_BUILT_INS:
-        is_for_debugging = function.__name__ in ("breakpoint", "format", "repr", "vars")
-        instead = SEE_VALUES if is_for_debugging else "Write a list comprehension, or loop over range(len(...))"
+        instead = _ADVICE_BY_BUILT_IN.get(function.__name__, "Write a list comprehension, or loop over range(len(...))")
         refuse(f"{function.__name__} cannot be called here", instead)
     return function(*(concrete(args, SEE_VALUES) if function is str else concrete(args)), **concrete(kwargs))
 

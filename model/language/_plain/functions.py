@@ -102,7 +102,8 @@ def _find_number_domain(item: Item) -> object:
         return item.value.domain if isinstance(item.value, Number) else None
     # A set that ignores the state must be unrolled to a Python set, which fits any domain, as it does with bounds.
     reads_state = any(term.op is t.Op.STATE for term in t.walk([term_of(item.is_there, t.BOOLEAN)]))
-    return item.loops[0].over.domain.element if item.loops and reads_state else None
+    domain = item.loops and item.loops[0].over.domain.element
+    return domain if reads_state and domain != t.INTEGER else None
 
 
 def _quantify(values: Any, /, *, is_all: bool) -> Any:

@@ -81,3 +81,44 @@ def test_pasted_source_proves_a_kafka_design(tmp_path):
         claims.write(found.declaration)
     _, unproved, certificate = induction(load_spec(folder / "uploads.toml"))
     assert (unproved, certificate.in_domains) == ([], True)
+
+
+PLAIN_RELAY = """\
+from typing import Annotated
+from tidegauge.model.plain import *
+from tidegauge.model.plain import FullDict, Individual, Struct
+class Node(Individual, count=3): ...
+class State(Struct):
+    x: {}
+    begun: set[Node]
+    ended: set[Node]
+@action
+def begin(s, n: Node): {}; s.begun.add(n)
+@action
+def end(s, n: Node): require({}); s.ended.add(n)
+@invariant
+def in_order(s): return s.ended <= s.begun
+relay = protocol("relay", variables=State, actions=[begin, end], invariants=[in_order])
+"""
+
+
+@pytest.mark.parametrize(
+    "mark",
+    [
+        ("set[Node]", "s.x.add(n)", "len(s.x) == 3"),
+        ("dict[Node, bool]", "s.x[n] = True", "s.x.get(n)"),
+        ("dict[Node, Annotated[int, Range(0, 2)]]", "s.x[n] = 2", "s.x.get(n, 0) > 1"),
+    ],
+)
+def test_source_pasted_into_a_plain_protocol_proves_it(mark, tmp_path):
+    text = PLAIN_RELAY.format(*mark)
+    for name in ("before", "after"):
+        spec_text = f'title = "Relay"\nprotocol = "{name}.py:relay"\ninvariants = ["InOrder"]'
+        (tmp_path / f"{name}.toml").write_text(spec_text)
+    (tmp_path / "before.py").write_text(text)
+    lemmas = suggested(load_spec(tmp_path / "before.toml"))
+    assert "Scalarset" not in lemmas.declaration
+    argument = lemmas.text[lemmas.text.index("lemmas=") : -1]
+    text = text.replace("relay =", f"{lemmas.declaration}\nrelay =").replace("[in_order]", f"[in_order], {argument}")
+    (tmp_path / "after.py").write_text(text)
+    assert induction(load_spec(tmp_path / "after.toml"))[1] == []

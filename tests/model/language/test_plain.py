@@ -7,7 +7,7 @@ from plain_programs import HEAD, compare, loaded, program, variables
 
 from tidegauge.model.errors import ModelError, ModelFault
 from tidegauge.model.language import Messages, action, evaluate, invariant, protocol, successors
-from tidegauge.model.plain import Dict, Map, Option, Range, Record, Sequence, Set
+from tidegauge.model.plain import Bool, Dict, Map, Option, Range, Record, Sequence, Set
 
 
 def staged(text, folder, mark=action, **more):
@@ -282,3 +282,26 @@ def test_the_deepest_file_is_staged(tmp_path):
     assert compare(
         program("if s.n == 70: pass\n" + "".join(f"elif s.n == {k}: s.out = {k}\n" for k in range(70))), tmp_path
     )
+
+
+@pytest.mark.parametrize(
+    ("body", "has_symbolic_form"),
+    [
+        ("s.seen = {x for x in s.seen if x <= s.n}", True),
+        ("s.seen -= {x for x in s.cache if s.cache[x] > 0}", True),
+        ("s.flag = s.opt in {x for x in s.marks if s.marks[x]}", True),
+        ("s.out = max({x for x in s.seen if x != s.n}, default=7)", True),
+        ("s.out = len({x for x in s.log})", False),
+        ("s.acks[s.n] = s.flag\ns.acks[s.m] = False", True),
+        ("s.flag = s.acks[s.n]", True),
+        ("s.acks[s.n] |= s.flag", True),
+        ("s.out = (s.acks.get(s.n) is None) + 2 * (s.acks.get(s.m) == False) + 4 * (s.opt in s.acks)", True),
+        ("s.out = sum(s.acks.values()) + 4 * len(s.acks)\ns.flag = s.acks.pop(s.n, True)", True),
+        ("for key, flag in s.acks.items():\n    s.marks[key] = not flag", True),
+    ],
+)
+def test_sets_of_numbers_and_dicts_of_flags_mean_what_python_means(body, has_symbolic_form, tmp_path):
+    def with_flags(size):
+        return variables(size) | {"acks": Dict(Range(0, size - 1), Bool())}
+
+    assert compare(program(body), tmp_path, states=40, variables=with_flags) == has_symbolic_form
