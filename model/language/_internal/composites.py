@@ -257,6 +257,8 @@ def _convert_between_domains(value: Composite, domain: Domain) -> Iterator[tuple
     """
     if shape_of(value._domain) != shape_of(domain):
         message = f"{describe(value._domain)} cannot be compared with or assigned to {describe(domain)}"
+        if isinstance(domain, Set):
+            message += ". In plain Python, filter the right domain: {x for x in Domain if condition}"
         raise ModelError(message, where=here())
     exprs = load(value)
     shapes = leaves_of(value._domain), leaves_of(domain), slots_of(value._domain), slots_of(domain)

@@ -219,17 +219,17 @@ class KindValue(StrictMethods):
 
     # The methods that work on single cells
 
-    def _check_key(self, name: str, value: Value) -> Truth:
+    def _check_key(self, name: str, value: Value) -> Value:
         """Return the condition that a key field is in its domain, and make the step a model error elsewhere."""
         domain = self._kind.keys[name]
         key = lift_key(value, domain)
         if domain.covers(key.low, key.high):
-            return as_truth(True)
+            return True
         is_valid = (number(key) >= domain.low) & (number(key) <= domain.high) if key.sort == INT else value != none
         instead = "Widen the field's domain. For a value x that may be None, write require(x is not None) first"
         problem = Raised(f"sends {self._kind.name} with its field {name} outside {domain}", instead)
-        draft_of("a message").forbid(NO_CELL, Clash(ex.negate(is_valid.expr), 1, problem, _effect=Effect.STOPS))
-        return as_truth(is_valid)
+        draft_of("a message").forbid(NO_CELL, Clash((~is_valid).expr, 1, problem, _effect=Effect.STOPS))
+        return is_valid
 
     def _select_keys(self, fields: Fields, domains: Mapping[str, Scalar]) -> Iterator[tuple[Keys, Truth]]:
         """Yield each combination of keys that may match the fields, with the condition that it does."""

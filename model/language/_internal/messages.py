@@ -162,7 +162,9 @@ class Messages(Record):
 
     def __init_subclass__(cls) -> None:
         caller = sys._getframe(1)
-        hints = inspect.get_annotations(cls, globals=caller.f_globals, locals=caller.f_locals, eval_str=True)
+        hints: dict[str, object] = inspect.get_annotations(
+            cls, globals=caller.f_globals, locals=caller.f_locals, eval_str=True
+        )
         if hasattr(cls, "__record__"):
             raise ModelError(f"{cls.__name__} extends another network", instead="List all kinds in one class")
         for name, hint in hints.items():

@@ -17,7 +17,7 @@ import inspect
 import sys
 import typing
 from collections.abc import Callable, Collection, Iterator
-from types import NoneType, UnionType
+from types import EllipsisType, NoneType, UnionType
 from typing import (
     TYPE_CHECKING,
     Annotated,
@@ -97,22 +97,22 @@ class MessageSet(Generic[_T]):
 
     if TYPE_CHECKING:  # `KindValue` implements these methods
 
-        def send(self, message: _T = ..., /, **fields: object) -> None:
+        def send(self, message: _T | EllipsisType = ..., /, **fields: object) -> None:
             """Add a message, which is given whole or field by field."""
 
-        def broadcast(self, receivers: Collection[object] = ..., /, **fields: object) -> None:
+        def broadcast(self, receivers: Collection[object] | EllipsisType = ..., /, **fields: object) -> None:
             """Send to each member of a set: by default to every `receiver`, even the sender."""
 
-        def discard(self, message: _T = ..., /, **fields: object) -> None:
+        def discard(self, message: _T | EllipsisType = ..., /, **fields: object) -> None:
             """Remove the message that the action was given, or the messages with these fields."""
 
-        def any(self, holds: Callable[[_T], object] = ..., /, **fields: object) -> bool:
+        def any(self, holds: Callable[[_T], object] | EllipsisType = ..., /, **fields: object) -> bool:
             """Return whether some message with these fields satisfies `holds`."""
 
         def all(self, holds: Callable[[_T], object], /, **fields: object) -> bool:
             """Return whether every message with these fields satisfies `holds`."""
 
-        def count(self, holds: Callable[[_T], object] = ..., /, **fields: object) -> int:
+        def count(self, holds: Callable[[_T], object] | EllipsisType = ..., /, **fields: object) -> int:
             """Return how many messages with these fields satisfy `holds`."""
 
 

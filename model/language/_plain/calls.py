@@ -54,7 +54,6 @@ _CONSTANT_ONLY_BUILT_INS: Final = (divmod, float, pow, round, str)
 _ADVICE_BY_BUILT_IN: Final = {
     **dict.fromkeys(("breakpoint", "format", "repr", "vars"), SEE_VALUES),
     "getattr": "Write the field's name after a dot. Give a helper the field itself, as in helper(state.net.vote)",
-    "setattr": "Write owner.field = value",
 }
 
 #: Holds the rewritten function that is about to be called. It tells that function not to convert its result.

@@ -103,7 +103,7 @@ def _find_number_domain(item: Item) -> object:
     # A set that ignores the state must be unrolled to a Python set, which fits any domain, as it does with bounds.
     reads_state = any(term.op is t.Op.STATE for term in t.walk([term_of(item.is_there, t.BOOLEAN)]))
     domain = item.loops and item.loops[0].over.domain.element
-    return domain if reads_state and domain != t.INTEGER else None
+    return domain if reads_state and domain is not t.INTEGER else None
 
 
 def _quantify(values: Any, /, *, is_all: bool) -> Any:

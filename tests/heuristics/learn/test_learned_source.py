@@ -77,8 +77,10 @@ def test_pasted_source_proves_a_kafka_design(tmp_path):
     folder = shutil.copytree(ROOT / "tests/data/learning/uploads", tmp_path / "uploads")
     found = suggested(load_spec(folder / "uploads.toml"))
     assert "claims.py" in found.text
-    with (folder / "claims.py").open("a") as claims:
-        claims.write(found.declaration)
+    assert "plain Python" in found.text  # the file is in the explicit dialect, so it must be converted
+    claims = folder / "claims.py"
+    converted = claims.read_text().replace("all_of(", "all(").replace("[offset].is_some", "[offset] is not None")
+    claims.write_text(converted + found.declaration)
     _, unproved, certificate = induction(load_spec(folder / "uploads.toml"))
     assert (unproved, certificate.in_domains) == ([], True)
 

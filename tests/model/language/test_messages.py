@@ -166,8 +166,6 @@ def test_a_wrong_declaration_is_refused_with_its_line(slip):
         lambda state, _: state.net.ask.any(trem=1),
         lambda state, _: state.net.ask.any(lambda m: m.trem == 1),
         lambda state, _: state.net.ask.send(term=1),
-        lambda state, _: state.net.ask.send(sender="A", receiver="A", term=3),
-        lambda state, _: state.net.ask.send(sender=state.leader, receiver="A", term=1),
         lambda state, _: state.net.vote.broadcast(sender="A", choice="A"),
         lambda state, _: state.net.ask.broadcast(["A"], sender="A", term=1),
         lambda state, m: state.net.vote.discard(m),
@@ -187,6 +185,24 @@ def test_a_wrong_call_is_refused_with_its_line(slip):
 
     with pytest.raises(ModelError) as error:
         election(actions=[act])
+    assert error.value.where.line == slip.__code__.co_firstlineno
+
+
+@pytest.mark.parametrize(
+    "slip",
+    [
+        lambda state: state.net.ask.send(sender="A", receiver="A", term=3),
+        lambda state: state.net.ask.send(sender=state.leader, receiver="A", term=1),
+    ],
+)
+def test_a_key_outside_its_domain_is_a_model_error_at_its_line(slip):
+    @action
+    def act(state):
+        slip(state)
+
+    staged = election(actions=[act])
+    with pytest.raises(ModelFault) as error:
+        list(successors(staged, staged.initial[0]))
     assert error.value.where.line == slip.__code__.co_firstlineno
 
 

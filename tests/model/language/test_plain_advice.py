@@ -59,7 +59,7 @@ IN_ACTIONS = [
         "s.log.clear()\nfor x in [x for x in s.queue if x]: s.log.append(x)",
     ),
     ("s.seen |= {s.n}", "add", "s.seen.add(s.n)"),
-    ("s.seen = {x for x in s.seen if x}", "discard", "s.seen.discard(0)"),
+    ("s.seen = {x + 1 for x in s.seen}", "in Domain", "s.seen = {x for x in s.marks if x - 1 in s.seen}"),
     ("s.isr.add(s.who)", "`if`", "if s.who is not None: s.isr.add(s.who)"),
     ("s.marks[s.n + 1] = True", "in range", "if s.n + 1 < 3: s.marks[s.n + 1] = True"),
     ("s.flag = s.marks[s.n - s.m]", ".get(key, default)", "s.flag = s.marks.get(s.n - s.m, True)"),
@@ -97,7 +97,7 @@ IN_ACTIONS = [
     # Collections
     ("_ = {k: 1 for k in s.cache}", "list of pairs", "s.out = sum(v for _, v in [(k, 1) for k in s.cache])"),
     ("_ = {s.n: 1}", "comparisons", "s.out = 1 if s.n == s.m else 0"),
-    ("_ = {x for x in s.log}", "[ ]", "s.flag = s.n in [x for x in s.log]"),
+    ("_ = {x for x in range(s.m)}", "[ ]", "s.flag = s.n in [x for x in range(s.m)]"),
     ("a, b = s.cache", "min or max", "s.out = min(s.cache) - max(s.cache)"),
     (
         "_ = sorted(s.cache)[s.n]",

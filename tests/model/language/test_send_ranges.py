@@ -6,8 +6,13 @@ import pytest
 from command_line import tidegauge
 from plain_programs import RAISES, SIZE, Node, for_all_sizes, loaded, program, with_bounds
 from symbolic_values import Meaning
-from typed_edits import WRITES, after, net, project
+from typed_edits import WRITES, after, field, net, project
+from typed_edits import action as new_action
 
+from tidegauge.checker._core.prove.all_sizes.finite import EncodingPair
+from tidegauge.checker._core.prove.all_sizes.system import System
+from tidegauge.checker.spec import load_spec
+from tidegauge.checker.spec._internal.symbolic import symbolic_form
 from tidegauge.model.language import Messages, Option, Range, Record, action, protocol
 from tidegauge.model.language._symbolic import Form, bound
 
@@ -76,6 +81,31 @@ def test_a_send_that_overflows_only_at_larger_sizes_is_a_model_error(options):
     send = "state.net.note.send(sender=leader, size=len(own.log))"
     machine = project("", (*net(note, f"Messages(note=Note){options}"), *after(WRITES, send)), "progress = []")
     ended = tidegauge("check", str(machine), "--workers=1", "--memory-limit=4G")
-    print(ended.out, ended.err)
     assert ended.code == 2
-    assert "0..3" in ended.out + ended.err
+    assert "0..3" in ended.err
+    assert ", ".join(["write(leader=A)"] * 5) in ended.err
+
+
+TYPED_NETWORK = """
+from tidegauge.model.plain import MessageSet
+class Leave(Struct): sender: Replica; receiver: Replica; epoch: Epoch
+class Net(Messages): leave: MessageSet[Leave]
+"""
+
+
+@pytest.mark.slow
+@pytest.mark.usefixtures("elsewhere")
+@pytest.mark.parametrize("network", ["Net()", "Net().per_pair(2)"])
+def test_both_stagings_of_a_machine_agree_on_an_unguarded_send(network):
+    send = "state.net.leave.send(Leave(sender=me, receiver=own.leader, epoch=own.leader_epoch))"
+    edits = (
+        *net(TYPED_NETWORK, network),
+        *field("Broker", "asked: dict[Replica, bool]"),
+        *new_action("ask(me: Replica)", send, "own.asked[me] = own.truncating"),
+    )
+    bounds = "bounds = { replicas = 2, log_size = 1, records = 1, epochs = 2 }"
+    spec = load_spec(project("", edits, f"progress = []\n{bounds}"))
+    system = System(symbolic_form(spec, ("replicas", "min_insync"))[0])
+    others = [staged.name for staged in system.actions if staged.name != "ask"]
+    assert len(others) == len(system.actions) - 1
+    EncodingPair(system, spec.full_protocol(), spec.all_bounds()).require_same_steps(without=others)
