@@ -39,9 +39,12 @@ class Scope:
 
         If the spec has unlimited bounds, `protocol` is the finite version whose search covers all their values.
         """
+        # `rewrites` are what reductions apply to each state, and `_assumes` is the text of an assumption by which the
+        # steps leave out runs. Properties are omitted, so that selecting others does not change the scope.
         protocol_parts = protocol.variables, protocol.initial, protocol.steps, protocol.rewrites, protocol._assumes
         if spec:
             return replace(cls.of_any(spec.unbounded, spec), staged=protocol_parts)
+        # Without a spec, no bounds or rules are known, and the protocol alone identifies the scope.
         return cls(protocol_parts, (), None)
 
     @classmethod
@@ -54,7 +57,7 @@ class Scope:
             staged=None,
             bounds=bound_values,
             rules=(spec.model_document(), spec.code),
-            # This method asks for a proof for all sizes.
+            # With `method = "all-sizes"`, a spec leaves its bounds to the checker.
             is_chosen=spec.document.data.get("method") == SIZELESS,
         )
 

@@ -104,6 +104,7 @@ class InductiveProof(Evidence):
 
         `spec` has the bounds at which the proof began, and the certificate says which of them the proof left unknown.
         """
+        # The protocol is built again, under the larger limit on a state's size that proofs have.
         with sized_for_proofs():
             if certificate.model_hash != spec.full_protocol().content_hash:
                 raise InternalError(f"the proof for all sizes was made for another protocol than that of {spec.name}")
@@ -129,6 +130,8 @@ class Recovers(Evidence):
         # The proof has more epochs than the bounds give, since recovery may need elections.
         bounds_proviso = f"It may take {dict(goal.spare)['epochs']} more elections, and need not write to a full log."
         provisos = [f"Recovery is possible, not guaranteed. {bounds_proviso}"]
+        # `goal.custom` names the fault-free actions that are not Kafka's, and `goal.caveats` says what it assumes to
+        # use certain actions of Kafka's. Either matters only if the proof takes that action.
         if user_actions := [name for name in goal.custom if name in used_actions]:
             provisos.append(f"It assumes that {listed(user_actions)} eventually {agreeing(len(user_actions), 'run')}.")
         provisos += [text for name, text in goal.caveats if name in used_actions]
@@ -176,6 +179,7 @@ def judged(scope: Scope, goal: Predicate, evidence: Iterable[Evidence], up_to_er
     if any(trace.carries_to(proof.scope) for trace in traces for proof in (*proofs, *exhaustive)):
         raise InternalError(f"{goal.name} has both a proof and a counterexample")
 
+    # A proof that has not ruled out model errors says nothing about the runs that have such an error.
     complete_proofs = [*(proof for proof in proofs if proof.in_domains or up_to_errors), *exhaustive]
     deciding_evidence = _shortest_trace(traces) or next(
         (proof for proof in complete_proofs if proof.carries_to(scope)), None
@@ -186,6 +190,7 @@ def judged(scope: Scope, goal: Predicate, evidence: Iterable[Evidence], up_to_er
     if best_evidence and scope.is_chosen:
         bounds = best_evidence.scope.bounds
 
+    # `is_about_runs` marks a liveness property for the report.
     make_outcome = partial(InvariantOutcome, goal.name, is_about_runs=is_liveness, _bounds=bounds)
     if isinstance(deciding_evidence, Reached):
         reported_trace = deciding_evidence.placed() if bounds else deciding_evidence.trace
@@ -196,6 +201,7 @@ def judged(scope: Scope, goal: Predicate, evidence: Iterable[Evidence], up_to_er
         return make_outcome(Verdict.HOLDS, method=PROOF, _provisos=deciding_evidence.provisos)
     if isinstance(deciding_evidence, Exhausted):
         return make_outcome(Verdict.HOLDS, remark=deciding_evidence.remark)
+    # What is left is an inductive proof.
     if deciding_evidence:
         return make_outcome(Verdict.HOLDS, method=PROOF)
     return make_outcome(Verdict.INCONCLUSIVE)

@@ -12,6 +12,7 @@ def components(graph: Graph) -> Nodes:
 
     The graph must have no parallel edges, on which scipy does not terminate.
     """
+    # scipy is slow to import, so that waits until it is needed.
     from scipy.sparse import csr_array
     from scipy.sparse.csgraph import connected_components
 
@@ -19,6 +20,7 @@ def components(graph: Graph) -> Nodes:
     edge_count = len(graph.targets)
     # With weights of any other type, scipy would copy the matrix and sort it.
     weights = np.broadcast_to(np.float64(1), edge_count)
+    # scipy wants one type for both index arrays, and `targets` has 32 bits.
     starts = graph.starts.astype(np.int32) if edge_count < 2**31 else graph.starts
     matrix = csr_array((weights, graph.targets, starts), (node_count, node_count))
     _, labels = connected_components(matrix, directed=True, connection="strong")

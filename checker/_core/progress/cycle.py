@@ -55,6 +55,7 @@ class Part:
         end = self._last_node(start, path)
         if path and end == start:
             return path
+        # The way back cannot make the cycle unfair, since a condition that a path satisfies stays satisfied.
         return path + self._path_back(end, start)
 
     def _list_unsatisfied(self, start: int, path: list[int], is_cycle: bool = False) -> list[int]:
@@ -98,6 +99,7 @@ class Part:
 
     def _path_back(self, node: int, start: int) -> list[int]:
         """Return a shortest path back to the start that has at least one edge."""
+        # A search for the start itself would be empty if it began there. So go to a predecessor, and add its edge.
         closing_edges = np.flatnonzero(self.inner.targets == start)
         precedes_start = np.zeros(len(self.nodes), np.bool_)
         precedes_start[self.inner.sources[closing_edges]] = True

@@ -42,6 +42,7 @@ def fair_parts(region: Region, allowed: Marks) -> Nodes | None:
         unfair_nodes = _find_unfair_nodes(region, labels, is_remaining)
         has_unfair_node = np.zeros(len(labels), np.bool_)
         has_unfair_node[labels[unfair_nodes]] = True
+        # One fair component is enough for a counterexample, so the others need not be split further.
         is_fair = is_remaining & ~has_unfair_node[labels]
         if is_fair.any():
             return np.where(is_fair, labels, OUTSIDE)
@@ -53,6 +54,7 @@ def _in_candidate_component(labels: Nodes, is_remaining: Marks, is_goal_false: M
     sizes = np.bincount(labels[is_remaining], minlength=len(labels))
     misses_goal = np.zeros(len(labels), np.bool_)
     misses_goal[labels[is_remaining & is_goal_false]] = True
+    # Stuttering is no step, so one node has no cycle. `lasso.py` deals with runs that stop.
     return (sizes[labels] > 1) & misses_goal[labels]
 
 
@@ -67,9 +69,11 @@ def _find_unfair_nodes(region: Region, labels: Nodes, is_remaining: Marks) -> No
     successors = targets[fair_edges]
     component_of, sizes = _renumber_components(labels, is_remaining)
     keys = component_of[nodes] * len(region.is_strong) + conditions  # one for each component and condition
+    # A run that stays in the component can take only edges within it. An edge out of the region has the target -1.
     is_taken = (successors != OUTSIDE) & is_remaining[successors] & (labels[successors] == labels[nodes])
-    # Steps that share a fairness condition share a key, and their node must count only once.
+    # With `any_will_do`, several steps share a fairness condition and so a key. Their node must count only once.
     counted_edges = _mark_distinct_edges(nodes, keys) if region.any_will_do else None
+    # A condition is enabled everywhere if as many nodes have such an edge as the component has nodes.
     is_everywhere = _count_equal_keys(keys, counted_edges) == sizes[component_of[nodes]]
     is_never_taken = _count_equal_keys(keys, is_taken) == 0
     unfair_nodes: Nodes = nodes[is_never_taken & (region.is_strong[conditions] | is_everywhere)]

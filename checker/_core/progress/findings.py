@@ -44,6 +44,7 @@ def progress_outcomes(
 
     Raise `InternalError` if the evaluator rejects a counterexample.
     """
+    # The scope says which runs the evidence is about. `options.kept()` is the disk cache, for compiled code.
     scope = Scope.of(search.protocol)
     evidence, reason = Findings(search, options.kept())._check_all(scope, clock)
     return [judged(scope, liveness, evidence) for liveness in search.protocol.progress], reason
@@ -70,6 +71,7 @@ class Findings:
             try:
                 with clock.phase("looking for progress"):
                     evidence.extend(self._check_property(liveness, scope) for liveness in self.search.protocol.progress)
+            # a limit on time or memory is raised as a subclass of this
             except KeyboardInterrupt as interruption:
                 stop_reason = reason_of(interruption)
                 message = f"The liveness check is not complete: {stop_reason.text}."
@@ -102,10 +104,12 @@ class Findings:
         """Check that the goal is reachable from every state. A counterexample leads to the nearest state where it
         is not.
         """
+        # `marks` gives a Boolean for each stored state, and `lost_states` lists the states with no path to the goal.
         (is_goal,) = self._graph.marks([liveness.expr])
         stuck_states = lost_states(self._graph, is_goal)
         if not len(stuck_states):
             return ""
+        # States are numbered in the order of the breadth-first search, so the first is nearest to the start.
         nearest_state = int(stuck_states[0])
         return self.search.trace_to_state(liveness, nearest_state), trap_size(self._graph, stuck_states, nearest_state)
 
@@ -129,10 +133,13 @@ class Findings:
         protocol = self.search.protocol
         steps = [protocol.steps[number] for number in lasso.steps]
         initial = self.search.packing.unpack(lasso.initial)
+        # `loop` is the index of the cycle's first step, and `size` counts the states of the cycle's component.
         return replay(protocol, liveness, initial, steps, lasso.loop), lasso.size
 
     def _choose_remark(self, liveness: LivenessProperty, region: Region) -> str:
         """Return a remark on a property that holds, if it holds vacuously or needs less fairness than is declared."""
+        # The premise is the P of `leads_to(P, Q)`. The region has only states without Q, so if none of them has P, the
+        # other states must be tested too.
         if liveness.premise is not None and not region.premised.any():
             (has_premise,) = self._graph.marks([liveness.premise.expr])
             if not has_premise.any():

@@ -42,6 +42,7 @@ class Graph:
         """Return the graph with only the edges that `wanted` marks."""
         if wanted.all():
             return self
+        # A node's edges now start at the number of kept edges before its old start.
         kept_before = np.zeros(len(wanted) + 1, np.int64)
         np.cumsum(wanted, out=kept_before[1:])
         return Graph(kept_before[self.starts], self.targets[wanted])
@@ -55,6 +56,7 @@ class Graph:
 
     def edges_from(self, nodes: Nodes) -> NDArray[np.int64]:
         """Return the indices of all edges that start from these nodes, in the order of the nodes."""
+        # With `starts` = [0, 2, 5, 6], the nodes [0, 2] have the edges [0, 1, 5]: 0, 1, 2 shifted by 0, 0, 3.
         counts = self.starts[nodes + 1] - self.starts[nodes]
         ends = np.cumsum(counts)
         # A node's edges begin at `ends - counts` in the result, and at `starts` in the graph.

@@ -75,13 +75,16 @@ def find_lasso(graph: StoredGraph, region: Region) -> Lasso | None:
 
 def _find_cycling_run(graph: StoredGraph, region: Region, stems: Stems) -> Lasso | None:
     """Return a fair run that ends in a cycle, or None if there is none."""
+    # `fair_parts` labels the strongly connected components in which a fair run can stay, among nodes with a stem.
     component_labels = fair_parts(region, stems.distances >= 0)
     if component_labels is None:
         return None
+    # The cycle starts where the goal is false, so that every turn of it misses the goal.
     start = _pick_nearest_node(stems, (component_labels != OUTSIDE) & region.missed)
     in_component = component_labels == component_labels[start]
     component, steps = _extract_component(region, in_component)
     initial, stem = _build_stem(graph, region, stems, start)
+    # `cycle` returns the edges of a fair cycle, and `steps` has the step of each edge.
     cycle = map(int, steps[component.cycle(start)])
     return Lasso(initial, (*stem, *cycle), loop=len(stem), size=int(in_component.sum()))
 
@@ -94,8 +97,10 @@ def _pick_nearest_node(stems: Stems, is_candidate: Marks) -> int:
 
 def _find_stems(graph: StoredGraph, region: Region) -> Stems:
     """Find the stems by a breadth-first search in the region. A node with the premise joins it at its own depth."""
+    # `region.states` has each node's index in the search, and `graph.levels` the index at which each depth begins.
     depths = (np.searchsorted(graph.levels, region.states, side="right") - 1).astype(np.int32)
     last_edges = np.full(len(depths), OUTSIDE, np.int64)
+    # If the premise is true everywhere, the search's own paths are the shortest stems.
     if region.premised.all():
         return Stems(depths, last_edges)
     distances = np.full(len(depths), OUTSIDE, np.int32)
@@ -111,6 +116,7 @@ def _find_stems(graph: StoredGraph, region: Region) -> Stems:
         joining_nodes = joining_nodes[distances[joining_nodes] == OUTSIDE]
         distances[joining_nodes] = distance
         out_edges = region.whole.edges_from(np.concatenate((level, joining_nodes)))
+        # Keep the edges that stay in the region, and lead to a node without a stem.
         out_edges = out_edges[region.inside[out_edges]]
         out_edges = out_edges[distances[region.whole.targets[out_edges]] == OUTSIDE]
         level, first_indices = np.unique(region.whole.targets[out_edges], return_index=True)

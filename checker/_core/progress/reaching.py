@@ -53,6 +53,8 @@ def _mark_predecessors(graph: StoredGraph, can_reach: Marks) -> bool:
     """
     edges = graph.edges(_list_unmarked(can_reach))
     for pass_number in range(PASSES):
+        # This is one pass in machine code. A new mark counts for the rest of the pass, so it travels far in the pass's
+        # direction. Edges lead both up and down in the numbering, hence the alternation.
         newly_marked = mark_sources(edges, can_reach, graph.loop, backwards=pass_number % 2 == 0)
         if newly_marked == 0:
             return True

@@ -61,6 +61,7 @@ class FairSteps:
             if step.fair_where in states_by_condition
         }
         is_strong = [protocol.action_named[step.action].fairness is Fairness.STRONG for step, *_ in protocol.awaited]
+        # If there are more fair steps than conditions, some steps share a condition.
         return cls(numbers, np.array(is_strong, np.bool_), only_in, any_will_do=len(fair_steps) > len(is_strong))
 
     def awaited(self, edges: Edges, sources: Nodes) -> NDArray[np.int32]:
@@ -116,6 +117,7 @@ class Region:
 
     def bonds(self, nodes: Marks) -> Graph:
         """Return the subgraph of the edges among these nodes that a cycle may use, without parallel edges."""
+        # `chosen` filters in machine code, and returns the new `starts` and `targets`. The nodes keep their numbers.
         return Graph(*chosen(self.whole.starts, self.whole.targets, self.rounds, nodes, self.loop))
 
     @cached_property
@@ -154,6 +156,7 @@ def region_of(graph: StoredGraph, liveness: LivenessProperty, fair: FairSteps, g
         missed=~has_goal[states],
         premised=has_premise[states],
         undisturbed=liveness.undisturbed,
+        # An undisturbed run eventually takes only fair steps, so it may stop although another step is enabled.
         goes_on=goes_on and not liveness.undisturbed,
         loop=graph.loop,
     )

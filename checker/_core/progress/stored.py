@@ -47,6 +47,7 @@ class StoredGraph:
     @cached_property
     def store(self) -> VisitedStore:
         store = self.exploration.store
+        # Edges lead to states by their indices, so the search must have kept all states in one table.
         assert isinstance(store, VisitedStore), "shards do not know the numbers of their states"
         return store
 
@@ -56,6 +57,7 @@ class StoredGraph:
     @cached_property
     def loop(self) -> LinkLoop:
         """The compiled loops that work on edges."""
+        # The loops are compiled for the number of machine words in a packed state.
         return link_loop(self.store.states.shape[1], self.cache)
 
     @cached_property
@@ -65,6 +67,8 @@ class StoredGraph:
 
     def marks(self, conditions: Sequence[Expr]) -> list[Marks]:
         """Return, for each condition, a Boolean mask of the states that satisfy it."""
+        # `native.truths` is the address of a function that writes a row of bits for each condition. `LANES` is 8, so
+        # one vector of states fills one byte of each row.
         native = compile_truths(self.packing, conditions, self.cache, len(self))
         state_count = len(self)
         states = self.store.states

@@ -44,10 +44,13 @@ def advised(
     proved_lemmas = {result.name for result in results if result.kind == "lemma" and result.finding is Finding.PROVED}
     for result in results:
         actions = result.about.split(" after ")[::-1]  # a failed swap is about "LATE after EARLIER"
+        # `custom_place` is empty for an action without user's code. The earlier action is preferred, since it is the
+        # action that may lack a declaration.
         locations = (custom_place(protocol, action) for action in actions)
         location = next(filter(None, locations), "")
         suggestion = None
         is_about_a_swap = result.kind == "late steps" and len(actions) == 2
+        # An undecided proof gets no suggestion: it has not shown that anything is wrong with the swap.
         if is_about_a_swap and result.finding is Finding.REFUTED:
             suggestion = _DeclarationSearch(protocol, declared, group, budget, proved_lemmas).suggest(*actions)
         yield replace(result, place=location, suggestion=suggestion)
@@ -142,6 +145,7 @@ class _DeclarationSearch:
         return best_trial
 
     def _is_undeclared_user_action(self, action: str, declarations: Sequence[Candidate]) -> bool:
+        # `_late_marks` are the existing `@late` functions, each with the actions that it is about.
         declared_actions = {name for existing in self._declared._late_marks for name in existing.actions}
         is_declared = action in declared_actions or any(declaration.action == action for declaration in declarations)
         return not is_declared and bool(custom_place(self._protocol, action))
@@ -153,7 +157,9 @@ class _DeclarationSearch:
         from tidegauge.checker._core.prove.reductions.late_steps import LateSteps
         from tidegauge.checker._core.prove.reductions.obligations import NotProved
 
+        # `_stage_late` translates `@late` functions to a condition for each step, which is the form of `declared.late`.
         assert self._declared._stage_late is not None
+        # Assume what the failed proof did: the proved lemmas, and that unused slots of sequences hold the lowest value.
         invariant = ex.conjunction((self._prover.normal_form, *self._lemmas))
         try:
             late_conditions = {
@@ -191,6 +197,7 @@ class _DeclarationSearch:
         """Return the names of the variables that the action `reader` reads and the action `writer` writes."""
         steps = self._protocol.steps
         exprs = (expr for step in steps if step.action == reader for expr in step.expressions())
+        # A cell is one scalar of the state, and the `value` of a read is that cell's number.
         read_cells = {node.value for node in ex.walk(exprs) if node.op is ex.Op.READ}
         written_cells = {update.cell for step in steps if step.action == writer for update in step.updates}
         names = []

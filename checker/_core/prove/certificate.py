@@ -105,6 +105,8 @@ class SymmetryCertificate:
     def group(self) -> Group:
         """What the proved permutations generate, restricted to products of full permutation groups."""
         proved = [attempt.permutation for attempt in self.attempts if attempt.finding is Finding.PROVED]
+        # `components` finds the sets of members that are fully interchangeable. If only the swap of B and C is proved,
+        # that is {B, C}.
         parts = (part for scalarset in self.scalarsets for part in components(scalarset, proved))
         return Group(tuple(parts), self.scalarsets)
 

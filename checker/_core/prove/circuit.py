@@ -65,6 +65,7 @@ class Integer(NamedTuple):
     def negated(self) -> Integer:
         """Return minus the number. It is at least -v unless the number reaches the next value above v."""
         values = tuple(-value for value in reversed(self.values))
+        # The slice has the thresholds from the highest down, without the first, which is always `TRUE`.
         return Integer(values, (TRUE, *map(neg, self.thresholds[:0:-1])))
 
 
@@ -193,6 +194,7 @@ class Circuit:
             message = f"{name} has {high - low + 1:,} values, and a proof can encode at most {MOST_VALUES:,}"
             raise TooWide(message, instead="Use a smaller range")
         thresholds = [TRUE]
+        # Each threshold implies the one before it, so every assignment is a number.
         for _ in range(low, high):
             thresholds.append(self.variable(thresholds[-1]))
         return Integer(tuple(range(low, high + 1)), tuple(thresholds))
@@ -246,8 +248,10 @@ class Circuit:
 
         It reaches a total if, for some value `a`, `left` reaches `a` and `right` reaches the rest.
         """
+        # The gates go by the values of `left`, so make that the number with fewer values.
         if len(left.values) > len(right.values):
             left, right = right, left
+        # Adding a constant only relabels the values.
         if len(left.values) == 1:
             return Integer(tuple(value + left.values[0] for value in right.values), right.thresholds)
         _require_few_pairs(len(left.values) * len(right.values))

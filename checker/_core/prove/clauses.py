@@ -64,6 +64,7 @@ class Clauses:
         The number of a variable's true thresholds is the index of its value. An input that the solver never saw counts
         as false, which breaks no implication between thresholds.
         """
+        # The first threshold, "at least the lowest value", is always true and so is not counted.
         return tuple(
             cell.values[sum(self.names.get(threshold) in true for threshold in cell.thresholds[1:])] for cell in cells
         )

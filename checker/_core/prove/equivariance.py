@@ -57,12 +57,15 @@ class Equivariance:
         return Attempt(permutation, self._check_obligations(permutation), time.perf_counter() - start)
 
     def _check_obligations(self, permutation: Permutation) -> tuple[Obligation, ...]:
+        # `states.state` is a symbolic state, `terms` builds claims about it, and the solver assumes that it is
+        # type-correct.
         terms = self.states.terms
         solver = self.states.solver(self._budget)
 
         def prove(claim: Term, *premises: Term) -> Answer:
             return solver.prove(terms.implies(terms.all_of(premises), claim))
 
+        # `Renaming` applies the permutation to concrete states, so that `Trial` can confirm a refutation in Python.
         trial = Trial(Renaming(self.protocol, permutation), self.states.state, prove, self._simplify_counterexample)
         return tuple(trial.obligations())
 
@@ -70,6 +73,8 @@ class Equivariance:
         """Bring a state that refutes the symmetry as close as possible to the initial state, so that it is easy to
         read.
         """
+        # `plainest` resets one variable after another, as long as the state still refutes and is type-correct
+        # (`admits`).
         return plainest(refutes_symmetry, self.states.admits, state, self.protocol.initial[0])
 
 

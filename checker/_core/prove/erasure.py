@@ -40,8 +40,10 @@ def require_erasable(base: Protocol, extended: Protocol) -> None:
     _require(len(extended.steps) == len(base.steps), "changes the number of steps")
 
     def base_updates(step: StagedStep) -> list[object]:
+        # `proved` says that the value is known to be in its domain, so that no search checks it.
         return [(update.cell, update.value, update.proved) for update in step.updates if update.cell < base_cell_count]
 
+    # Equal expressions are one object. If the guards and updates are those of the base, they cannot read the history.
     for base_step, extended_step in zip(base.steps, extended.steps, strict=False):
         _require(extended_step.enabled is base_step.enabled, f"changes the guard of {base_step.action}")
         _require(base_updates(extended_step) == base_updates(base_step), f"changes the effect of {base_step.action}")
@@ -54,6 +56,7 @@ def align_history_steps(base: System, extended: System) -> None:
     """
     from tidegauge.checker._core.prove.all_sizes.outline import SystemDigests
 
+    # `types` has a digest for each variable, and for each condition on its domain.
     _require(
         {*SystemDigests.from_system(base).types} <= {*SystemDigests.from_system(extended).types},
         "changes the type of a variable",
@@ -64,6 +67,7 @@ def align_history_steps(base: System, extended: System) -> None:
 
 def _match_steps(base: System, steps: Sequence[Step], extended_steps: Sequence[Step]) -> list[Step]:
     """Return the extended step that matches each base step."""
+    # Two formulas have the same digest if they have the same structure.
     digest = base.proof_cache.digest_parts
     steps_by_name = {str(step): step for step in extended_steps}
     matched_steps = []
@@ -73,8 +77,10 @@ def _match_steps(base: System, steps: Sequence[Step], extended_steps: Sequence[S
         # Each system has its own variables for arguments. Use the same variables in both steps, so that they compare.
         pairs = zip(step.arguments, extended_step.arguments, strict=True)
         base_step = step.with_arguments({old: new for old, new in pairs if not isinstance(old, int)})  # type: ignore[misc]  # both are variables
+        # `before` and `after` are states, with the formulas of each variable under its name.
         base_variables_after = {name: extended_step.after[name] for name in base.before}
         _require(digest(extended_step.guard) == digest(base_step.guard), f"changes when {step} is enabled")
         _require(digest(base_variables_after) == digest(base_step.after), f"changes what {step} does")
+        # Both fields rule out model errors, such as a read of a missing key.
         matched_steps.append(replace(extended_step, is_safe=base_step.is_safe, has_no_error=base_step.has_no_error))
     return matched_steps

@@ -34,12 +34,15 @@ def find_ctis(
     """
     # The normal form says that the unused slots of sequences hold the lowest value.
     assumptions = conjunction((normal_form(protocol.cells), *(predicate.expr for predicate in assumed)))
+    # `BUDGET` limits the SAT conflicts of each question. The pool has one worker, so it asks in this process.
     problem = Problem.of(protocol.cells, steps, assumptions, claims, BUDGET)
     with StepPool(problem, 1) as pool:
         for step in steps:
+            # `kept` has the indices of the claims to assume and to check, which here are all of them.
             broken_claims = pool.check([step.number], kept=tuple(range(len(claims))))
             for index, state in broken_claims.items():
                 # The index `DOMAINS` means that the step assigns a value outside a variable's range.
                 name = IN_DOMAINS if index == DOMAINS else claims[index].name
                 reason = Reason.UNKNOWN if state is None else Reason.NOT_INDUCTIVE
+                # The last field is the hypothesis that the state satisfies. `problem.known` is the `assumptions`.
                 yield Dropped(name, reason, state, step.number, (problem.known, *problem.claims))

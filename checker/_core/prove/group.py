@@ -77,6 +77,7 @@ class Group:
         count = self._count_members(component.scalarset)
         if len(component.members) == count:
             return str(count) if has_one_scalarset else component.scalarset
+        # A scalarset names its members A, B, C and so on.
         members = Scalarset(component.scalarset, count).members
         names = ", ".join(members[member] for member in component.members)
         return names if has_one_scalarset else f"{component.scalarset}: {names}"

@@ -33,6 +33,7 @@ class InOrderEncoding(TypeCorrect):
         return z3.Context()
 
     def _make_arbitrary_state(self, _further: Iterable[Expr], /) -> Any:
+        # Further expressions matter only for the width of bit-vectors, so they are ignored here.
         return OrderTerms(self.protocol).arbitrary()
 
     def _make_solver(self, assuming: Term, budget: int) -> Solver:
@@ -46,6 +47,7 @@ class _ClauseSolver(Solver):
     """
 
     def __init__(self, state: Symbolic, assuming: Literal, budget: int, context: Any) -> None:
+        # The base constructor is not called, since it would make a solver for bit-vectors.
         self._symbolic_state = state
         self._assumption = assuming
         self._remaining_budget = budget  # z3's resource units, from which the inherited `_check` subtracts
@@ -58,6 +60,7 @@ class _ClauseSolver(Solver):
             return Unknown(BUDGET_SPENT)
         if claim == TRUE:
             return Proved()
+        # The claim is proved if its negation and the assumption are unsatisfiable together.
         self._clauses = Clauses(self._symbolic_state.circuit)
         lines = []
         for fact in (-claim, self._assumption):
@@ -65,7 +68,9 @@ class _ClauseSolver(Solver):
             # In DIMACS, a clause is a line of its literals that ends in 0.
             lines += [("%d " * len(clause) + "0\n") % clause for clause in self._clauses.below(fact)]
             lines.append(f"{self._clauses.names[fact]} 0\n")
+        # The logic of finite domains selects z3's SAT core.
         self._solver = z3.SolverFor("QF_FD", ctx=self._context)
+        # The header counts variables and clauses. `names` has the solver's literal for both signs of each gate.
         self._solver.from_string(f"p cnf {len(self._clauses.names) // 2} {len(lines)}\n{''.join(lines)}")
         return self._to_answer(self._check())
 

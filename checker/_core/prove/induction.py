@@ -189,6 +189,7 @@ def with_consequences(
     with any_state.scratch(), SatSolver(any_state, budget) as solver:
         solver.assume(any_state.holds(given.invariant))
         implied = [claim for claim in candidates if solver.prove_each(any_state.holds(claim.expr)) == Proved()]
+    # `invariant` stays as it is, since it already implies the added claims.
     return replace(given, proved=(*given.proved, *implied), issuer=_ISSUER)
 
 
@@ -277,6 +278,7 @@ def orbit_representatives(protocol: Protocol, group: Group) -> tuple[Step, ...]:
     swaps = group.transpositions()
 
     def is_first(step: Step) -> bool:
+        # A step has no image if the permuted step was left out of the protocol as never enabled.
         images = (protocol.permuted_step(step, swap) for swap in swaps)
         return all(image is None or image.number >= step.number for image in images)
 
@@ -306,9 +308,12 @@ def _drop_until_inductive(
         observer.done(checked_count, len(order), f"steps of round {round_number}")
         if observer.interrupted():
             raise KeyboardInterrupt
+        # The result is about the first of these steps, and idle workers look ahead at the others. It maps the index of
+        # each broken claim to a counterexample, or to None if the solver gave up.
         failures = pool.check(order[checked_count:], surviving)
         step = protocol.steps[order[checked_count]]
         hypothesis = [already_proved, *(claims[index].expr for index in surviving)]
+        # This special index says that the step may leave a domain. It then has no successor, so no claim is dropped.
         if DOMAINS in failures:
             out_of_domain = out_of_domain or _confirm_failure(protocol, step, hypothesis, None, failures[DOMAINS])
         if broken_indices := [index for index in surviving if index in failures]:

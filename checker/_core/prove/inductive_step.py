@@ -105,6 +105,7 @@ class _StepChecker:
         guard, updates = self.problem.steps[step]
         if surviving not in self._hypotheses:  # only the latest is worth keeping, since claims are never added
             self._hypotheses = {surviving: Hypothesis(state.circuit, self._hypothesis_literals(surviving))}
+        # `scratch` discards this step's gates afterwards, so that the next question starts from the same circuit.
         with state.scratch():
             after = state.after(updates)
             claims = self.problem.claims
@@ -139,6 +140,8 @@ class StepPool:
     def __init__(self, problem: Problem, workers: int, *, now: Symbolic | None = None) -> None:
         self._local_checker = _StepChecker(problem, now)
         self._workers = processes_for(len(problem.steps), workers)
+        # A `Team` runs the function in worker processes: `begin` hands out numbered arguments, and `finished` has
+        # results.
         self._processes = Team(_check_in_worker, float("inf"))  # no time limit
         self._question_numbers: dict[_Question, int] = {}  # the number under which each question went to a worker
         self._answers: dict[int, Failures] = {}  # by that number
@@ -164,6 +167,7 @@ class StepPool:
 
     def _assign_questions(self, steps: Sequence[int], surviving: tuple[int, ...], uncached: Left) -> None:
         """Give each idle worker the next question that has not been asked, and an equal share of the free memory."""
+        # `Lookout.current` has the limits of the running check.
         limit = Lookout.current.most_memory if Lookout.current else None
         memory_share = None if limit is None else (limit - resident_memory()) // self._workers
         for step in steps:
@@ -197,6 +201,7 @@ def _check_in_worker(
 ) -> Failures | None:
     """Answer one question in a worker. Return None if a number is too wide, which the parent then finds for itself."""
     try:
+        # The work is interrupted if it exceeds its memory, or if the parent asks it to stop.
         with limited(Lookout(most_memory=most_memory, interrupted=Stopping.asked)):
             return _checker_for(pickled).check(step, surviving, uncached)
     except TooWide:

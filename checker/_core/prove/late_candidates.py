@@ -42,12 +42,14 @@ def guess_declarations(protocol: Protocol, declarations: Sequence[Late], action:
     """Return the distinct ways to adapt the existing declarations to this action, in the order of the declarations."""
     by_source: dict[str, Candidate] = {}
     for declaration in declarations:
+        # The domains of a condition's parameters come from its first action, so it must name an action.
         if not declaration.actions:
             continue
         with suppress(Exception):  # not every function can be copied: a method, or a default from an outer scope
             for function in _adapt_to_action(protocol, declaration, action):
                 source = f'@late("{action.name}")\n{ast.unparse(function)}'
                 namespace = {**_visible_names(declaration), "late": late}
+                # Running the source gives the very declaration that the user would get by pasting it.
                 exec(source, namespace)
                 by_source.setdefault(source, Candidate(action.name, source, namespace[function.name]))
     return list(by_source.values())

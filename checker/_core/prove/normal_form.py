@@ -39,6 +39,8 @@ def _find_slot_cells(cells: Sequence[Cell]) -> Iterator[SequencePlace]:
         parts = cell.path.parts
         for depth, part in enumerate(parts):
             if isinstance(part, Slot):
+                # The path of `log[2].epoch` has a `Slot` for the 2. With `Length` in its place, it leads to the log's
+                # length.
                 length_path = Path((*parts[:depth], Length()))
                 yield SequencePlace(cell.number, cell_numbers[length_path], part.index)
 

@@ -36,6 +36,7 @@ class OrderTerms:
         # A permutation renames the members of one scalarset, such as the replicas, and no values of other types.
         if domain.sort != permutation.scalarset:
             return value
+        # A member is stored as an integer code, and `permutation.code` gives the code of its image.
         image = {code: permutation.code(domain, code) if code in domain.codes() else code for code in value.values}
         return self.circuit.renamed(value, image)
 
@@ -58,6 +59,8 @@ class OrderState:
 
     def __init__(self, terms: OrderTerms, symbolic: Symbolic) -> None:
         self.terms = terms
+        # `Symbolic` does the encoding: `holds` gives the literal of a condition, and `value` the integer of an
+        # expression.
         self.symbolic = symbolic
         self.cells = symbolic.values
 
@@ -77,6 +80,7 @@ class OrderState:
     def permuted(self, permutation: Permutation) -> OrderState:
         """Return the state with the members renamed: each value moves to its cell's image, and is renamed itself."""
         protocol = self.terms.protocol
+        # If A and B are swapped, `leader_of[A] = B` becomes `leader_of[B] = A`. `moved_cells` has each cell's image.
         moves = zip(protocol.cells, self.cells, protocol.moved_cells(permutation), strict=True)
         return self.with_cells(
             {target: self.terms.renamed(permutation, cell.domain, value) for cell, value, target in moves}

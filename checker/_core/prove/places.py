@@ -25,6 +25,7 @@ def custom_place(protocol: Protocol, action: str) -> str:
     The result is empty if there is no such line.
     """
     locations = dict.fromkeys(_action_locations(protocol, action))
+    # `portable` is "file:line" without this computer's folders.
     return next((location.portable for location in locations if location is not None and not location.is_ours), "")
 
 
@@ -37,6 +38,7 @@ def _action_locations(protocol: Protocol, action: str) -> Iterator[SourceLocatio
     for step in (step for step in protocol.steps if step.action == action):
         yield from (condition.place for condition in step.guard)
         yield from (update.place for update in step.updates)
+        # A choice is a condition on which the action branches.
         yield from (choice.place for choice in step.choices)
         # A guard's formula keeps the location of each of its parts, such as a call of the user's function.
         formulas = [condition.formula for condition in step.guard if condition.formula]

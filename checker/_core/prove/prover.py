@@ -91,6 +91,7 @@ def symmetry_by_sat(protocol: Protocol, budget: int, now: Symbolic | None = None
 
 def unproved(protocol: Protocol, why: str) -> SymmetryReport:
     """Return the report for when there was no time for a proof: nothing may be permuted."""
+    # The report has no refutations, and `why` is its one unknown.
     return SymmetryReport(_issue_certificate(protocol, normal_form=False, attempts=()), (), (why,))
 
 
@@ -99,12 +100,14 @@ def _make_report(protocol: Protocol, certificate: SymmetryCertificate, from_cach
     refutations = []
     unknowns = []
     for attempt in certificate.attempts:
+        # A permutation that the solver left undecided may still follow from those that it proved.
         if attempt.permutation in certificate.group:
             continue
         for obligation in attempt.obligations:
             if obligation.finding is Finding.REFUTED:
                 refutations.append(refutation_of(protocol, attempt.permutation, obligation))
             elif obligation.finding is Finding.UNKNOWN:
+                # `doing` is a phrase such as "Swapping A and B".
                 description = Renaming(protocol, attempt.permutation).doing
                 unknowns.append(
                     f"{description}: not known for {obligation.kind.value} {obligation.name}, {obligation.reason}"
@@ -127,6 +130,7 @@ def _run_proof(protocol: Protocol, budget: int, progress: Progress | None) -> Sy
         return equivariance.attempt(permutation)
 
     attempts = _try_permutations(protocol, try_permutation)
+    # `normal_form` records whether the proof showed, and then assumed, that unused slots hold the lowest value.
     return _issue_certificate(protocol, equivariance.states.normal_form, attempts)
 
 
@@ -210,6 +214,7 @@ def _load_certificate(protocol: Protocol, content: bytes | None) -> SymmetryCert
 def _are_attempts_complete(protocol: Protocol, attempts: tuple[Attempt, ...]) -> bool:
     """Whether the stored attempts are those that a proof would make, and each one covers the protocol."""
     stored = {attempt.permutation: attempt for attempt in attempts}
+    # Repeat the choice of permutations, with the stored results in place of the solver.
     planned = _try_permutations(protocol, stored.__getitem__)  # raises KeyError if one is missing
     return planned == attempts and all(_covers_protocol(protocol, attempt) for attempt in attempts)
 
@@ -232,5 +237,6 @@ def _protocol_parts(protocol: Protocol) -> Iterator[tuple[Kind, str, int]]:
     yield Kind.INITIAL, "", len(protocol.initial)
     for action in protocol.actions:
         yield Kind.ACTION, action.name, sum(step.action == action.name for step in protocol.steps)
+    # Liveness properties (`progress`) are recorded as invariants.
     yield from ((Kind.INVARIANT, predicate.name, 1) for predicate in (*protocol.invariants, *protocol.progress))
     yield from ((Kind.WITNESS, predicate.name, 1) for predicate in protocol.witnesses)

@@ -76,7 +76,8 @@ class PlanEffects:
 
     def __init__(self, state: Symbolic, clause: Clause) -> None:
         self._state_after: dict[Plan, Symbolic] = {(): state}
-        # Each step comes with the condition under which it counts as fault-free.
+        # Each step comes with the condition under which it counts as fault-free. `for_proofs` leaves out the states in
+        # which that is unclear.
         fault_free_steps = clause.for_proofs.benign
         self._fault_free_steps = {
             step.number: (step, ex.conjunction((step.enabled, is_fault_free)))
@@ -102,6 +103,7 @@ def _take_if_enabled(state: Symbolic, step: Step, guard: Expr) -> Symbolic:
         codes = tuple(state.cells[update.cell].domain.codes())
         conditions.append(circuit.within(value, codes[0], codes[-1]))
         # Clamped to the domain, so that numbers do not widen along a plan. A step that is taken is not affected.
+        # An `Integer` has its values, and for each the literal "at least that value".
         new_values[update.cell] = Integer(codes, (TRUE, *map(value.at_least, codes[1:])))
     is_taken = circuit.all_of(conditions)
     return state.with_values(
@@ -128,6 +130,8 @@ def certify_recovery(
     hypothesis = Hypothesis(state.circuit, [invariant])
     used_actions: set[str] = set()
     for clause_number, clause in enumerate(recovery.clauses):
+        # The cache key has the content of each step and not its number, so an edit of another action does not change
+        # it.
         step_digests = {}
         for step, is_fault_free in clause.for_proofs.benign:
             updates = {update.cell: update.value for update in step.updates}
@@ -143,6 +147,7 @@ def certify_recovery(
             )
             key = key_of(code_hash(__name__), version_of("python-sat"), repr(obligation))
             if not cache.load(_CACHE_KIND, key):
+                # `scratch` discards this rank's gates afterwards.
                 with state.scratch():
                     effects = PlanEffects(state, clause)
                     has_rank = state.holds(start)
@@ -153,6 +158,7 @@ def certify_recovery(
                         or _is_implied(state, [invariant, has_rank], raises_rank)
                     ):
                         raise RecoveryNotProved(f"the plans do not rule out that {subgoal.summary}")
+                # any content that is not empty would do
                 cache.store(_CACHE_KIND, key, b"climbs")
             used_actions.update(enlarged.steps[step].action for plan in rank_plans for step in plan)
     return RecoveryCertificate(protocol, recovery_of(protocol), frozenset(used_actions), _ISSUER)
@@ -190,6 +196,7 @@ def find_coverage_gap(protocol: Protocol, enlarged: Protocol, lemmas: InductionC
     base_state = arbitrary(protocol.cells)
     enlarged_state = embed(base_state)
     circuit = base_state.circuit
+    # Spare bounds add steps and so change their numbers. Match them by action and arguments.
     enlarged_steps = {step_text(enlarged, step): step for step in enlarged.steps}
     with SatSolver(base_state) as solver:
         # By induction on the run, the enlarged protocol reaches the embedded state, so the lemmas hold in it.

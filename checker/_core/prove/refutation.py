@@ -87,6 +87,7 @@ class Renaming:
 
     def state(self, state: State) -> State:
         """Return the renamed state."""
+        # Values both move and change: with A and B swapped, `leader_of[A] = B` becomes `leader_of[B] = A`.
         image = list(state)
         for cell, value in enumerate(state):
             image[self.moved[cell]] = self.value(cell, value)
@@ -113,6 +114,7 @@ class Renaming:
         """Whether the step in this state and its twin in the renamed state differ, in their guards or their effects."""
         twin = self.twin(step)
         is_enabled = enabled(step, state)
+        # A step without a twin is symmetric only where it is disabled, since the twin was left out as never enabled.
         if twin is None or not enabled(twin, self.state(state)):
             return is_enabled
         return not is_enabled or bool(self.parted_cells(step, twin, state))
@@ -300,6 +302,7 @@ def _explain_guard(renaming: Renaming, step: Step, twin: Step, state: State) -> 
     )
     disabled_step, disabled_in = (twin, renaming.state(state)) if is_enabled else (step, state)
     false_condition = next(condition for condition in disabled_step.guard if not evaluate(condition.expr, disabled_in))
+    # The cells that the failing line reads matter most, so they come before those of the rest of the guards.
     on_that_line = (
         condition.expr for condition in (*step.guard, *twin.guard) if condition.place == false_condition.place
     )
@@ -321,6 +324,7 @@ def _explain_update(renaming: Renaming, step: Step, twin: Step, state: State) ->
         f"{step_text(protocol, twin)} should lead to {protocol.cells[target].path} = {_format_value(domain, expected_value)}, "
         f"but leads to {_format_value(domain, twin_value)}"
     )
+    # The results differ, so at least one of the steps writes the cell. The twin's line is quoted if both do.
     writers = [update for update in step.updates if update.cell == source]
     writers += [update for update in twin.updates if update.cell == target]
     cells = _cells_read_by((update.value for update in writers), _guards(step, twin))

@@ -76,7 +76,8 @@ def certificates(
         if is_hasty and _user_goal_has_cti(protocol, goals):
             raise InductionFailed
         lemma_proof = prove(protocol.lemmas)
-        # Passing `_now` reuses the SAT encoding of the lemmas.
+        # `with_consequences` adds the goals that the lemmas imply, without any induction. Passing `_now` reuses the SAT
+        # encoding of the lemmas.
         first_round = with_consequences(protocol, lemma_proof, goals, _now=lemma_proof._now)
     yield first_round
 
@@ -88,7 +89,8 @@ def certificates(
     candidates = {candidate.name: candidate for candidate in (*protocol.lemmas, *goals, *protocol.invariants)}
     with clock.phase("proving invariants"):
         unproved_candidates = [candidate for name, candidate in candidates.items() if name not in first_round.names]
-        if first_round.dropped:  # a variant of a dropped lemma may hold in its place
+        # `_readings` are variants of lemmas, which may hold in a dropped lemma's place
+        if first_round.dropped:
             second_round = prove([*unproved_candidates, *protocol._readings()], given=first_round)
         else:
             # Try the goals alone first. Few steps affect them, and each false extra candidate restarts Houdini.
@@ -133,6 +135,7 @@ def extend_with_learned_lemmas(
     numbered_names = (f"learned lemma {number}" for number in count(1))
     fresh_names = (name for name in numbered_names if name not in used_names)
     dropped_lemmas = [lemma for lemma in protocol.lemmas if lemma.name not in certificate.names]
+    # Equal expressions are one object, so this removes duplicates.
     learned_by_expr = {lemma.expr: lemma for lemma in learned_lemmas}
     new_lemmas = []
     for expr, learned_lemma in learned_by_expr.items():
@@ -148,6 +151,7 @@ def extend_with_learned_lemmas(
             extended = with_consequences(protocol, prove(new_lemmas), unproved_goals)
             if all(goal.name in extended.names for goal in unproved_goals):
                 return extended
+        # The goals do not follow from the lemmas that survive, but may be inductive together with them.
         return prove([*new_lemmas, *unproved_goals])
 
 

@@ -54,6 +54,7 @@ class Hypothesis:
 
         Each conjunct of a claim is asked as a separate goal. `budget` is in conflicts for each goal.
         """
+        # Each call has a new solver, so it works on copies and leaves the hypothesis as it was.
         translated_literals = {*self._translated_literals}
         facts = {TRUE, *self._facts}
         add_clause = pysolvers.minisat22_add_cl
@@ -152,6 +153,7 @@ class SatSolver:
                 core = self._unsat_core(required + untested)
             else:
                 required.append(candidate)
+        # The first required literal is the negated claim.
         return [by_solver_literal[literal] for literal in required[1:]]
 
     def _unsat_core(self, question: list[int]) -> set[int]:
@@ -164,6 +166,7 @@ class SatSolver:
             want_time()
             self._solver.conf_budget(min(_CONFLICTS_PER_SLICE, self._budget - spent))
             # Not solve_limited: that takes over SIGINT, and jumps out of the solver's C++ code on Ctrl-C.
+            # The 0 leaves the signal to Python.
             status = pysolvers.cadical195_solve_lim(self._solver.cadical, question, 0)
             if status:  # positive if satisfiable, negative if not, and 0 if undecided
                 return bool(status > 0)

@@ -37,6 +37,8 @@ class SatEquivariance:
     def attempt(self, permutation: Permutation) -> Attempt:
         """Check the obligations of a permutation, up to the first that is not proved."""
         results = []
+        # `Trial` asks `_prove` about each part, and confirms a refutation on concrete states through `Renaming`. It
+        # does so lazily, and one failure rules the permutation out, so the remaining questions are saved.
         for obligation in Trial(
             Renaming(self._protocol, permutation), self._arbitrary_state, self._prove
         ).obligations():
@@ -50,4 +52,5 @@ class SatEquivariance:
             return Proved()
         with SatSolver(self._arbitrary_state.symbolic, self._budget) as solver:
             solver.assume(*premises)
+            # One conjunct at a time is much faster than the whole claim.
             return solver.prove_each(claim)

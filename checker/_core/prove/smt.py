@@ -144,6 +144,7 @@ class Terms:
             case Op.CONSTANT:
                 return self.constant(expr.value, expr.sort)
             case Op.READ:
+                # The `value` of a read is the number of its cell.
                 return cells[expr.value]
             case Op.NOT:
                 return z3.Not(args[0])
@@ -206,6 +207,7 @@ class SymbolicState:
         """Return the state with the members of a scalarset renamed, as `Protocol.permuted` does for concrete states."""
         protocol = self.terms.protocol
         image = list(self.cells)
+        # If A and B are swapped, `leader_of[A] = B` becomes `leader_of[B] = A`. `moved_cells` has each cell's image.
         for cell, target in zip(protocol.cells, protocol.moved_cells(permutation), strict=True):
             image[target] = self.terms.renamed(permutation, cell.domain, self.cells[cell.number])
         return SymbolicState(self.terms, tuple(image))
@@ -230,6 +232,7 @@ class SymbolicState:
     def _in_use_or_lowest(self, slot: SequencePlace) -> Term:
         terms = self.terms
         domain = terms.protocol.cells[slot.cell].domain
+        # `slot.length` is the number of the cell that holds the sequence's length.
         in_use = terms.constant(slot.index, INT) < self.cells[slot.length]
         return terms.any_of((in_use, terms.same(self.cells[slot.cell], terms.constant(domain.low, domain.sort))))
 
@@ -277,6 +280,7 @@ class Solver:
             return Proved()
         if result == z3.sat:
             return Refuted(self._read_state(self._solver.model()))
+        # raises at a limit of the check, or after Ctrl-C
         want_time()
         if self._remaining_budget < 1:  # z3's own words for this vary with the place where it notices
             return Unknown(BUDGET_SPENT)
@@ -295,6 +299,7 @@ class Solver:
 def bit_width(protocol: Protocol, further: Iterable[Expr] = ()) -> int:
     """Return how many bits a signed number needs to hold every value of every cell and expression."""
     ranges = [(cell.domain.low, cell.domain.high) for cell in protocol.cells]
+    # Each expression knows the least and the greatest value that it can have.
     ranges += [(node.low, node.high) for node in walk((*protocol.expressions(), *further))]
     # In two's complement, a negative number needs as many bits as its complement. One more is for the sign.
     largest = max(~limit if limit < 0 else limit for limits in ranges for limit in limits)

@@ -41,6 +41,7 @@ class ExprDigests:
         """Return the digest of an expression."""
         if root in self._digests:
             return self._digests[root]
+        # `walk` yields each new node after its arguments. The `value` of a read is the number of its cell.
         for node in walk([root], _known=self._digests):
             value = self._cell_names[node.value] if node.op is Op.READ else node.value
             parts = (node.op.value, node.sort, value, [self._digests[arg] for arg in node.args])
@@ -64,6 +65,7 @@ class StepCache:
         self._pool = pool
         prover_version = code_hash(__name__), version_of("python-sat"), str(problem.budget)
         digest = ExprDigests(problem.cells)
+        # `known` is the invariant that is proved already, and `problem.steps` has each step's guard and updates.
         invariant_digest = digest.of_expr(problem.known)
         self._keys = {
             step: key_of(*prover_version, invariant_digest, *digest.of_step(*exprs))
@@ -83,6 +85,7 @@ class StepCache:
         uncached = self._uncached_goals[kept]
         if not uncached[steps[0]]:
             return {}
+        # The pool answers for the first step. It gets the later steps so that idle workers can look ahead.
         failures = self._pool.check([step for step in steps if uncached[step]], kept, uncached)
         if not failures:
             self._store_entry(steps[0], goals)

@@ -67,10 +67,12 @@ class SupportFinder:
 
     def is_implied(self, goal: Predicate) -> bool:
         """Return whether the claims imply the goal. The spare claims that this uses become needed."""
+        # No step is involved, so the premise is simply true.
         return self._prove_and_mark(self._state.holds(goal.expr), TRUE) == Proved()
 
     def close_under_steps(self, steps: Sequence[Step]) -> None:
         """Add the claims that the steps need to preserve the needed ones, and to stay within the domains."""
+        # Unless it is proved that values stay in their domains, that is one more claim, named `IN_DOMAINS`.
         if not self._certificate.in_domains:
             for step in steps:
                 self._check_step(
@@ -130,6 +132,7 @@ class SupportFinder:
         """Ask whether the goal follows from the premise and all claims. The spare ones that it uses become needed."""
         circuit = self._state.circuit
         for conjunct in circuit.conjuncts(goal):
+            # The solver assumes the needed claims already, so first try without any spare claim.
             if self._solver.prove(conjunct, [premise]) == Proved():
                 continue
             spare_claims = [*self._spare_claims.values()]

@@ -184,11 +184,16 @@ class Symbolic:
             case Op.EQUAL:
                 return circuit.iff(*args) if expr.args[0].sort == BOOL else circuit.equal(*args)
             case Op.LESS:
+                # a < b is the negation of b <= a.
                 return -circuit.at_most(args[1], args[0])
             case Op.IF if expr.args[0].op is Op.LESS and {*expr.args[0].args} == {*expr.args[1:]}:
                 # A choice between the two numbers that it compares is their maximum or their minimum.
+                # The arguments are the condition and the two branches, so this tests for `b if a < b else a`. Unlike a
+                # general choice, a maximum over replicas has the same gates in any order, which makes symmetry easy to
+                # prove.
                 if expr.args[0].args[1] is expr.args[1]:
                     return circuit.maximum(args[1], args[2])
+                # min(a, b) = -max(-a, -b)
                 return circuit.maximum(args[1].negated(), args[2].negated()).negated()
             case Op.IF:
                 return circuit.where(*args) if expr.sort == BOOL else circuit.choose(*args)
@@ -197,6 +202,7 @@ class Symbolic:
                     return TRUE if expr.value else FALSE
                 return constant(expr.value)
             case Op.READ:
+                # The `value` of a read is the number of its cell.
                 return self.values[expr.value].at_least(1) if expr.sort == BOOL else self.values[expr.value]
             case Op.ADD:
                 with suppress(TooWide):  # a sum may fit only in the order in which it is written

@@ -35,6 +35,7 @@ def prove_symmetry_group(protocol: Protocol, budget: int, any_state: Symbolic, c
 
     The proof reuses the circuit of `any_state`.
     """
+    # Caching is off, so the keys would be wasted.
     if not cache.directory:
         return symmetry_by_sat(protocol, budget, any_state).group
     # A cell's path says where a permutation moves it, and its domain says how its value is renamed.
@@ -48,6 +49,8 @@ def prove_symmetry_group(protocol: Protocol, budget: int, any_state: Symbolic, c
         key for key in (*action_keys.values(), *claim_keys.values()) if cache.load(_CACHE_KIND, key) is None
     }
 
+    # The cached parts allow every permutation, so the group of the rest is the group of the whole. The steps are
+    # renumbered because a step's number is its index.
     steps = (step for step in protocol.steps if action_keys[step.action] in uncached_keys)
     uncached_protocol = replace(
         protocol,
@@ -57,6 +60,7 @@ def prove_symmetry_group(protocol: Protocol, budget: int, any_state: Symbolic, c
     group = symmetry_by_sat(uncached_protocol, budget, any_state).group
     if is_full_group(protocol, group):  # an entry is about every permutation, so a smaller group stores nothing
         for key in uncached_keys:
+            # only the entry's presence matters
             cache.store(_CACHE_KIND, key, b"")
     return group
 

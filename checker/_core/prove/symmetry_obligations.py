@@ -64,6 +64,7 @@ class Trial:
             yield self._check_action(
                 action.name, tuple(step for step in self._protocol.steps if step.action == action.name)
             )
+        # Liveness properties (`progress`) are recorded as invariants.
         properties = (*self._protocol.invariants, *self._protocol.progress)
         for kind, predicates in ((Kind.INVARIANT, properties), (Kind.WITNESS, self._protocol.witnesses)):
             for predicate in predicates:
@@ -133,6 +134,7 @@ class Trial:
         Only cells that either step writes are compared, since the permuted state has the renamed value of every other
         cell. Values outside a domain are compared too, so that a model error is an error in every renamed state.
         """
+        # `moved` gives the cell to which the permutation moves a value: that of `epoch[A]` goes to `epoch[B]`.
         expected = {self._renaming.moved[cell]: value for cell, value in self._state.updates(step).items()}
         actual = self._permuted_state.updates(permuted_step)
         for cell in sorted({*expected, *actual}):

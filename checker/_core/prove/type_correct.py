@@ -29,6 +29,7 @@ class TypeCorrect:
     def __init__(self, protocol: Protocol, budget: int, further: Iterable[Expr] = ()) -> None:
         self.protocol = protocol
         self.state = self._make_arbitrary_state(further)
+        # `terms` combines z3 formulas. The methods of `state` only build such formulas, and a solver decides them.
         self.terms = self.state.terms
         self._budget = budget
 
@@ -75,12 +76,15 @@ class TypeCorrect:
         """Return the claim that the step, if taken without a model error, keeps the normal form."""
         updates = self.state.updates(step)
         after = self.state.with_cells(updates)
+        # Only the updated cells need a test, since the solver assumes that the state before is well formed.
         is_taken = self.terms.all_of((self.state.enabled(step), after.in_domains(updates)))
         return self.terms.implies(is_taken, after.in_normal_form(updates))
 
     def _is_in_normal_form(self, state: State) -> bool:
         """Return whether a concrete state has the lowest value in each unused slot."""
         cells = self.protocol.cells
+        # `slot.cell` and `slot.length` are the numbers of the cells that hold the slot's value and its sequence's
+        # length.
         return all(
             slot.index < state[slot.length] or state[slot.cell] == cells[slot.cell].domain.low
             for slot in self.terms.places

@@ -44,10 +44,12 @@ def probe(protocol: Protocol, symmetry: SymmetryCertificate | None, options: Opt
     """
     limits = options.reduce_above, options.depth, options.fail_fast
     key = key_of(code_hash(__name__), protocol.content_hash, repr(symmetry and symmetry.group), repr(limits))
+    # Only `Large` is cached. A small protocol's search is itself the answer, and the caller needs its states.
     cached_entry = options.kept().load(_CACHE_KIND, key)
     if cached_entry is not None:
         with suppress(LookupError, TypeError, ValueError, StaleTraceError):  # a damaged entry is ignored
             return _restore_from_cache(protocol, json.loads(cached_entry))
+    # `scratch` is the folder to which a search may move its states.
     scratch = None if options.cluster else options.scratch  # on a Ray cluster, the folder is for its hosts
     probe_options = replace(options, max_states=options.reduce_above, scratch=scratch, checkpoint=None, resume=None)
     if options.checkpoint or options.resume:
@@ -56,8 +58,10 @@ def probe(protocol: Protocol, symmetry: SymmetryCertificate | None, options: Opt
     search = searched(protocol, symmetry, probe_options, clock)
     if search.exploration.stopped is not Stopped.MAX_STATES:
         return search
+    # `to_the_end` lifts the limits, so that a trace that was found is not lost to the time limit.
     with clock.phase("replaying", to_the_end=True):
         settled_traces = settled_by(search)
+    # Each trace is stored as its initial state and the numbers of its steps.
     paths = {name: [trace.states[0], [step.number for step in trace.steps]] for name, trace in settled_traces.items()}
     options.kept().store(_CACHE_KIND, key, json.dumps(paths).encode())
     return Large(settled_traces)
@@ -82,6 +86,7 @@ def settled_by(found: Search | Large) -> Mapping[str, Trace]:
 def _restore_from_cache(protocol: Protocol, paths: Mapping[str, list[list[int]]]) -> Large:
     """Rebuild a cached result. Each trace is replayed and confirmed, so the cache is not trusted for them."""
     predicates = {predicate.name: predicate for predicate in (*protocol.invariants, *protocol.witnesses)}
+    # `replay` takes the steps in Python, and `confirmed` raises unless they end in the violation or the witness.
     return Large(
         {
             name: confirmed(

@@ -36,6 +36,7 @@ def reduced_as_begun(
     """
 
     def prove_and_apply(declarations: Declared) -> Reduced:
+        # `reduce_protocol` gets the declarations by calling `protocol.reductions`. `options.kept()` is the disk cache.
         declaring_protocol = replace(protocol, reductions=lambda: declarations)
         return reduce_protocol(declaring_protocol, symmetry, settled=settled, unbounded=unbounded, cache=options.kept())
 
@@ -43,10 +44,12 @@ def reduced_as_begun(
     if options.resume is None:
         return prove_and_apply(declarations)
     is_revised, recorded_names = read_recorded_reductions(options.resume)
-    # If a release has revised the model's declarations since the search began, go back to the earlier declarations.
+    # `_unrevised` gives a model's declarations as they were before a release revised them. A search that began before
+    # that revision needs those.
     if declarations._unrevised and not is_revised:
         declarations = declarations._unrevised()
     reduced = prove_and_apply(declarations)
+    # A checkpoint lists the reductions that were proved and applied, each as its kind and name.
     proved_names = [
         f"{reduction.kind} {reduction.name}" for reduction in reduced.certificate.results if reduction.is_used
     ]
@@ -57,5 +60,6 @@ def reduced_as_begun(
     normalisers = tuple(
         normaliser for normaliser in declarations.normalisers if f"normaliser {normaliser.name}" in recorded_names
     )
+    # Late steps are proved together, so they have one entry.
     late_steps = declarations.late if f"late steps {LATE_STEPS}" in recorded_names else {}
     return prove_and_apply(replace(declarations, late=late_steps, normalisers=normalisers))

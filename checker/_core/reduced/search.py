@@ -44,6 +44,8 @@ class ReducedSearch(Search):
         if predicate.name in self.settled:
             return self.settled[predicate.name]
         names = (*self.reduced.protocol.invariant_names, *self.reduced.protocol.witness_names)
+        # `first` has the state in which each predicate was first met, in the order of the reduced protocol's
+        # predicates.
         first_hit = self.exploration.first[names.index(predicate.name)]
         if first_hit is None:
             return None
@@ -51,6 +53,7 @@ class ReducedSearch(Search):
 
     def _trace_at(self, predicate: Predicate, index: int) -> Trace | None:
         """Return the replayed trace to the stored state with this index. An unbounded search overrides this."""
+        # `confirmed` raises unless Python's evaluator agrees that the trace ends in the violation or the witness.
         return confirmed(self.trace_to_state(predicate, index))
 
 
@@ -68,6 +71,7 @@ def may_reduce(protocol: Protocol, options: Options) -> bool:
     They are proved to preserve invariants and witnesses only. Liveness, coverage and audits need every state and step.
     """
     is_wanted = options.reductions and options.symmetry == "on"
+    # `progress` has the liveness properties, and `wants_all` is set for coverage or an audit of symmetry.
     return is_wanted and protocol.reductions is not None and not protocol.progress and not options.wants_all
 
 
@@ -101,6 +105,7 @@ def best_search(
         if not (options.checkpoint or options.resume or cluster):
             return probe_result
         if stop_reason := interruption_of(probe_result):
+            # `to_the_end` lifts the limits, so that the traces can still be replayed.
             with clock.phase("replaying", to_the_end=True):
                 raise CutShort(stop_reason, settled_by(probe_result))
         # The protocol is small, but the probe used neither the checkpoint nor the cluster, so search again.
@@ -112,6 +117,7 @@ def best_search(
         with clock.phase(PROVING):
             reduced = reduced_as_begun(protocol, symmetry, options, probe_result.settled)
         search = search_reduced(protocol, reduced, options, clock, cluster)
+    # a limit on time or memory is raised as a subclass of this
     except KeyboardInterrupt as interruption:
         raise CutShort(reason_of(interruption), probe_result.settled) from interruption
     return ReducedSearch(
@@ -126,6 +132,8 @@ def _has_probe_found_enough(protocol: Protocol, settled: Mapping[str, Trace], op
     """
     if options._until and options._until <= settled.keys():  # `_until` names the only predicates that are sought
         return True
+    # A check of invariants goes on after a violation, unless it is to fail fast. Without invariants, the search is only
+    # for the witnesses.
     if protocol.invariants:
         return options.fail_fast and any(name in settled for name in protocol.invariant_names)
     return all(name in settled for name in protocol.witness_names)

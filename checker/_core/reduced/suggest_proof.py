@@ -21,6 +21,7 @@ def advised(spec: Spec, outcome: Outcome) -> Outcome:
     if outcome.explored.stopped not in (Stopped.CUSTOM_CODE, Stopped.UNPROVED, Stopped.WINDOW_FULL):
         return outcome
     undecided_names = [invariant.name for invariant in outcome.invariants if invariant.verdict is Verdict.INCONCLUSIVE]
+    # The report prints `_advice` after the reason why the search is not complete.
     return replace(outcome, _advice=proof_advice(spec, undecided_names))
 
 
@@ -28,6 +29,7 @@ def proof_advice(spec: Spec, invariants: Sequence[str]) -> str:
     """Return the sentence that suggests the proof, or "" if there is nothing to prove or `certify` would refuse the
     spec.
     """
+    # The traits answer questions about the spec's model, so that this code need not know Kafka.
     traits = traits_of(spec.protocol_source)
     # The proof is offered only for the built-in Kafka model, from its standard initial state.
     if not invariants or not traits.is_shipped or traits.has_initial():

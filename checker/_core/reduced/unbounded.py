@@ -147,6 +147,7 @@ def _is_proved_beyond_window(
     try:
         with clock.phase("staging"):
             # `with_situations` adds the witnesses that show whether the invariants were put to the test.
+            # `proof_window` adds room for the stale epochs in brokers' variables, which the search resets.
             wide_protocol = with_situations(spec._resized(proof_window(spec.protocol_source)).protocol())
     except UsageError:  # its states are too large
         return False
@@ -178,6 +179,7 @@ class WindowSearch(ReducedSearch):
 
         Return None for a violation that exists only because of the window's size. Such a search is never complete.
         """
+        # The stored path has each state as packed words, with the step that led to it.
         start, steps, units_used = self._follow_stored_path(
             [self.packing.unpack(words) for words, _ in self.exploration.path(index)]
         )
@@ -207,6 +209,7 @@ class WindowSearch(ReducedSearch):
             if goal.name != name:
                 continue
             for run in _iter_matching_runs(protocol, initial_state, steps, renumbered_parameters):
+                # For an invariant of steps, the search stops just before the violating step, which `completed` adds.
                 trace = completed(replay(protocol, goal, initial_state, run))
                 # An invariant must be false at the end, and a witness true.
                 if trace.is_counterexample != trace.is_of_witness:
@@ -220,11 +223,13 @@ class WindowSearch(ReducedSearch):
         """
         protocol = self.reduced.protocol
         budgets = self.reduced.budgets
+        # `representative` gives the form in which the search stores a state. `left.high` is the whole of a bound.
         start = [self.representative(initial_state) for initial_state in protocol.initial].index(path[0])
         state = protocol.initial[start]
         steps = []
         units_used = {budget.bound: budget.left.high - evaluate(budget.left, state) for budget in budgets}
         for stored_state in path[1:]:
+            # Reset dead values and renumber the epochs, as the search did before it stored the state.
             for rewrite in protocol.rewrites:
                 if enabled(rewrite, state):
                     state = apply(protocol, rewrite, state)
@@ -239,6 +244,7 @@ class WindowSearch(ReducedSearch):
             if transition is None:
                 raise InternalError("the search took a step that the evaluator does not know")
             step, successor = transition
+            # Count only what the steps use, and not what renumbering gives back: an unreduced run needs all of it.
             for budget in budgets:
                 units_used[budget.bound] += evaluate(budget.left, state) - evaluate(budget.left, successor)
             steps.append(step)

@@ -52,7 +52,8 @@ class Account:
     to_write: tuple[str, ...] = ()
     is_reviewed: bool = False  # whether that advice also shows the counterexample to induction
     ruled_out: SafeSmallerBounds | None = None
-    #: Each action of a machine whose shortcut a proof for all sizes has shown to be safe, with that proof's bounds.
+    #: A shortcut is where an action of a one-file Kafka model reads state that its broker could not see. This has each
+    #: action whose shortcut a proof for all sizes has shown to be safe, with that proof's bounds.
     safe_shortcuts: tuple[tuple[str, tuple[tuple[str, int | str], ...]], ...] = ()
 
     @property

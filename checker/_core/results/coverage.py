@@ -69,6 +69,7 @@ def _collect_action_guards(protocol: Protocol, action: Action) -> ActionGuards:
     for step in protocol.steps:
         if step.action == action.name:
             parts = {_make_conjunct(protocol, step, key, expr): expr for key, expr in _index_conjuncts(step).items()}
+            # Conjuncts compare by line and position, so the same source condition gets one number in all steps.
             steps.append(
                 {conjunct_numbers.setdefault(conjunct, len(conjunct_numbers)): expr for conjunct, expr in parts.items()}
             )
@@ -120,6 +121,8 @@ _ConjunctKey: TypeAlias = "tuple[SourceLocation | None, int]"
 
 def _index_conjuncts(step: Step) -> dict[_ConjunctKey, Expr]:
     """Return the distinct conditions of a guard, by their source line and their number on that line."""
+    # `numbered_parts` splits each condition at `and`, and gives each part its line and number. It skips conditions that
+    # have no source line, so those are added below.
     with_line: dict[_ConjunctKey, Expr] = {
         (place, number): expr for _, parts in numbered_parts(step) for expr, place, number in parts
     }
@@ -228,6 +231,7 @@ def coverage_of(guards: Sequence[ActionGuards], counters: Sequence[int], states:
 def _read_action_counters(guards: ActionGuards, counters: Iterator[int], states: int) -> ActionCount:
     enabled_count = next(counters)
     taken_count = next(counters)
+    # A conjunct is evaluated in every state, once for each step that has it, so that needs no counter.
     step_counts = Counter(number for step in guards.steps for number in step)
     conjuncts = tuple(
         ConjunctCount(conjunct, asked=states * step_counts[number], false=next(counters), alone=next(counters))

@@ -24,6 +24,7 @@ from tidegauge.model.language.protocol import PREDICATE_LIMIT, Predicate, Protoc
 
 def with_situations(protocol: Protocol, resume: Path | None = None) -> Protocol:
     """Add a witness for each situation, up to the limit on predicates. `resume` is a checkpoint to continue."""
+    # Further witnesses would change the protocol's hash, and the checkpoint would no longer fit.
     if resume is not None and was_begun_as(protocol, resume):
         return protocol
     # A situation that is constant, or that a witness has already, needs no further one.
@@ -35,6 +36,7 @@ def with_situations(protocol: Protocol, resume: Path | None = None) -> Protocol:
                 covered_exprs.add(situation.expr)
                 name = f"situation {number} of {invariant.name}"
                 new_witnesses.append(Predicate(name, situation.formula, situation.place, situation.summary))
+    # A search has one bit of a machine word for each predicate. A situation that does not fit stays unknown.
     free_slots = max(0, PREDICATE_LIMIT - len(protocol.invariants) - len(protocol.witnesses))
     return (
         replace(protocol, witnesses=(*protocol.witnesses, *new_witnesses[:free_slots])) if new_witnesses else protocol
@@ -52,6 +54,7 @@ def was_begun_as(protocol: Protocol, checkpoint: Path) -> bool:
 
 def with_exercise(outcome: Outcome, protocol: Protocol, searched: Protocol) -> Outcome:
     """Turn the outcome of `searched`, which `with_situations` made from `protocol`, into the outcome of `protocol`."""
+    # `outcome.witnesses` has the number of steps to each witness, or None if it was not reached.
     is_met_by_expr = {witness.expr: outcome.witnesses.get(witness.name) is not None for witness in searched.witnesses}
     # An incomplete search does not show that a situation is unreachable.
     reachability = {expr: is_met for expr, is_met in is_met_by_expr.items() if is_met or outcome.explored.complete}
@@ -95,6 +98,7 @@ def _judge_exercise(invariant: Predicate, reachability: Mapping[Expr, bool]) -> 
     """Whether all situations of the invariant were reached. None if that is unknown, or if it declares none."""
     for situation in invariant.situations:
         if reachability.get(situation.expr) is False:
+            # The situation's `bound` names the bound that the user should raise to reach it.
             return Exercise(reached=False, situation=" ".join(situation.summary.split()), bound=situation.bound)
     is_known = invariant.situations and all(situation.expr in reachability for situation in invariant.situations)
     return Exercise(reached=True) if is_known else None

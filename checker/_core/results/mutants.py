@@ -64,6 +64,7 @@ class Mutant:
         return self.place.source()
 
     def _document(self) -> dict[str, object]:
+        # This describes the mutant in JSON reports.
         description = {"action": self.action, "change": self.change.value, "source": self.source}
         return {**description, "part": self.part, "where": self.place.portable}
 
@@ -134,6 +135,7 @@ def numbered_parts(step: Step) -> Iterator[tuple[Condition, list[_NumberedPart]]
 
 def _split_conjuncts(formula: Formula) -> Iterator[Formula]:
     """Yield the conjuncts of a formula. A quantifier counts as one, although it has been expanded to a conjunction."""
+    # `Shape.ALL` is any conjunction. The parts of a quantifier have `bindings`, the values of its variable.
     if formula.shape is Shape.ALL and not any(part.bindings for part in formula.parts):
         for part in formula.parts:
             yield from _split_conjuncts(part)
@@ -146,6 +148,7 @@ def _split_conjuncts(formula: Formula) -> Iterator[Formula]:
 
 def mutant_schema(protocol: Protocol, mutants: Sequence[Mutant]) -> Protocol:
     """Combine the protocol and its mutants. `initial_states_of` says where each mutant starts."""
+    # Read a new last cell of the state, whose values go from 0 to the number of mutants.
     selector = ex.read(len(protocol.cells), INT, 0, len(mutants))
     by_action: dict[str, dict[_MutationKey, Expr]] = {}
     for number, mutant in enumerate(mutants, start=1):
@@ -156,6 +159,7 @@ def mutant_schema(protocol: Protocol, mutants: Sequence[Mutant]) -> Protocol:
         protocol,
         variables={**protocol.variables, SELECTOR: Range(0, len(mutants))},
         steps=steps,
+        # An invariant of steps is compiled from the steps themselves, so it must be built again for the mutated steps.
         invariants=over_steps(protocol.invariants, steps),
         initial=tuple((*state, number) for number in range(len(mutants) + 1) for state in protocol.initial),
     )
@@ -201,6 +205,7 @@ def _mutate_part(part: Expr, place: SourceLocation, number: int, selected_when: 
 
 def _mutate_assignment(protocol: Protocol, update: Update, selected_when: Mapping[_MutationKey, Expr]) -> Update:
     """Keep the old value where the selector omits the assignment, and mark its range as no longer `proved`."""
+    # An assignment without a source line has no mutant, but a weaker guard may still take it out of its range.
     if update.place is None:
         return replace(update, proved=False)
     is_omitted = selected_when.get((update.place, Change.FORGOTTEN, 1), ex.FALSE)

@@ -134,6 +134,7 @@ class InvariantOutcome:
     @property
     def _is_stall(self) -> bool:
         """Whether a trace would end in a state that cannot recover. No method finds the shortest such trace."""
+        # Of the liveness properties, only recovery from faults is refuted by sampling.
         return self.is_about_runs and self.method == QUICK
 
     @property
@@ -217,6 +218,7 @@ class Outcome:
     def _findings(self, spec: Spec) -> Findings:
         """Return all that qualifies the verdicts, beside the spec's declarations. Reports and gates read only this."""
         findings = *self._spec_findings(spec).found, *self._noted, *self._vacuity_caveats()
+        # Under the key `restricts`, a spec declares what its code rules out on purpose. Pass that list and its line.
         return Findings(
             tuple(dict.fromkeys(findings)), spec.document.data.get(RESTRICTS, ()), line_in_own_file(spec, RESTRICTS)
         )
@@ -234,6 +236,7 @@ class Outcome:
         if names := [invariant.name for invariant in self.invariants if invariant.unexercised]:
             text = f"{listed(names)} {agreeing(len(names), 'are')} not exercised at these bounds."
             yield Caveat(CaveatKind.UNEXERCISED, text)
+        # These are for the actions that never run, and for those that were only not seen to run.
         yield from unused_action_caveats(self.never_enabled, self._unseen)
         if self.never_written:
             yield Caveat(CaveatKind.NEVER_WRITTEN, f"no step changes {listed(self.never_written)}.")
@@ -296,6 +299,7 @@ class Outcome:
     def _search_reasons(self) -> tuple[InconclusiveReason, ...]:
         """Return the reasons that the search gives: it is not complete, nothing can happen, or a witness is missing."""
         stopped = self.explored.stopped
+        # A search that stopped because it had its answer is incomplete on purpose.
         if self.is_answered or stopped is Stopped.SETTLED:
             return ()
         if stopped is not None:
@@ -345,6 +349,7 @@ def unfinished(
     """Return the outcome of a check that ended before it could search. `explanation` is a sentence on the reason."""
     explored = Explored(distinct=0, generated=0, depth=0, stopped=why, seconds=0.0)
     open_verdicts = tuple(InvariantOutcome(name, Verdict.INCONCLUSIVE) for name in invariants)
+    # The empty arguments say that there are no witnesses, and no actions that are known never to be enabled.
     outcome = Outcome(
         explored, SymmetryUsed("trivial", 1, proved=False), open_verdicts, {}, (), phases=dict(phases or {})
     )

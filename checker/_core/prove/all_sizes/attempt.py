@@ -57,6 +57,7 @@ def _find_redundant_claims(
 
     These are the goals that the lemmas imply, and each variant of a lemma that the lemma's other variants imply.
     """
+    # `state` stands for any state, and `state.holds` gives the SAT literal of a condition in it.
     state = arbitrary(protocol.cells)
     redundant: set[str] = set()
     added_claims = [claim for claim in last_round.proved if claim.name not in first_round.names]
@@ -92,6 +93,7 @@ class AllSizesAttempt:
 
     #: The latest proof at small bounds, and the protocol without the dropped claims.
     small_bounds_proof: tuple[InductionCertificate, Protocol]
+    # What the proof of a similar protocol needed. The caller may set this to speed up the search for a proof.
     advice = ProofGuidance()
     #: The actions of a user's edited model that equal those of the shipped original.
     unedited_actions: Collection[str] = ()
@@ -144,6 +146,7 @@ class AllSizesAttempt:
     def _translate_claim(self, bounded_claim: Staged) -> Predicate:
         """Return the symbolic form of a claim. Raises `ModelError` if it has none."""
         form = self._system.form
+        # A witness is a condition that some run must reach, so it is no claim.
         claims = (function for function in form.functions if function.role is not Role.WITNESS)
         definition = next((claim for claim in claims if claim.name == bounded_claim.name), None)
         if definition is None and bounded_claim.name in (variants := form.readings()):
@@ -174,6 +177,7 @@ class AllSizesAttempt:
             is_unedited = larger_check.unedited_actions and is_library_code(claim.place)
             if has_user_code and not is_unedited:
                 larger_check.compare_claim(self._symbolic_claims[claim.name])
+        # If the number of replicas is unknown too, the encodings must also agree in clusters of other sizes.
         if self._system.is_parameterized:
             larger_check.compare_in_clusters(
                 [self._symbolic_claims[goal.name] for goal in self._goals if not is_library_code(goal.place)]
@@ -196,6 +200,7 @@ class AllSizesAttempt:
         The argument is the attempt without those variables, whose encodings are already compared. The certificate is
         then about that attempt's protocol, and has only the goals.
         """
+        # This raises if the history changes a guard or another variable, and so could rule out a run.
         align_history_steps(without_history._system, self._system)
         for goal in self._goals:
             if without_history._digest_claim(goal.name) != self._digest_claim(goal.name):
@@ -240,6 +245,8 @@ class AllSizesAttempt:
             _readings=self._translatable_variants,
         )
         goals = [goal for goal in self._goals if goal.name not in failures]
+        # The first round proves the lemmas, and the goals that they imply. If that is not enough, a second round adds
+        # the other goals, the unselected invariants and the variants as candidates.
         rounds = list(certificates(remaining_protocol, goals, self._options, self._clock))
         first_round = rounds[0]
         last_round = rounds[-1]
@@ -259,6 +266,8 @@ class AllSizesAttempt:
         step = ""  # the step that failed last, which is tried first
         bounded_proof = self.small_bounds_proof[0]
         hypothesis = self._hypothesis
+        # `IN_DOMAINS` is the claim that no step has a model error, such as a value outside its domain. Every step is
+        # proved under that assumption, so unlike a lemma it cannot be dropped.
         while bounded_proof.in_domains and IN_DOMAINS not in self.failures:
             with self._clock.phase("proving for all sizes"):
                 claims = [self._symbolic_claims[name] for name in hypothesis]
@@ -271,6 +280,7 @@ class AllSizesAttempt:
                 if failure is None:
                     self.step_counts = len(induction.steps), len(self._system.steps)
                     names = [name for name in (*hypothesis, *goals) if name not in self.failures]
+                    # The certificate lists bounded claims, so it may have only those that equal their symbolic form.
                     proved = tuple(
                         claim
                         for claim in bounded_proof.proved

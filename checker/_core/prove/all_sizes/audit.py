@@ -67,6 +67,7 @@ class LargerBoundsAudit:
         }
         for size in sorted({size for size in sizes.values() if size > self._compared_size}):
             actions = tuple(name for name in sizes if sizes[name] == size)
+            # The bounded encoding was built for these actions only, so all others are left out.
             self._encodings_at(size, actions).require_same_steps(without=sizes.keys() - actions)
 
     def compare_claim(self, symbolic_claim: Predicate) -> None:
@@ -101,6 +102,7 @@ class LargerBoundsAudit:
             message = f"{most_demanding.name} compares a number of replicas with {most_demanding.most_members}"
             raise ModelError(f"{message}, and the limit is {MAX_REPLICAS - 2}", where=most_demanding.place)
         for replicas, min_isr in ((1, 1), (max_replicas, 1), (max_replicas, max_replicas)):
+            # Only the cluster varies here, so logs and epochs are kept tiny to make the comparison cheap.
             bounds = {**TINY_BOUNDS, REPLICAS_BOUND: replicas, MIN_ISR_BOUND: min_isr}
             encodings = EncodingPair(self._system, *self._build_protocol(bounds, [action.name for action in actions]))
             encodings.require_same_steps(without=self.unedited_actions)

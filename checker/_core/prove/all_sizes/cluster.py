@@ -27,6 +27,8 @@ class ClusterEncoder(CircuitEncoder):
     """
 
     def __init__(self, limits: Mapping[Cell, tuple[Formula, Formula]], sizes: Mapping[str, int]) -> None:
+        # The base class would fill `_cells` from a concrete protocol. There is none for this cluster, so it gets an
+        # empty state and no cells, and the table is filled below.
         super().__init__({}, (), sizes)
         self._min_isr = self._circuit.integer(1, sizes[REPLICAS_BOUND])
         # Each unknown function gets a free integer for each tuple of indices, over the widest range that it can have.
@@ -49,9 +51,11 @@ class ClusterEncoder(CircuitEncoder):
         """Return the least min.insync.replicas with which the goal does not follow, if there is one."""
         with self.make_solver(*assumptions) as solver:
             goal_literal = self(goal)
+            # If the goal follows for every min ISR, this one question is enough.
             if not isinstance(solver.prove_each(goal_literal), Refuted):
                 return None
             for min_isr in self._min_isr.values:
+                # The minus negates the literal. Smaller values were not refuted, so a refutation is for this value.
                 at_most = -self._min_isr.at_least(min_isr + 1)
                 if isinstance(solver.prove_each(goal_literal, [at_most]), Refuted):
                     return min_isr

@@ -32,6 +32,7 @@ class CountedSet(NamedTuple):
 
     def contains(self, index: Formula) -> Formula:
         """Return the formula that the set has this index, which must be within the limits."""
+        # A count formula is "the number of i for which P(i)", and `body_at` gives P(index).
         is_counted = f.body_at(self.count_formula, index) if self.count_formula else f.FALSE
         return f.negate(is_counted) if self.is_complement else is_counted
 
@@ -40,6 +41,7 @@ class CountedSet(NamedTuple):
         size = self.count_formula or f.ZERO
         if self.is_complement:  # high - low - size
             size = f.add(self.high, f.negative(f.add(self.low, size)))
+        # Subtract 1 for each exception that is a member, unless an earlier exception is the same replica.
         for position, exception in enumerate(exceptions):
             is_new = f.and_(*(f.negate(f.equal(exception, earlier)) for earlier in exceptions[:position]))
             is_member = f.and_(is_new, f.within(exception, self.low, self.high), self.contains(exception))
@@ -71,4 +73,5 @@ class SizeComparison(NamedTuple):
             equals_exception = (f.equal(index, exception) for exception in exceptions)
             return f.or_(f.negate(subset.contains(index)), superset.contains(index), *equals_exception)
 
+        # `REPLICAS_BOUND` only tells the solver to instantiate this quantifier with replicas.
         return f.implies(f.for_all(REPLICAS_BOUND, subset.low, subset.high, inclusion_holds_at), self.conclusion())

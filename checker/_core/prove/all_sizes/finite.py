@@ -54,6 +54,7 @@ def _find_leaf(state: Tree, cell: Cell) -> tuple[Formula, dict[Formula, int], Fo
             state = state[HOLE]
             indices[key_placeholder(state)] = part.index
         elif HOLE in state:
+            # The part is a key of a map or set whose keys range up to a bound. Fixed keys, below, have an entry each.
             state = state[HOLE]
             indices[key_placeholder(state)] = part.code
         else:
@@ -89,6 +90,7 @@ class CircuitEncoder:
                 leaf, indices, _ = _find_leaf(before, cell)
             except KeyError:
                 raise _mismatch_error(f"the variable {cell.path}", None) from None
+            # The leaf may wrap its unknown function in a test of the key's range, as that of a set does.
             unknown = next(node.value for node in f.walk([leaf]) if node.kind is f.CELL)
             self._cells.setdefault(unknown, {})[tuple(indices.values())] = value
 
@@ -99,9 +101,8 @@ class CircuitEncoder:
             key = (formula, *[bindings[variable] for variable in formula.free])
         encoded = self._memo.get(key)
         if encoded is None:
-            encode = (
-                self._encode_binder if formula.kind >= f.ALL else self._encode_operation
-            )  # the kinds from `ALL` on are binders
+            # The kinds from `ALL` on bind a variable.
+            encode = self._encode_binder if formula.kind >= f.ALL else self._encode_operation
             encoded = self._memo[key] = encode(formula, bindings or {})
         return encoded
 
@@ -122,6 +123,7 @@ class CircuitEncoder:
             if formula.value not in self._cells:  # no part of the state, but an argument of a step, say
                 return circuit.integer(-1, max(self.sizes.values()) + 1)
             value = self._select_entry(self._cells[formula.value], (), args)
+            # A Boolean cell is stored as 0 or 1.
             return value.at_least(1) if formula.sort == BOOL else value
         if kind is f.NOT:
             return -args[0]
@@ -157,6 +159,7 @@ class CircuitEncoder:
         range.
         """
         circuit = self._circuit
+        # A binder's arguments are its low limit, its exclusive high limit and its body. Its `value` is its variable.
         low = self(binder.args[0], bindings)
         high = self(binder.args[1], bindings)
         in_range = {
@@ -253,6 +256,7 @@ class EncodingPair(CircuitEncoder):
             tuple(value for integer in self._encode_cells(step.after) for value in integer.values)
             for step in initial_steps
         }
+        # An initial step has no state to read, so with concrete arguments its guard must be a constant.
         if initial_states != set(self.protocol.initial) or any(self(step.guard) != c.TRUE for step in initial_steps):
             raise _mismatch_error("the initial state", None)
 
@@ -296,6 +300,7 @@ class EncodingPair(CircuitEncoder):
         """Yield each choice of arguments that the step has at these sizes, and the step with those arguments."""
         choices: list[Sequence[int]] = []
         for parameter, argument in zip(step.action.parameters, step.arguments, strict=True):
+            # A variable takes each value of its range. Any other argument is a fixed code already.
             if isinstance(argument, Formula):
                 low, high = (self(limit).values[0] for limit in domain_limits(parameter.domain))
                 choices.append(range(low, high))

@@ -224,13 +224,11 @@ def less(a: Formula, b: Formula) -> Formula:
     b_base, b_offset = split_offset(b)
     if a_base is b_base:  # only the offsets differ
         return TRUE if a_offset < b_offset else FALSE
-    if (
-        a_base is ZERO and b_base.kind is BOUND and a_offset < b_base.value.least + b_offset
-    ):  # below the bound, even where that is least
+    # A `BOUND` node's `value.least` is the least value of that bound. If `log_size` is at least 1, then `0 < log_size`
+    # is true, and `log_size < 1` is false.
+    if a_base is ZERO and b_base.kind is BOUND and a_offset < b_base.value.least + b_offset:
         return TRUE
-    if (
-        b_base is ZERO and a_base.kind is BOUND and a_base.value.least + a_offset >= b_offset
-    ):  # even the least bound is not below it
+    if b_base is ZERO and a_base.kind is BOUND and a_base.value.least + a_offset >= b_offset:
         return FALSE
     return node(LESS, BOOL, (a, b))
 
@@ -273,6 +271,7 @@ def bind(kind: Kind, variable: Formula, low: Formula, high: Formula, body: Formu
     if kind is ALL and variable not in body.free:  # it is also true if the range is empty
         return implies(less(low, high), body)
     if kind is COUNT and variable not in body.free:
+        # The body is the same for every index, so the count is high - low or 0.
         return if_else(body, add(high, negative(low)), ZERO)
     # The variable gets the first number that is above every binder inside, and that no free variable has. So it
     # captures nothing, and formulas that differ only in the names of bound variables are one object.
@@ -313,6 +312,7 @@ def substitute(formula: Formula, variable: Formula, value: Formula) -> Formula:
     if (new_formula := _substitution_cache.get((formula, variable, value))) is None:
         kind = formula.kind
         args = [substitute(arg, variable, value) for arg in formula.args]
+        # Capture would silently change the meaning. `bind` numbers the variables to avoid it, so it is a bug.
         if kind >= ALL and (formula.value in value.free or formula.value is variable):
             raise InternalError("a binder would capture a variable")
         if kind in _BUILDERS:

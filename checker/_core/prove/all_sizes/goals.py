@@ -85,7 +85,9 @@ class SharedProofState:
         self.context = context
         self.symmetry = Symmetry(setup.scalarsets, [self.in_domains, *self.claims.values()])
         self.premises: dict[str, set[Formula]] = {}
+        # Records refer to formulas by the short digests that this gives them.
         self.names = FormulaNames()
+        # These two serve only a proof for an unknown number of replicas.
         self.case_splitter = CaseSplitter()
         self.cluster_encoder = cache(self._make_cluster_encoder)
 
@@ -98,6 +100,7 @@ class SharedProofState:
 
     def _make_cluster_encoder(self, replicas: int, is_tiny: bool = False) -> ClusterEncoder:
         """Return a SAT encoder for this many replicas, at the small bounds or at `TINY_BOUNDS`."""
+        # The last part of `small_model` is its bounds.
         sizes = {**self.setup.small_model[2]}
         if is_tiny:
             sizes |= TINY_BOUNDS
@@ -167,6 +170,7 @@ class GoalProver(ExitStack):
             premises = [
                 premise for premise in self._recordable_premises(goals[0]) if names.name(premise) in record.premises
             ]
+        # `resolve_facts` turns the record's digests back into instances, and skips those that an edit has changed.
         question = f.and_(self._condition, f.negate(skolemise_goal(f.and_(*goals))), *claim_before, *premises)
         is_proved = self._solver_for(goals[0]).refutes_with_facts(
             question, claim_before, partial(names.resolve_facts, record)
@@ -192,15 +196,16 @@ class GoalProver(ExitStack):
         selected_premises = self._select_premises(goal, preferred_premises)
         if selected_premises is None:
             return False
-        question = f.and_(
-            question, *selected_premises
-        )  # each follows from the claims, or was proved under this condition
+        # It is sound to add these: each follows from the claims, or was proved under this condition.
+        question = f.and_(question, *selected_premises)
         # What is enough at small bounds may not be for all sizes. So the second attempt may use every claim.
         is_proved = solver.refutes(question, selected_premises, claim_before, MAX_ROUNDS)
+        # It also looks into the definitions of folds, such as "the first offset with this epoch".
         if not (
             is_proved or solver.refutes(question, selected_premises, self._hypothesis, MAX_ROUNDS, expands_folds=True)
         ):
             return False
+        # Later goals may use this goal in place of the costly premises that it needed.
         if any(map(self._is_costly, selected_premises)):
             self._lemmas.append(goal)
         return True
@@ -232,6 +237,7 @@ class GoalProver(ExitStack):
         """
         if not self._step_context.has_history:
             return self._minimise_premises(goal, self._candidate_premises(goal), preferred_premises)
+        # `binder_depth` counts nested quantifiers, and is 0 for a formula without any.
         proved_premises = (premise for premise in self._recordable_premises(goal) if premise.binder_depth)
         candidates = [*dict.fromkeys((*proved_premises, *self._candidate_premises(goal)))]
         shallow_premises = self._minimise_premises(
@@ -248,6 +254,7 @@ class GoalProver(ExitStack):
     def _split_into_goals(self, claim: Formula, _name: str, /) -> Iterator[list[Formula]]:
         """Yield goals that imply the claim, in groups that can be asked together."""
         goals = [goal for goal in f.conjuncts(claim) if goal not in self._assumed_conjuncts]
+        # Of goals that differ only by a symmetric swap of replicas, one is enough.
         distinct_goals = [*self._shared.symmetry.distinct_goals(goals, self._condition)]
         if distinct_goals:
             yield distinct_goals

@@ -96,6 +96,7 @@ class Axioms:
         if binder.kind is f.COUNT:  # 0 <= count <= high - low
             return f.and_(f.at_most(f.ZERO, binder), f.at_most(f.add(low, binder), high))
         in_range = f.within(binder, low, high)
+        # A fold's value is the index that it picks, so the binder itself is substituted into its body.
         body_at_choice = f.body_at(binder, binder)
         bound_name = bound_name_of(binder)
         if binder.kind is f.BEST:
@@ -152,6 +153,7 @@ class Axioms:
         if formula.kind is CELL:
             if not formula.args:
                 return formula.value.distance or 0  # a variable of the state has no distance, and needs no lookup
+            # To select a replica's variable is no lookup. Only a read at an offset, an epoch or the like is.
             is_lookup = not formula.free and any(
                 bound_name != REPLICAS_BOUND for bound_name in formula.value.indexed_by
             )
@@ -329,6 +331,7 @@ class InstanceChooser:
             # Reversed, so that of two indices with the same value the earlier one is kept.
             used_indices = {self._evaluate(index): index for index in reversed(self._instantiated_at.get(formula, ()))}
             self._true_quantifiers[formula] = distance, used_indices
+            # The instances that z3 has already may hold inner quantifiers, and further indices.
             parts = [self._axioms.instance(formula, index) for index in used_indices.values()]
             for index in self._axioms.special_indices(formula):
                 self._add_candidate(bound_name_of(formula), index, distance + 1)
@@ -408,6 +411,7 @@ class InstanceChooser:
                     nests = quantifier.args[2].kind is ALL and bound_name_of(quantifier) != REPLICAS_BOUND
                     price = cost + 2 if nests else cost
                     undecided.setdefault(max(0, price), []).append(Instance(quantifier, index))
+        # Open instances are a gamble, so beside violated instances only those without a cost are added.
         if violated:
             return violated + undecided.get(0, [])
         cheapest = min(undecided, default=0)

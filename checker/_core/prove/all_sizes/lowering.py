@@ -56,6 +56,7 @@ def limit_formula(limit: Any) -> Formula:
 
 @lru_cache(maxsize=1_000)
 def _translate_limit(term: Term) -> Formula:
+    # A limit reads only bounds, so an empty state is enough.
     formula: Formula = Lowering({})(term)
     return formula
 
@@ -110,6 +111,7 @@ def make_set(element: Scalar, is_member: Formula) -> Tree:
     """Return the set of the numbers, or parameterized replicas, that make a formula true in the place of `HOLE`."""
     if not element._is_crowd:
         return {HOLE: is_member}
+    # Replicas are counted, as in `len(isr)`, so their sets carry a formula for their size.
     index = f.fresh_variable(REPLICAS_BOUND)
     low, high = domain_limits(element)
     counted_condition = _simplify_in_range(f.substitute(is_member, HOLE, index), index, low, high)
@@ -256,10 +258,12 @@ class Lowering:
                 return f.node(f.BOUND, INT, (), term.value)
             case Op.VARIABLE:
                 return bindings[term]
+            # the result of a loop's earlier turns; the argument is the loop's variable
             case Op.SO_FAR:
                 return bindings[(term.args[0],)]
             case Op.STATE:
                 return self.state[term.value]
+            # a state variable after the step
             case Op.NEXT:
                 return self.after[term.value]
             case Op.EQUAL:
@@ -269,6 +273,7 @@ class Lowering:
                 return f.TRUE  # `0 <= i`, for an index whose range starts at 0
             case Op.MULTIPLY:
                 return _lower_product(*args)
+            # `map[key]` or `sequence[offset]`
             case Op.ENTRY | Op.ELEMENT:
                 return self._look_up(term.args[0].domain, *args)
             case Op.SIZE if HOLE in args[0]:
@@ -371,8 +376,10 @@ class Lowering:
             return f.bind(f.ALL, index, low, high, f.implies(is_member, body))
         if op is Op.ANY:
             return f.negate(f.bind(f.ALL, index, low, high, f.implies(is_member, f.negate(body))))
+        # the map `{i: body for i in keys}`
         if op is Op.MAPPED:
             return {HOLE: substitute_in_tree(body, index, key_placeholder(body))}
+        # the set `{i for i in members if body}`
         if op is Op.FILTER:
             is_kept = f.and_(f.within(index, low, high), is_member, body)
             return make_set(element, f.substitute(is_kept, index, HOLE))
@@ -380,7 +387,7 @@ class Lowering:
             first_index = f.bind(f.LEAST, index, low, high, body)  # below `low` if there is none
             value = substitute_in_tree(self(term.args[2], body_bindings), index, first_index)
             return choose_tree(f.at_most(low, first_index), value, self(term.args[3], bindings))
-        # LARGEST or SMALLEST
+        # What is left is `LARGEST` or `SMALLEST`: the body at the index that `BEST` picks for the highest score.
         score = body if op is Op.LARGEST else f.negative(body)
         return f.substitute(body, index, f.bind(f.BEST, index, low, high, score))
 
@@ -483,14 +490,17 @@ def _lower_container(term: Term, args: list[Tree]) -> Tree:
     """Translate an operation that builds a container, or reads a field of a record."""
     domain = term.domain
     match term.op:
+        # `LOWEST` has no arguments, and `SEQUENCE` has its elements
         case Op.LOWEST | Op.SEQUENCE:
             return reduce(_append_element, args, lowest_value(domain))
         case Op.RECORD:
             return dict(zip(domain.fields, args, strict=True))
         case Op.FIELD:
             return args[0][term.value]
+        # a record with a new value for one field
         case Op.WITH:
             return {**args[0], term.value: args[1]}
+        # a map with a new value for one key
         case Op.PUT:
             return _with_entry(domain, *args)
         case Op.SET:
@@ -499,8 +509,10 @@ def _lower_container(term: Term, args: list[Tree]) -> Tree:
             return {key: f.constant(key.code >= 0, BOOL) for key in set_keys(domain.element)}
         case Op.APPEND:
             return _append_element(*args)
+        # `sequence[:count]`, which changes only the length
         case Op.TAKE:
             return {**args[0], LENGTH: _SIMPLE_OPERATIONS[Op.MINIMUM](args[0][LENGTH], args[1])}
+        # `sequence[count:]`, whose slot i is the old slot i + count
         case Op.DROP:
             sequence, count = args
             old_index = f.add(key_placeholder(sequence[HOLE]), count)

@@ -78,6 +78,7 @@ def _quantified_parts(quantifier: Formula, guard: Formula) -> Iterator[PrenexPar
     low, high, _ = quantifier.args
     index = f.fresh_variable(f.bound_name_of(quantifier))
     body = f.body_at(quantifier, index)
+    # A quantifier whose limits depend on an outer variable must stay inside that variable's quantifier.
     can_move_out = f.bound_name_of(quantifier) == REPLICAS_BOUND and not (low.free or high.free)
     if can_move_out:
         for part in _to_prenex_parts(body, f.and_(guard, f.within(index, low, high))):
@@ -91,6 +92,7 @@ def _is_replica_inequality(test: Formula) -> bool:
     """Whether the test is `x != y`, for two variables that range over replicas."""
     if test.kind is not f.NOT or test.args[0].kind is not f.EQUAL:
         return False
+    # A variable's `value` is its number and the name of the bound that it ranges up to.
     return all(operand.kind is f.VARIABLE and operand.value[1] == REPLICAS_BOUND for operand in test.args[0].args)
 
 
@@ -103,6 +105,7 @@ def _instantiate_part(part: PrenexPart, numbers: Sequence[int | None]) -> tuple[
     for (variable, _, _), number in assignments:
         if number is not None:
             body = f.substitute(body, variable, f.skolem_replica(number))
+    # Quantify the innermost variable first, which restores the original nesting.
     for (variable, low, high), number in reversed(assignments):
         if number is None:
             body = f.bind(ALL, variable, low, high, body)
@@ -141,6 +144,9 @@ class CaseSplitter:
         """
         cases: dict[Formula, tuple[Formula, ...]] = {}
         for part in self._parts_of(claim):
+            # Unlike a goal, a premise may be needed for any replicas, so every combination is listed. With one constant
+            # and two replicas, `forall r: P(r)` gives P(0), which maps to itself, and P(1), which maps to the
+            # quantifier.
             for numbers in product(range(replicas), repeat=len(part.variables)):
                 general_numbers = tuple(number if number < skolem_count else None for number in numbers)
                 for case in self._instantiate(part, numbers):

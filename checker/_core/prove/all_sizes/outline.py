@@ -27,6 +27,7 @@ class SystemDigests(NamedTuple):
         """Digest a transition system. `types` covers each state variable and its domain."""
         actions = {action.name: _digest_action(system, action) for action in system.actions}
         types = [leaf for _, leaf in leaves(system.before)]
+        # Each variable and each condition on a domain gets its own digest, so that a caller can test for a subset.
         types += f.conjuncts(system.in_domains(system.before))
         return cls([system.proof_cache.digest_parts(formula) for formula in types], actions)
 
@@ -38,6 +39,8 @@ def _digest_action(system: System, action: Action) -> str:
     because they set the bounds at which the action's translation is checked.
     """
     steps = (step for step in (*system.initial_steps, *system.steps) if step.action is action)
+    # `cases` replaces the step's free variables by numbered constants, which are the same in both systems. `is_safe` is
+    # `has_no_error` together with what the translation to unknown bounds has presumed.
     step_formulas = [
         [str(case), case.guard, case.is_safe, case.has_no_error, system.changes(case)]
         for step in steps

@@ -63,6 +63,7 @@ class ParameterizedGoalProver(GoalProver):
     def _claim_before_step(self, goal: Formula, name: str, /) -> Formula:
         """Return what the claim of that name says before the step, about the replicas that the goal mentions."""
         skolem_count = self._count_skolems(goal)
+        # The last argument is the size of the cluster. With one replica for each constant, there are no extra replicas.
         return f.and_(
             *self._shared.case_splitter.premise_cases(self._claims.get(name, f.TRUE), skolem_count, skolem_count)
         )
@@ -107,6 +108,7 @@ class ParameterizedGoalProver(GoalProver):
         cases = self._premise_cases(skolem_count)
         premises = [case for case, general_forms in cases.items() if not _is_always_assumed(case, general_forms)]
         premises.sort(key=lambda case: (cases[case] != (case,), case.binder_depth))
+        # A lemma with more constants is about a replica that this goal's solvers do not have.
         lemmas = (lemma for lemma in self._lemmas if self._count_skolems(lemma) <= skolem_count)
         return [*premises, *lemmas]
 
@@ -135,6 +137,7 @@ class ParameterizedGoalProver(GoalProver):
         if needed_cases is None:
             return None
         preferred_premises.update(needed_cases)
+        # A needed lemma is not among the cases, and goes to z3 as it is.
         return [premise for case in needed_cases for premise in cases.get(case, (case,))]
 
     def _select_premises(self, goal: Formula, preferred_premises: set[Formula]) -> list[Formula] | None:
@@ -143,15 +146,14 @@ class ParameterizedGoalProver(GoalProver):
         z3 takes long to give up. So SAT is also asked in a cluster above the numbers that the step uses.
         """
         premises = super()._select_premises(goal, preferred_premises)
-        replicas = (
-            self._step_context.max_replica_constant + 2
-        )  # above any number that the step compares with a count of replicas
+        # This cluster is above any number that the step compares with a count of replicas.
+        replicas = self._step_context.max_replica_constant + 2
         if premises is not None and _selection_cluster_size(self._count_skolems(goal)) < replicas:
             assumptions = self._hypothesis, self._condition, self._shared.in_domains
-            if self._shared.cluster_encoder(replicas, is_tiny=True).least_failing_min_isr(
-                assumptions, goal
-            ):  # it fails with some min ISR
+            # A goal that fails there with some min ISR cannot hold for every cluster.
+            if self._shared.cluster_encoder(replicas, is_tiny=True).least_failing_min_isr(assumptions, goal):
                 premises = None
+        # This tells the caller that a retry would be wasted.
         self.is_refuted = premises is None
         return premises
 

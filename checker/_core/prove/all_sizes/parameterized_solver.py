@@ -49,6 +49,7 @@ class ParameterizedChooser(InstanceChooser):
         super().__init__(*base_arguments)
         self._skolems = skolems
         self._asserted_facts = asserted_facts
+        # This is set for the second, more thorough attempt at a goal.
         self._compares_complements = compares_complements
         self._count_formulas: list[Formula] = []  # the counts that the model relies on
         # For each bound and rank, the witnesses of false quantifiers, by their values
@@ -78,6 +79,7 @@ class ParameterizedChooser(InstanceChooser):
             if value not in used_indices:
                 # A witness of the first generation costs -1, and so comes before every other index.
                 yield 2 * max(0, self._axioms.generation(witness) - 1) - 1, witness
+        # The witnesses' values count as used, so that they are not offered twice.
         yield from super()._candidates_with_costs(quantifier, {**used_indices, **similar_witnesses})
 
     def _may_start_chain(self, quantifier: Formula, index: Formula) -> bool:
@@ -93,6 +95,7 @@ class ParameterizedChooser(InstanceChooser):
         """Return the next facts to assert, taking the earlier size comparisons into account too."""
         for fact in self._asserted_facts:  # each comparison has a quantifier of its own
             if isinstance(fact, SizeComparison):
+                # At distance 1 from the goal, its instances cost more than those of the goal's own premises.
                 self.collect_relevant(self._axioms.size_axiom(fact), 1)
         return super().choose_facts()
 
@@ -102,10 +105,12 @@ class ParameterizedChooser(InstanceChooser):
         Each comparison brings in a further replica. So sets that read nothing in common are compared only as a last
         resort.
         """
+        # A count's first two arguments are the limits of its range.
         sets = [CountedSet(count.args[0], count.args[1], count) for count in self._count_formulas]
         if self._compares_complements:
             sets += [counted_set._replace(is_complement=True) for counted_set in sets]
         if sets:
+            # A comparison with the empty or the full set bounds a size: a set that has a member has at least size 1.
             empty = CountedSet(sets[0].low, sets[0].high)
             sets += [empty, empty._replace(is_complement=True)]
         pairs = [*permutations(sets, 2)]
@@ -119,6 +124,7 @@ class ParameterizedChooser(InstanceChooser):
         The comparison exempts the question's Skolem constants. If that does not help, it also exempts the other
         replicas that the model puts only in the second set.
         """
+        # The base class has a pair of a cost and a formula for each replica that the model mentions.
         other_replicas = [
             index for _, index in self._candidate_indices[REPLICAS_BOUND].values() if index not in self._skolems
         ]
@@ -151,6 +157,7 @@ def _share_a_variable(subset: CountedSet, superset: CountedSet) -> bool:
 
 def _membership_reads(members: CountedSet) -> set[Formula]:
     """Return the reads of the state on which it depends whether a replica is in the set."""
+    # `HOLE` is a variable for any replica, so the reads with a free variable are those that depend on the replica.
     return {node for node in f.walk([members.contains(HOLE)]) if node.kind is f.CELL and node.free}
 
 
@@ -174,7 +181,8 @@ class ParameterizedSolver(Solver):
             return
         rank = self._axioms.rank
         for _ in range(_EAGER_LEVELS):
-            new_nodes = islice(self._visited, self._sizes_before_question[0], None)  # what this question has brought in
+            # `_visited` has each asserted formula with its polarity, in order. Skip those from before this question.
+            new_nodes = islice(self._visited, self._sizes_before_question[0], None)
             new_quantifiers = [
                 (node, is_positive)
                 for node, is_positive in new_nodes
@@ -203,6 +211,7 @@ class ParameterizedSolver(Solver):
     def _assert_facts(self, facts: Iterable[ValidFact]) -> None:
         """Assert the facts. An instance at a replica is followed by the instances of its body at the goal's indices."""
         for fact in facts:
+            # A claim about replicas often quantifies over offsets inside, and this spares z3 a round for those.
             super()._assert_facts([fact])
             if isinstance(fact, Instance) and bound_name_of(fact.quantifier) == REPLICAS_BOUND:
                 self._assert_facts([*instances_at_goal(f.body_at(*fact), self._unknowns)])

@@ -90,6 +90,7 @@ class _TaskProver(SharedProofState):
     """Proves one task after another, with the same z3 context."""
 
     def make_goal_prover(self, claims: Mapping[str, Formula], step_context: StepContext) -> GoalProver:
+        # `limits` is set only if the number of replicas is unknown.
         if self.setup.limits is None:
             return GoalProver(self, claims, step_context)
         return ParameterizedGoalProver(self, claims, step_context)
@@ -97,6 +98,7 @@ class _TaskProver(SharedProofState):
     def failures(self, task: _Task) -> Iterator[Failure]:
         """Yield each claim that the task's step is not shown to preserve."""
         hypothesis = {} if task.is_initial else self.claims
+        # Each task gets the whole budget.
         self.context.work_spent = 0
         if task.is_safe is not f.TRUE:
             # A model error can occur in the guard itself, so the guard is not assumed here.
@@ -121,9 +123,8 @@ def _count_proved(setup: ProofSetup, batch: Sequence[_Task], on_refuted: Callabl
     prover = _TaskProver(setup, SolverContext(setup.seed, on_refuted, setup.budget))
     for proved_count, task in enumerate(batch):
         if any(prover.failures(task)):
-            had_prior_context = (
-                proved_count > 0 or task.step_context.records is not None
-            )  # else it has just been tried alone
+            # Without such a context, the task has just been tried alone.
+            had_prior_context = proved_count > 0 or task.step_context.records is not None
             retry_may_help = had_prior_context and not prover.context.is_over_budget
             isolated_task = task._replace(step_context=task.step_context._replace(records=None))
             if not (retry_may_help and _count_proved(setup, [isolated_task], on_refuted)):
@@ -132,6 +133,7 @@ def _count_proved(setup: ProofSetup, batch: Sequence[_Task], on_refuted: Callabl
 
 
 def _count_proved_in_worker(setup: ProofSetup, batch: Sequence[_Task], most_memory: int | None) -> int:
+    # A worker must set up for itself z3's options, a deep stack, and the watch on its memory and on requests to stop.
     with solver_tuning(), room_for_depth(), limited(Lookout(most_memory=most_memory, interrupted=Stopping.asked)):
         return _count_proved(setup, batch)
 
@@ -206,12 +208,14 @@ class Induction:
         if it is proved first.
         """
         system = self._system
+        # `stage` translates a Python function to a symbolic predicate.
         stage = system.form.predicate
         assumed = f.TRUE
         if lemma and self._is_inductive(stage(lemma)):
             assumed = system.formula_of(stage(lemma))
         steps = [step for step in system.steps if step.action.name == action]
         for case in (case for step in steps for case in step.cases()):
+            # A rule about steps reads the state before the step, and the state after it.
             both_states = Lowering(system.before, case.after)
             if self._follows_in_step(case, assumed, system.formula_of(stage(rule), both_states)):
                 continue
@@ -228,6 +232,7 @@ class Induction:
         before = system.formula_of(lemma)
         for case in (case for step in system.steps for case in step.cases()):
             after = system.formula_of(lemma, Lowering(case.after))
+            # Equal formulas are one object, so `is` detects a step that leaves the lemma alone.
             if after is not before and not self._follows_in_step(case, before, after):
                 return False
         return True
@@ -293,6 +298,7 @@ class Induction:
             step: proof_cache.make_key(hypothesis_key, step in initial_steps, self._cache_key_parts(step))
             for step in steps
         }
+        # The domains are stored beside the key, so that an entry still counts after a new variable adds to them.
         domain_digests = {proof_cache.digest_parts(conjunct) for conjunct in f.conjuncts(setup.in_domains)}
         # `on_refuted` exports z3's questions, and needs them all.
         uncached_steps = [
@@ -350,9 +356,8 @@ class Induction:
         batch_size = ceil(len(steps) / _BATCH_COUNT)
         batches = [tasks[index : index + batch_size] for index in range(0, len(tasks), batch_size)]
         can_use_workers = not self._on_refuted and _can_pickle(cells=self._setup.small_model[1])
-        is_recorded = all(
-            task.step_context.records is not None for task in tasks
-        )  # then it is done before workers start
+        # A proof that only replays records is done before workers would have started.
+        is_recorded = all(task.step_context.records is not None for task in tasks)
         proved_counts = {}  # for each batch that has been tried, how many of its tasks are proved
         if can_use_workers and not is_recorded and processes_for(len(batches), workers) > 1:
             proved_counts = self._prove_in_workers(batches, observer, workers)
@@ -401,6 +406,7 @@ class Induction:
         A batch has none if its worker died, exceeded its share of memory, or was stopped because another batch failed.
         """
         proved_counts: dict[int, int] = {}
+        # `Lookout.current` has the limits of this check. The workers share the memory that this process has left.
         limit = Lookout.current.most_memory if Lookout.current else None
         memory_share = None if limit is None else (limit - resident_memory()) // min(workers, len(batches))
 

@@ -63,9 +63,11 @@ class FormulaNames(FormulaDigests):
     def __init__(self) -> None:
         super().__init__()
         self._formulas: dict[str, Formula] = {}
+        # A constant index is recorded as zero plus an offset, so zero must always be found.
         self.name(f.ZERO)
 
     def _on_new_digest(self, node: Any, digest: str) -> None:
+        # The base class calls this for each node that `_serialise` digests. A fact can use only closed formulas.
         if not node.free:
             self._formulas[digest[:_NAME_LENGTH]] = node
 
@@ -83,6 +85,7 @@ class FormulaNames(FormulaDigests):
 
         def find(name: str) -> Formula | None:
             nonlocal named_count
+            # Digests take time, so the new unknowns are named only when a lookup fails.
             if name not in self._formulas:
                 for unknown in islice(unknowns, named_count, None):
                     self.name(unknown)
@@ -120,6 +123,7 @@ def _resolve_comparison(
     find: _FindFormula, counts: Sequence[str], complements: Sequence[bool], indices: Sequence[str]
 ) -> SizeComparison | None:
     """Return the comparison with these names, unless one is unknown or names a formula of the wrong sort."""
+    # `counts` names the sizes of the subset and the superset, and `indices` the replicas that are exempt from both.
     by_name = {name: find(name) for name in counts if name}
     count_formulas = {name: formula for name, formula in by_name.items() if formula and formula.kind is f.COUNT}
     exceptions = tuple(formula for formula in map(find, indices) if formula and formula.sort == INT)

@@ -94,6 +94,7 @@ class SolverContext:
         term = self._z3_terms.get(formula)
         if term is None:
             term = self._z3_terms[formula] = self._build_z3_term(formula)
+            # The C interface leaves reference counting to its caller.
             z3.Z3_inc_ref(self.ref, term)
         return term
 
@@ -132,6 +133,7 @@ def _ranges_of_cells(in_domains: Formula) -> dict[object, list[Formula]]:
     for part in f.conjuncts(in_domains):
         if part.kind is ALL:
             reads = (node for node in f.walk([part]) if node.kind is CELL)
+            # The read with the most arguments is the one that is constrained. Another may be the length in the limit.
             read = max(reads, key=lambda node: len(node.args))
             if len(read.args) == part.binder_depth:
                 ranges[read.value].append(part)
@@ -221,6 +223,7 @@ class Solver:
                 rounds -= 1
                 if rounds == 0 or instances_left <= 0:
                     break
+                # The second argument lets a subclass compare the complements of sets too, in a thorough attempt.
                 chooser = self._make_chooser(needs_folds, expands_folds)
                 # The greater a formula's distance, the later its quantifiers get instances.
                 for root in (question, *selected_premises):
@@ -285,12 +288,14 @@ class Solver:
             if isinstance(fact, Instance):
                 self._instantiated_at[fact.quantifier].append(fact.index_term)
                 self._assert(self._axioms.instance(*fact), provided=fact.quantifier)
+                # The index may have been simplified out of the instance, but the chooser still needs its value.
                 self._assert_axioms(fact.index_term, True)
             else:
                 self._assert(self._axioms.size_axiom(fact))
 
     def _check(self) -> int:
         """Ask z3, unless the step's budget is spent. The answer is true for `sat`, false for `unsat`, or undefined."""
+        # `want_time` raises at a limit of the check, or after Ctrl-C.
         want_time()
         self._context.work_spent += len(self._visited)
         if self._context.is_over_budget:
@@ -299,6 +304,7 @@ class Solver:
             self._z3.set("timeout", min(_NO_TIMEOUT, max(1, round(remaining_seconds * 1000))))
         answer: int = z3.Z3_solver_check(self._context.ref, self._z3.solver)
         if answer == z3.Z3_L_UNDEF:
+            # If z3 gave up because time ran out, report that, and not a failed proof.
             want_time()
         return answer
 
@@ -310,6 +316,7 @@ class Solver:
         result = (z3.Ast * 1)()  # where z3 writes its result
 
         def value(unknown: Formula) -> Any:
+            # True asks for model completion: an unknown that z3 has left free gets some value.
             z3.Z3_model_eval(ref, model.model, to_z3(unknown), True, result)
             if unknown.sort == BOOL:
                 return result[0].value == to_z3(f.TRUE).value  # z3 shares equal terms

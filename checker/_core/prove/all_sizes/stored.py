@@ -33,7 +33,8 @@ class FormulaDigests:
         """Return a text that identifies a part, with a digest in place of each formula or expression."""
         if isinstance(part, Formula | Expr):
             return self._digests.get(part) or self._digest_nodes(part)
-        # The path of a Skolem constant may contain a formula, so `repr` would not do.
+        # A `Cell` identifies an unknown by a path and some further fields. The path of a Skolem constant may contain a
+        # formula, so `repr` would not do.
         if isinstance(part, Cell):
             part = [[*part.path], *part[1:]]
         if isinstance(part, dict):
@@ -45,6 +46,7 @@ class FormulaDigests:
     def _digest_nodes(self, root: Any) -> str:
         """Return the digest of a formula or expression, and remember those of its nodes."""
         digests = self._digests
+        # `walk` yields each node after its arguments, and skips the nodes that have a digest already.
         for node in cast(Iterator[Formula | Expr], walk([root], _known=digests)):
             kind = node.kind.value if isinstance(node, Formula) else node.op.value
             text = f"{kind} {node.sort} {self._serialise(node.value)} {[digests[arg] for arg in node.args]}"
@@ -68,6 +70,7 @@ class ObligationCache(FormulaDigests):
         )
 
     def __contains__(self, key: str) -> bool:
+        # `add` stores the key as its own content, so that no other content counts as a proof.
         return self._cache.load(_CACHE_KIND, key) == key.encode()
 
     def add(self, key: str) -> None:
@@ -76,6 +79,7 @@ class ObligationCache(FormulaDigests):
     def is_proved_from(self, key: str, premise_digests: Set[str]) -> bool:
         """Whether the obligation was proved from some of the premises that have these digests, and no others."""
         entry = self._cache.load(_CACHE_KIND, key)
+        # A proof stays valid if more is assumed, so the stored premises need only be a subset.
         return entry is not None and premise_digests >= {*entry.decode().split()}
 
     def add_proved_from(self, key: str, premise_digests: Set[str]) -> None:

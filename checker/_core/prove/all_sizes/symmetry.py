@@ -53,6 +53,8 @@ class _Renaming:
         if kind in (f.AND, f.EQUAL, f.ADD):  # the order of operands does not matter
             operands = _summands(formula) if kind is f.ADD else args
             return tuple(sorted(map(self, operands)))
+        # A maximum over all replicas, or a read of `replicas[leader]`, is a chain of `IF` nodes in the order A, B, C. A
+        # swap changes that order, so the normal form must ignore it.
         if min_or_max := _extremum_kind(formula):
             return min_or_max, frozenset(map(self, _extremum_operands(formula, min_or_max)))
         if kind is f.IF:
@@ -71,6 +73,7 @@ class _Renaming:
             condition, value, formula = formula.args
             cases.setdefault(self(condition), self(value))  # if a test repeats, the first one wins
         default = self(formula)
+        # A case that gives the default anyway may have been simplified away, so it must not count.
         return frozenset((test, then) for test, then in cases.items() if then != default), default
 
     def normalise_step(self, step: Step) -> object:
@@ -90,6 +93,7 @@ def _extremum_kind(formula: Formula) -> str:
     """Return "min" or "max" if the formula is the minimum or maximum of two numbers, and else an empty string."""
     if formula.kind is not f.IF or formula.args[0].kind is not f.LESS:
         return ""
+    # `a if a < b else b` is the minimum, and `b if a < b else a` the maximum.
     compared = formula.args[0].args
     chosen = formula.args[1:]
     if chosen == compared:
@@ -159,6 +163,7 @@ class Symmetry:
         swaps = [swap for swap in self._swaps if swap(condition) == self._identity(condition)]
         covered_forms: set[int] = set()
         for goal in goals:
+            # Without swaps, no normal form need be computed.
             if not swaps or self._identity(goal) not in covered_forms:
                 yield goal
             covered_forms.update(swap(goal) for swap in swaps)

@@ -117,9 +117,11 @@ class Step:
             if isinstance(argument, Formula)
         }
         replica_variables = [argument for argument in unknowns if argument.value[1] == REPLICAS_BOUND]
+        # Two replicas give the patterns (0, 0) and (0, 1). The 0 says that no constant is in use yet.
         for numbers in equality_patterns(len(replica_variables), 0):
             skolems = dict(zip(replica_variables, map(f.skolem_replica, numbers), strict=True))
             case = self.with_arguments(unknowns | skolems)
+            # A guard such as `follower != leader` is simply false in some patterns, which are then left out.
             if not replica_variables or case.needs_proof:
                 cases.append(replace(case, skolem_count=len({*numbers})))
         return cases
@@ -161,6 +163,7 @@ class System:
 
     def _translate_action(self, action: Action) -> Iterator[Step]:
         """Yield the action's steps that need a proof, for each of its cases and each choice of arguments."""
+        # An action has several cases if its Python code needed a concrete argument. Each case fixes that argument.
         for case in action.cases:
             choices = [self._argument_choices(action, case, position) for position in range(len(case.arguments))]
             for arguments in product(*choices):
@@ -173,6 +176,7 @@ class System:
         """Return the codes that one argument has in this case, or one variable if it ranges up to a bound."""
         domain = action.parameters[position].domain
         argument = case.arguments[position]
+        # The domain has a fixed number of values. Take all, or else the constant (`member`) that this case has.
         if map_keys(domain) != [HOLE]:
             return [code for code in domain.codes() if argument.op is Op.VARIABLE or member(domain, code) is argument]
         variable = self._variables.setdefault((action.name, position), f.fresh_variable(bound_name_in(domain.high)))
@@ -195,6 +199,7 @@ class System:
             return f.implies(in_range, f.and_(*(lower(check.holds, bindings) for check in checks)))
 
         is_safe = checks_hold(case.checks)
+        # A `Presumed` check is no rule of the model, and only the translation to unknown bounds needs it.
         has_no_error = checks_hold(check for check in case.checks if not isinstance(check.what, Presumed))
         updates = {}
         if guard is not f.FALSE:
@@ -241,6 +246,7 @@ class System:
         """
         if not self.is_parameterized:
             return self.in_domains(self.before)
+        # Both bounds are at least 1.
         min_isr, replica_count = (f.node(f.BOUND, INT, (), Bound(name, 1)) for name in (MIN_ISR_BOUND, REPLICAS_BOUND))
         return f.and_(self.in_domains(self.before), f.at_most(min_isr, replica_count))
 
@@ -271,11 +277,13 @@ def _make_unknown_value(
         """Return the unknown `part` at this key. For a `HOLE`, `limit` is the end of the keys' range."""
         if key is not HOLE:
             return _make_unknown_value(part, (*path, key), indices, cell_limits)
+        # A placeholder depends only on the shape of the part, so any value of that shape serves to find it.
         index = key_placeholder(lowering.lowest_value(part)), bound_name_in(limit)
         return _make_unknown_value(part, (*path, key), (*indices, index), cell_limits)
 
     match domain:
         case Record(fields=fields):
+            # An error in a variable of messages should point to the line that declares that variable.
             with _errors_located_at(domain._place if isinstance(domain, Messages) else None):
                 return {name: make_part(part, name) for name, part in fields.items()}
         case Map(key, value):
@@ -290,6 +298,7 @@ def _make_unknown_value(
             }
         case Sequence(capacity=capacity, slot=slot):
             return {LENGTH: make_part(Range(0, capacity), LENGTH), HOLE: make_part(slot, HOLE, capacity)}
+    # What is left is a scalar. Its `Cell` also names the bounds on its arguments and value, to guide instantiation.
     cell = Cell(_wildcard_path(path), tuple(bound_name for _, bound_name in indices), bound_name_in(domain.high))
     cell_limits[cell] = domain_limits(domain)
     return f.node(f.CELL, formula_sort(domain), tuple(hole for hole, _ in indices), cell)
@@ -322,6 +331,7 @@ def _in_domain(domain: Domain, value: Tree, tested_numbers: tuple[Formula, ...])
                 )
             )
         case Set(element):
+            # With fixed keys, only None can be a member outside the domain. Its code is -1.
             return f.and_(*(f.negate(flag) for key, flag in value.items() if key.code < element.low))
         case Sequence(element=element, capacity=capacity, slot=slot):
             offsets = Range(0, capacity - 1)

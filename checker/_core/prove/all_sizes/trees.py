@@ -19,6 +19,7 @@ from tidegauge.model.language.domains import INT
 
 #: A `Formula`, or a dictionary of trees.
 Tree: TypeAlias = Any
+# A variable is a number and a label. Quantified and fresh variables never have the number 0, so none can clash.
 HOLE: Final = f.node(f.VARIABLE, INT, (), (0, "the innermost key"))
 LENGTH: Final = "#"
 
@@ -39,6 +40,7 @@ def key_placeholder(part: Tree) -> Formula:
 
     The innermost is `HOLE` itself. Each level above has its own, so that nested containers keep their keys apart.
     """
+    # In `logs[replica][offset]`, `HOLE` stands for the offset, and "a key 1 above" for the replica.
     if levels := _count_hole_levels(part):
         return f.node(f.VARIABLE, INT, (), (0, f"a key {levels} above"))
     return HOLE

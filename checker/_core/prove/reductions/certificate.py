@@ -94,8 +94,10 @@ def timely_steps(protocol: Protocol, declared: Declared) -> tuple[Step, ...]:
     """Return the steps, each disabled where it is late."""
     steps = []
     for step in protocol.steps:
+        # This is a condition on the state, which is the constant `FALSE` for a step without a declaration.
         is_late = declared.is_late(step)
         if is_late is not ex.FALSE:
+            # The added condition has no source line.
             step = replace(step, guard=(*step.guard, Condition(ex.negate(is_late), None)))
         steps.append(step)
     return tuple(steps)

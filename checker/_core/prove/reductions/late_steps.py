@@ -62,6 +62,7 @@ class LateSteps:
         for initial_state in prover.protocol.initial:
             if evaluate(any_late, initial_state):
                 raise NotProved("the initial states", initial_state)
+        # The loop below and the search both use symmetry, so lateness must not depend on the names of replicas.
         self._prove_symmetric()
         with prover.assuming(self._invariant) as solver:
             may_be_late = [
@@ -82,6 +83,8 @@ class LateSteps:
     def _prove_symmetric(self) -> None:
         """Prove that a step is late exactly if the permuted step is late in the permuted state."""
         prover = self._prover
+        # The lemmas are not known to be symmetric, so they are not assumed. `normal_form` says only that unused slots
+        # of sequences hold the lowest value.
         with prover.assuming(prover.normal_form) as solver:
             for swap, updates in prover.swaps.items():  # here, a swap is of two replicas
                 permuted = prover.state.after(updates)
@@ -95,9 +98,11 @@ class LateSteps:
         """Prove that a timely step and a late step that follows it can be taken in the other order."""
         prover = self._prover
         premises = [self._is_timely(prover.state, first), self._is_late(prover.after(first), second)]
+        # If a premise has simplified to false, the pair never occurs.
         if FALSE in premises:
             return
         about = f"{second.action} after {first.action}"
+        # The late step can come first, the other step is still timely after it, and both orders end in the same state.
         solver.require(about, prover.state.holds(prover.enabled[second.number]), premises)
         solver.require(about, self._is_timely(prover.after(second), first), premises)
         in_order = prover.after(first).after(second.updates)
@@ -138,6 +143,7 @@ class LateSteps:
         applies = renaming.enabled
         renamed = state.after(renaming.updates)
         with prover.assuming(self._invariant, applies) as solver:
+            # The renamed copy must be a valid state, with each value in its domain.
             solver.require("the domains", prover.well_typed(renamed))
             for step in prover.protocol.steps:
                 enabled = prover.enabled[step.number]
@@ -145,6 +151,7 @@ class LateSteps:
                 solver.require(step.action, prover.agree(state, renamed, enabled))
                 commutes = after.after(renaming.updates).same_state(renamed.after(step.updates))
                 is_as_late = prover.agree(state, renamed, self._late_conditions[step.number])
+                # The renaming must stay applicable, so that the argument carries on to the next step of the run.
                 still_applies = after.holds(applies)
                 for claim in (is_as_late, still_applies, commutes):
                     solver.require(step.action, claim, [state.holds(enabled)])

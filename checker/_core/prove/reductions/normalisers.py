@@ -35,6 +35,7 @@ def sound_normalisers(
     dropped = {}
     for normaliser in candidates:
         try:
+            # Each must keep values in their domains, and treat all replicas alike.
             prove_well_formed(prover, normaliser.passes)
             survivors.append(normaliser)
         except NotProved as failure:
@@ -162,6 +163,7 @@ class _NormaliserProof:
         passes: list[Step] = []
         for normaliser in self._normalisers:
             passes += normaliser.passes
+            # There is no state if the solver gave up.
             if (
                 state is not None
                 and obligation(_NormalisedView(self._encode_constant_state(state), passes, self._passes)) != TRUE

@@ -65,6 +65,7 @@ class Prover:
         for step in self.protocol.steps:
             if step.number not in seen:
                 first_steps.append(step)
+            # Mark every step that swaps lead to. An image is None if that step was left out as never enabled.
             orbit: list[Step | None] = [step]
             while orbit:
                 image = orbit.pop()
@@ -80,6 +81,7 @@ class Prover:
 
     def _swap_updates(self, swap: Permutation) -> Iterator[tuple[int, ex.Expr]]:
         """Yield, for each cell, the cell that the swap moves it to, and its renamed value."""
+        # If A and B are swapped, `leader_of[A] = B` becomes `leader_of[B] = A`.
         for cell, target in zip(self.protocol.cells, self.protocol.moved_cells(swap), strict=True):
             old_value = cell.read()
             value = old_value
@@ -114,6 +116,7 @@ class Claims:
 
     def holds(self, claim: Literal, given: Sequence[Literal] = ()) -> bool:
         """Whether the claim is proved wherever the `given` literals hold."""
+        # A premise that has simplified to false makes any claim true, without the solver.
         return FALSE in given or isinstance(self.solver.prove(claim, given), Proved)
 
     def require(self, about: str, claim: Literal, given: Sequence[Literal] = ()) -> None:
@@ -147,6 +150,7 @@ def prove_well_formed(prover: Prover, passes: Sequence[Step]) -> None:
     Raises `NotProved`.
     """
     state = prover.state
+    # No lemma is assumed, since a pass may get a state that an earlier pass has made unreachable.
     with prover.assuming(prover.normal_form) as solver:
         for step in passes:
             solver.require("the domains", prover.well_typed(state.after(step.updates)), [state.holds(step.enabled)])

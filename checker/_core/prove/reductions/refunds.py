@@ -55,6 +55,7 @@ class Refunds:
                 premises = [state.holds(self._has_two_units), state.holds(self._guards[step.number])]
                 solver.require("the window", prover.after(step).holds(self._has_one_unit), premises)
         for refund in budget.passes:
+            # The refund must keep values in their domains, and treat all replicas alike.
             prove_well_formed(prover, [refund])
             refunded = state.after(refund.updates)
             with prover.assuming(invariant, self._has_one_unit, refund.enabled) as solver:
@@ -67,6 +68,7 @@ class Refunds:
     def _prove_steps(self, solver: Claims, budget: Budget, refund: Step, refunded: Symbolic) -> None:
         """Prove that the state and its `refunded` copy enable corresponding steps, which commute with the refund."""
         prover = self._prover
+        # The refund is proved symmetric, so of the steps that differ only in their replicas, one is enough.
         for step in prover.representatives:
             renamed_step, preimage_step = _image_and_preimage(prover.protocol, step, budget.parameter, refund)
             is_enabled = prover.state.holds(self._guards[step.number])
@@ -78,6 +80,7 @@ class Refunds:
             solver.require(
                 step.action, prover.circuit.iff(is_enabled, refunded.holds(self._guards[renamed_step.number]))
             )
+            # If the step is proved never to be enabled here, its effect need not be encoded.
             if not solver.holds(-is_enabled):
                 _require_commutes(
                     solver, step.action, refund, prover.after(step), refunded.after(renamed_step.updates), is_enabled
@@ -110,6 +113,8 @@ def _image_and_preimage(
         return None if number is None else protocol.steps[number]
 
     value = step.arguments[position]
+    # A refund's argument is the value that it frees. If that is epoch 1, the step for epoch 2 becomes the step for
+    # epoch 1, and the step for epoch 3 takes its place.
     freed_value = refund.arguments[0]
     if value < freed_value:
         return with_argument(value), with_argument(value)

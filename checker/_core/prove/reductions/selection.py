@@ -71,6 +71,7 @@ def _prove_in_order(
     yield from late_results
     skips_late_steps = any(result.is_used for result in late_results)
     # Where late steps are skipped, normalisers and refunds must also preserve what is late.
+    # `timely_steps` adds "is not late" to each guard.
     searched_protocol = replace(protocol, steps=timely_steps(protocol, declared)) if skips_late_steps else protocol
     guards = [step.enabled for step in searched_protocol.steps]
 
@@ -107,6 +108,7 @@ def _prove_late_steps(prover: Prover, declared: Declared, invariant: ex.Expr) ->
         yield _make_result(LATE_STEPS, "late steps", None)
     except NotProved as failure:
         yield _make_result(LATE_STEPS, "late steps", failure)
+    # A renaming is a change of the state that no step notices. Two reordered steps may differ by such a change.
     yield from (_make_result(name, "renaming", failure) for name, failure in proof.renamings.items())
 
 
@@ -120,6 +122,7 @@ def _make_result(name: str, kind: Kind, failure: NotProved | None) -> ReductionR
     """Return the result of a proof that has ended with this failure, or with none."""
     if failure is None:
         return ReductionResult(name, kind)
+    # A failure has no state if the solver gave up.
     finding = Finding.UNKNOWN if failure.state is None else Finding.REFUTED
     return ReductionResult(name, kind, finding, failure.about)
 

@@ -80,6 +80,7 @@ def reduce_protocol(
     # Add source lines and suggestions to the failures.
     results = tuple(advised(protocol, declared, group, budget, results))
 
+    # `is_used` leaves out failed proofs, and also lemmas and renamings, which only serve other proofs.
     proved = {(result.kind, result.name) for result in results if result.is_used}
     if any(kind == "late steps" for kind, _ in proved):
         protocol = replace(protocol, steps=timely_steps(protocol, declared))
@@ -98,6 +99,7 @@ def reduce_protocol(
     else:  # no refund is applied, so none may be reported as used
         results = tuple(result for result in results if not (result.kind == "refund" and result.is_used))
         refunds = ()
+    # The declarations are removed, since they are now applied. The seal shows that the prover made the certificate.
     reduced = replace(protocol, rewrites=tuple(rewrites), reductions=None)
     certificate = ReductionCertificate(reduced.content_hash, group, results, REDUCTION_SEAL)
     return Reduced(reduced, certificate, refunds)
@@ -112,6 +114,7 @@ def _declared_reductions(protocol: Protocol, unbounded: Collection[str]) -> Decl
     """Return the protocol's reductions, with only the refunds of the `unbounded` bounds."""
     declared = protocol.reductions() if protocol.reductions else Declared()
     refunds = tuple(refund for refund in declared.budgets if refund.bound in unbounded)
+    # Reductions that declare no lemmas of their own use the protocol's.
     return replace(declared, lemmas=declared.lemmas or protocol.lemmas, budgets=refunds)
 
 
@@ -123,6 +126,7 @@ def _prove_or_load(
         code_hash(__name__), version_of("python-sat"), repr(group), str(budget), *_cache_key_parts(protocol, declared)
     )
     if (cached := cache.load(_CACHE_KIND, key)) is not None:
+        # A damaged entry is ignored. The solver is imported only if there is something to prove.
         with suppress(KeyError, TypeError, ValueError):
             return tuple(map(ReductionResult.from_json, json.loads(cached)))
     from tidegauge.checker._core.prove.reductions.selection import prove_reductions
@@ -149,4 +153,5 @@ def _cache_key_parts(protocol: Protocol, declared: Declared) -> Iterator[str]:
 
 
 def _as_predicate(name: str, condition: ex.Expr) -> Predicate:
+    # The predicate has no source line and no summary.
     return Predicate(name, Formula(Shape.ATOM, condition), None, "")

@@ -60,6 +60,7 @@ def root_cause(
     cause = next(
         (failure for failure in failures if any(failure.name == goal.name for goal in goals)), certificate.out_of_domain
     )
+    # The chain ends at a failure without a CTI: a claim that is false initially, or that the solver gave up on.
     while cause is not None and cause.state is not None and cause.step is not None:
         earlier_failures = failures[: failures.index(cause)] if cause in failures else failures
         missing_premise = next(
@@ -83,10 +84,12 @@ def counterexample(
         return None
     step = protocol.steps[cause.step]
     hypothesis = conjunction(cause.assumed)
+    # No predicate has the name if the failure is that the step leaves a domain. `breaks` then tests for that.
     claim = next(
         (predicate for predicate in (*protocol.lemmas, *protocol.properties) if predicate.name == cause.name), None
     )
     state = cause.state if _as_it_is else _minimise_state(protocol, step, hypothesis, claim, cause.state, _preferring)
+    # An invariant of steps is about the step itself, and not about the state after it.
     if isinstance(claim, StepInvariant):
         is_broken = bool(evaluate(claim.violation(step), state))
     else:
@@ -126,6 +129,7 @@ def _minimise_state(
         for cell in sorted(protocol.cells, key=lambda cell: not isinstance(cell.path.parts[-1], Length)):
             value = before.values[cell.number]
             initial_value = protocol.initial[0][cell.number]
+            # Allow ever more distance from the initial value, up to that of the current state, and then fix the cell.
             for distance in range(abs(state[cell.number] - initial_value)):
                 answer = solver.prove(-within(value, initial_value - distance, initial_value + distance))
                 if isinstance(answer, Refuted):
@@ -142,6 +146,7 @@ def tested(found: Certification, options: Options, observer: Observer) -> Certif
     """
     try:
         spec = _shrink_to_file_bounds(found.spec)
+        # Building the protocol runs the user's code, whose prints must stay out of the report.
         with prints_aside():
             protocol = spec.full_protocol()
             predicates = {predicate.name: predicate for predicate in (*protocol.lemmas, *protocol.properties)}
@@ -149,6 +154,7 @@ def tested(found: Certification, options: Options, observer: Observer) -> Certif
         return found
     claims = (*found.invariants, *found.lemmas)
     unproved_names = [claim.name for claim in claims if claim.status in (Status.NOT_INDUCTIVE, Status.UNKNOWN)]
+    # A search has one bit of a machine word for each predicate.
     goals = [predicates[name] for name in unproved_names if name in predicates][:PREDICATE_LIMIT]
     if not goals:
         return found
@@ -165,12 +171,14 @@ def tested(found: Certification, options: Options, observer: Observer) -> Certif
         if trace := search.trace_to(predicate):
             traces[predicate.name] = trace
     exploration = search.exploration
+    # If the search ran into a model error instead, report that, in the terms of the model's author.
     if not traces and (model_error := search.fault()):
         return replace(found, search=SmallSearch(spec, 0, complete=False, fault=spec.rephrase(model_error).what))
 
     def mark_if_refuted(claim: Claim) -> Claim:
         return replace(claim, status=Status.FALSE, trace=traces[claim.name]) if claim.name in traces else claim
 
+    # The limit on states is how this search is meant to end, so it does not count as an interruption.
     hit_limit = exploration.stopped in (Stopped.TIME_LIMIT, Stopped.MEMORY_LIMIT, Stopped.INTERRUPTED)
     return replace(
         found,
@@ -186,9 +194,12 @@ def _shrink_to_file_bounds(spec: Spec) -> Spec:
 
     Any other number, such as a quorum, may decide whether a claim is true, and so stays as it was given.
     """
+    # `written_source` is the model as the file has it. A bound is monotone if every run at a lower value is also a run
+    # at a higher value, so that a violation carries over.
     file_bounds = spec.written_source.used_bounds() if spec.written_source else {}
     file_bounds = {
         name: value for name, value in file_bounds.items() if name in traits_of(spec.protocol_source).monotone_bounds()
     }
     small_bounds = {name: min(value, file_bounds.get(name, value)) for name, value in spec.used_bounds().items()}
+    # A spec may refuse an explicit 0 for crashes or losses, so those are left out where they stay 0.
     return spec.changed(spec._drop_default_zeros(small_bounds))

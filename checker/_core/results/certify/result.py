@@ -118,6 +118,7 @@ class Certification:
     @cached_property
     def _design(self) -> Findings:
         """What the user's code restricts or assumes, and the other caveats."""
+        # This compares the user's code with the shipped protocol, which may need the solver, so it is done on demand.
         return collect_findings(self.spec, self.stopped, self.any_size)
 
     @property
@@ -125,6 +126,7 @@ class Certification:
         """Sentences on how the statement that was proved differs from what the user asked for."""
         bounded_template = "As in the proof of its base, {0} stay bounded. To try any number, add --{0} unbounded."
         omissions = []
+        # `PROGRESS` is the key under which a spec lists its liveness properties.
         if RECOVERABILITY in self.spec.document.data.get(PROGRESS, ()):
             omissions.append(f"certify leaves out {RECOVERABILITY}; check and gate decide it.")
         return [*omissions, *self._thresholds, *map(bounded_template.format, self.inherited), *self._design.warnings]
@@ -135,6 +137,7 @@ class Certification:
 
     @property
     def is_proved(self) -> bool:
+        # The induction covers only steps that stay within the domains, so that must be proved too.
         return self.in_domains and not self.unproved
 
     @property

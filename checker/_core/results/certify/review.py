@@ -76,6 +76,7 @@ class Review:
         """Yield the indented details of up to `max_claims` claims, and then the names of the other claims."""
         shown_claims: list[UnprovedClaim] = []
         for claim in self.unproved_claims:
+            # Such a claim has no failure of its own to show, so it is only named below.
             if claim.failure_kind is FailureKind.LOST:
                 continue
             # Of Kafka's lemmas that the same actions break, one is enough.
@@ -127,12 +128,14 @@ class Review:
         claim = example.predicate
         after = example.after
         paths_read: list[str] = []
+        # Find the variables that make the claim false. An invariant of steps cannot be evaluated in one state.
         if claim and after and not isinstance(claim, StepInvariant):
             paths_read = deciding_paths(protocol, after, [claim.expr])
         history_paths = [path for path in paths_read if path.partition("[")[0] in self.history(example.before)]
         yield from self._format_values(protocol, protocol.initial[0], example.before, history_paths)
         step = step_text(protocol, example.step)
         edited_lines, diff = self._find_edited_lines(example)
+        # If no edit is involved, name a line of the user's code in the action, if it has any.
         if location := listed(edited_lines) or custom_place(protocol, example.step.action):
             step += f" at {location}"
         if after is None:
@@ -143,21 +146,24 @@ class Review:
         if diff:
             yield from ("  The edit:", *(f"    {line}" for line in diff))
         if claim and paths_read:
+            # `reason_for` finds the false part of the claim, with its line and the values of its quantified variables.
             reason = reason_for(protocol, claim, after)
             for_bindings = reason.bindings_text and f" for {reason.bindings_text}"
-            is_user_written = (
-                claim.place and not claim.place.is_ours
-            )  # Kafka's source has names that the reader has not met
+            # Only the user's own source is quoted, since Kafka's has names that the reader has not met.
+            is_user_written = claim.place and not claim.place.is_ours
             false_part = f"`{reason.condition}`" if is_user_written else "the lemma"
             at_line = reason.where and f" at {reason.where}"
             yield f"  Then {false_part} is false{for_bindings}{at_line}, where:"
+            # With the same state twice, nothing has changed, so only `paths_read` is shown.
             yield from self._format_values(protocol, after, after, paths_read)
 
     def _find_edited_lines(self, example: InductionCounterexample) -> tuple[list[str], list[str]]:
         """Return the lines by which the step departs from the shipped state machine, and their diff."""
         if not (self.edits and example.after):
             return [], []
-        # A cause without a state of the shipped machine only says that the first state is not initial.
+        # Compare the step, as a run of length one, with the shipped machine. A deviation without an
+        # `original_successor` only says that the first state is not initial, which is normal for a counterexample to
+        # induction.
         causes = [
             cause
             for cause in self.edits.find_deviations([example.step], [example.before, example.after])

@@ -30,6 +30,7 @@ class LemmaRound:
     violation: Trace | None = None  # a counterexample to an invariant
     unproved: tuple[str, ...] = ()  # the user's lemmas that a proof has done without
     guesses: str = ""  # the source of the guessed lemmas that a proof needs
+    # the limit or interruption that ended the attempt, if any
     stopped: Stopped | None = None
     has_guessed: bool = False  # whether lemmas were guessed without success
 
@@ -37,4 +38,5 @@ class LemmaRound:
     def exit_code(self) -> ExitCode:
         if self.violation:
             return ExitCode.FAILED
+        # A failed proof does not show that an invariant is false, so without a violation it is only inconclusive.
         return ExitCode.PASSED if self.is_proved else ExitCode.INCONCLUSIVE

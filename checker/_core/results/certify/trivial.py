@@ -22,6 +22,7 @@ def build_plausibility_condition(protocol: Protocol) -> ex.Expr:
     conditions = []
     for cell in protocol.cells:
         is_fixed = cell.number not in assigned_cells or _counts_messages_to_self(protocol, cell)
+        # A cell that differs between initial states has no one value to require.
         if is_fixed and all(state[cell.number] == initial_state[cell.number] for state in protocol.initial):
             conditions.append(ex.equal(cell.read(), ex.constant(initial_state[cell.number], cell.domain.sort)))
     return ex.conjunction(conditions)
@@ -30,6 +31,7 @@ def build_plausibility_condition(protocol: Protocol) -> ex.Expr:
 def has_repeated_argument(protocol: Protocol, step: Step) -> bool:
     """Whether two arguments of the step are the same individual, as when it receives a message from itself."""
     parameters = protocol.action_named[step.action].parameters
+    # Individuals are the members of a scalarset, such as brokers. Two equal numbers would be nothing unusual.
     individuals = [
         binding for binding in zip(parameters, step.arguments, strict=True) if isinstance(binding[0].domain, Scalarset)
     ]
@@ -38,6 +40,8 @@ def has_repeated_argument(protocol: Protocol, step: Step) -> bool:
 
 def _counts_messages_to_self(protocol: Protocol, cell: Cell) -> bool:
     """Whether the cell has the number of copies of a message whose sender is its receiver."""
+    # A network is a variable that holds messages in flight. The path of a count in it has the variable, the kind of
+    # message, a value for each of that kind's `keys` (such as sender and receiver), and then `COPIES`.
     variable, *names = cell.path.names
     network = networks(protocol.variables).get(variable)
     if network is None or names[-1] != COPIES:
