@@ -1,4 +1,8 @@
-"""Finds the strongly connected components of a graph with scipy, for the search for fair cycles in `fair.py`."""
+"""Finds the strongly connected components of a graph with scipy, for the search for fair cycles in `fair.py`.
+
+A `Graph` is already in scipy's compressed sparse rows: the edges of node i lead to
+`targets[starts[i] : starts[i + 1]]`.
+"""
 
 from __future__ import annotations
 

@@ -8,6 +8,9 @@ fairness).
 The shortest cycle is taken if it is fair. Otherwise the cycle is built in stages: a shortest path to where an
 unsatisfied condition can be satisfied, and so on, and then a shortest path back. A path is a list of edges, by their
 indices.
+
+The graph has arrays of each edge's `sources` and `targets`. The edges from node i have the indices from `starts[i]` up
+to `starts[i + 1]`.
 """
 
 from __future__ import annotations

@@ -6,6 +6,9 @@ marked in three stages, the cheapest first:
     1. Mark the ancestors of goal states in the search's tree of parents. This usually covers nearly every state.
     2. Compute the edges of the remaining states, and pass over them a few times to mark predecessors.
     3. If that has not converged, search backwards among the states that are still unmarked.
+
+States are numbered in the order of the breadth-first search, and `graph.levels` says where each depth begins.
+`graph.edges(states)` computes the edges from those states, and `Graph.ahead` marks all that some nodes can reach.
 """
 
 from __future__ import annotations

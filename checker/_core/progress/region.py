@@ -8,6 +8,9 @@ renumbered from 0, as nodes. With the goal Q and the premise P, they are:
     leads_to(P, Q)           the states without Q; `lasso.py` then finds those that follow a state with P
 
 `Marks` is a Boolean mask over states, nodes or edges.
+
+`StoredGraph` is the complete search. Its `marks` gives such a mask for each condition, and its `edges` computes the
+edges from some states, in compressed sparse rows: those of the i-th state go from `starts[i]` up to `starts[i + 1]`.
 """
 
 from __future__ import annotations

@@ -7,6 +7,9 @@ The suggestions are for partial-order reduction. A `@late` declaration says wher
 earlier, so that the search may skip it. The proof swaps each late step with the step before it. A user's new action may
 not allow that swap, until the action too has a `@late` declaration. So this module copies the declarations of other
 actions to the new action, and tries the proof with each copy.
+
+Those trials repeat the failed proof with its own inputs: the model's `declared` reductions, the proved symmetry
+`group`, and the `budget` of SAT conflicts for each question.
 """
 
 from __future__ import annotations

@@ -8,6 +8,8 @@ interchangeable, the group has two elements: the identity, and their swap.
     >>> group = Group((Component("Replica", (1, 2)),), (Scalarset("Replica", 3),))
     >>> group.name, group.order, [permutation.image for permutation in group.transpositions()]
     ('Sym(B, C)', 2, [(0, 2, 1)])
+
+A `Permutation` is of one scalarset, and `image[i]` is the member that member i becomes.
 """
 
 from __future__ import annotations

@@ -3,6 +3,9 @@
 `equivariance.py` prefers this for the proof of symmetry. It uses the order encoding, which writes a number as the
 Booleans x >= 1, x >= 2 and so on, in a circuit that shares equal gates. Both classes here replace only the encoding of
 their base classes, which use bit-vectors, so the proof is written once for either.
+
+`TypeCorrect` makes its `state` and its solvers through the two methods that are overridden here. `Solver` provides
+`_check`, which runs z3's `_solver` within the budget, and `_to_answer`, which calls `_read_state` for a counterexample.
 """
 
 from __future__ import annotations

@@ -8,6 +8,10 @@ hold, is dropped, until no step breaks any. What is left holds in every reachabl
 The claims of a proof are the candidates and the normal form of sequences, which says that unused slots hold the lowest
 value. A step that assigns a value outside a variable's domain is a model error and has no successor. Whether that can
 happen is proved separately.
+
+`arbitrary(cells)` encodes any state as a SAT circuit, and its `holds` gives the literal of a condition. What is encoded
+within `scratch()` is discarded afterwards. A `StepPool` runs the solver for each step, and a `StepCache` in front of
+the pool skips what earlier runs have proved.
 """
 
 from __future__ import annotations

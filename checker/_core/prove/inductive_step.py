@@ -4,6 +4,10 @@ This is the inner question of the Houdini loop in `induction.py`, which drops ea
 goes by its index in `Problem.claims`. The claims that survive so far are assumed before the step, and must hold after
 it. Workers check later steps ahead of time, in case the current step breaks nothing. Each question starts from the same
 circuit and a new solver, so its answer is the same wherever it is asked.
+
+Most steps break nothing. So MiniSat, which starts sooner but can only confirm (`Hypothesis`), is asked first. CaDiCaL
+(`SatSolver`) then finds the counterexamples. Both read a `Symbolic` state, whose `holds` encodes a condition as a
+literal.
 """
 
 from __future__ import annotations

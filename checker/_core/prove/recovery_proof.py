@@ -12,6 +12,9 @@ checks them with one SAT question for each rank.
 Recovery may need an election when the bound on epochs is already used up. So the proof is about an enlarged protocol
 with spare bounds, which must contain every run of the given protocol. A state `has_room` if enough of those bounds is
 left to recover in.
+
+`recovery_of(protocol)` returns the property, and a clause's subgoals are its `milestones`. A `Symbolic` state has a
+circuit's integer for each cell (scalar state variable), and its `holds` gives the SAT literal of a condition.
 """
 
 from __future__ import annotations

@@ -8,6 +8,9 @@ state variables) as it can to their initial values, and `prover.py` has `refutat
     swapped elect(leader=B) is not.
 
 The second step there is the `twin` of the first: the same action with renamed arguments.
+
+A state is a tuple with an integer for each cell. An `Obligation` names the part of the protocol that was refuted, and
+has the solver's state and the step's number. A witness is a condition that some run must reach.
 """
 
 from __future__ import annotations

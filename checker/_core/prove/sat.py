@@ -1,8 +1,11 @@
 """Incremental SAT solvers over a circuit, which the proofs at fixed bounds ask their questions.
 
-To prove a claim is to show that its negation is unsatisfiable together with the assumptions. This is the only module
-that imports python-sat, which provides CaDiCaL and MiniSat. A `Literal` is a signed gate number of the circuit. CaDiCaL
-has its own numbers for them, which are typed as plain `int`.
+To prove a claim is to show that its negation is unsatisfiable together with the assumptions. The solvers, CaDiCaL and
+MiniSat, come from python-sat. A `Literal` is a signed gate number of the circuit. CaDiCaL has its own numbers for them,
+which are typed as plain `int`.
+
+`pysolvers` is python-sat's C module, which is called directly for speed and to keep control of Ctrl-C. `want_time`
+raises after Ctrl-C, or at a limit of the check.
 """
 
 from __future__ import annotations

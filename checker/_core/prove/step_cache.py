@@ -8,6 +8,9 @@ hold, the step assigns nothing outside a domain, and these claims hold again. Th
 whatever the other steps and variables, the initial states and the symmetries are. So none of those is in the key.
 
 A claim goes by its index. The special index `DOMAINS` is the claim that the step stays within the domains.
+
+For example, if a step has an entry for the claims {P, Q}, a proof of {P, Q, R} asks the solver only about R. A proof of
+{P, R} cannot use the entry, since preserving P may have needed Q.
 """
 
 from __future__ import annotations

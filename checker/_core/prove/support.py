@@ -6,6 +6,10 @@ on. A step that breaks a needed claim, even if all claims hold before it, is wha
 
 `_decide/methods/` uses the result to explain a failed proof, and `_heuristics/learn/` to select lemmas. It proves
 nothing.
+
+`_state` is a symbolic state that stands for any state, and its `holds` gives the SAT literal of a condition.
+`solver.prove(claim, premises)` answers `Proved`, `Refuted` with a state, or neither if it gives up. A `Dropped` records
+a claim's name with the state and the step that break it.
 """
 
 from __future__ import annotations

@@ -9,6 +9,9 @@ that says that a step preserves an invariant:
 
 A step changes few cells, so most of the invariant is the same literal in both states, and is encoded only once.
 Encoding raises `TooWide` if a number has too many possible values.
+
+A literal is a signed gate number, so a minus sign negates it. An integer has a literal `at_least(v)` for each of its
+values, and a Boolean cell is stored as 0 or 1.
 """
 
 from __future__ import annotations

@@ -6,6 +6,9 @@ truth in both. Each action and each such predicate is one question to the solver
 plain Python, by the `harms_…` methods of `Renaming`, before it is believed.
 
 `equivariance.py` runs these obligations with z3, and `sat_equivariance.py` with CaDiCaL.
+
+A symbolic state turns conditions, guards and updates into terms of the solver, and its `terms` combines them. Neither
+decides anything. An `Obligation` records a part's kind and name, how many states or steps it has, and the result.
 """
 
 from __future__ import annotations

@@ -5,6 +5,9 @@ protocol, which takes time. So a short search without them, the probe, runs firs
 
 In a large protocol, the probe may still find traces to violated invariants and to witnesses (conditions that some run
 should reach). These predicates are then settled, and the reduced search looks only for the rest.
+
+`searched` compiles a protocol and runs the breadth-first search, on a Ray `cluster` if it is given one. It prunes only
+as far as its certificate, of symmetry or of reductions, allows.
 """
 
 from __future__ import annotations

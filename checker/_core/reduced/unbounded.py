@@ -11,6 +11,10 @@ is the expression for how many units of its bound a state has left.
 A short search without reductions, the probe, runs first. The witnesses (conditions that some run should reach) that it
 finds are settled, so the main search need not look for them. A query is a condition that the user asks about without
 writing an invariant.
+
+The reduced protocol has one further invariant at the end, which says that the window has room. `exploration.first` has
+the state in which each invariant first failed, or None. A limit on time or memory is raised as a subclass of
+`KeyboardInterrupt`, and `reason_of` tells it from Ctrl-C.
 """
 
 from __future__ import annotations

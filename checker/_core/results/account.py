@@ -2,6 +2,9 @@
 
 The searches and proofs of a check fill in an `Account`, which the check's `Outcome` carries. Reports print the notes.
 Caches also read whether lemmas were learned, since such a proof is always checked again.
+
+If the written lemmas are not enough for a proof by induction, the checker looks for more. It guesses lemmas from
+templates, or infers them from sampled states, and both kinds count as learned.
 """
 
 from __future__ import annotations
@@ -52,8 +55,9 @@ class Account:
     to_write: tuple[str, ...] = ()
     is_reviewed: bool = False  # whether that advice also shows the counterexample to induction
     ruled_out: SafeSmallerBounds | None = None
-    #: A shortcut is where an action of a one-file Kafka model reads state that its broker could not see. This has each
-    #: action whose shortcut a proof for all sizes has shown to be safe, with that proof's bounds.
+    #: A shortcut is a step of a shipped model that would break a rule, such as "a sender cannot take a request back",
+    #: but only in unreachable states. This has each action for which a proof for all sizes has shown that a user's
+    #: edit keeps its shortcut safe, with that proof's bounds.
     safe_shortcuts: tuple[tuple[str, tuple[tuple[str, int | str], ...]], ...] = ()
 
     @property

@@ -8,6 +8,9 @@ an assignment.
 Harrold, "Mutation analysis using mutant schemata", 1993). That protocol has one more variable, the selector, which
 never changes: 0 selects the unchanged protocol, and `n` the n-th mutant. If mutant 3 drops the condition `up`, the
 schema has `mutant == 3 or up` in its place.
+
+A guard's condition has a simplified `expr`, and may have a `formula` that keeps the structure of the source. Mutants
+follow that structure, so that each corresponds to something the user wrote. A `place` is a source line.
 """
 
 from __future__ import annotations

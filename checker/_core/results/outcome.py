@@ -9,6 +9,8 @@ assumptions, together called findings, qualify a verdict without changing it.
 The user chooses one of three methods. `search` is breadth-first search alone. `auto` tries a proof first, and its
 search stops as `SETTLED` once nothing is left to decide. `quick` also samples long runs, so its traces need not be the
 shortest.
+
+Members with an underscore are read by tidegauge's own reports, and are no part of the public API.
 """
 
 from __future__ import annotations

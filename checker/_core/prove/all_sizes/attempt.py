@@ -8,6 +8,10 @@ are unknown (`Predicate`). The goals are the invariants that the user selected.
 2. `prove_at_small_bounds` finds by SAT which claims are inductive there. They become the induction hypothesis.
 3. `failed_steps` asks z3 whether each step preserves the hypothesis for all sizes. If a claim fails, it is dropped, and
    stages 2 and 3 are repeated without it.
+
+The attempt starts from an `EncodingPair`. Its `protocol` is the bounded encoding, and its `system` has the symbolic
+steps as formulas. `system.form` still has the model's Python functions, and translates them on request. Its
+`readings()` are variants of the shipped lemmas, which are tried where an edit has broken the lemma itself.
 """
 
 from __future__ import annotations

@@ -4,6 +4,9 @@ A proof for all sizes and the TLA+ export both read a symbolic encoding, in whic
 rely on it, `EncodingPair` proves by SAT that it agrees with the bounded encoding that searches use. Small bounds are
 not enough for that comparison: with logs of three records, `length >= 4` never holds, so a mistranslation of the code
 that it guards would go unnoticed. This module therefore repeats the comparison at larger bounds.
+
+Each symbolic action and predicate knows its constants. `largest` is the pair of its largest number and that number's
+source line, and `most_members` is the largest number that it compares with a count of replicas.
 """
 
 from __future__ import annotations

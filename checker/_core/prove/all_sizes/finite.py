@@ -10,6 +10,10 @@ have an `EncodingPair` prove that both encodings mean the same at these bounds, 
 
 A symbolic state is a `Tree` of dictionaries with formulas for leaves. Keys that range up to a bound share the entry
 `HOLE`, in which a placeholder variable stands for the key.
+
+In a circuit, a condition is a literal, which a minus sign negates. An integer has its possible `values` in ascending
+order, and a literal `at_least(v)` for each. `state.holds` encodes a condition of the bounded encoding, and calling the
+encoder encodes a symbolic formula. Both read the same SAT variables, so the solver can compare them.
 """
 
 from __future__ import annotations

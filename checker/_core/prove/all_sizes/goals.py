@@ -9,6 +9,10 @@ right instances of the right quantified premises, so `GoalProver.prove_claim` tr
 4. the same search, with every claim as a further premise.
 
 The records and the SAT solver only guide the search. Nothing but z3's `unsat` proves a goal.
+
+`Solver.refutes(question, selected, further, rounds)` tries to show that the question is unsatisfiable. Each round calls
+z3 and adds instances, of the selected premises before the further premises. A question has the step's guard and the
+negated goal, in which `skolemise_goal` has replaced the outer quantifiers by arbitrary constants.
 """
 
 from __future__ import annotations

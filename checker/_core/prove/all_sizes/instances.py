@@ -16,6 +16,15 @@ proved, so `log[i]` is cheaper than `start_of[log[i].epoch]`. The small numbers 
 
 A binder (a quantifier, a fold or a count) has the arguments low, high and body. Its index ranges up to one of the
 model's bounds, such as `epochs`, and only candidates of the same bound are tried.
+
+For example, say that the hypothesis has `forall i: log[i].epoch <= e`, and the negated goal reads `log[k]`. The first
+pass collects that quantifier and the candidate k. If the model has `log[k].epoch > e`, the second returns the instance
+at k.
+
+A `CELL` node reads an unknown or an unknown function, which its `value` describes: `indexed_by` names the bound of each
+argument, and `up_to` the bound of the result. Only auxiliary unknowns, such as witnesses, have a `distance`. A node's
+`free` is the set of its free variables, so inside a quantifier it marks the parts that depend on the index. The kinds
+from `ALL` on are the binders.
 """
 
 from __future__ import annotations

@@ -13,6 +13,10 @@ In a nested container, `key_placeholder` gives each outer level its own variable
 
 A quantifier or a loop over a fixed number of members is unrolled. If it ranges up to an unknown bound, it becomes a
 binder: a formula with a bound variable. What cannot be translated exactly is refused with a `ModelError`.
+
+A term has an operation `op`, operands `args`, a `domain`, and a `value` such as a constant, a field's name or a
+binder's variable. `_is_crowd` marks the domain of parameterized replicas. A fixed key is a `Key` with its integer
+`code`, and `choose_tree` is an if-then-else on whole trees.
 """
 
 from __future__ import annotations

@@ -8,6 +8,9 @@ r is constant 0, or r is the new constant 1, which stands for any other replica.
 
 A step's replicas get the first constants. The constants are unknown integers that differ from each other, and no more
 is assumed of them: not their order, not that they are in the cluster, and no symmetry.
+
+A quantifier (`ALL`) has the arguments low, high and body, and `bound_name_of` says what it ranges over, such as
+replicas or offsets. Formulas have no node for an implication: `a implies b` is stored as `not (a and not b)`.
 """
 
 from __future__ import annotations

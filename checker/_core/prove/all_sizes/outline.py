@@ -3,6 +3,9 @@
 `_decide/methods/sizes/` compares a user's edited model with the shipped original. An action with the same digest is
 unedited, so its translation to formulas need not be checked again. `erasure.py` checks that adding history variables
 leaves the other variables as they were. A digest that missed a difference would make those steps unsound.
+
+A `System` is such a protocol as formulas. `before` is an arbitrary state, with a leaf for each variable, and each step
+has its guard and its `changes` in terms of that state. `digest_parts` hashes formulas by their structure.
 """
 
 from __future__ import annotations

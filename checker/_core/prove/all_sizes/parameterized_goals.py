@@ -8,6 +8,11 @@ is a goal for z3. Goals with the same number of Skolem constants share their sol
 A SAT solver for a small cluster selects the premises that z3 gets. That cluster may have more replicas than the goal
 has Skolem constants. A premise about such an extra replica goes to z3 in its general form, in which that replica is
 universally quantified again.
+
+The base class runs the proof, and calls the methods here. For each goal, it tries a recorded proof, then the
+`_matching_premises`, and then the premises that SAT selects among the `_candidate_premises`. It keeps the step's guard
+in `_condition`, the conjunction of the claims in `_hypothesis`, and proved goals that are worth reusing in `_lemmas`. A
+formula's `binder_depth` is 0 if it has no quantifier.
 """
 
 from __future__ import annotations

@@ -12,6 +12,11 @@ which add two heuristics to `instances.py` and `solver.py`.
 
 An instance at a witness can bring in a further witness, and such a chain need never end. So a witness costs more the
 later its generation, which is the number of replica witnesses in the chain.
+
+The base chooser first walks the formulas on which the model rests (`collect_relevant`), and calls `_explaining_axioms`
+at each false quantifier and each count. Then `choose_facts` tries the true quantifiers at their
+`_candidates_with_costs`, the cheapest first. If the model violates no instance, it calls `_add_size_comparisons`.
+`_evaluate` gives a formula's value in the model, or None if that is open.
 """
 
 from __future__ import annotations

@@ -6,6 +6,11 @@ batches that workers can prove side by side. `goals.py` does the proving.
 
 Whether z3 succeeds can depend on the questions that it was asked before. So a task that fails after all earlier tasks
 is tried again in its batch, and then alone. A proof from any of these attempts counts.
+
+The `system` has each step as formulas about an arbitrary state `before`. `step.cases()` puts unknown constants in place
+of its arguments, with a case for each way in which its replicas may be equal. `system.formula_of(claim)` is the claim
+before the step, and `system.formula_of(claim, Lowering(step.after))` is the claim after it. `IN_DOMAINS` names one
+further claim: that the step has no model error, and keeps each value in its domain.
 """
 
 from __future__ import annotations

@@ -10,6 +10,10 @@ z3 sees each binder as an opaque constant. That covers quantifiers (`ALL`), coun
 as the first with some property. Beside the caller's formulas, z3 gets only valid axioms about binders, so `unsat` is
 sound whichever instances are picked. z3 is called through its C interface, which is several times faster than its
 Python classes.
+
+A formula's kinds are ordered: plain operations are below `ALL`, and the other binders above it. A `CELL` reads an
+unknown function, such as a log at an offset, and a `BOUND` is an unknown bound such as `log_size`. `binder_depth`
+counts nested binders.
 """
 
 from __future__ import annotations

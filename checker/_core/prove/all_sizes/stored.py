@@ -4,6 +4,9 @@
 It is built from the bottom up, as in a Merkle tree: the digest of a node covers its operation, sort and value, and the
 digests of its arguments. So an edit of one action changes only the keys of the obligations that mention the action, and
 the other obligations need no new proof.
+
+A `Formula` belongs to the encoding with unknown bounds, and an `Expr` to the encoding at fixed bounds. An obligation
+that compares the encodings has both.
 """
 
 from __future__ import annotations

@@ -6,6 +6,10 @@ proof. The same goes for the members of any other scalarset (a set of interchang
 
 `proof.py` uses this to skip steps, and `goals.py` to skip goals. Formulas are compared by their normal forms, so no
 solver is needed. A symmetry that is missed only costs time.
+
+A member is a `Key` of its scalarset's name and its number. It occurs in a formula as a constant, or in the path of a
+state variable (`CELL`), as B does in `replicas[B].epoch`. The arguments of an `IF` are its condition and its two
+branches.
 """
 
 from __future__ import annotations

@@ -8,6 +8,10 @@ ranges up to a bound, such as an offset, stays a variable. The number of replica
 A state is a tree of dictionaries with formulas for leaves. Keys that range up to a bound share the entry `HOLE`, in
 which a placeholder variable stands for the key. So a log is `{LENGTH: n, HOLE: {"id": id(HOLE)}}`, where `id` is an
 unknown function.
+
+The form consists of terms, which may be whole containers. `Lowering(state)` is a function that translates a term in
+that state to a tree of formulas, and its `ranges` has the limits of the free variables. A domain's `_is_crowd` says
+that its values are replicas whose number is unknown.
 """
 
 from __future__ import annotations

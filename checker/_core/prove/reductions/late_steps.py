@@ -11,6 +11,11 @@ is no longer late, and finally leaves a run of the same length without late step
 The swap may change the resulting state by a renaming, which is a declared change of the state that no step can notice.
 A renaming commutes with every later step, so the rest of the run is still possible. Each target either cannot tell
 renamed states apart, or is already met right after the swap.
+
+The `Prover` has a symbolic `state` that stands for any state, and `after(step)` is its successor. `state.holds` turns a
+condition into a SAT literal, which a minus sign negates, and `agree` says that a condition has the same truth in two
+states. `assuming` opens a solver. Its `holds(claim, premises)` says whether the claim is proved, and its
+`require(about, claim, premises)` raises `NotProved` if it is not.
 """
 
 from __future__ import annotations

@@ -9,6 +9,10 @@ of the reachable states, each at its least depth.
 
 A target is what the search looks for, such as the violation of an invariant. The proof also shows that a target that
 N(s) meets is met by s, and that N does not hide a target in the first state of a run that meets it.
+
+`prover.state` is the symbolic s, and `rewritten(state, passes)` applies N. `state.holds` turns a condition into a SAT
+literal, which a minus sign negates, and `prover.agree` says that a condition has the same truth in two states.
+`solver.holds` says whether a literal is proved, and `solver.require` raises `NotProved` if it is not.
 """
 
 from __future__ import annotations

@@ -6,6 +6,9 @@ reduction is then not used.
 
 Some reductions rewrite each state, for example to reset values that nothing will read. Such a rewrite is a list of
 `passes`: guarded updates of the state's cells (scalar variables), which have the same form as steps.
+
+A `Symbolic` state has an integer of the circuit for each cell. Its `holds` gives the literal of a condition, and its
+`after` the state after some updates. `budget` is in SAT conflicts for each question.
 """
 
 from __future__ import annotations

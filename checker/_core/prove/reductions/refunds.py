@@ -7,6 +7,10 @@ refunds of one bound, as guarded updates (`passes`).
 `selection.py` runs the proof. It shows that, while no such bound is used up, a refund commutes with every step and with
 the normalisers, which reset dead values before the refunds apply. It also shows that a refund changes the truth of
 nothing that the search looks for (the targets). So a state and its refunded copy have the same future.
+
+`prover.state` is a symbolic state that stands for any state, and `rewritten` applies guarded updates to it.
+`state.holds` turns a condition into a SAT literal, which a minus sign negates. `solver.require(about, claim, premises)`
+raises `NotProved`, with `about` for the report, unless the claim follows.
 """
 
 from __future__ import annotations

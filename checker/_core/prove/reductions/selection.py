@@ -10,6 +10,10 @@ The proofs run in this order:
 The order matters, since each proof is about the search that the earlier reductions leave: a normaliser must preserve
 which steps are late, and a refund must commute with the normalisers. Normalisers and refunds are lists of guarded
 updates (`passes`), which have the same form as steps.
+
+`prove_inductive` finds the largest inductive subset of some lemmas. Its result has their `names` and their conjunction
+(`invariant`). It also says whether values provably stay `in_domains`, and whether sequences stay in `normal_form`, with
+the lowest value in unused slots. A `ReductionResult` means "proved" unless it is given another `Finding`.
 """
 
 from __future__ import annotations

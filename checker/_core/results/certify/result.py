@@ -2,6 +2,9 @@
 
 A `Certification` has a status for each invariant and lemma. If the proof failed, it may also have a counterexample to
 induction, and the result of a small search that tested whether the unproved claims are false.
+
+The fields with an underscore are for tidegauge's own reports, and are no part of the public API. A learned lemma is one
+that the checker found by itself, and custom code is Python that the user has added to the model.
 """
 
 from __future__ import annotations

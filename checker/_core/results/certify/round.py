@@ -1,6 +1,8 @@
 """The result of one run of `tidegauge lemmas`, the command that a user repeats while writing the lemmas of a proof.
 
 `_decide/proofs/lemma_round.py` builds the result, and `_commands/report/lemmas.py` prints it.
+
+Beside the user's lemmas, a proof may use guessed lemmas, which the checker makes from templates and then proves.
 """
 
 from __future__ import annotations
