@@ -71,8 +71,7 @@ class Findings:
             try:
                 with clock.phase("looking for progress"):
                     evidence.extend(self._check_property(liveness, scope) for liveness in self.search.protocol.progress)
-            # a limit on time or memory is raised as a subclass of this
-            except KeyboardInterrupt as interruption:
+            except KeyboardInterrupt as interruption:  # a limit on time or memory is raised as a subclass of this
                 stop_reason = reason_of(interruption)
                 message = f"The liveness check is not complete: {stop_reason.text}."
                 return evidence, InconclusiveReason(ReasonKind.REQUEST, message, stop_reason)

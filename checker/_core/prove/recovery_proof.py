@@ -161,8 +161,7 @@ def certify_recovery(
                         or _is_implied(state, [invariant, has_rank], raises_rank)
                     ):
                         raise RecoveryNotProved(f"the plans do not rule out that {subgoal.summary}")
-                # any content that is not empty would do
-                cache.store(_CACHE_KIND, key, b"climbs")
+                cache.store(_CACHE_KIND, key, b"climbs")  # any content that is not empty would do
             used_actions.update(enlarged.steps[step].action for plan in rank_plans for step in plan)
     return RecoveryCertificate(protocol, recovery_of(protocol), frozenset(used_actions), _ISSUER)
 

@@ -280,8 +280,7 @@ class Solver:
             return Proved()
         if result == z3.sat:
             return Refuted(self._read_state(self._solver.model()))
-        # raises at a limit of the check, or after Ctrl-C
-        want_time()
+        want_time()  # raises at a limit of the check, or after Ctrl-C
         if self._remaining_budget < 1:  # z3's own words for this vary with the place where it notices
             return Unknown(BUDGET_SPENT)
         return Unknown(self._solver.reason_unknown())

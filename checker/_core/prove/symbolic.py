@@ -196,8 +196,7 @@ class Symbolic:
                 # prove.
                 if expr.args[0].args[1] is expr.args[1]:
                     return circuit.maximum(args[1], args[2])
-                # min(a, b) = -max(-a, -b)
-                return circuit.maximum(args[1].negated(), args[2].negated()).negated()
+                return circuit.maximum(args[1].negated(), args[2].negated()).negated()  # min(a, b) = -max(-a, -b)
             case Op.IF:
                 return circuit.where(*args) if expr.sort == BOOL else circuit.choose(*args)
             case Op.CONSTANT:

@@ -60,8 +60,7 @@ def prove_symmetry_group(protocol: Protocol, budget: int, any_state: Symbolic, c
     group = symmetry_by_sat(uncached_protocol, budget, any_state).group
     if is_full_group(protocol, group):  # an entry is about every permutation, so a smaller group stores nothing
         for key in uncached_keys:
-            # only the entry's presence matters
-            cache.store(_CACHE_KIND, key, b"")
+            cache.store(_CACHE_KIND, key, b"")  # only the entry's presence matters
     return group
 
 

@@ -120,8 +120,7 @@ def best_search(
         with clock.phase(PROVING):
             reduced = reduced_as_begun(protocol, symmetry, options, probe_result.settled)
         search = search_reduced(protocol, reduced, options, clock, cluster)
-    # a limit on time or memory is raised as a subclass of this
-    except KeyboardInterrupt as interruption:
+    except KeyboardInterrupt as interruption:  # a limit on time or memory is raised as a subclass of this
         raise CutShort(reason_of(interruption), probe_result.settled) from interruption
     return ReducedSearch(
         protocol, search.packing, search.exploration, search.packed_representative, reduced, probe_result.settled

@@ -262,13 +262,11 @@ class Lowering:
                 return f.node(f.BOUND, INT, (), term.value)
             case Op.VARIABLE:
                 return bindings[term]
-            # the result of a loop's earlier turns; the argument is the loop's variable
-            case Op.SO_FAR:
+            case Op.SO_FAR:  # the result of a loop's earlier turns; the argument is the loop's variable
                 return bindings[(term.args[0],)]
             case Op.STATE:
                 return self.state[term.value]
-            # a state variable after the step
-            case Op.NEXT:
+            case Op.NEXT:  # a state variable after the step
                 return self.after[term.value]
             case Op.EQUAL:
                 _require_sets_in_domain(term)
@@ -277,8 +275,7 @@ class Lowering:
                 return f.TRUE  # `0 <= i`, for an index whose range starts at 0
             case Op.MULTIPLY:
                 return _lower_product(*args)
-            # `map[key]` or `sequence[offset]`
-            case Op.ENTRY | Op.ELEMENT:
+            case Op.ENTRY | Op.ELEMENT:  # `map[key]` or `sequence[offset]`
                 return self._look_up(term.args[0].domain, *args)
             case Op.SIZE if HOLE in args[0]:
                 if LENGTH not in args[0]:
@@ -380,11 +377,9 @@ class Lowering:
             return f.bind(f.ALL, index, low, high, f.implies(is_member, body))
         if op is Op.ANY:
             return f.negate(f.bind(f.ALL, index, low, high, f.implies(is_member, f.negate(body))))
-        # the map `{i: body for i in keys}`
-        if op is Op.MAPPED:
+        if op is Op.MAPPED:  # the map `{i: body for i in keys}`
             return {HOLE: substitute_in_tree(body, index, key_placeholder(body))}
-        # the set `{i for i in members if body}`
-        if op is Op.FILTER:
+        if op is Op.FILTER:  # the set `{i for i in members if body}`
             is_kept = f.and_(f.within(index, low, high), is_member, body)
             return make_set(element, f.substitute(is_kept, index, HOLE))
         if op is Op.FIRST:
@@ -494,18 +489,15 @@ def _lower_container(term: Term, args: list[Tree]) -> Tree:
     """Translate an operation that builds a container, or reads a field of a record."""
     domain = term.domain
     match term.op:
-        # `LOWEST` has no arguments, and `SEQUENCE` has its elements
-        case Op.LOWEST | Op.SEQUENCE:
+        case Op.LOWEST | Op.SEQUENCE:  # `LOWEST` has no arguments, and `SEQUENCE` has its elements
             return reduce(_append_element, args, lowest_value(domain))
         case Op.RECORD:
             return dict(zip(domain.fields, args, strict=True))
         case Op.FIELD:
             return args[0][term.value]
-        # a record with a new value for one field
-        case Op.WITH:
+        case Op.WITH:  # a record with a new value for one field
             return {**args[0], term.value: args[1]}
-        # a map with a new value for one key
-        case Op.PUT:
+        case Op.PUT:  # a map with a new value for one key
             return _with_entry(domain, *args)
         case Op.SET:
             return _conditional_set(domain, [(item, f.TRUE) for item in args])
@@ -513,11 +505,9 @@ def _lower_container(term: Term, args: list[Tree]) -> Tree:
             return {key: f.constant(key.code >= 0, BOOL) for key in set_keys(domain.element)}
         case Op.APPEND:
             return _append_element(*args)
-        # `sequence[:count]`, which changes only the length
-        case Op.TAKE:
+        case Op.TAKE:  # `sequence[:count]`, which changes only the length
             return {**args[0], LENGTH: _SIMPLE_OPERATIONS[Op.MINIMUM](args[0][LENGTH], args[1])}
-        # `sequence[count:]`, whose slot i is the old slot i + count
-        case Op.DROP:
+        case Op.DROP:  # `sequence[count:]`, whose slot i is the old slot i + count
             sequence, count = args
             old_index = f.add(key_placeholder(sequence[HOLE]), count)
             slots = choose_tree(

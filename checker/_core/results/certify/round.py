@@ -32,8 +32,7 @@ class LemmaRound:
     violation: Trace | None = None  # a counterexample to an invariant
     unproved: tuple[str, ...] = ()  # the user's lemmas that a proof has done without
     guesses: str = ""  # the source of the guessed lemmas that a proof needs
-    # the limit or interruption that ended the attempt, if any
-    stopped: Stopped | None = None
+    stopped: Stopped | None = None  # the limit or interruption that ended the attempt, if any
     has_guessed: bool = False  # whether lemmas were guessed without success
 
     @property
