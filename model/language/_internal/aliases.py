@@ -63,17 +63,20 @@ class _Draft(Source, Protocol):
     """What references share through `draft.Draft`."""
 
     cells: list[Expr]
+    # the condition of the enclosing `if` and `when` blocks
     _scope: Expr
+    # the number of replacements so far
     _time: int
     _replaced: dict[int, list[Replacement]]
     _followed: list[Followed]
 
 
 class Alias:
-    """The draft as one reference sees it. `sources.Source` documents the methods.
+    """The draft as one reference sees it. A symbolic container reads and assigns its numbered leaves through this.
 
     `times` says when each field or key of the reference's path was looked up. A frozen reference ignores later changes,
-    and its `past` holds the time and the cells at which it was frozen.
+    and its `past` holds the time and the cells at which it was frozen. Obligations (`rely_on`) and conditional model
+    errors (`forbid`) go straight to the draft.
     """
 
     __slots__ = ("_draft", "_followed", "_past", "_times")
@@ -91,6 +94,7 @@ class Alias:
         self._followed = followed
 
     def _part(self) -> Alias:
+        """Return the alias for a container inside this one, which is being looked up now."""
         return Alias(self._draft, (*self._times, self._draft._time), self._past, self._followed)
 
     def _frozen(self) -> Alias:
@@ -98,6 +102,7 @@ class Alias:
         return Alias(self._draft, self._times, past, self._followed)
 
     def _follow(self) -> None:
+        """Follow the location through the latest replacement, by treating the path as looked up afresh."""
         draft = self._draft
         draft._followed.append(Followed(draft._time - 1, here()))
         self._times = (draft._time,) * len(self._times)
@@ -105,12 +110,15 @@ class Alias:
 
     def load(self, leaf: int) -> Expr:
         """Return a leaf's value, or its old value in the states where its container has been replaced."""
+        # Even a frozen reference loads from the draft, which tracks what the action has read.
         value = self._draft.load(leaf)
         if self._past:
             value = self._past[1][leaf]
         if leaf in self._draft._replaced:
+            # The earliest replacement is applied last, so that it wins.
             for replacement in reversed(self._list_replacements(leaf)):
                 value = ex.choose(replacement.condition, replacement.old, value)
+            # A read is ambiguous only if following the location has changed what it gives.
             for use in self._followed:
                 if any(
                     replacement.time == use.time and replacement.old is not value
@@ -125,6 +133,7 @@ class Alias:
         for use in self._followed:
             use.is_written = True
         for replacement in self._list_replacements(leaf):
+            # `when` has the conditions under which this leaf is the target, if a key depends on the state.
             is_stale = ex.conjunction((*when, replacement.condition))
             if is_stale is ex.TRUE:
                 raise ModelError(
@@ -133,6 +142,7 @@ class Alias:
                     why=f"It was replaced at {replacement.place}",
                     instead="Look it up again after that assignment",
                 )
+            # Where `is_stale` is true (1), the step fails at this line, and the leaf keeps its value.
             draft.forbid(leaf, Clash(is_stale, 1, REPLACED, _effect=Effect.STOPS))
             value = ex.choose(replacement.condition, draft.cells[leaf], value)
         draft.store(leaf, value)
@@ -144,6 +154,7 @@ class Alias:
         self._draft.forbid(leaf, clash)
 
     def _addresses(self, leaf: int) -> dict[int, Expr]:
+        """Map the leaf to the condition under which this reference still reaches it in the state."""
         return {leaf: ex.negate(ex.disjunction(replacement.condition for replacement in self._list_replacements(leaf)))}
 
     def _release(self, addresses: dict[int, Expr], width: int) -> None:

@@ -63,6 +63,7 @@ def flat_names(names: tuple[str, ...] | None, declared: DeclaredParameters) -> t
     messages = messages_of(declared)
     if names is None and any(kind.per_pair for kind in messages.values()):
         names = tuple(declared)
+    # A kind's `address` is its key fields, without that position.
     keys = {name: [f"{name}_{key}" for key in kind.address] for name, kind in messages.items()}
     return names and tuple(flat_name for name in names for flat_name in keys.get(name, [name]))
 
@@ -77,6 +78,7 @@ def with_messages(function: Function, declared: DeclaredParameters, is_action: b
     @wraps(function)
     def call_with_messages(state: object, *arguments: object, **rules: object) -> object:
         remaining = iter(arguments)
+        # A message takes one argument for each key field, and is read from the state's table at those keys.
         original_arguments = [
             read_message_argument(state, domain, tuple(next(remaining) for _ in domain.keys), is_action)
             if isinstance(domain, Kind)
@@ -85,6 +87,8 @@ def with_messages(function: Function, declared: DeclaredParameters, is_action: b
         ]
         return function(state, *original_arguments, **rules)
 
+    # The wrapper has the function's signature. This flag keeps `staging` from taking it for a property that has too
+    # many parameters, when a message has no key fields and so no arguments are passed.
     vars(call_with_messages)["takes_messages"] = True
     return call_with_messages if messages_of(declared) else function
 
@@ -104,11 +108,14 @@ def declared_by(
     domain_by_name = {
         parameter.name: _find_parameter_domain(function, parameter, domains) for parameter in positional[1:]
     }
+    # An annotation may name a kind as it was before `per_pair` changed its keys, so use the variables' own kind.
     return domain_by_name | {
         name: find_current_kind(kind, variables) for name, kind in messages_of(domain_by_name).items()
     }
 
 
+# A class that declares a message stands for the `Kind` in its `__kinds__`, and `as_domain` translates other Python
+# types. A set becomes the scalar domain `Subsets`, with one bit mask for each of its 2 ** n values.
 def _find_parameter_domain(
     function: Function, parameter: inspect.Parameter, domains: Mapping[str, Scalar]
 ) -> Scalar | Kind:

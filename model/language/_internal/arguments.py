@@ -28,10 +28,12 @@ class _FixedSet(SetValue):
     __slots__ = ()
 
     def __iter__(self) -> Iterator[Value]:
+        # The inherited `_flags()` pairs the code of each possible member with the condition that it is there.
         return (member(self._domain.element, code) for code, flag in self._flags() if flag is ex.TRUE)
 
     def __contains__(self, item: object) -> bool:
         is_member = self.has(item)
+        # If the item depends on the state, the base class raises an error that recommends `has`.
         return bool(is_member) if is_member.expr.is_constant else super().__contains__(item)
 
     def __bool__(self) -> bool:
@@ -44,6 +46,7 @@ class _FixedSet(SetValue):
 def _decode_subset(domain: Subsets, code: int) -> SetValue:
     members = domain.members_of(code)
     flags = tuple(ex.truth(member_code in members) for member_code in domain.element.codes())
+    # The set reads these flags from position 0 on, and is no part of the state.
     return _FixedSet(Set(domain.element), Computed(flags), 0)
 
 
@@ -65,6 +68,7 @@ def plain_value(domain: Scalar, code: int) -> Any:
     if isinstance(domain, Subsets):
         return [plain_value(domain.element, member_code) for member_code in domain.members_of(code)]
     inner = domain.without_none
+    # A range with a label, such as "m{}", gives the name that traces show.
     return inner.show(code) if isinstance(inner, Range) and inner.label != "{}" else inner.to_json(code)
 
 
@@ -119,6 +123,7 @@ def node_domain(protocol: Protocol, domain: Scalar) -> Scalar | None:
     if base_domain not in node_domains:
         return base_domain if isinstance(base_domain, Scalarset) else None
     node_domain_ids = {id(candidate) for candidate in node_domains if candidate == base_domain}
+    # Actions that take messages are skipped, since their key fields always have the messages' own domains.
     parameter_domain_ids = (
         id(parameter.domain) for action in protocol.actions if not action._messages for parameter in action.parameters
     )

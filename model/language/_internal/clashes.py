@@ -75,6 +75,8 @@ class Clash:
         return replace(self, condition=ex.conjunction((condition, self.condition)))
 
     def is_possible(self, known: Known) -> bool:
+        # `assuming` narrows the ranges to where the condition is true, and gives None if it cannot be. `span` then
+        # bounds the value within those ranges.
         """Return False if interval analysis, starting from the `known` ranges of expressions, rules the clash out."""
         narrowed_ranges = None if self.occurs is ex.FALSE else assuming(known, [(self.condition, True)])
         if narrowed_ranges is None:
@@ -88,6 +90,7 @@ def error_text(what: str, number: int, cells: Sequence[Leaf | Cell]) -> str:
     if number == NO_CELL:
         return what if isinstance(what, Raised) else f"{what} a set"
     path = cells[number].path
+    # Dropping the last part of the cell's path names the whole set, or the whole slot of a message.
     return f"{what} {Path(path.parts[:-1]) if what == STRAY or isinstance(what, Misuse) else path}"
 
 

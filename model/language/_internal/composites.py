@@ -63,6 +63,7 @@ class Composite(StrictMethods):
 
     def __eq__(self, other: object) -> Truth:  # type: ignore[override]  # symbolic
         leaf_pairs = list(zip(load(self), converted(other, self._domain), strict=True))
+        # An append to a full sequence loses the element, which `read_overflow` makes an error where it matters.
         # If both sides have outgrown a sequence's capacity, the answer depends on the elements that were lost.
         if has_overflowed():
             for (self_leaf, (other_leaf, _)), leaf in zip(leaf_pairs, leaves_of(self._domain), strict=True):
@@ -74,6 +75,7 @@ class Composite(StrictMethods):
                     )
         equalities = [ex.equal(self_leaf, other_leaf) for self_leaf, (other_leaf, _) in leaf_pairs]
         has_clash = any_occurs(clash for _, (_, clashes) in leaf_pairs for clash in clashes)
+        # A set's members outside its domain would count as clashes. If this side has some too, compare them instead.
         if strays := stray_members(self):
             other_strays = stray_members(other)
             has_clash = ex.FALSE
@@ -112,11 +114,15 @@ class Composite(StrictMethods):
         """
         leaves = converted(value, domain)
         if not isinstance(domain, Scalar):
+            # `targets` maps each cell at which the entry may begin to the condition that it does. There are several if
+            # its key depends on the state.
             source = self._source._part()
             targets = source._addresses(self._base + offset)
             if isinstance(domain, Set) and getattr(value, "_is_updated", False) and targets == _find_addresses(value):
                 draft_of("a set")._note_stored_back()
                 return  # the second half of `m[k] |= other`
+            # For `nodes[n] = where(c, fresh, me)`, with `me` looked up as `nodes[n]`, the entry is replaced only where
+            # c holds, and `me` goes on referring to `nodes[n]`.
             replaced_where = dict(targets)
             following = []
             for condition, origin in _list_origins(value):
@@ -128,6 +134,7 @@ class Composite(StrictMethods):
                     )
                 if addresses == targets and origin is not value:
                     following.append(origin)
+            # `_release` makes existing references keep the old value, and `_follow` exempts a reference from that.
             source._release(replaced_where, len(leaves))
             for origin in following:
                 origin._source._follow()
@@ -135,11 +142,14 @@ class Composite(StrictMethods):
 
     def _store(self, domain: Domain, offset: int, value: object, leaves: Leaves) -> None:
         """Write converted leaves to the source, and register their clashes as model errors."""
+        # A literal number must not pass for none, so it has to lie in the option's own range.
         if isinstance(domain, Option) and isinstance(value, int) and looks_like_none(value, domain):
             self._source.rely_on(lift(value, domain), domain.inner, "the assigned value")
         for leaf, (expr, clashes) in enumerate(leaves):
             self._source.store(self._base + offset + leaf, expr)
             for clash in clashes:
+                # A wrong code inside the domain would go unnoticed, and is always reported. A code below the domain
+                # (`LEAVES`) fails the step's range check, so it needs a report only if it is read and then overwritten.
                 if clash.code >= leaves_of(domain)[leaf].domain.low:
                     self._source.forbid(self._base + offset + leaf, clash)
                 elif expr.sort == INT:  # a member's none stays none, wherever it is copied to
@@ -173,6 +183,7 @@ def _list_origins(value: object) -> list[tuple[Expr, Composite]]:
         if isinstance(value._source, Computed):
             return []
         return [(ex.TRUE, value)]
+    # The choice no longer stands for a container that has changed since, and neither does a part of the choice.
     return [
         (condition, origin)
         for condition, origin, leaves in value._source.origins
@@ -221,6 +232,7 @@ def converted(value: object, domain: Domain) -> Leaves:
     if isinstance(domain, Scalar):
         return [(lift(value, domain), clashes_of(value, domain))]
     if isinstance(value, Composite) and value._domain == domain and stray_members(value):
+        # The error occurs wherever a stray's flag holds, and is attached to the set's first leaf.
         clashes = [Clash(ex.TRUE, 1, STRAY, flag) for flag in stray_members(value).values()]
         first_flag, *other_flags = load(value)
         return [(first_flag, clashes), *((flag, []) for flag in other_flags)]
@@ -263,6 +275,7 @@ def _convert_between_domains(value: Composite, domain: Domain) -> Iterator[tuple
     for expr, old_leaf, new_leaf, old_slot, new_slot in zip(exprs, *shapes, strict=True):
         want_same_none(old_leaf.domain, new_leaf.domain)
         clashes = clashes_of(wrap(expr, old_leaf.domain), new_leaf.domain)
+        # For a leaf in a sequence, a slot is (leaf of the length, index, domain as declared). Otherwise it is None.
         if old_slot and new_slot:
             length_leaf, index, element_domain = new_slot
             is_used = ex.less(ex.constant(index), exprs[length_leaf])

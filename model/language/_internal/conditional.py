@@ -33,10 +33,13 @@ def only_if(condition: Truth) -> Iterator[None]:
     old_cells = list(draft.cells)
     guard_count = len(draft.guard)
     reliance_count = len(draft.reliances)
+    # `_faults` tracks the model errors that occur in some states. Some wrong values count only once they are read.
     unread_errors = {leaf: list(errors) for leaf, errors in draft._faults.unread.items()}
-    # The condition joins the guard while the block runs, so that interval analysis can use it.
+    # The condition joins the guard while the block runs, so that interval analysis can use it. Each conjunct of the
+    # guard has an entry in `_failed_before`: the states in which an error precedes it, which it must not disable.
     draft._failed_before.append(draft._faults.failed(known_so_far))
     draft.guard.append(Condition(test, here()))
+    # `_scope` restricts the errors that the block records to the states in which it runs.
     outer_scope = draft._scope
     draft._scope = ex.conjunction((draft._scope, test))
     try:
@@ -50,6 +53,7 @@ def only_if(condition: Truth) -> Iterator[None]:
     else:
         # A reliance is an obligation that a value is in range. Discharge those that the condition implies.
         known_ranges = known_so_far() if draft.reliances[reliance_count:] else {}
+        # This call discards the pending errors that the guard rules out.
         draft._faults.failed(known_so_far)  # while the facts still include the condition
         del draft._failed_before[guard_count]
         draft.reliances[reliance_count:] = [
@@ -57,6 +61,7 @@ def only_if(condition: Truth) -> Iterator[None]:
         ]
         for leaf in draft.assigned:
             draft.cells[leaf] = ex.choose(test, draft.cells[leaf], old_cells[leaf])
+        # Remove the condition from the guard, and make it the premise of each conjunct that the block added.
         draft.guard[guard_count:] = [
             replace(conjunct, expr=ex.disjunction((ex.negate(test), conjunct.expr)), formula=None)
             for conjunct in draft.guard[guard_count + 1 :]
@@ -71,6 +76,7 @@ def only_if(condition: Truth) -> Iterator[None]:
 def unguarded(state: Any) -> Iterator[None]:
     """Ignore `require` in the block. This is for building an initial state, whose cells are constants."""
     draft = draft_of("unguarded")
+    # `_count_possible_errors` needs the domain of each cell.
     draft._domains = [leaf.domain for leaf in leaves_of(state._domain)]
     was_ignoring = draft.ignores_guards
     draft.ignores_guards = True
@@ -87,6 +93,7 @@ def unless_it_needs_its_guard() -> Iterator[None]:
     draft = draft_of("unguarded")
     saved_draft = _copy_containers(vars(draft))
     saved_faults = _copy_containers(vars(draft._faults))
+    # The draft counts each ignored `require` that did not hold. If the count stays, any error is the block's own.
     ignored_before = draft._guards_ignored
     errors_before = _count_possible_errors(draft)
     try:
@@ -102,6 +109,7 @@ def unless_it_needs_its_guard() -> Iterator[None]:
 
 
 def _count_possible_errors(draft: Draft) -> int:
+    """Return a number that grows with each value out of range, read of a missing entry, or other recorded error."""
     faults = draft._faults
     error_lists = (*faults.reported.values(), *faults.unread.values(), *faults._outside.values())
     out_of_range_count = sum(

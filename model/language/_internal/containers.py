@@ -70,6 +70,8 @@ class RecordValue(Composite):
     def __getattr__(self, name: str) -> Value:
         if name.startswith("__"):
             raise AttributeError(name)
+        # A layout is the field's domain and the offset of its first leaf. The inherited `_replace` assigns there, and
+        # existing references to a container in that field keep its old value.
         layout = self._domain.places.get(name)
         return _view_part(layout[0], self._source, self._base + layout[1]) if layout else self._undeclared(name)
 
@@ -141,6 +143,8 @@ class MapValue(Composite):
             result_expr = ex.choose(has_key, stored_value.expr, lift(default, option))
             return Choice(result_expr, cast(Option, option), (has_key, stored_value, default))
         default_leaves = lift_composite(default, self._domain.value)
+        # `span` bounds the key under the guard so far. If the key may be missing, the action may be changing the
+        # default through the result, and `DefaultLeaves` keeps such changes.
         always_has_key = self._domain.key.covers(*span(lift_key(key, self._domain.key), known_so_far()))
         return _view_part(
             entry_domain,
@@ -211,10 +215,12 @@ class SequenceValue(Composite, Generic[Element]):
             raise ModelError("a sequence cannot be sliced", where=here(), instead=instead)
         source, base = self._locate_slot(offset)
         length = self.length.expr  # reading an element counts as reading the length, with its errors
+        # An earlier append may have lost its element. It is a model error where this read needs that element.
         if has_overflowed():
             index = lift(offset, length_domain(self._domain))
             read_overflow(ex.conjunction((ex.at_most(ex.constant(self.capacity), index), ex.less(index, length))))
         slot = self._domain.slot
+        # An element is a read-only copy, since a later `pop` may move another element into its slot.
         element: Element = view(slot, source if isinstance(slot, Scalar) else Elements(source._frozen()), base)
         return element
 
@@ -240,6 +246,7 @@ class SequenceValue(Composite, Generic[Element]):
         """Add one element at the end. On a full sequence this is a model error: require `~is_full` first."""
         length = self.length
         source, base = self._locate_slot(length)
+        # Assigning to a leaf twice is refused unless it was read in between, and `load` counts as that read.
         if length.expr.is_constant and length.expr.value < self.capacity:
             load(self)  # after clear(), the slot is overwritten on purpose
         slot_leaves = leaves_of(self._domain.slot)
@@ -251,6 +258,8 @@ class SequenceValue(Composite, Generic[Element]):
                 self._source.rely_on(expr, declared.domain, "the appended value")
         Composite(self._domain.element, source, base)._assign(self._domain.element, 0, element)
         self._source.store(self._base, (length + 1).expr)
+        # A clash occurs where its first two arguments are equal: here, where the old length was the capacity. With
+        # `OVERFLOWS`, the step may still recover by truncating the sequence without reading the lost element.
         self._source.forbid(self._base, Clash(length.expr, self.capacity, _OVERFLOW, _effect=Effect.OVERFLOWS))
 
     def pop(self, offset: object = None) -> Element:
@@ -261,12 +270,14 @@ class SequenceValue(Composite, Generic[Element]):
         element: Element = copy_of(self[index])
         has_element = self.has(index).expr
         is_overfull = (length > self.capacity).expr
+        # 0 and 1 mean false and true. With `STOPS`, the step fails here, whatever it does next.
         self._source.forbid(
             self._base, Clash(has_element, 0, "pops an element that is not below", _effect=Effect.STOPS)
         )
         self._source.forbid(self._base, Clash(is_overfull, 1, _OVERFLOW, _effect=Effect.STOPS))
         old_leaves = self._load_padded_slots()
         slot_width = width(self._domain.slot)
+        # Each slot from the index on takes the leaves of the next slot.
         for leaf in range(self.capacity * slot_width):
             stays = ex.less(ex.constant(leaf // slot_width), index.expr)
             self._source.store(self._base + 1 + leaf, ex.choose(stays, old_leaves[leaf], old_leaves[leaf + slot_width]))
@@ -290,6 +301,7 @@ class SequenceValue(Composite, Generic[Element]):
             ex.choose(
                 ex.less(ex.constant(leaf // slot_width), kept_count),
                 old_leaves[leaf],
+                # The negative index selects the same leaf of the unused slot at the end.
                 old_leaves[leaf % slot_width - slot_width],
             )
             for leaf in leaves
@@ -320,6 +332,7 @@ class SequenceValue(Composite, Generic[Element]):
         if bound.low < 0:
             is_negative = ex.less(bound, ex.constant(0))
             from_end = ex.add(length, bound)
+            # Add that case only if the guard so far allows a negative bound that lands after the start.
             facts = assuming(known_so_far(), [(is_negative, True)])
             if facts is not None and span(bound, facts)[0] < 0 < span(from_end, facts)[1]:
                 bound = ex.choose(is_negative, from_end, bound)
@@ -360,6 +373,7 @@ class SequenceValue(Composite, Generic[Element]):
                 self._source.store(base + leaf, ex.choose(stays, self._source.load(base + leaf), unused_value))
         self._source.store(self._base, ex.minimum_of(self.length.expr, kept_count))
         is_negative = ex.less(kept_count, ex.constant(0))
+        # This clash occurs where `is_negative` holds. `LEAVES` says that the length is then outside its domain.
         self._source.forbid(self._base, Clash(ex.TRUE, 1, "assigns a negative number to", is_negative, Effect.LEAVES))
 
     def _slot_base(self, offset: int) -> int:
@@ -410,6 +424,7 @@ def _select_location(
         if condition is ex.TRUE:
             return source, base
     possible = tuple((condition, base) for condition, base in candidates if condition is not ex.FALSE)
+    # `Chosen` reads and assigns each candidate under its condition, and numbers their leaves from 0.
     return Chosen(source, possible, otherwise, key), 0
 
 

@@ -103,6 +103,7 @@ class Draft(Source):
         self._open = True
 
     def load(self, leaf: int) -> Expr:
+        """Return a cell's expression. A wrong value that was stored there counts as used from now on."""
         if self._watches or not self._open:
             self._require_open()
             self._notify_watches(leaf)
@@ -121,6 +122,7 @@ class Draft(Source):
                 why=f"The first assignment is at {self.assigned[leaf]}",
                 instead="Remove one of the two, or combine them with where(condition, a, b)",
             )
+        # Only a cell's last assignment becomes an update, so keep the lines of earlier assignments that changed it.
         if leaf in self.assigned and (self.cells[leaf].op, self.cells[leaf].value) != (ex.Op.READ, leaf):
             self._overwritten.append((leaf, self.assigned[leaf]))
         self.cells[leaf] = value
@@ -137,6 +139,7 @@ class Draft(Source):
         warning.
         """
         self._augmented.clear()
+        # `instruction()` gives the model's current line and bytecode offset. Only the same statement counts.
         if instruction()[1] in self._awaited_store:
             self._in_place.pop()
         self._awaited_store = ()
@@ -163,6 +166,8 @@ class Draft(Source):
         """
         if self.assigned.keys() - self._augmented or self.guard or self.is_ruled_out:
             return False
+        # `Raised` marks a Python exception. Without assignments, the only other error is a set's member that is outside
+        # its domain. Exceptions get the more exact `may_be_satisfied`, which searches for such a state.
         for clash in (error for errors in self.clashes.values() for error in errors if error.is_possible({})):
             if not isinstance(clash.what, Raised):
                 raise ModelError(MAY_STRAY, where=clash._place, instead="Rule that out first")
@@ -174,6 +179,7 @@ class Draft(Source):
         return True
 
     def _part(self) -> Source:
+        """Return the storage for a container variable. It keeps the old value if the variable is later replaced."""
         return Alias(self, (self._time,))
 
     def read_nothing(self, read: Reliance, domain: Scalar) -> Expr:
@@ -191,12 +197,15 @@ class Draft(Source):
         if self.ignores_guards or condition.expr is ex.TRUE:
             return
         has_failed = self._faults.failed(lambda: facts(conjunct.expr for conjunct in self.guard))
+        # A false condition drops the step, unless the step must stay to report an earlier error. A `fixed` condition
+        # depends on the parameters alone.
         if condition.expr is ex.FALSE and has_failed is ex.FALSE:
             self.is_ruled_out = True
             self.impossible = condition.fixed
         else:
             self.guard.append(Condition(condition.expr, here(), condition.formula))
             self._failed_before.append(has_failed)
+            # The step will be enabled wherever it has failed, so its guard can no longer be used to prove ranges.
             self._faults.widens_guard |= has_failed is not ex.FALSE
         if condition.expr is ex.FALSE:
             raise Impossible
@@ -325,7 +334,9 @@ def being_staged(draft: Draft) -> Iterator[None]:
 
 
 def _require_blocks_finished(draft: Draft) -> None:
+    """Raise the error of a misused `when` block, even if the model's function has caught it."""
     if not draft.is_symbolic:
+        # Let the watchers of cached functions see a cache hit that came after the last use of the state.
         draft._notify_watches(None)
         if draft._unfinished:
             raise draft._unfinished[-1]
@@ -334,6 +345,7 @@ def _require_blocks_finished(draft: Draft) -> None:
 @contextmanager
 def located(function: Function) -> Iterator[None]:
     """Turn any exception from a protocol's function into a `ModelError` with the user's line."""
+    # Refuse a function in plain Python that tidegauge's loader has not rewritten.
     want_loaded(function)
     try:
         yield

@@ -21,6 +21,7 @@ _MAX_EVALUATIONS: Final = 300_000
 
 def may_be_satisfied(condition: Expr) -> bool:
     """Return False only if no state satisfies the condition. If the budget runs out, the answer is True."""
+    # `walk` lists operands before the nodes that use them, so one pass evaluates the condition.
     nodes = list(ex.walk([condition]))
     boxes: list[Known] = [{}]
     for _ in range(_MAX_EVALUATIONS // len(nodes)):
@@ -65,6 +66,7 @@ def _evaluate_interval(node: Expr, operands: list[Interval]) -> Interval:
         case Op.OR:
             return max(lows), max(highs)
         case Op.EQUAL:
+            # The sides must be equal if both are the same single value, and may be equal if they overlap.
             return min(lows) == max(highs), max(lows) <= min(highs)
         case Op.LESS:
             return highs[0] < lows[1], lows[0] < highs[1]

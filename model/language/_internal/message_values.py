@@ -77,6 +77,9 @@ class MessageValue:
         return ~(self == other)
 
 
+# A `Kind` describes the table. Its `keys` index the slots, and its `address` is those keys that are fields of a
+# message. The messages form a set or, if the kind has a `bound`, a bag of up to that many equal messages. `lacks` makes
+# an operator that raises an error with advice, and a `Misuse` is an error's text with its advice.
 class KindValue(StrictMethods):
     """The messages of one kind: `state.net.vote`. Keywords select those with these values of fields."""
 
@@ -133,6 +136,7 @@ class KindValue(StrictMethods):
                 & (min_copies == 1 or self._slot(keys).copies >= min_copies)
             )
 
+        # A slot with k copies is counted k times: for having at least 1, at least 2, and so on.
         return reduce(
             lambda a, b: a + b, (self._count(fields, has_copies(n + 1)) for n in range(self._kind.bound or 1))
         )
@@ -162,6 +166,7 @@ class KindValue(StrictMethods):
             self._fail_if(keys, old_slot.copies >= kind.bound, Misuse(f"sends copy {kind.bound + 1} of", instead))
 
     def _forbid_none_field(self, keys: Keys, new_slot: Value, name: str) -> None:
+        """Report none in a field that names an individual. Empty slots hold none there, so no range check would."""
         advice = Misuse(f"sends none as the {name} of", "Require that it is not none, or declare an Option")
         self._fail_if(keys, ~_has_all_individuals(getattr(new_slot, name), self._kind.payload[name]), advice)
 
@@ -169,6 +174,7 @@ class KindValue(StrictMethods):
         return type(self)(self._kind, copy(self._net))
 
     def _slot(self, keys: Keys) -> Value:
+        """Return the part of the table at these keys, which is the whole table for no keys."""
         return reduce(lambda table, key: table[key], keys, self._net._table(self._kind.name))
 
     def _read_message(self, keys: Keys) -> MessageValue:
@@ -194,6 +200,7 @@ class KindValue(StrictMethods):
         draft = draft_of("a test of messages")
 
         def effects() -> object:
+            # With unknown bounds (`is_symbolic`), nothing is compared: the run with known bounds makes this test.
             return draft.is_symbolic or (*draft.cells, len(draft.guard), draft.is_ruled_out)
 
         effects_before = effects()
@@ -220,6 +227,7 @@ class KindValue(StrictMethods):
         parts = []
         for keys, keys_match in self._select_keys(fields, self._kind.keys):
             formula = (implies(keys_match, body(keys)) if is_all else keys_match & body(keys)).formula
+            # The bindings let a report say for which keys the condition fails.
             parts.append(Truth(replace(formula, bindings=tuple(map(Binding, self._kind.address, map(repr, keys))))))
         return all_of(parts) if is_all else any_of(parts)
 
@@ -258,6 +266,7 @@ class KindValue(StrictMethods):
     def _fail_if(self, keys: Keys, condition: Truth, what: Misuse) -> None:
         """Make the step a model error in the states where the condition holds."""
         slot = self._slot(keys)
+        # The error occurs where the condition is true (1), and `STOPS` keeps a later `require` from hiding it.
         slot._source.forbid(slot._base, Clash(condition.expr, 1, what, _effect=Effect.STOPS))
 
 
@@ -284,6 +293,7 @@ class PairsValue(KindValue):
         conditions = []
         for index, slot_is_equal in enumerate(is_equal):
             is_oldest = slot_is_equal & ~any_of(is_equal[:index])
+            # The last key is the message's position in the list.
             conditions.append((has_stayed & (message._keys[-1] == index)) | (~has_stayed & is_oldest))
         return conditions
 
@@ -303,6 +313,7 @@ class PairsValue(KindValue):
     def _append(self, pair: Keys, payload: Fields) -> Value:
         """Add a message, and return a slot that has it."""
         old_slots = self._load_slots(pair)
+        # The last slot serves as scratch space. `_store` then rewrites the whole list from the old slots.
         last_keys = self._list_slot_keys(pair)[-1]
         self._put(last_keys, payload)  # an assignment converts and checks the fields
         new_slot = copy_of(self._slot(last_keys))
@@ -335,6 +346,7 @@ class MessagesValue(RecordValue):
     _domain: Messages
 
     def __getattr__(self, name: str) -> Value:
+        # This raises an error if there is no such kind.
         self._table(name)
         kind = self._domain._kinds[name]
         return PairsValue(kind, self) if kind.per_pair else KindValue(kind, self)
@@ -348,6 +360,7 @@ class MessagesValue(RecordValue):
         return super().__getattr__(name)
 
 
+# Make the state use this class for each variable that is declared as `Messages`.
 RECORD_VALUE_CLASSES[Messages] = MessagesValue
 
 

@@ -133,6 +133,8 @@ class Kind:
             if self.per_pair and len(payloads) > self.per_pair:
                 raise ValueError(f"{name} has too many messages for one pair")
             if self.per_pair:
+                # The last key is the position in the pair's list, so this slot gets at most the message at that
+                # position.
                 payloads = payloads[key[-1] :][:1]
             if len(set(payloads)) > 1 or len(payloads) > self.most:
                 raise ValueError(f"{name} has too many messages with the same key")
@@ -150,6 +152,7 @@ class Messages(Record):
     _place: SourceLocation | None
 
     def __init__(self, /, **kinds: Record | type[Struct]) -> None:
+        # Each kind becomes an attribute, as in `Net.vote`, and must not hide an existing attribute.
         for name in filter({*dir(Messages), *Record.__dataclass_fields__}.__contains__, kinds):
             raise ModelError(f"a kind of message cannot be named {name!r}", where=here(), instead="Rename it")
         self._set_kinds({name: _parse_kind(name, declaration) for name, declaration in kinds.items()}, here())
@@ -235,6 +238,8 @@ def _parse_kind(name: str, declaration: Any) -> Kind:
         if declaration.__kinds__ or PAYLOAD in fields:
             instead = 'Give each kind a class of its own, such as class Vote(Struct, payload=["term"])'
             raise ModelError(f"{declaration.__name__} cannot be the kind {name}", where=here(), instead=instead)
+        # A key must be a scalar, so containers join the fields that the class lists as its payload. A field whose
+        # domain is a string is a fixed sender or receiver.
         composite_fields = [field_name for field_name, domain in fields.items() if not isinstance(domain, Scalar | str)]
         payload_record = Record(
             **{
@@ -245,6 +250,7 @@ def _parse_kind(name: str, declaration: Any) -> Kind:
         kind = _parse_kind(name, Record(**fields, payload=payload_record))
         declaration.__kinds__.append(kind)
         return kind
+    # Anything but a `Record` gets an invalid payload, so that one test refuses both mistakes.
     keys: dict[str, Any] = dict(declaration.fields) if isinstance(declaration, Record) else {PAYLOAD: None}
     payload = keys.pop(PAYLOAD, Record())
     if not isinstance(payload, Record):

@@ -29,9 +29,11 @@ class _StrictCallable(partial[Any]):
 
     def __eq__(self, other: object) -> Any:
         # `drafts` is not empty while a model's function runs on symbolic values.
+        # `Scalarlike` is a symbolic scalar, and `Nothing` is the type of `none`.
         if drafts and isinstance(other, int | float | Scalarlike | Nothing | StrictMethods):
             self._refuse()
         is_same = self.func == (other.func if isinstance(other, _StrictCallable) else other)
+        # Comparing with a user's own function may be deliberate, as in a table of functions, and gets no warning.
         if not is_same and (not callable(other) or {type(self), type(other)} == {_StrictCallable}):
             self._warn("compared")
         return is_same
@@ -42,6 +44,7 @@ class _StrictCallable(partial[Any]):
 
     def _warn(self, use: str) -> None:
         """Warn of a comparison or a test, unless the language itself or the standard library has made it."""
+        # Two frames up is the code that used `==` or `if`.
         if is_client_file(sys._getframe(2).f_code.co_filename):
             note_ambiguity(
                 f"{self!r} is {use} without being called. Write {self.__name__}(...), or, to ask about the function "

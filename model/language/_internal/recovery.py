@@ -72,6 +72,7 @@ class Recovery(LivenessProperty):
     caveats: tuple[tuple[str, str], ...] = ()
 
     def expressions(self) -> Iterator[Expr]:
+        """Yield the expressions that define the property, for the protocol's content hash."""
         yield self.has_room
         for clause in self.clauses:
             yield from (clause.goal, clause.qualifies, clause.at_bound)
@@ -81,6 +82,7 @@ class Recovery(LivenessProperty):
 class _StagedProtocol(Protocol):
     """Stands in for the language's `Protocol`, which cannot be imported because its module imports this one."""
 
+    # `progress` lists a protocol's liveness properties.
     @property
     def progress(self) -> tuple[LivenessProperty, ...]: ...
 

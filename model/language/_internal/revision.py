@@ -17,9 +17,10 @@ class Revision:
 
     # Serves only to name the revision.
     function: Callable[..., object]
-    # New `@late` conditions and `@normaliser` functions, which go before the other declarations.
+    # New reductions, which go before the other declarations. A `@late` condition skips a step that could have been
+    # taken earlier, and a `@normaliser` resets values that nothing will read.
     added: tuple[Any, ...]
     # The names of the older normalisers that are left out.
     replaced: tuple[str, ...]
-    # The names of the declared lemmas that are new.
+    # The names of the new lemmas, the helper invariants with which the checker proves the reductions sound.
     lemmas: tuple[str, ...]

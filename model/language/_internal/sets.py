@@ -34,7 +34,11 @@ MOST_SUBSETS = 4_096
 
 
 class SetValue(Composite):
-    """A subset. `has` asks, `add` and `remove` change the state, `including` and `without` compute another set."""
+    """A subset. `has` asks, `add` and `remove` change the state, `including` and `without` compute another set.
+
+    The flags are stored in `_source`, from the position `_base` on. The source is the state, whose flags `_assign`
+    overwrites, or a read-only `Computed`.
+    """
 
     __slots__ = ("_is_updated",)  # set on what `|=` gives, which Python then assigns to where it came from
     _domain: Set
@@ -62,8 +66,10 @@ class SetValue(Composite):
         """Whether `item` is a member. An item that may be outside the domain, or none, is not a member in those states;
         one that is always outside is an error."""
         element = self._domain.element
+        # `lift_key` gives the expression for the item's code.
         index = lift_key(item, element)
         if _is_never_in(index, element) and not stray_members(self) and not isinstance(item, Stray):
+            # The result is a placeholder. Staging refuses the model only if something depends on it.
             obligation = Reliance(index, element, "the argument of has()", here(), "Pass a value of the set's domain")
             return Truth(Formula(Shape.ATOM, read_nothing(obligation, Bool()), place=here()))
         matches = (ex.conjunction((self._has_code(index, code), flag)) for code, flag in self._flags())
@@ -118,14 +124,18 @@ class SetValue(Composite):
         """Finish `|=`, `&=` or `-=`. A set in the state changes in place, and a computed set behaves like a
         frozenset.
         """
+        # Only a set that is stored in the state has addresses.
         if not self._source._addresses(self._base):
             return result
+        # The draft records the function's effects. `_augmented` has the flags that only such an operator has changed,
+        # which even a property may do.
         draft = draft_of("a set")
         assigned_before = draft.assigned.keys() - draft._augmented
         self._assign(self._domain, 0, result)
         draft._augmented = draft.assigned.keys() - assigned_before
         self._is_updated = True
-        # The line gets a warning, unless the same statement stores the set back into the state (see `in_place`).
+        # Through a local name, the change may be unintended. So the user's line, two frames up, gets a warning, unless
+        # the same statement stores the set back into the state, as `state.a |= b` does.
         frame = sys._getframe(2)
         draft._in_place.append(here())
         draft._awaited_store = find_statement_offsets(frame.f_code, frame.f_lasti)
@@ -149,6 +159,7 @@ class SetValue(Composite):
 
     def add(self, item: object) -> None:
         element = self._domain.element
+        # The state has no flag for a stray, so interval analysis must show that the item is in the domain.
         self._source.rely_on(lift_key(item, element), element, "the added member")
         self._assign(self._domain, 0, self._including(self._element_of(item)))
 
@@ -176,6 +187,7 @@ class SetValue(Composite):
             return self == self.just(item)
         index = self._element_of(item)
         is_equal = self == empty_set(self._domain.element)._including(index)
+        # `_including` drops an item outside the domain, which would make the empty set pass.
         return is_equal if self._domain.element.covers(index.low, index.high) else is_equal & ~self.is_empty
 
     def all(self, holds: Callable[[Value], Truth | bool]) -> Truth:
@@ -258,6 +270,7 @@ def _is_never_in(value: Expr, domain: Scalar) -> bool:
     return value.high < domain.low or domain.high < value.low
 
 
+# `@strict` catches a forgotten call, and `@or_symbolic` switches to another implementation for unknown bounds.
 @strict
 @or_symbolic
 def empty_set(element: Scalar) -> SetValue:

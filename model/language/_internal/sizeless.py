@@ -44,6 +44,7 @@ def is_symbolic(value: object) -> bool:
 
 def is_same(one: Any, other: Any) -> bool:
     """Whether two scalars were computed in the same way."""
+    # A scalar holds a `_term` with unknown bounds, and otherwise an `expr`. Equal ones are the same object.
     return bool(one._term is other._term if is_symbolic(one) else one.expr is other.expr)
 
 
@@ -54,6 +55,7 @@ def is_false(condition: Any) -> bool:
 
 def current_path_condition() -> Any:
     """The condition of the `when` blocks around the code that is being staged."""
+    # A draft records the function being staged. `symbolic_draft()` is None if the bounds are known.
     draft = symbolic_draft()
     return wrap(draft._scope) if draft else Truth(Formula(Shape.ATOM, draft_of("a condition")._scope))
 
@@ -71,6 +73,7 @@ def marked_unless(condition: Any, number: Any, mark: Callable[[Any], Any]) -> An
     """
     if not (draft := symbolic_draft()):
         return where(condition, number, mark(number))
+    # `magnitudes` has what constants contribute to each number, and `largest` the maximum so far.
     magnitude = draft.magnitudes[term_of(number)]
     largest = draft.largest
     marked_number = where(condition, number, mark(number))
@@ -90,6 +93,7 @@ def by_parameters(condition: Truth, then: Truth, otherwise: Truth) -> Truth:
 def key_count(table: Any) -> Any:
     """`len(list(table))`."""
     keys = table._domain.key
+    # For named keys, count the set of all keys. A range's `size` is already a term if its limits are unknown.
     return wrap(t.node(t.Op.SIZE, t.INTEGER, every(keys))) if is_symbolic(table) and keys.sort != "int" else keys.size
 
 
@@ -105,6 +109,7 @@ def for_each(make_item: Callable[[Any], Item], members: Any) -> list[Item]:
 
     The result is a list unless the number of replicas is unknown.
     """
+    # `_is_crowd` marks replicas of unknown number. A span has `item(key)` for each key in the range `over`.
     span = members.keys() if is_symbolic(members) and members._domain.key._is_crowd else members
     if isinstance(span, Span):
         return cast("list[Item]", Span(span.over, lambda key: make_item(span.item(key))))
@@ -146,5 +151,6 @@ def in_turn(keys: Any) -> Iterable[Any]:
     """
     draft = symbolic_draft()
     frame = sys._getframe(1)
+    # The draft runs the body for an arbitrary key, and builds a fold. The caller's instruction identifies the loop.
     iterations: Iterable[Any] = draft.in_turn(keys, (frame.f_code, frame.f_lasti)) if draft else keys
     return iterations

@@ -34,6 +34,7 @@ def instruction() -> tuple[SourceLocation | None, int]:
 
 
 def _find_calling_instruction(frame: FrameType | None) -> tuple[SourceLocation | None, int, object]:
+    """Return the line, bytecode offset and code object of the innermost frame outside the language."""
     while frame is not None:
         code = frame.f_code
         if not is_language(code.co_filename):
@@ -66,6 +67,7 @@ def in_user_code(frame: FrameType | None) -> SourceLocation | None:
     if frame is None or _PACKAGES.intersection(Path(frame.f_code.co_filename).parts):
         return None
     location = SourceLocation(frame.f_code.co_filename, frame.f_lineno)
+    # `is_ours` is true of a file that ships with tidegauge.
     return None if location.is_ours else location
 
 

@@ -42,6 +42,8 @@ class Source(Protocol):
     def forbid(self, leaf: int, clash: Clash) -> None:
         """Make the step a model error, reported for this leaf, in the states where `clash.occurs` holds."""
 
+    # As in Python, `me = state.nodes[n]` keeps the old record once `state.nodes[n]` is assigned. This method and the
+    # next four support that. Their defaults suit values outside the state, which cannot be replaced.
     def _part(self) -> Source:
         """Return the source for a nested container that is being looked up now (see `aliases`)."""
         return self

@@ -45,6 +45,7 @@ def advise_on_size(domain: Domain) -> str:
     if not isinstance(domain, Messages):
         return "Choose smaller bounds, or smaller domains for keys, members and elements"
     kind = max(domain._kinds.values(), key=lambda kind: leaf_count(kind.table))
+    # A `per_pair` kind keeps only that many messages for each sender and receiver, whatever their fields.
     if kind.per_pair:
         return f"For {kind.name}, lower the number in per_pair({kind.per_pair}), or choose smaller bounds or fields"
     return (

@@ -22,8 +22,11 @@ from tidegauge.model.language.ranges import Known, assuming, span
 
 
 class Faults:
-    """The possible errors of one step, by leaf. An error's `Effect` says whether it counts at once or when it is
-    read.
+    """The possible errors of one step, by leaf. An error's `Effect` says when it counts.
+
+    `STOPS` is a Python exception, so the step has failed at once. `CHANGES` stores a wrong value that is in range: it
+    is always reported, but misleads a `require` only once it is read. `LEAVES` stores a value out of range, and
+    `OVERFLOWS` appends to a full sequence. The search notices these two itself, unless the step undoes them.
     """
 
     def __init__(self) -> None:
@@ -72,6 +75,7 @@ class Faults:
     def failed(self, known: Callable[[], Known]) -> Expr:
         """Return the condition under which the step has gone wrong so far."""
         if self._suspected:
+            # `known` gives the ranges that the guard so far implies. It is a function, since they are seldom needed.
             known_ranges = known()
             self._failures += [condition for condition in self._suspected if may_hold(condition, known_ranges)]
             self._suspected.clear()
@@ -88,6 +92,7 @@ class Faults:
                 may_hold(clash.occurs, known)
                 and (narrowed_ranges := assuming(known, [(clash.occurs, True)])) is not None
             ):
+                # If the final value may be back in its domain where the error occurs, the search would miss the error.
                 low, high = span(value, narrowed_ranges)
                 if max(low, domain.low) <= min(high, domain.high):
                     errors.append(clash)
@@ -103,6 +108,7 @@ class Faults:
 
 def may_hold(condition: Expr, known: Known, depth: int = 3) -> bool:
     """Return False if interval analysis, looking `depth` levels into the condition, shows that it cannot hold."""
+    # `assuming` narrows the ranges to where the condition is true, and gives None for a contradiction.
     narrowed_ranges = None if condition is ex.FALSE else assuming(known, [(condition, True)])
     if narrowed_ranges is None or depth == 0:
         return narrowed_ranges is not None
@@ -115,6 +121,7 @@ def may_hold(condition: Expr, known: Known, depth: int = 3) -> bool:
     atom = condition.args[0] if condition.op is Op.NOT else condition
     if atom.op not in (Op.LESS, Op.EQUAL):
         return True
+    # `span` also bounds a side by its operands, which may leave it no possible value.
     for arg in atom.args:
         low, high = span(arg, narrowed_ranges)
         if low > high:

@@ -36,6 +36,7 @@ class StepInvariant(Predicate):
     def over(self, steps: tuple[Step, ...]) -> StepInvariant:
         """Return a copy whose lookahead covers these steps."""
         no_step_violates = ex.conjunction(map(ex.negate, map(self.violations(), steps)))
+        # `Shape.STEPS` tells reports not to list the cells that the formula reads, which are nearly all.
         return replace(self, formula=Formula(Shape.STEPS, no_step_violates, place=self.place))
 
     def violation(self, step: Step) -> Expr:
@@ -66,6 +67,7 @@ class StepInvariant(Predicate):
     def _list_range_conditions(self, step: Step) -> Iterator[Expr]:
         """Yield the conditions under which all of the step's new values lie in their domains."""
         for update in step.updates:
+            # Interval analysis has already shown that a `proved` value is in its domain.
             if update.proved:
                 continue
             value = update.value
@@ -73,6 +75,7 @@ class StepInvariant(Predicate):
             if value.sort == INT:
                 yield from (ex.at_most(ex.constant(domain.low), value), ex.at_most(value, ex.constant(domain.high)))
             elif value.sort != BOOL:
+                # Named members have no order, so each invalid code is excluded by itself.
                 invalid_codes = (code for code in range(value.low, value.high + 1) if code not in domain.codes())
                 yield from (ex.negate(ex.equal(value, ex.constant(code, value.sort))) for code in invalid_codes)
 
@@ -102,6 +105,8 @@ def substitute_in_all(roots: Iterable[Expr], values: Mapping[int, Expr], is_tigh
         elif args == node.args:
             rewritten[node] = node
         elif is_tight and node.op is Op.IF and node.sort == INT:
+            # A minimum or maximum of a and b is stored as IF(test, b, a). Equal expressions are the same object, so
+            # building it again from its branches tells whether the node is one.
             constructors = [
                 construct
                 for construct in (ex.minimum_of, ex.maximum_of)

@@ -36,6 +36,7 @@ class _StrayMember(Stray, Member):
 
 def stray(element: Scalar, code: int) -> Number | Member:
     value = ex.constant(code, element.sort)
+    # The only stray among named members is none, so its domain is an option.
     return _StrayNumber(value, element) if element.sort == INT else _StrayMember(value, Option(element))
 
 
@@ -45,6 +46,7 @@ def strays_of(item: Expr, element: Scalar) -> dict[int, Expr]:
     """
     if element.covers(item.low, item.high):
         return {}
+    # `drafts[-1]` records the action being run. `span` bounds the item by interval analysis under its guard.
     known_ranges = known_so_far()
     low, high = span(item, known_ranges)
     guard = [conjunct.expr for draft in drafts[-1:] for conjunct in draft.guard]
@@ -59,11 +61,13 @@ def _has_code(item: Expr, code: int) -> Expr:
     provers know that, so for an element of such a sequence the condition is stated in terms of the length.
     """
     direct_comparison = ex.equal(item, ex.constant(code, item.sort))
+    # `_record` has the state's variables. It is None for an initial state, which reads none of them.
     variables = drafts[-1]._record if drafts else None
     if variables is None or item.sort == INT:
         return direct_comparison
     conditions: dict[Expr, Expr] = {}
     reads_a_sequence = False
+    # Operands come first, so IF(test, a, b) can choose between the conditions of its two branches.
     for node in (subexpr for subexpr in ex.walk([item]) if subexpr.sort == item.sort):
         if node.op is Op.IF:
             conditions[node] = ex.choose(node.args[0], conditions[node.args[1]], conditions[node.args[2]])
@@ -77,10 +81,12 @@ def _has_code(item: Expr, code: int) -> Expr:
 
 def _is_beyond_end(node: Expr, variables: Record) -> Expr | None:
     """If the node reads a scalarset member in a sequence, return the condition that its slot is unused, else None."""
+    # A read's `value` numbers a scalar (leaf) of the state. A negative number stands for a missing entry.
     if node.op is not Op.READ or node.value < 0:
         return None
     leaves = leaves_of(variables)
     leaf = node.value % len(leaves)  # a step invariant has a second state
+    # For a leaf in a sequence, this is (leaf of the length, index in the sequence, domain as declared).
     slot = slots_of(variables)[leaf]
     if slot is None or not isinstance(slot[2], Scalarset):
         return None

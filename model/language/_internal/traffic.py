@@ -41,6 +41,7 @@ class Letter:
         """The cells of its slot or, for a `per_pair` kind, of all slots between its sender and receiver."""
         if not self.kind.per_pair:
             return self.cells
+        # Such a kind keeps a list for each sender and receiver, and the last key is the position in that list.
         start = self.cells.start - self.key[-1] * len(self.cells)
         return range(start, start + self.kind.per_pair * len(self.cells))
 
@@ -63,6 +64,7 @@ class Traffic:
 
 def _read_slots(protocol: Protocol, state: State) -> Iterator[tuple[Letter, int]]:
     """Yield the message in every slot with its number of copies, which is 0 for an empty slot."""
+    # `places` gives each field's domain and the offset of its first cell.
     layout = Record(**protocol.variables).places
     for variable, domain in networks(protocol.variables).items():
         for name, kind in domain._kinds.items():
@@ -81,6 +83,8 @@ def parameters(protocol: Protocol, step: Step, before: State) -> dict[str, Lette
     messages = {}
     arguments = dict(zip((parameter.name for parameter in action.parameters), step.arguments, strict=True))
     for name, kind in action._messages.items():
+        # A message parameter `m` has an argument for each key field, such as `m_sender`. `origin` identifies a kind
+        # across the copies that `lossy()` and the like make.
         key = tuple(arguments[f"{name}_{key_field}"] for key_field in kind.keys)
         candidates = (message for message, _ in _read_slots(protocol, before) if message.kind.origin is kind.origin)
         messages[name] = next(message for message in candidates if message.key == key)
@@ -101,6 +105,7 @@ def traffic(protocol: Protocol, step: Step, before: State, after: State) -> Traf
     others = [message for message, copies in _read_slots(protocol, before) if copies and message not in received]
     for message in reversed(others):  # keep only the messages that the step needs, such as one quorum
         state_without = (*state[: message.cells.start], *message.kind.empty, *state[message.cells.stop :])
+        # The removed messages' own cells are bound to differ, so the comparison ignores them.
         if _has_same_effect(protocol, step, state_without, after, emptied_cells.union(message.region)):
             state = state_without
             emptied_cells.update(message.region)

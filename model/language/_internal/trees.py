@@ -38,6 +38,7 @@ def tree_of(domain: Domain, codes: Iterator[int], form: ScalarForm) -> Any:
     """Consume the codes of one value. Records and maps become dicts, and sets and sequences become lists."""
     match domain:
         case Messages(_kinds=kinds):
+            # `unpacked` consumes the table of one kind of message, and gives the codes of each message in it.
             unpacked = ((name, kind, kind.unpacked(codes)) for name, kind in kinds.items())
             return _MessagesByKind(
                 {
@@ -53,6 +54,7 @@ def tree_of(domain: Domain, codes: Iterator[int], form: ScalarForm) -> Any:
             return [form(element, code) for code in element.codes() if next(codes)]
         case Sequence(capacity=capacity, slot=slot):
             length = next(codes)
+            # Unused slots are decoded too, to consume their codes.
             return [tree_of(slot, codes, form) for _ in range(capacity)][:length]
         case Scalar():
             return form(domain, next(codes))
@@ -69,6 +71,7 @@ def show_value(tree: Any, domain: Domain) -> str:
             return "[" + ", ".join(show_value(item, element) for item in tree) + "]"
         case Record(fields=fields):
             parts = {name: show_value(tree[name], part) for name, part in fields.items()}
+            # `form` is the format that the model declares for the record, such as "{id}(e{epoch})".
             return domain.form.format(**parts) if domain.form else _format_mapping(parts)
         case Map(value=value):
             return _format_mapping({key: show_value(item, value) for key, item in tree.items()})

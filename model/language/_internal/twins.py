@@ -26,6 +26,7 @@ def translate_expressions(roots: Iterable[Expr], source: Protocol, target: Proto
         cell.number: reads.get((cell.path, cell.domain), constant(initial, cell.domain.sort))
         for cell, initial in zip(source.cells, source.initial[0], strict=True)
     }
+    # `is_tight` rebuilds a minimum or maximum as the model's own code would, so that unedited steps compare equal.
     return substitute_in_all(roots, values, is_tight=True).__getitem__
 
 

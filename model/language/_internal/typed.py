@@ -37,6 +37,7 @@ class _IndividualMeta(type):
     """Makes the `class` statement of a subclass of `Individual` produce a `Scalarset` in place of a class."""
 
     def __new__(cls, name: str, bases: tuple[type, ...], body: dict[str, Any], count: Any = None) -> Any:
+        # `Individual` itself has no bases. Annotations hide under keys such as `__annotations__`, and count as fields.
         if bases and (count is None or any(key[0] != "_" or "annotat" in key for key in body)):
             raise ModelError(
                 f"{name} needs a count, and has no fields", instead=f"Write class {name}(Individual, count=3)"
@@ -88,6 +89,8 @@ class Struct:
         hints = inspect.get_annotations(cls, globals=caller.f_globals, locals=caller.f_locals, eval_str=True)
         for name, hint in hints.items():
             try:
+                # A field may be assigned a domain, which overrides its annotation. `Bool()` lets an unassigned field
+                # pass.
                 if not isinstance(vars(cls).get(name, Bool()), _DOMAINS):
                     raise ModelError("a field has no default", instead="Assign it in the function initial")
                 fields[name] = domain_of(vars(cls).get(name, hint))

@@ -37,6 +37,7 @@ def step_of(record: Record, draft: Draft, name: str, arguments: tuple[int, ...])
     changed_cells = sorted(
         {*errors, *(index for index in draft.assigned if not _is_unchanged(draft.cells[index], index))}
     )
+    # If a `require` follows a possible error, the guard is weakened below, and `trusted` drops its ranges.
     known_ranges = draft._faults.trusted(known_ranges)
     updates = tuple(
         _make_signalling_update(draft, cell, leaves[cell], errors[cell])
@@ -52,11 +53,13 @@ def step_of(record: Record, draft: Draft, name: str, arguments: tuple[int, ...])
         for conjunct, has_failed in zip(draft.guard, draft._failed_before, strict=True)
     )
     choices = tuple(dict.fromkeys(draft.choices))
+    # The step's number is 0 until `staging` numbers all steps.
     return Step(0, name, arguments, guard, updates, choices=choices, _overwritten=tuple(draft._overwritten))
 
 
 def possible_errors(draft: Draft, leaves: tuple[Leaf, ...], known: Known) -> list[tuple[int, Clash]]:
     """List the errors that interval analysis does not rule out, each with the number of its cell."""
+    # `_faults` tracks the draft's errors. `of` leaves out those that the cell's own range check is sure to catch.
     errors = [(NO_CELL, clash) for clash in draft.clashes.get(NO_CELL, ()) if draft._faults.is_possible(clash, known)]
     for cell in draft.assigned:
         errors += [(cell, clash) for clash in draft._faults.of(cell, draft.cells[cell], leaves[cell].domain, known)]
@@ -92,6 +95,7 @@ def _make_signalling_update(draft: Draft, cell: int, leaf: Leaf, errors: list[tu
     value = ex.choose(ex.disjunction(clash.occurs for _, clash in errors), invalid_value, draft.cells[cell])
     texts = tuple((clash.occurs, clash.what) for _, clash in errors)
     sites = tuple((error_cell, clash._place) for error_cell, clash in errors)
+    # If the action does not assign this cell, the update gets the line of the first error.
     return Update(cell, value, draft.assigned.get(cell, sites[0][1]), proved=False, errors=texts, _sites=sites)
 
 
@@ -110,6 +114,7 @@ def _make_update(draft: Draft, cell: int, leaf: Leaf, known_ranges: Known) -> Up
 
 def check_reliances(draft: Draft, known: Known) -> None:
     """Refuse ambiguous references (see `aliases`), and values that must be in range but may not be, such as keys."""
+    # After `nodes[n] = where(c, fresh, me)`, a read of `me` could mean the old or the new value.
     for use in draft._followed:
         use.want_unambiguous()
     for reliance in draft.reliances:
@@ -135,6 +140,7 @@ def want_no_gap(draft: Draft, values: Iterable[Expr], known: Known) -> None:
     """Raise `ModelError` if a value may depend on a gap, the unknown that stands for a read of a missing entry."""
 
     def is_ruled_out(gap_number: int, local_ranges: Known) -> bool:
+        # Gaps are numbered from 1. A read finds its entry if its key (`value`) is in the map's domain (`is_met`).
         read = draft.reads[gap_number - 1]
         if read.value.is_constant:  # such as the none of a computed set, which `s.has(x)` rules out in every case
             true_disjunctions = (
@@ -144,6 +150,7 @@ def want_no_gap(draft: Draft, values: Iterable[Expr], known: Known) -> None:
                 return True
         return read.is_met(local_ranges)
 
+    # `gap_below` looks for a gap that can affect a value, and passes the ranges that the conditions around it imply.
     reachable_gap = gap_below(values, known, is_ruled_out)
     if reachable_gap is not None:
         gap_number, ranges_at_gap = reachable_gap

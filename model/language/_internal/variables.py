@@ -52,11 +52,13 @@ def listable(declared: Mapping[str, Domain] | type[Struct], most: int) -> Mappin
     caller = here()
     variables = resolve_variables(declared)
     for name, domain in variables.items():
+        # A network of messages must be a variable of its own, and not a part of one.
         want_outermost(domain)
         if (count := leaf_count(domain)) > most:
             problem = f"the variable {name} consists of {count:,} values; a state can hold {most:,}"
             declaration = caller and locate_variable(name, variables, caller.file)
             raise ModelError(problem, where=declaration or caller, instead=advise_on_size(domain))
+    # The checker sets this limit while it loads a model.
     limit = BIT_LIMIT.get()
     if limit and caller and not caller.is_ours:  # Kafka's model tests its own size
         bits = sum(map(count_bits, variables.values()))
@@ -66,6 +68,8 @@ def listable(declared: Mapping[str, Domain] | type[Struct], most: int) -> Mappin
     return variables
 
 
+# A kind's `address` is its key fields. If those are only the sender and the receiver, no advice would help. Shipped
+# files (`is_ours`) get no warning. `per_pair` needs both a sender and a receiver.
 def warn_of_large_kinds(variables: Mapping[str, Domain]) -> Iterator[Caution]:
     """Yield a warning for each network's largest kind of message, if it has hundreds of keys and could do with
     fewer.

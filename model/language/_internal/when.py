@@ -45,6 +45,8 @@ class _When:
         self._condition = as_truth(condition)
         self._place = here()
         self._pending_errors: list[ModelError] = []
+        # The draft raises what is left in `_unfinished` when the function ends. A draft for unknown bounds
+        # (`is_symbolic`) has no such list, and leaves these errors to the run with known bounds.
         if not self._draft.is_symbolic:
             self._pending_errors = self._draft._unfinished
         self._usage_error = ModelError("when() needs exactly one block", where=self._place, instead=_USAGE_ADVICE)
@@ -58,18 +60,22 @@ class _When:
 
     def __enter__(self) -> None:
         frame = sys._getframe(1)
+        # `block` analyses the caller's `with` statement. A generator is refused, since it could yield inside the block.
         block = find_entered_block(frame)
         is_reused = self._usage_error not in self._pending_errors
         if is_reused or block is None or frame.f_code.co_flags & inspect.CO_GENERATOR:
             raise self._usage_error
         self._block = block
         self._locals = dict(frame.f_locals)
+        # The snapshot notices changes to any reachable Python object, except that an iterator has advanced.
         self._heap_before = HeapSnapshot(make_root_reader(frame))
         self._may_advance_iterator = self._heap_before.has_iterator() and self._uses_iterator(frame)
         self._caches: list[_CacheWatcher] = []
         if not self._draft.is_symbolic:
             self._caches = [_CacheWatcher(function, self) for function in self._heap_before.cached_functions()]
         self._was_ruled_out = self._draft.is_ruled_out
+        # Overwriting an unread assignment is usually refused, but here the old value survives where the block is
+        # skipped.
         self._draft.allow_overwriting()
         self._scope = only_if(self._condition)
         self._scope.__enter__()
@@ -78,11 +84,13 @@ class _When:
         for watcher in self._caches:
             watcher.leave()
         never_runs = is_false(self._condition)  # so Python would not have met an error in the block
+        # `Impossible` comes from a `require` that always fails, which also marks the draft as `is_ruled_out`.
         if error is not None and not isinstance(error, Exception if never_runs else Impossible):
             self._record_error("an exception leaves this block and is caught", "Catch it inside the block")
             return False
         self._require_no_python_effect(sys._getframe(1), is_at_end=error is not None)
         error_index = self._pending_errors.index(self._usage_error)
+        # If the block never runs, the errors of the blocks inside it are withdrawn too.
         del self._pending_errors[error_index : None if never_runs else error_index + 1]
         if error is not None or never_runs or self._draft.is_ruled_out:
             # `Impossible` makes `only_if` undo the block, and require that the condition is false.
@@ -108,6 +116,7 @@ class _When:
             raise self._record_error("return, break or continue leaves this block", instead)
         locals_after = dict(frame.f_locals)
         for name in self._locals | locals_after:
+            # `self` stands in for an unbound name.
             if locals_after.get(name, self) is not self._locals.get(name, self) and self._is_read_later(name, frame):
                 instead = f"Write {name} = where(condition, new, old) outside the block"
                 raise self._record_error(f"this block assigns the local name {name}, which is read later", instead)
@@ -129,6 +138,7 @@ class _CacheWatcher:
         self._before = function.cache_info()
         self._uses: list[tuple[int | None, object]] = []
         self._hits: int | None = None  # counted once the block has ended
+        # The draft calls each watch when a cell (a scalar of the state) is read, and on each assignment or `require`.
         block._draft._watches.append(self._watch)
 
     def leave(self) -> None:
@@ -145,6 +155,7 @@ class _CacheWatcher:
         statistics = self._function.cache_info()
         cells = self._block._draft.cells
         if self._hits is None:
+            # A miss is counted when a call starts, but its result enters the cache only when it ends.
             if (
                 statistics.misses - statistics.currsize != self._before.misses - self._before.currsize
             ):  # a call is running

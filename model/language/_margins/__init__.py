@@ -45,6 +45,7 @@ def recorded(margins: dict[str, Margins], name: str, drafts: Sequence[Any]) -> I
     """Collect the comparisons that the block makes in `margins[name]`. The last of the `drafts` has the current
     guard.
     """
+    # Two frames up, past `contextmanager`, is the `with` statement, where the search for the user's calls stops.
     _recording.append((margins.setdefault(name, {}), sys._getframe(2), drafts))
     try:
         yield
@@ -70,6 +71,7 @@ def measure_margin(uses: Uses, option_ranges: Known) -> float:
     """
     distance_to_true = distance_to_false = inf
     for lhs, kind, rhs, guard in uses:
+        # `facts` gives the ranges that the guard implies. They may include an option's none, which is cut off again.
         ranges = option_ranges | facts(guard)
         ranges |= {
             read: (low, ranges[read][1])
@@ -85,6 +87,7 @@ def measure_margin(uses: Uses, option_ranges: Known) -> float:
                 distance_to_true = min(distance_to_true, max(min_difference, -max_difference))
                 distance_to_false = min(distance_to_false, min_difference == max_difference == 0)
             else:
+                # `lhs < rhs` needs a difference of -1 to be true, and of 0 to be false. For `<>`, that is -1 and 1.
                 distance_to_true = min(distance_to_true, min_difference + 1)
                 distance_to_false = min(distance_to_false, (kind == "<>") - max_difference)
         if (
@@ -97,6 +100,7 @@ def measure_margin(uses: Uses, option_ranges: Known) -> float:
 
 
 def _is_test_for_none(option: Expr, other: Expr, option_ranges: Known) -> bool:
+    # An option stores none as its lowest code. Larger bounds do not affect a test for that.
     return option in option_ranges and other.is_constant and other.value == option.low
 
 
@@ -104,6 +108,7 @@ def _list_user_calls(outermost: FrameType) -> tuple[tuple[str, int, int], ...]:
     """List the user's frames that lead to the comparison. The result is empty for a comparison in the shipped model."""
     calls = []
     runtime_lines = b""
+    # Skip this function, `compared`, and the operation that called it.
     frame: FrameType | None = sys._getframe(3)
     while frame and frame is not outermost:
         if _is_user_file(file := frame.f_code.co_filename):
