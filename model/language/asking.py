@@ -58,6 +58,7 @@ def moves(step: Step, cells: tuple[Cell, ...]) -> Expr:
     return ex.conjunction((step.enabled, step.fair_where, ex.disjunction(changes)))
 
 
+# `@strict` catches a use without a call. `@or_symbolic` diverts a run with unknown bounds, which refuses the call.
 @strict
 @or_symbolic
 def enabled(action: ActionFunction | str, /, *unnamed: object, **parameters: Any) -> Truth:
@@ -91,6 +92,7 @@ def enabled(action: ActionFunction | str, /, *unnamed: object, **parameters: Any
 
 def _is_enabled_with(step: Step, declared: tuple[Parameter, ...], required_values: Mapping[str, Any]) -> Expr:
     arguments = zip(declared, step.arguments, strict=True)
+    # A step's arguments are integer codes, while a required value may depend on the state.
     matches = (
         is_argument(required_values[parameter.name], parameter.domain, code)
         for parameter, code in arguments
@@ -117,11 +119,14 @@ def quiet() -> Truth:
 
 
 def _wrap_step_condition(expr: Expr) -> Truth:
+    # `Shape.STEPS` tells reports not to list the cells that the condition reads, which may be nearly all.
     return Truth(Formula(Shape.STEPS, expr, place=here()))
 
 
 def _get_staged_actions(what: str) -> Staged:
     """Return the actions that the running function may ask about. `what` names the caller for error messages."""
+    # The draft records the running function. It has no actions while an initial state is built, and a second set of
+    # cells for an invariant that is written `(before, after)`.
     draft = draft_of(what)
     staged = draft.staged
     if not isinstance(staged, Staged):

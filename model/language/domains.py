@@ -41,6 +41,7 @@ class Scalar:
 
     def __iter__(self) -> Iterator[Any]:
         """Its members, as symbolic constants: `all_of(state.up[node] for node in Node)`."""
+        # With unknown bounds, the caller's frame tells whether one variable can stand for all members.
         return self._members(sys._getframe(1))
 
     def __getitem__(self, value: Json) -> Any:
@@ -234,6 +235,7 @@ class Scalarset(_Named):
 
     @property
     def _is_crowd(self) -> bool:
+        # The count is then a symbolic number, whose attribute `_crowd` holds a hashable term for it.
         return hasattr(self.count, "_crowd")
 
     def __hash__(self) -> int:  # any other unknown count refuses to be hashed

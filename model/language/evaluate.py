@@ -112,6 +112,7 @@ def _build_model_error(protocol: Protocol, step: Step, update: Update, state: St
             _, problem = candidate.errors[occurring[0]]
             value = evaluate(candidate.value, state, memo)
             break
+    # `error_text` adds the cell's path to the problem. An error in a computed value has `NO_CELL` as its cell.
     assignment = f"{step_text(protocol, step)} {error_text(problem, cell_number, protocol.cells)}"
     cell = protocol.cells[update.cell if cell_number == NO_CELL else cell_number]
     # The cell's range is irrelevant to a write through a stale reference, and to a set with a foreign member.

@@ -100,6 +100,7 @@ _nodes: WeakValueDictionary[_NodeKey, Expr] = WeakValueDictionary()
 
 @_memoised
 def _node(op: Op, args: tuple[Expr, ...], value: int, sort: str, low: int, high: int) -> Expr:
+    """Return the unique node with these parts. `value` is 0 unless it is a constant or a read."""
     node = Expr()
     key = op, args, value, sort, low, high
     node.op, node.args, node.value, node.sort, node.low, node.high = key
@@ -185,6 +186,7 @@ def equal(left: Expr, right: Expr) -> Expr:
         return TRUE
     if left.high < right.low or right.high < left.low:
         return FALSE
+    # A constant goes to the right, here and in sums and products, so that later code need look only there.
     if left.is_constant:
         left, right = right, left
     if left.sort == BOOL and right.is_constant:

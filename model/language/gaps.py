@@ -48,6 +48,7 @@ def gap_below(roots: Iterable[Expr], known: Known, is_ruled_out: RuledOut) -> tu
             else frozenset().union(*(gaps_by_node.get(arg, ()) for arg in node.args))
         )
         if candidates:
+            # The search below enters only nodes that list the gap, so enter all candidates before filtering them.
             gaps_by_node[node] = candidates
             gaps_by_node[node] = frozenset(
                 candidate
@@ -86,8 +87,10 @@ def _list_deciding_operands(node: Expr, ranges: Known, gaps: Container[Expr]) ->
         others = [other for other in node.args if other is not part]
         match node.op:
             case Op.AND | Op.OR:
+                # An operand decides an AND only where the others are true, and an OR only where they are false.
                 yield part, assuming(ranges, [(other, node.op is Op.AND) for other in others])
             case Op.IF if position:
+                # The operands are (test, then, else), and a branch matters only where the test selects it.
                 yield part, assuming(ranges, [(node.args[0], position == 1)])
             case _:
                 yield part, ranges

@@ -36,6 +36,7 @@ def default_lanes(protocol: Protocol, state: State) -> tuple[Lane, ...]:
     """Return a lane for each variable that belongs to no participant, followed by a lane for each participant."""
     values = shown_values(protocol, state)
     shared_names = [name for name, domain in protocol.variables.items() if _find_owner_domain(protocol, domain) is None]
+    # Participants are interchangeable individuals (scalarsets), and any other values that send or receive messages.
     participant_domains = dict.fromkeys((*protocol.scalarsets, *numbered_nodes(protocol)))
     return (
         *(_draw_shared_variable(name, protocol.variables[name], values[name]) for name in shared_names),
@@ -50,6 +51,7 @@ def default_lanes(protocol: Protocol, state: State) -> tuple[Lane, ...]:
 def _draw_shared_variable(name: str, domain: Domain, value: Any) -> Lane:
     if not isinstance(domain, Messages):
         return _build_lane(name, [(name, domain, value)])
+    # A network gets one line of text (a `Fact`) for each message, labelled with the message's kind.
     texts = ((kind, message) for kind in value for message in listing(domain._kinds[kind], value[kind]).parts)
     return Lane(name, facts=tuple(Fact(*kind_and_text) for kind_and_text in texts))
 

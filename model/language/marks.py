@@ -24,6 +24,7 @@ from tidegauge.model.language.sequence_diagram import StepDrawer
 Function: TypeAlias = Callable[..., Any]
 
 
+# With the base `NoCondition`, using an action as a condition raises an error that gives the advice `instead`.
 @dataclass(frozen=True, slots=True)
 class ActionFunction(NoCondition):
     """A function marked with `@action`."""

@@ -152,6 +152,7 @@ class Action:
     fair_each: tuple[str, ...] | None = None
     #: The parameters that were declared as messages. Each has become one parameter for each key field: `m_ballot`.
     _messages: Mapping[str, Kind] = field(default_factory=dict, compare=False, repr=False, kw_only=True)
+    # Whether it is a fault, such as a crash, on which a recovery must not rely.
     _is_fault: bool = field(default=False, repr=False, kw_only=True)
     _by: Record | None = field(default=None, compare=False, repr=False, kw_only=True)  # the variables of its actor
     # Whether it was copied from the shipped one-file model of Kafka.
@@ -244,6 +245,7 @@ class Permutation:
         if isinstance(domain, Subsets):
             return domain.code_with(self.code(domain.element, member) for member in domain.members_of(code))
         base_domain = domain.without_none
+        # A negative code is none, which names no individual.
         is_renamed = isinstance(base_domain, Scalarset) and base_domain.name == self.scalarset and code >= 0
         return self.image[code] if is_renamed else code
 

@@ -222,6 +222,7 @@ class Protocol:
             parameter.name: parameter.domain.show(code)
             for parameter, code in zip(action.parameters, step.arguments, strict=True)
         }
+        # For the oldest message between a sender and a receiver, the argument that gives its position is left out.
         return omit_default_arguments(texts, action._messages)
 
     def expressions(self) -> Iterator[Expr]:
@@ -230,6 +231,7 @@ class Protocol:
             yield from step.expressions()
         yield from (predicate.expr for predicate in (*self.invariants, *self.witnesses, *self.progress_conjuncts))
         yield from (conjunct.premise.expr for conjunct in self.progress_conjuncts if conjunct.premise)
+        # `fair_where` limits a step's fairness to some states, so it matters only to properties of fair runs.
         if self.wants_fairness:
             yield from (step.fair_where for step in self.steps)
 
@@ -257,6 +259,7 @@ class Protocol:
         qualifier = " that is not terminal" if self.terminal else ""
         return Predicate(
             NO_DEADLOCK,
+            # `Shape.STEPS` keeps reports from listing every cell that it reads. The property has no source line.
             Formula(Shape.STEPS, can_move_or_stop),
             None,
             f"In every state{qualifier}, some action is enabled.",
@@ -283,6 +286,7 @@ class Protocol:
         """Return the protocol with those of the named invariants added that are staged only on request."""
         extended = self
         for name in filter({*names}.__contains__, self._unrequested):
+            # Targets are assigned from left to right, so the result is cached on the protocol that it extends.
             extended._extension_cache[name] = extended = extended._extension_cache.get(name) or self._on_request[name](
                 extended
             )
@@ -430,6 +434,7 @@ class Protocol:
             premise = index[liveness.premise.expr] if liveness.premise else None
             yield f"progress {liveness.name} {liveness.course} {premise} {index[liveness.expr]} {liveness.undisturbed}"
             if isinstance(liveness, Recovery):
+                # Recoverability also depends on its goals, and on which steps count as fault-free (benign).
                 yield from _serialise_nodes(liveness.expressions()).values()
                 yield f"benign {[[step.number for step, _ in clause.benign] for clause in liveness.clauses]}"
         if self.wants_fairness:

@@ -69,6 +69,7 @@ def implies(condition: Any, consequence: Any) -> Truth:
     premise = as_truth(condition)
     conclusion = as_truth(consequence)
     expr = ex.disjunction((ex.negate(premise.expr), conclusion.expr))
+    # A `Formula` keeps the parts for reports. A condition is `fixed` if it depends on parameters alone.
     return Truth(
         Formula(Shape.IMPLIES, expr, (premise.formula, conclusion.formula), place=here()),
         premise.fixed and conclusion.fixed,
@@ -89,6 +90,7 @@ def count(*conditions: Any) -> Number:
 @or_symbolic
 def where(condition: Any, then: Value, otherwise: Value) -> Value:
     """`then` in the states where the condition holds, `otherwise` in the others."""
+    # Record the branch for coverage reports. `where` has a single case, which is number 0.
     note_choice(as_truth(condition).expr, 0)
     return _merge_values(condition, then, otherwise)
 
@@ -98,14 +100,18 @@ def _merge_values(condition: Any, then: Value, otherwise: Value) -> Value:
     test = as_truth(condition).expr
     for value, other in ((then, otherwise), (otherwise, then)):
         if isinstance(value, Composite):
+            # A computed set may have members outside its domain (strays), which only `combine_sets` keeps.
             if isinstance(value._domain, Set) and (stray_members(then) or stray_members(otherwise)):
                 container = combine_sets(value._domain, then, otherwise, lambda a, b: ex.choose(test, a, b))
             else:
+                # Convert the other value to this container's scalars. That need only succeed where it is chosen.
                 is_other = ex.negate(test) if value is then else test
                 pairs = zip(load(value), lift_composite(other, value._domain, is_other), strict=True)
                 container = view(
                     value._domain, Computed(tuple(_choose(test, value is then, a, b) for a, b in pairs)), 0
                 )
+            # `view` makes a container of scalars, from position 0 on. The result remembers its alternatives, so that `x
+            # = where(c, new, x)` counts as replacing x only where c holds.
             return view(value._domain, ChoiceOfContainers(container, test, then, otherwise), 0)
     if isinstance(then, dict) and isinstance(otherwise, dict) and then.keys() == otherwise.keys():
         return {name: _merge_values(condition, then[name], otherwise[name]) for name in then}
@@ -131,6 +137,7 @@ def first(cases: Iterable[tuple[Any, Value]], *, otherwise: Value) -> Value:
         test = as_truth(condition).expr
         note_choice(ex.conjunction((no_earlier_match, test)), case)
         no_earlier_match = ex.conjunction((no_earlier_match, ex.negate(test)))
+    # A merge gives a copy, so the result must be a copy without any cases too.
     result = otherwise if case_list else copy_of(otherwise)
     for condition, value in reversed(case_list):
         result = _merge_values(condition, value, result)
@@ -158,6 +165,8 @@ def _min_or_max(pick: Callable[[ex.Expr, ex.Expr], ex.Expr], values: tuple[Any, 
         raise ModelError("minimum() and maximum() need at least one value", where=here(), instead="Give one value")
     best = lift(items[0], _ANY_INTEGER)
     for operand, item in enumerate(items[1:]):
+        # `compared` returns both sides, and records them for the report on bounds too small to let either side win. An
+        # iterable's length may vary with the bounds, so its items count as one comparison.
         best = pick(*compared(best, "<>", lift(item, _ANY_INTEGER), 0 if is_one_iterable else operand))
     return number(best)
 
@@ -165,6 +174,7 @@ def _min_or_max(pick: Callable[[ex.Expr, ex.Expr], ex.Expr], values: tuple[Any, 
 def _combine_conditions(shape: Shape, conditions: tuple[Any, ...]) -> Truth:
     place = here()
     items = list(_list_conditions(conditions))
+    # A `Claim` is a temporal formula. Each of its goals is labelled with the loop's values, for reports.
     if shape is Shape.ALL and items and all(isinstance(part, Claim) for part, _ in items):
         claims = (
             replace(part, goal=_add_bindings(part.goal, loop_values))

@@ -176,6 +176,7 @@ class Stager:
             )
         names = [reduction.function.__name__ for reduction in marked]
         for reduction, name in zip(marked, names, strict=True):
+            # Several `@late` conditions are merged by step, so their names need not differ.
             if names.count(name) > 1 and not isinstance(reduction, Late):
                 problem = f"two reductions are named {name!r}"
                 raise ModelError(problem, where=definition(reduction.function), instead="Rename one of them")
@@ -208,6 +209,8 @@ class Stager:
         self, revision: Revision, marked: Sequence[Reduction], lemmas: Sequence[Callable[[], Predicate]]
     ) -> Declared:
         """Stage the reductions with a later change applied. Older checkpoints can still get them without the change."""
+        # A revision has `added` reductions, and the names of the reductions that it has `replaced` and of its new
+        # lemmas.
         kept_names = {reduction.function.__name__ for reduction in marked} - set(revision.replaced)
         added = [
             reduction
@@ -241,6 +244,8 @@ class Stager:
                 positions = self._match_parameters(mark, name)
                 domains = [parameter.domain for parameter in self.actions[name].parameters]
                 for key in ((name, step.arguments) for step in self.steps if step.action == name):
+                    # The key's second part has the step's arguments as integer codes, and `_member` makes a symbolic
+                    # constant.
                     condition = self.condition(
                         mark.function, [domains[index]._member(key[1][index]) for index in positions]
                     )

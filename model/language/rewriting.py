@@ -25,13 +25,15 @@ from tidegauge.model.language.scalars import Number, Truth, number
 from tidegauge.model.language.shapes import leaves_of
 
 
+# With unknown bounds there are no leaves, and `@or_symbolic` switches to another implementation.
 @or_symbolic
 def reset(record: Any, *fields: str) -> None:
     """Give these fields of a record, or these variables of the state, their lowest values: false, none, empty."""
     for name in fields:
         domain, offset = record._field(name)
         if not isinstance(domain, Scalar):
-            # As with any assignment of a container, existing references to it keep the old value.
+            # As with any assignment of a container, existing references to it keep the old value. `_addresses` finds
+            # where in the state the field may lie, and `_release` logs that it is replaced there.
             source = record._source._part()
             source._release(source._addresses(record._base + offset), len(leaves_of(domain)))
         for index, leaf in enumerate(leaves_of(domain), start=record._base + offset):
@@ -77,11 +79,13 @@ class Numbers:
         new_cells = {}
         for path, value in cells.items():
             if self._holds_number(path, value):
+                # An unused slot of a sequence must keep its lowest value, so that equal sequences stay equal states.
                 value = ex.choose(_is_used(path, cells), new(number(value)).expr, value)
             parts = list(path.parts)
             for index, key in self._find_number_keys(path):
                 parts[index] = Key(key.domain, new(number(ex.constant(key.code))).expr.value)
             new_cells[Path(tuple(parts))] = value
+        # An entry to which no key has moved is cleared.
         for index, leaf in enumerate(leaves_of(state._domain), start=state._base):
             if (value := new_cells.get(leaf.path, lowest(leaf.domain))) is not cells[leaf.path]:
                 state._source.store(index, value)
@@ -103,6 +107,7 @@ class Numbers:
                 yield index, part
 
     def _matches(self, parts: tuple[Part, ...], patterns: Sequence[str]) -> bool:
+        # A path such as `replicas[A].log[0].epoch` consists of fields, keys and slots. Its last field names it.
         name = next(part.name for part in reversed(parts) if isinstance(part, Field))
         return parts in self._paths or any(fnmatchcase(name, pattern) for pattern in patterns)
 

@@ -61,10 +61,13 @@ class Scalarlike:
             if isinstance(option, Scalarlike) and isinstance(option.domain, Option):
                 if option.domain.low < 0:  # then no number looks like none
                     break
+                # A side clashes where it is a real number with the code of none. Both sides must agree on that: for x
+                # in `Option(Range(1, 3))`, `x == 0` is false even where x is none.
                 option_clashes, value_clashes = (
                     any_occurs(clashes_of(side, option.domain)) for side in (option, value)
                 )
                 if option_clashes is ex.FALSE and looks_like_none(value, option.domain):
+                    # Where the codes are equal, testing the option for none says the same as testing the value.
                     value_clashes = ex.equal(option.expr, lift(none, option.domain))
                 is_equal = (
                     is_equal
@@ -185,6 +188,7 @@ class Number(Scalarlike):
 
     __slots__ = ()
 
+    # `lacks` makes an operator that raises an error with this advice.
     __truediv__ = __rtruediv__ = lacks("fractions", "Write x // 2, or multiply the other side: 2 * votes > nodes")
     __divmod__ = __rdivmod__ = lacks("divmod", "Write x // k and x % k")
     __and__ = __or__ = __invert__ = lacks("&, | and ~ of numbers", IN_PARENTHESES)
@@ -426,8 +430,11 @@ def clashes_of(value: object, domain: Scalar) -> list[Clash]:
         branches = ((test, then), (ex.negate(test), otherwise))
         return [clash.under(is_taken) for is_taken, branch in branches for clash in clashes_of(branch, domain)]
     if looks_like_none(value, domain):
+        # A number goes into an option. The clash occurs where the expression equals the code of none.
         return [Clash(lift(value, domain), domain.low, f"assigns {domain.low} to")]
     if isinstance(value, Number) and looks_like_none(0, value.domain) and not isinstance(domain, Option):
+        # An option goes into a plain range, where its none would turn into a number. The last argument excludes the
+        # states in which a `Choice` really is that number.
         is_number = any_occurs(clashes_of(value, value.domain))
         return [Clash(value.expr, value.domain.low, "assigns none to", ex.negate(is_number))]
     return []
@@ -440,6 +447,7 @@ def lift_key(value: object, domain: Scalar) -> Expr:
     key = lift(value, domain)
     if type(value) is Member:  # the usual key, which has no clashes
         return key
+    # A code below the domain matches nothing already.
     clashes = [clash for clash in clashes_of(value, domain) if clash.code >= domain.low]
     return ex.choose(any_occurs(clashes), ex.constant(domain.low - 1), key) if clashes else key
 

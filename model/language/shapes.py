@@ -72,6 +72,7 @@ def slots_of(domain: Domain) -> tuple[tuple[int, int, Scalar] | None, ...]:
     positions = []
     for leaf, declared in zip(leaves_of(domain), _list_declared_domains(domain), strict=True):
         parts = leaf.path.parts
+        # For each sequence on the leaf's path, outermost first, take the path of its length and the slot's index.
         slots = [
             (Path(parts[:depth]) + Length(), part.index) for depth, part in enumerate(parts) if isinstance(part, Slot)
         ]

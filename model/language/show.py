@@ -105,6 +105,8 @@ def _encode_json(domain: Domain, data: object, name: str) -> Iterator[int]:
                 raise ValueError(f"{name} needs exactly the keys {', '.join(kinds)}")
             for kind in kinds.values():
                 path = f"{name}.{kind.name}"
+                # JSON lists the messages, and `packed` puts them into their kind's table, with up to `most` copies in a
+                # slot.
                 items = _require_list(data[kind.name], path, leaf_count(kind.table) * kind.most)
                 yield from kind.packed([tuple(_encode_json(kind.record, message, path)) for message in items], path)
         case Record(fields=fields):
@@ -152,6 +154,7 @@ def differences(protocol: Protocol, before: State, after: State) -> tuple[Change
     """List what changed, in the order of declaration. Sequences and sets are compared whole, and other values by
     scalar.
     """
+    # Variables that the user's file lacks are left out. `beside` abbreviates the messages that both states have.
     row_pairs = zip(_list_state_rows(protocol, before, True), _list_state_rows(protocol, after, True), strict=True)
     return tuple(Change(path, beside(old, new), beside(new, old)) for (path, old), (_, new) in row_pairs if old != new)
 
@@ -160,6 +163,7 @@ def _list_state_rows(protocol: Protocol, state: State, only_declared: bool) -> I
     """Yield a path and a text for each scalar, set, sequence and kind of message in a state."""
 
     def format_scalar(scalar: Scalar, code: int) -> str:
+        # `_shown_as` has better words for values whose stored names would mislead.
         return protocol._shown_as.get((scalar, scalar.show(code)), scalar.show(code))
 
     codes = iter(state)
@@ -215,11 +219,13 @@ def sentence(protocol: Protocol, step: Step, before: State, after: State) -> str
     description = _describe_action(protocol, step, before, after)
     if not networks(protocol.variables):
         return description
+    # `traffic` compares the two states. Its `fault` is "lose" or "duplicate" for a step of the network itself.
     messages = traffic(protocol, step, before, after)
     if messages.fault:
         return f"The network {messages.fault}s {_format_messages(messages.received)}."
     dropped = list((Counter(messages.removed) - Counter([*messages.received, *messages.read])).elements())
-    # A send to a full list of one sender and receiver (`per_pair`) pushes the oldest message out.
+    # A send to a full list of one sender and receiver (`per_pair`) pushes the oldest message out. A message's `region`
+    # identifies its list.
     evicted = [
         message
         for message in dropped
@@ -251,6 +257,7 @@ def _describe_action(protocol: Protocol, step: Step, before: State, after: State
     edit = explain_edit and explain_edit(step, before, after)
     actor, original_after, edit_remarks = edit or ("", after, "")
     if action.describe is None or original_after is None:
+        # Leave out the arguments that only identify a message, since `sentence` names the whole message.
         arguments = without_keys(action, protocol.arguments(step))
         call = f"{step.action}({', '.join(f'{name}={text}' for name, text in arguments.items())})"
         if not edit:
@@ -311,6 +318,7 @@ def want_tellable(protocol: Protocol) -> None:
     state = protocol.initial[0]
     if protocol.draws_state is not None:
         telling.want_callable("draws_state", protocol.draws_state, ("state",))
+        # `rehearse` ignores the failures that may be due to this particular state.
         telling.rehearse(lambda: drawn_as_declared(protocol, state))
     snapshots = (snapshot(protocol, state), snapshot(protocol, state))
     first_steps = {step.action: step for step in reversed(protocol.steps)}

@@ -37,6 +37,7 @@ def parameters_of(function: Function, domains: Mapping[str, Scalar]) -> tuple[Pa
 
     Raise `ModelError` unless each annotation names one of `domains`, or a domain that the function can see.
     """
+    # `declared_by` reads the annotations. It is given no variables, so a kind of message is taken as annotated.
     return flatten_parameters(function, declared_by(function, domains, {}))
 
 

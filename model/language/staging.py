@@ -92,6 +92,7 @@ class _StagingContext:
     record: Record
     domains: Mapping[str, Scalar]
     mechanisms: Mapping[str, object]
+    # The actions and steps so far, about which `enabled()` and `quiet()` can ask.
     staged: Staged
     has_after: bool = False  # the function is also given the state after a step, as further cells
     # Collected on the way: warnings, the comparisons in the user's code, and the cells that `initial` assigns.
@@ -188,6 +189,7 @@ def _new_stage(
     mechanisms: Mapping[str, object],
     only: Container[str] | None,
 ) -> _StagingContext:
+    # Clear the caches of expressions, so that an earlier protocol cannot affect this one's content hash.
     ex.forget()
     record = Record(**variables)
     cautions = dict.fromkeys(warn_of_large_kinds(variables))
@@ -197,6 +199,7 @@ def _new_stage(
 
 def _validate(staged_protocol: Protocol) -> Protocol:
     staged_protocol.check()
+    # Try the callbacks that describe and draw steps, so that a mistake in them shows before the search.
     want_tellable(staged_protocol)
     return staged_protocol
 
@@ -252,12 +255,16 @@ def _require_decorator(function: object, kind: type[Marked], mark: str) -> Marke
 
 
 def _stage_actions(stage: _StagingContext, actions: Iterable[ActionFunction]) -> None:
+    # `recorded` collects the model's comparisons, to report those that the bounds are too small to reach.
     with recorded(stage.margins, ACTIONS, drafts):
         for function in actions:
             stage.staged.add(*_stage_action(stage, _require_decorator(function, ActionFunction, "@action")))
     stage.staged.complete = True
 
 
+# `declared` has the annotated parameters. A message among them is flattened into its key fields, from which the wrapper
+# `body` looks it up. `draft.reads` lists the reads that may find no entry, and `draft.impossible` says that the
+# arguments alone rule the step out.
 def _stage_action(stage: _StagingContext, function: ActionFunction) -> tuple[Action, list[Step]]:
     name = function.function.__name__
     declared = declared_by(function.function, stage.domains, stage.record.fields)
@@ -325,6 +332,8 @@ def _check_reads(
     """Run an action on a draft that shows gaps. Raises `ModelError` if its guard or what it assigns depends on one."""
     if _run_action(stage, draft, function, parameters, arguments):
         guard = [condition.expr for condition in draft.guard]
+        # The guard must be free of gaps in every state. The rest need be so only within the ranges that the guard
+        # implies (`facts`). That includes the values that must be in range (reliances), and the conditions of errors.
         want_no_gap(draft, [ex.conjunction(guard)], {})
         checked_values = [reliance.value for reliance in draft.reliances]
         checked_values += [clash.occurs for _, clash in possible_errors(draft, leaves_of(stage.record), facts(guard))]
@@ -356,6 +365,7 @@ def _run_action(
 def _call_on_draft(stage: _StagingContext, draft: Draft, function: Function, argument_values: Iterable[object]) -> Any:
     draft.mechanisms = stage.mechanisms
     draft._variables = stage.record
+    # The state is a view of the draft's cells from number 0 on. The state after a step has the cells that follow.
     state = view(stage.record, draft, 0)
     if stage.has_after:
         argument_values = [view(stage.record, draft, len(stage.cells))]
@@ -363,6 +373,8 @@ def _call_on_draft(stage: _StagingContext, draft: Draft, function: Function, arg
         with located(function), being_staged(draft):
             return function(state, *argument_values, **mechanisms_for(function, stage.mechanisms))
     finally:
+        # Warn of code that may not mean what was intended, such as `|=` through a local name, unless it is shipped
+        # code.
         cautions = (*draft._ambiguities, *(Caution(place, IN_PLACE) for place in draft._in_place if place))
         user_cautions = [caution for caution in cautions if not caution.place.is_ours]
         stage.cautions.update(dict.fromkeys(user_cautions))
@@ -388,6 +400,7 @@ def _defer_lemmas(stage: _StagingContext, lemmas: Iterable[PredicateFunction]) -
 def _defer_reductions(
     stage: _StagingContext, declared: Sequence[Reduction | PredicateFunction]
 ) -> Callable[[], Declared] | None:
+    """Return a function that stages the state-space reductions and their lemmas on first use, if there are any."""
     marked = [entry for entry in declared if isinstance(entry, Reduction)]
     marks = "@normaliser, @late, @renaming or @lemma"
     lemmas = [
@@ -413,6 +426,7 @@ def _stage_predicate(stage: _StagingContext, marked: PredicateFunction) -> Predi
     fields = marked.name, formula, definition(marked.function), inspect.getdoc(marked.function) or ""
     situations = tuple(_stage_situation(stage, situation) for situation in marked.situations)
     if is_step_invariant:
+        # `over` turns the relation of two states into a condition on one: no step from here violates it.
         return StepInvariant(*fields, formula, stage.staged.cells, situations=situations).over(
             tuple(stage.staged.steps)
         )
@@ -420,6 +434,7 @@ def _stage_predicate(stage: _StagingContext, marked: PredicateFunction) -> Predi
 
 
 def _stage_situation(stage: _StagingContext, marked: SituationFunction) -> Situation:
+    """Stage a condition of `exercised_by`, which must be reached for an invariant to be put to the test."""
     summary = inspect.getdoc(marked.function) or marked.function.__name__
     return Situation(_stage_condition(stage, marked.function), definition(marked.function), summary, marked.bound)
 
@@ -431,6 +446,8 @@ def _stage_progress(
         _stage_liveness(stage, _require_decorator(function, PredicateFunction, "@progress")) for function in functions
     )
     conjuncts = (conjunct for liveness in properties for conjunct in liveness.conjuncts)
+    # With `goes_on`, a run cannot stutter even without fairness. An `undisturbed` property still needs a fair action,
+    # since it is about runs that end up taking only fair steps.
     needing_fairness = next(
         (conjunct for conjunct in conjuncts if conjunct.wants_fairness and (conjunct.undisturbed or not goes_on)), None
     )
@@ -491,6 +508,7 @@ def _call_read_only(
 ) -> object:
     """Return a property's result, and refuse a function that assigns or requires anything."""
     result = None
+    # A condition on a message without key fields has a parameter, although no argument is passed for it.
     if not argument_values and not stage.has_after and not hasattr(function, "takes_messages"):
         want_no_parameters(function)
     with suppress(Impossible):
@@ -520,6 +538,7 @@ def _stage_condition(
         )
     formula = as_truth(result).formula
     if isinstance(result, bool):
+        # A Python bool carries no line, so run the function again to see where it returns.
         place = returned_at(function, lambda: _call_on_draft(stage, stage.new_draft(), function, argument_values))
         formula = replace(formula, place=place)
     if shows_gaps:
@@ -552,6 +571,7 @@ def _stage_initial(stage: _StagingContext, function: Function | None) -> tuple[S
 
 
 def _initial_state(stage: _StagingContext, draft: Draft) -> State:
+    # Every cell is a constant here, so no ranges are needed, and a possible error is a certain one.
     check_reliances(draft, {})
     leaves = leaves_of(stage.record)
     for number, clash in possible_errors(draft, leaves, {}):

@@ -37,6 +37,7 @@ def answer(
     try:
         return form(function(*snapshots, **parameters))
     except (Exception, SystemExit) as error:  # `exit()` must not end a check as if all were well
+        # `raised_at` finds the author's line in the traceback. Without one, the error is usually a validator's.
         problem = (
             f"{role} raised {type(error).__name__}: {error}" if raised_at(error.__traceback__) else f"{role} {error}"
         )
@@ -67,6 +68,7 @@ def rehearse(asking: Callable[[], object]) -> None:
         asking()
     except ModelError as error:
         cause = error.__cause__
+        # An `AttributeError` has the object that lacks the attribute as its `obj`.
         if isinstance(cause, NameError) or isinstance(getattr(cause, "obj", None), SimpleNamespace):
             raise
 

@@ -98,9 +98,12 @@ def refuse_change() -> NoReturn:
 
 
 def field(owner: Any, name: str) -> Any:
+    # `unwrap_optional` makes it a model error where a value is None, and returns what the value is elsewhere.
     return getattr(owner, name) if isinstance(owner, RecordValue) else _read_field(unwrap_optional(owner), name)
 
 
+# After an `if`, a name may hold an `Either`: one of two objects, depending on the state. `@in_each_case` runs the
+# function on each under its condition, and merges the results.
 @in_each_case
 def _read_field(owner: Any, name: str) -> Any:
     for kind, methods in _METHODS.items():
@@ -113,9 +116,12 @@ def _read_field(owner: Any, name: str) -> Any:
     if isinstance(owner, MapValue | SequenceValue | SetValue) and name not in dir(owner):
         supported = {attribute for attribute in dir(owner) if not attribute.startswith("_")} - _UNSUPPORTED.keys()
         refuse(f".{name} is not supported on values of the state", advice_on(name) or nearest(name, supported))
+    # `Opaque` values are this package's own, such as `Items`, a collection whose members depend on the state. Their
+    # attributes must not leak into the model.
     if isinstance(owner, Opaque):
         owner._refuse()
     value = getattr(owner, name)
+    # A `Choice` is a number whose none means -1. In tidegauge's own dataclasses, it is read as that number.
     return value + 0 if isinstance(value, Choice) and type(owner) in VALUE_CLASSES else value
 
 
@@ -158,6 +164,7 @@ def _check_key(table: MapValue, key: Any) -> Any:
 
 def _resolve_index(items: SequenceValue[Any], index: Any) -> Any:
     """Return an index counted from the start. It is a model error where the index is out of range."""
+    # Adding 0 through `binary` also converts a bool, and reports None as an error.
     index = binary("Add", index, 0)
     if is_possible(index < 0):
         index = merge_branches(index < 0, index + items.length, index)
@@ -170,6 +177,7 @@ def _resolve_slice_limit(items: SequenceValue[Any], limit: Any, default: Any) ->
     """Return a limit of a slice as a count from the start."""
     is_missing, number = split_none(limit)
     number = binary("Add", merge_branches(is_missing, default, number), 0)
+    # This changes no result. It lets a report say that the bounds keep the sequence too short for the limit.
     note_threshold(number, "<", items.length)
     return merge_branches(number < 0, maximum(number + items.length, 0), number) if is_possible(number < 0) else number
 
@@ -180,10 +188,13 @@ def _read_slice(owner: Any, limits: slice) -> Any:
     if isinstance(owner, Items) or limits.step is not None:
         refuse("this slice is not supported on values of the state", "Write reversed(...), or a comprehension")
     sliced = copy_of(owner)
+    # Cut the end off first, so that both limits count from the original start.
     for op, limit, default in ((t.Op.TAKE, limits.stop, owner.length), (t.Op.DROP, limits.start, 0)):
         if limit is not None:
             count = _resolve_slice_limit(owner, limit, default)
             cut = sliced.take if op is t.Op.TAKE else sliced.drop
+            # With unknown bounds (`is_symbolic`), `take` and `drop` refuse a count that might be negative. This count
+            # is not, so its term is built directly.
             sliced = wrap(sliced._changed(op, term_of(count))) if is_symbolic(sliced) else cut(count)
     return sliced
 
@@ -199,6 +210,7 @@ class Target:
         self.is_field = is_field
 
     def __setitem__(self, key: Any, value: Any) -> None:
+        # Storing copies the value, so an `Either` of containers can be merged into one container first.
         _store(self.owner, self.is_field, key, collapse_for_reading(value))
 
     def __delitem__(self, key: Any) -> None:
@@ -209,6 +221,7 @@ def _prepare_change(owner: Any) -> Any:
     """Return a container that is about to change, and refuse one that is not part of the state."""
     if not is_reference(owner):
         refuse_change()
+    # The record of the action (its draft) would refuse a second assignment without a read, which Python allows.
     drafts[-1].allow_overwriting()
     return owner
 
@@ -251,6 +264,8 @@ def _apply_in_place(operator_name: str, old_value: Any, operand: Any) -> Any:
     if not isinstance(_prepare_change(old_value), SetValue):
         refuse("this operator cannot change a sequence or a map", "Use append, or assign to an entry")
     new_value = binary(operator_name, old_value, operand)
+    # Both branches overwrite the set. With known bounds, `_become` would add a warning that is not meant for plain
+    # Python.
     if is_symbolic(old_value):
         old_value._become(new_value)
     else:
@@ -285,12 +300,14 @@ def _pop(table: Any, key: Any, /, *default: Any) -> Any:
     is_missing, key = split_none(key)
     if key is not None:
         is_inside = both(key >= keys.low, key <= keys.high) if keys.sort == INT else negated(is_none(key))
+        # With a default, the key may be None or outside the map's domain, and nothing is removed there.
         run_if(both(negated(is_missing), is_inside), lambda: _prepare_change(table).__setitem__(key, none))
     return value
 
 
 def _pop_element(items: SequenceValue[Any], index: Any = -1, /) -> Any:
     position = _resolve_index(items, index)
+    # Pass -1 on as it is, since with unknown bounds only the first or the last element can be popped.
     return _prepare_change(items).pop(-1 if type(index) is int and index == -1 else position)
 
 
@@ -307,6 +324,7 @@ def _truncate(items: SequenceValue[Any], to: Any) -> None:
 
 
 def _discard(members: SetValue, item: Any, /) -> None:
+    # The language's `remove` ignores an absent member, but refuses a value that can never be in the set's domain.
     if isinstance(item, Member) and fold_condition(is_none(item)) is not True:
         _prepare_change(members).remove(item)
     else:

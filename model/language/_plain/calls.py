@@ -58,9 +58,11 @@ _is_tidegauge_file = cache(lambda file: SourceLocation(file, 0).is_ours)
 
 def call(function: Any, /, *args: Any, **kwargs: Any) -> Any:
     if isinstance(function, Either):
+        # Call each alternative under its condition, and merge the results. Calling None is a model error.
         return in_each_case(lambda alternative: call(alternative, *args, **kwargs))(unwrap_optional(function))
     if function is print and (location := here()):
         warn([Caution(location, f"print runs while the model is staged, and not in each state. {SEE_VALUES}.")])
+    # A `Method` is this package's replacement for a method such as `append`, and takes the arguments as they are.
     if isinstance(function, Method) or any(function is harmless for harmless in (print, partial)):
         return function(*args, **kwargs)
     if isinstance(function, partial):  # the language's own functions and methods are partials too
@@ -85,17 +87,22 @@ def _call_python(function: Any, args: tuple[Any, ...], kwargs: dict[str, Any]) -
         for condition in [*map(truth, args)]:
             require_condition(condition)
         return None
+    # `record(...)` and `_replace` only hold their arguments, so these need no conversion.
     if function is vars(record)["__wrapped__"] or function.__code__ is Item._replace.__code__:  # of any named tuple
         return function(*args, **kwargs)
-    # A function of a user's file that is not plain, such as a wrapped rule, may run only outside any symbolic branch.
+    # A function of a user's file that is not plain, such as a wrapped rule, may run only outside any symbolic branch,
+    # where its side effects happen in every state. The loader marks a user's file with `__syntax__`.
     is_safe_user_function = "__syntax__" in function.__globals__ and fold_condition(current_path_condition()) is True
     if not (_is_tidegauge_file(function.__code__.co_filename) or is_safe_user_function):
         refuse(f"{function.__name__} is not plain Python", f"Define it in a file that imports from {PLAIN}")
+    # The language's quantifiers see a dict as it is stored: with every key, and none for those that are absent.
     if function.__module__ == all_of.__module__ and any(isinstance(argument, MapValue) for argument in args):
         refuse(f"{function.__name__} does not know which keys a dict has", "Write `if`, min, max, any or all")
     return call_language(function, *args, **kwargs)
 
 
+# A `KindValue` is one kind of message, such as `state.net.vote`, whose keywords are converted by their fields' domains.
+# The methods of containers (`StrictMethods`) get the language's `none` in place of None.
 def call_language(function: Any, /, *args: Any, **kwargs: Any) -> Any:
     """Call a function that has not been rewritten, with its arguments converted to the language's own values."""
     owner = getattr(function, "__self__", None)
@@ -115,6 +122,8 @@ def call_language(function: Any, /, *args: Any, **kwargs: Any) -> Any:
     return run(*args, *kwargs.values())
 
 
+# `BUILT_IN` has the replacements. Classes that only hold their arguments, such as `VALUE_CLASSES`, run unchanged.
+# `concrete` refuses a value that depends on the state, and `fixed` a collection whose length does.
 def _call_built_in(function: Any, args: tuple[Any, ...], kwargs: dict[str, Any]) -> Any:
     owner = getattr(function, "__self__", None)
     module = function.__module__ or ""
@@ -141,10 +150,12 @@ def _call_built_in(function: Any, args: tuple[Any, ...], kwargs: dict[str, Any])
 
 def export_value(value: Any) -> Any:
     """Convert a value for code that has not been rewritten, which knows neither `Either` nor `Items`."""
+    # An `Either` of containers can often be merged into one container.
     if isinstance(value, Either) and isinstance(value := collapse_for_reading(unwrap_optional(value)), Either):
         instead = "Give one type on every path; for a condition, write bool(...)"
         refuse("the type of this value depends on the state", instead)
     if isinstance(value, Items):
         value = fixed(value)
+    # Convert the parts of a tuple, a list, a dict or a dataclass, and rebuild it.
     parts = None if is_concrete(value) else parts_of(value)
     return value if parts is None else with_parts(value, [*map(export_value, parts)])

@@ -20,6 +20,8 @@ def compiled(tree: ast.Module, file: str, namespace: dict[str, Any]) -> CodeType
         from tidegauge.model.language._plain import rewriting, runtime
 
         if flat.is_flat(tree):
+            # A factory takes the bounds as arguments, and runs the body through the global that `flat.RUN` names.
+            # Rewritten code finds its helper functions in the global that `RUNTIME` names.
             factories, body = flat.split_off_factories(tree, file)
             body_code = compile(rewriting.rewrite_module(body, file), file, "exec", dont_inherit=True)
             namespace[flat.RUN] = partial(flat.run_body, body_code, {**namespace, RUNTIME: runtime})

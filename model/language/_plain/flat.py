@@ -31,6 +31,7 @@ def parameter() -> Any: ...
 def parameter(default: _T, /) -> _T: ...
 def parameter(*_: Any, **__: Any) -> Any:
     """Declare a bound or a switch of a flat file, whose value the checker supplies."""
+    # The loader removes every valid declaration from the file, so a call that runs is misplaced.
     raise ModelError("parameter() is not supported here, or tidegauge did not load the file", instead=_USAGE_ADVICE)
 
 
@@ -55,6 +56,7 @@ def split_off_factories(tree: ast.Module, file: str) -> tuple[ast.Module, ast.Mo
     body = []
     for node in tree.body:
         match _match_assigned_call(node, parameter.__name__):
+            # Any other statement stays in the body, unless it assigns to a parameter.
             case None if parameters.keys().isdisjoint(
                 getattr(target, "id", "") for target in getattr(node, "targets", ())
             ):
@@ -70,6 +72,7 @@ def split_off_factories(tree: ast.Module, file: str) -> tuple[ast.Module, ast.Mo
     signature = ", ".join(("*", *parameters.values())) if parameters else ""
     for name, call in filter(None, (_match_assigned_call(statement, "protocol") for statement in body)):
         function = ast.parse(f"def {name}({signature}): return {RUN}(locals())[{name!r}]")
+        # Give the factory the line of `protocol(...)`, which errors then name.
         factories.body += ast.increment_lineno(function, call.lineno - 1).body
     if not factories.body:
         location = SourceLocation(file, tree.body[-1].lineno)

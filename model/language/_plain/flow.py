@@ -93,6 +93,7 @@ class Flow:
     """The control flow of one call. `names` is a closure over all locals, through which they are saved and restored."""
 
     def __init__(self, names: Any = None) -> None:
+        # Rewritten code announces each call of a rewritten function in `pending_plain_calls`.
         self._has_plain_caller = bool(pending_plain_calls and pending_plain_calls.pop())
         self._cells = dict(zip(names.__code__.co_freevars, names.__closure__ or (), strict=True)) if names else {}
         self._unbound: dict[str, _Unbound] = {}
@@ -105,6 +106,7 @@ class Flow:
         """
         if self._has_plain_caller:
             return value
+        # Such an `Either` is None where its `test` holds, which the caller could not represent.
         if isinstance(value, Either) and value.then is None:
             fail_if(value.test, "gets None from this function", "Let every path return a value")
             value = value.otherwise
@@ -141,6 +143,7 @@ class Flow:
         for name, cell in self._cells.items():
             cell.cell_contents = values[name]
             if isinstance(values[name], _Unbound):
+                # With the cell empty, a read raises `NameError`, which `run` turns into the reason for the refusal.
                 self._unbound[name] = values[name]
                 del cell.cell_contents
 
@@ -158,6 +161,7 @@ class Flow:
                 earlier_jumps.append((goes_on, exits))
                 is_reached = both(is_reached, goes_on)
             exits = _run_step_if(is_reached, step)
+        # Merge from the last jump to the first, so that the earliest jump that is taken wins.
         for goes_on, jumps in reversed(earlier_jumps):
             exits = _merge_exits(goes_on, exits, jumps)
         return exits
@@ -172,6 +176,8 @@ class Flow:
         """Run a `for` statement. `bind` assigns an item to the target, and `assigned` names the locals that change."""
         if is_generator(iterable):
             refuse("a `for` statement cannot run over a generator", "Write a list comprehension, with [ ]")
+        # `source(None)` lists each possible member as an `Item`, which begins with its value and the condition that it
+        # is there. An item with `loops` stands for a range of unknown length, and mentions that range's variable.
         source = start_iteration(iterable)
         state_before = fingerprint_state()
         items = source(None)
@@ -214,6 +220,7 @@ class Flow:
         A trial turn shows which of two forms the loop has. If it affects the state, it must not jump out, and
         `run_turns` finds its closed form. Otherwise it is a search, and the first turn that jumps out is run again.
         """
+        # The draft logs the function's assignments (`writes`) and the conditions for having no error (`checks`).
         draft = symbolic_draft()
         (loop,) = item.loops
         locals_before = self.end()[_NEXT].values
@@ -236,11 +243,13 @@ class Flow:
             replaces = any(
                 write.replaces is not t.FALSE and replica_key not in write.path for write in draft.writes[write_count:]
             )
+            # `run_turns` needs an ascending range whose start, its first operand, is 0.
             is_simple = [*exits] == [_NEXT] and not (replaces or item.is_reversed) and loop.over.args[0] is t.ZERO
             undo()
             if not (is_simple and run_turns(draft, loop.over, run_any_turn)):
                 refuse("the turns of this loop depend on each other", "Let each turn assign only its own entry")
             return {_NEXT: BlockExit(True, locals_before | dict.fromkeys(assigned, _CARRIED))}
+        # The loop is a search. Find the first turn that jumps out.
         goes_on, locals_after = exits.pop(_NEXT, BlockExit(False, locals_before))
         exiting_turns = item._replace(is_there=fold_condition(negated(goes_on)) if exits else False)
         exits_early = fold_condition(has_any([exiting_turns]))
@@ -249,6 +258,7 @@ class Flow:
         is_earlier = fold_condition(
             either(negated(exits_early), _precedes(exit_key, key) if item.is_reversed else _precedes(key, exit_key))
         )
+        # The trial's checks apply to each turn before that one, and each local has the last value that they assigned.
         check_each_turn(check_count, item.loops, term_of(is_earlier, t.BOOLEAN))
         earlier_turns = item._replace(is_there=is_earlier, is_reversed=not item.is_reversed)
         self._restore(
@@ -273,6 +283,7 @@ def _find_last_assigned(turns: Item, after: Any, before: Any) -> Any:
     draft = symbolic_draft()
     is_assigned, new_value = assigned
     item = turns._replace(value=new_value, is_there=both(turns.is_there, is_assigned))
+    # The draft remembers a refusal even if it is caught, so it has to be withdrawn.
     refusal = draft.refusal
     try:
         return _merge_local(has_any([item]), first_of([item]), before)
@@ -286,6 +297,7 @@ def _get_assignment(local: Any) -> tuple[Any, Any] | None:
 
 
 def _merge_local(test: Any, then: Any, otherwise: Any) -> Any:
+    """Merge a local of two branches. If either leaves it unbound, it stays so, but keeps what the turn assigned."""
     unbound = [local for local in (then, otherwise) if isinstance(local, _Unbound)]
     if then is otherwise or not unbound or isinstance(fold_condition(test), bool):
         return merge_branches(test, then, otherwise)
@@ -309,6 +321,7 @@ def _merge_locals(test: Any, then: BlockExit, otherwise: BlockExit) -> dict[str,
 
 
 def _run_step_if(test: Any, step: Callable[[], Exits]) -> Exits:
+    # `run_if` restricts the step's effects to where the test holds. `DISABLED` says that it never runs to its end.
     exits: Exits = run_if(test, step)
     return {} if exits is DISABLED else exits
 
@@ -319,6 +332,7 @@ def _merge_exits(test: Any, then: Exits, otherwise: Exits) -> Exits:
         return then or otherwise
     exits = {}
     for kind, end in (then | otherwise).items():
+        # A branch with a single exit always takes it.
         then_condition, else_condition = (
             kind in branch and (len(branch) == 1 or branch[kind].condition) for branch in (then, otherwise)
         )

@@ -97,16 +97,19 @@ def _quantify(values: Any, /, *, is_all: bool) -> Any:
 def _length(value: Any, /) -> Any:
     if isinstance(value, SetValue | SequenceValue):
         return value.size if isinstance(value, SetValue) else value.length
+    # `VALUE_CLASSES` are tidegauge's own dataclasses.
     if (isinstance(value, Items) and value.is_iterator) or type(value) in VALUE_CLASSES:
         refuse("this has no length", f"{USE_A_LIST}, or of its fields, with [ ]")
     return _sum_items([item._replace(value=1) for item in items_of(value)])
 
 
 def _sum_items(items: list[Item], total: Any = 0) -> Any:
+    # `unwrap_optional` makes None a model error, and `merge_branches(c, a, b)` builds `a if c else b`.
     for value, is_there, loops, *_ in map_items(items, unwrap_optional):
         if not loops:
             part = merge_branches(is_there, as_number(value), 0)
         elif len(loops) == 1 and (isinstance(value, Truth | bool) or (type(value) is int and value == 1)):
+            # Terms have no sum over a range. A count is the size of the set of those loop values that pass.
             is_counted = term_of(both(is_there, truth(value)), t.BOOLEAN)
             members = loops[0].closed(t.Op.FILTER, Set(loops[0].over.domain.element), is_counted)
             part = wrap(t.node(t.Op.SIZE, t.INTEGER, members), COMPUTED)
@@ -138,6 +141,7 @@ def _is_ascending(items: list[Item]) -> bool:
     if not all(isinstance(key, Number | int) and split_none(key)[0] is False for key in keys):
         return False
     if any(item.loops for item in items):
+        # Over a range of unknown size, only the loop's own variable is known to ascend.
         is_variable = is_symbolic(keys[0]) and [loop.variable for loop in items[0].loops] == [term_of(keys[0])]
         return is_variable and len(items) == 1 and not items[0].is_reversed
     if not all(map(_is_constant, keys)):
@@ -173,8 +177,10 @@ def _min_or_max(is_max: bool, /, *values: Any, default: Any = MISSING, key: Any 
             )
             refuse("min() and max() compare only whole numbers", instead)
         numbers.append(merge_branches(is_there, value, filler))
+        # `closed` binds the loop's variable, which gives the largest or smallest value over its range.
         for loop in reversed(loops):
             numbers[-1] = wrap(loop.closed(t.Op.LARGEST if is_max else t.Op.SMALLEST, t.INTEGER, term_of(numbers[-1])))
+    # Separate arguments stay separate, so that the report on small bounds tracks each comparison by itself.
     best = (maximum if is_max else minimum)(*(numbers if values[1:] else [numbers]))
     return best if default is MISSING else merge_branches(has_any(items), best, default)
 
@@ -211,15 +217,18 @@ def _range(*arguments: Any) -> Any:
         else:
             # The comparison is recorded, since small bounds may keep the range empty.
             low_expr, end_expr = compared(lift(low, t.INTEGER), "<", lift(end, t.INTEGER))
+            # List every number that the range may have in any state, with the condition that it does.
             items = select_items(
                 items_of(range(low_expr.low, end_expr.high)), lambda number: both(low <= number, number < end)
             )
         return items if step == 1 else reverse_items(items)
 
+    # The limits are kept so that `x in range(...)` can record its comparisons with them.
     return Items("view", list_items, (low, end))
 
 
 def _make_iterator(values: Any, transform: Callable[[list[Item]], list[Item]]) -> Items:
+    """Return a lazy iterator over the transformed items. `site` identifies the user's loop that consumes them."""
     source = start_iteration(values)
     return Items("generator" if is_generator(values) else "iterator", lambda site: transform(source(site)))
 
@@ -244,6 +253,7 @@ def _enumerate(values: Any, /, start: Any = 0) -> Items:
                 refuse("this enumerate() has no symbolic form", "Loop over the keys")
             index = binary("Add", next_index, wrap(item.loops[0].variable) if item.loops else 0)
             pairs.append(item._replace(value=(index, item.value)))
+            # Only items that are there advance the index. A sequence has no holes, so its indices can stay constants.
             next_index = binary("Add", next_index, isinstance(values, SequenceValue) or item.is_there)
         return pairs
 

@@ -62,6 +62,7 @@ def _check_identity_test(lhs: _Operand, rhs: _Operand) -> None:
     """
     if lhs.value is rhs.value or symbolic_draft():
         return
+    # `none` is the language's value of an empty option, which a user who writes None may have meant.
     has_sentinel = lhs.has_sentinel or rhs.has_sentinel
     for value, local, counterpart in ((lhs.value, lhs.local, rhs.value), (rhs.value, rhs.local, lhs.value)):
         means_unset = counterpart is None and local is not None and local.has_held_none  # for "no value yet"
@@ -70,6 +71,7 @@ def _check_identity_test(lhs: _Operand, rhs: _Operand) -> None:
                 raise ModelError(
                     "`is` compares Python objects, not symbolic values", where=here(), instead=_USE_EQUALITY
                 )
+            # Both cases warn. Unless the local has really held None, the line is also marked as ambiguous.
             note_ambiguity(_NEVER_SAME, only_warns=means_unset)
         elif (
             isinstance(value, Number)
@@ -81,11 +83,14 @@ def _check_identity_test(lhs: _Operand, rhs: _Operand) -> None:
 
 def _may_equal(value: Any, counterpart: Any) -> bool:
     if isinstance(value, Composite) and isinstance(counterpart, Composite) and value._domain == counterpart._domain:
+        # Two containers may be the same if they may begin at the same position in the state.
         return bool(
             value._source._addresses(value._base).keys() & counterpart._source._addresses(counterpart._base).keys()
         )
     with suppress(ModelError):  # raised for values of different types
+        # `==` builds a condition, whose `high` is 0 only if it is false in every state.
         return isinstance(value, Scalarlike) and (value == counterpart).expr.high > 0
+    # Options of different ranges cannot be compared, but both may be none.
     return all(isinstance(operand, Number) and isinstance(operand.domain, Option) for operand in (value, counterpart))
 
 
@@ -114,6 +119,7 @@ class _SingletonPattern(type):
     """A metaclass that lets `case None` run as a class pattern, whose `isinstance` test sees the subject."""
 
     value: object
+    # whether the subject has a sentinel, and its history
     subject: tuple[bool, _LocalHistory | None]
 
     def __instancecheck__(cls, value: object) -> bool:
@@ -151,6 +157,7 @@ def instrument_identity_tests(tree: ast.Module, namespace: dict[str, Any]) -> as
     for node in nodes:
         scopes |= dict.fromkeys(ast.iter_child_nodes(node), scopes[node].enter(node))
     copies: dict[Any, Any] = {}
+    # `ast.walk` lists parents first, so in reverse every child is copied before its parent.
     for node in reversed(nodes):
         new_node = copy(node)
         for name, part in ast.iter_fields(node):
@@ -199,6 +206,7 @@ class _Scope:
         parameter_names = [
             parameter.arg for parameter in (*parameters.posonlyargs, *parameters.args, *parameters.kwonlyargs)
         ]
+        # Defaults belong to the last parameters, so pair them from the end.
         bindings = [*zip(parameter_names[::-1], [*parameters.defaults, *parameters.kw_defaults][::-1], strict=False)]
         for statement in (
             statement for statement in ast.walk(node) if isinstance(statement, ast.Assign | ast.AnnAssign)
@@ -225,6 +233,7 @@ class _Scope:
                 names = _list_bound_names(ast.Tuple([*targets]))  # a := in the value may not have run
                 histories = ((self.variables.get(name), ast.Name(name, ast.Load())) for name in names)
                 notes = [ast.Expr(self._call(local.note, name)) for local, name in histories if local]
+                # `if True:` lets several statements take the place of one.
                 return ast.copy_location(ast.If(ast.Constant(True), [node, *notes], []), node) if notes else node
             case ast.Name() | ast.Attribute() if _reads_any_name(node, self.operators):
                 return self._call(_wrap_identity_operator, node)

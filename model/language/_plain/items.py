@@ -80,6 +80,7 @@ class Items(Opaque):
         self.make = make
         self.edges = edges
         self.is_iterator = kind in ("iterator", "generator")
+        # The fingerprint changes with the state. It lets `start_iteration` refuse an iterator that has become stale.
         self._unused_since = self.is_iterator and fingerprint_state()
 
     def __repr__(self) -> str:
@@ -108,6 +109,8 @@ def as_operand(value: Any) -> Any:
 
 def start_iteration(value: Any) -> Callable[[Any], list[Item]]:
     """Return a function that lists the items as they are when it is called. As in Python, this uses an iterator up."""
+    # Iterating over None is a model error. An `Either` is the collection `then` where its `test` holds, and `otherwise`
+    # elsewhere, and `collapse_for_reading` tries to merge the two into one container.
     value = unwrap_optional(value)
     if isinstance(value, Either):
         if any(
@@ -171,6 +174,8 @@ def _list_items(value: Any, site: object) -> list[Item]:
                 _list_items(value.offsets, None), lambda offset: offset < value.length, value.__getitem__
             )
         case SetValue():
+            # With unknown bounds (`is_symbolic`), `members()` refuses most computed sets, so use the domain if that is
+            # safe.
             stays_in_domain = is_symbolic(value) and not _may_leave_domain(term_of(value))
             return select_items(
                 _list_items(value._domain.element if stays_in_domain else value.members(), site), value.has
@@ -180,6 +185,7 @@ def _list_items(value: Any, site: object) -> list[Item]:
         case Scalar() if symbolic_draft():
             return list_range_items(every(value), site)
         case Span():
+            # A `Span` is a lazy list, with `item(x)` for each x in the range `over`.
             return select_items(list_range_items(value.over, site), lambda _: True, value.item)
         case set() | frozenset() if len(value) > 1:
             refuse("Python leaves the order of this set open", "Write a tuple or a list")
@@ -192,10 +198,12 @@ def _list_items(value: Any, site: object) -> list[Item]:
 def _may_leave_domain(members: t.Term) -> bool:
     """Whether a set may have a member outside its domain."""
     if members.op is t.Op.SET:
+        # A listed member is safe if it is read from a variable that is declared with the same limits.
         element = members.domain.element
         doubtful_members = (member for member in members.args if t.has(every(element), member) is not t.TRUE)
         domains = [symbolic_draft().declared(member) for member in doubtful_members]
         return not all(domain and every(domain).args == every(element).args for domain in domains)
+    # Neither the right side of a difference nor the test of an `IF` contributes members.
     operands = {t.Op.MINUS: members.args[:1], t.Op.IF: members.args[1:]}.get(members.op, members.args)
     return any(map(_may_leave_domain, operands))
 
@@ -205,7 +213,9 @@ def list_range_items(range_term: t.Term, site: object) -> list[Item]:
     draft = symbolic_draft()
     members = enumerate_range(range_term)
     domain = range_term.domain.element
+    # A term does not show whether it may be none, so `wrap`, which makes a value of it, is told the option.
     origin = domain if isinstance(domain, Option) else None
+    # `members` is None if the size depends on a bound. `unrolled` has the loops that need concrete values.
     if members is not None and (site is None or site in draft.unrolled):
         return [Item(wrap(member, origin)) for member in members]
     loop = draft.opened(range_term, site)
@@ -267,6 +277,7 @@ def _with_fresh_variables(items: list[Item]) -> list[Item]:
         for old_variable, loop in loops.items()
     }
     renaming = {old_variable: loop.variable for old_variable, loop in new_loops.items()}
+    # An inner loop's range may mention an outer loop's variable.
     for loop in new_loops.values():
         loop.over = draft.ranges[loop.variable] = t.substitute(loop.over, renaming)
 
@@ -285,9 +296,11 @@ def substitute_variables(value: Any, replacements: dict[t.Term, t.Term]) -> Any:
         return t.substitute(value, replacements)
     if is_symbolic(value):
         if not is_reference(value):
+            # Keep the declared domain, which says whether the value may be None, since the new term may not show it.
             is_declared = value._term.op in (t.Op.VARIABLE, t.Op.ELEMENT)
             origin = value._origin or (symbolic_draft().declared(value._term) if is_declared else None)
             return wrap(t.substitute(value._term, replacements), origin)
+        # A reference holds its path of fields and keys, and the condition that those keys exist.
         path, has_keys = substitute_variables((value._held.path, value._held.has_keys), replacements)
         return type(value)(replace(value._held, path=path, has_keys=has_keys))
     if isinstance(value, Items):
@@ -311,6 +324,7 @@ def flat_map_items(items: list[Item], body: Callable[[Any], list[Item]]) -> list
             refuse("this comprehension changes the state or calls require", "Write a `for` statement")
         if outer_item.loops:
             check_each_turn(check_count, outer_item.loops)
+        # `run_if` gives `DISABLED` for a body that never runs to its end.
         if inner_items is DISABLED:
             continue
         for inner_item in inner_items:
@@ -423,6 +437,7 @@ def first_turn(item: Item) -> t.Term:
     """Return the loop variable's value in the first turn whose item is there, or the range's start if there is none."""
     (loop,) = item.loops
     is_there = term_of(item.is_there, t.BOOLEAN)
+    # A range's first operand is its start. In reverse order, the first turn has the largest number.
     if item.is_reversed:
         return loop.closed(t.Op.LARGEST, t.INTEGER, t.choose(is_there, loop.variable, loop.over.args[0]))
     return loop.first(is_there, loop.variable, loop.over.args[0])

@@ -85,11 +85,14 @@ def truth(value: Any) -> Any:
     if isinstance(value, Truth | bool):
         return value
     if isinstance(value, Either):
+        # The decorator lets through only an `Either` that is None where its `test` holds.
         return both(negated(value.test), truth(value.otherwise))
     if isinstance(value, Scalarlike):
+        # Adding 0 turns an optional number into an ordinary one, whose 0 cannot be mistaken for none.
         return both(negated(is_none(value)), not isinstance(value, Number) or value + 0 != 0)
     if isinstance(value, SetValue | SequenceValue):
         return negated(value.is_empty)
+    # A `KindValue` is one kind of message, and `Items` is a collection whose members depend on the state.
     if callable(value) or isinstance(value, KindValue) or (isinstance(value, Items) and value.is_iterator):
         refuse("this is always true", "Call a function, give items to any(...), or write `is not None`")
     if isinstance(value, MapValue | Items):
@@ -101,12 +104,14 @@ def decision(value: Any) -> Any:
     """Return the condition of an `if`, and record it for coverage reports."""
     test = fold_condition(truth(value))
     if isinstance(test, Truth) and not symbolic_draft():
+        # An `if` has a single case, which is number 0.
         note_choice(test.expr, 0)
     return test
 
 
 def only(test: Any, rest: Callable[[], Any]) -> Items:
     """Run the `if` clause of a comprehension. `rest` computes the items that the clause guards."""
+    # One dummy item that is there where the test holds makes `rest` run under that condition.
     items = flat_map_items([Item(None, fold_condition(truth(test)))], lambda _: items_of(rest()))
     return Items("view", lambda _: items)
 
@@ -121,11 +126,13 @@ def junction(is_and: bool, lhs: Any, *rest: Callable[[], Any]) -> Any:
     for operand in rest:
         test = truth(lhs)
         rhs = run_if(test if is_and else negated(test), operand)
+        # The operand never runs to its end, so the result is the value so far.
         if rhs is DISABLED:
             break
         if isinstance(lhs, Truth | bool) and isinstance(rhs, Truth | bool):
             lhs = both(lhs, rhs) if is_and else either(lhs, rhs)
         else:
+            # `split_none` gives the condition that a value is None, and the value otherwise. A true `lhs` is not None.
             lhs = merge_branches(test, rhs, lhs) if is_and else merge_branches(test, split_none(lhs)[1], rhs)
     return lhs
 
@@ -139,6 +146,7 @@ def unary(name: str, value: Any) -> Any:
 
 
 def binary(name: str, lhs: Any, rhs: Any) -> Any:
+    # None as an operand is a model error. `collapse_for_reading` merges an `Either` of containers into one.
     lhs, rhs = map(unwrap_optional, (lhs, rhs))
     if name == "Add" and _is_list(lhs) and _is_list(rhs):
         return as_list(items_of(lhs) + items_of(rhs))
@@ -147,6 +155,7 @@ def binary(name: str, lhs: Any, rhs: Any) -> Any:
 
 @in_each_case
 def _apply_binary(name: str, lhs: Any, rhs: Any) -> Any:
+    # `as_operand` turns a dict's `keys()` into a set.
     lhs = as_operand(lhs)
     rhs = as_operand(rhs)
     if name == "BitXor" and any(isinstance(side, SetValue) for side in (lhs, rhs)):
@@ -162,6 +171,7 @@ def _apply_binary(name: str, lhs: Any, rhs: Any) -> Any:
     if isinstance(lhs, SetValue) or isinstance(rhs, SetValue):
         lhs = lhs if isinstance(lhs, SetValue) else empty_set(rhs._domain.element) | lhs
         return apply(lhs, rhs)
+    # Python computes anything else, so `concrete` refuses operands that depend on the state.
     return apply(*(concrete(operands, SEE_VALUES) if isinstance(lhs, str) else concrete(operands)))
 
 
@@ -178,6 +188,7 @@ def compare(lhs: Any, name: str, operand: Callable[[], Any], *rest: Any) -> Any:
     """Run a comparison. For a chain such as `a < b < c`, `rest` has the further operators and delayed operands."""
     rhs = operand()
     if type(lhs) is type(rhs) is int:  # a loop's index may have a threshold too
+        # `a > b` and its negation `a <= b` both ask whether `b < a`.
         lower, upper = (rhs, lhs) if name in ("Gt", "LtE") else (lhs, rhs)
         note_threshold(lower, "==" if name in ("Eq", "NotEq") else "<", upper)
     if name in _POSITIVE_FORMS:
@@ -208,6 +219,7 @@ def _is_stored_alike(number: Any, other: Any) -> bool:
     if type(number) is not Number or type(other) not in (Number, int):
         return False
     if split_none(other)[1] is other and split_none(number)[1] is not number:  # only the first is an option
+        # None is the option's lowest code, so the other number must always lie above that.
         return bool((other if isinstance(other, int) else other.expr.low) > number.domain.low)
     return number.domain == getattr(other, "domain", None)
 
@@ -224,6 +236,7 @@ def _equal_values(lhs: Any, rhs: Any) -> Any:
                 refuse("these containers cannot be compared", "Compare their parts, as in (r.id, r.epoch) == (0, 1)")
             case Composite(), _:
                 return container == convert_for_storing(other, container._domain)
+    # Python's own containers and dataclasses are compared part by part, if any part is symbolic.
     lhs_parts, rhs_parts = map(parts_of, operands)
     if lhs_parts is None or rhs_parts is None or is_concrete(operands):
         return lhs == rhs
@@ -269,6 +282,8 @@ def _contains(item: Any, items: Any) -> Any:
         return items.has(item)
     # Read only one entry of a dict, so that the iterations of a loop stay independent. With known bounds, a named key
     # takes the general path below, since another expression would change the content hashes of existing models.
+    # `Member` is a named value, such as a replica, and `is_symbolic` means unknown bounds. A sparse map is a dict that
+    # stores none for an absent key.
     is_key = isinstance(item, Number) or (isinstance(item, Member) and is_symbolic(item))
     if isinstance(items, MapValue) and items._domain._is_sparse and is_key:
         is_missing, key = split_none(item)

@@ -32,6 +32,7 @@ DISABLED: Final[Any] = object()
 def refuse(what: str, instead: str, where: SourceLocation | None = None) -> NoReturn:
     """Reject the user's code. With unknown bounds, the function is first retried with its small loops unrolled."""
     draft = symbolic_draft()
+    # `sites` has the variables of those loops. Naming them in `Refused` asks for the retry.
     error = Refused(what, instead, *draft.sites) if draft else ModelError(what, instead=instead)
     error.where = where or here()
     raise error
@@ -91,9 +92,12 @@ def is_possible(condition: Any) -> bool:
     if isinstance(condition := fold_condition(condition), bool):
         return condition
     if draft := symbolic_draft():
+        # `_scope` is the path condition. Equal terms are the same object, so the conjunction stays the same if the
+        # negation is already among the assumptions.
         assumptions = t.both(*draft.guard, draft._scope)
         return t.both(assumptions, t.negate(condition._term)) is not assumptions
     with_guard = ex.conjunction((condition.expr, *(conjunct.expr for conjunct in drafts[-1].guard)))
+    # `may_hold` is interval analysis, within the ranges that the guard implies.
     return with_guard is not ex.FALSE and may_hold(condition.expr, known_so_far())
 
 
@@ -104,6 +108,8 @@ def fail_if(condition: Any, what: str, instead: str) -> None:
     if draft := symbolic_draft():
         draft.check(term_of(negated(condition), t.BOOLEAN), what)
     else:
+        # The error occurs where the condition is true (1), concerns no variable, and is not hidden by a later
+        # `require`. An action reports it through `forbid`. A property is refused if anything in `_raises` can occur.
         clash = Clash(as_truth(condition).expr, 1, Raised(what, instead), _effect=Effect.STOPS, _place=here())
         drafts[-1].forbid(NO_CELL, clash)
         drafts[-1]._raises.append(clash.under(drafts[-1]._scope))
@@ -116,6 +122,7 @@ def fingerprint_state() -> object:
     """
     if draft := symbolic_draft():
         return draft.state, len(draft.writes)
+    # `cells` has an expression for each scalar of the state, and `_time` counts the containers that were replaced.
     cells = drafts[-1].cells
     return {cell: (cells[cell].op, cells[cell].args, cells[cell].value) for cell in drafts[-1].assigned}, drafts[
         -1

@@ -42,12 +42,13 @@ def as_plain(
         for name, function in scope.items()
         if hasattr(function, "__globals__") and not is_rewritten(function)
     }
-    # The loader sets `__syntax__` in a user's file.
+    # The loader sets `__syntax__` in a user's file. `call_language` converts the arguments for the explicit dialect.
     wrappers = {
         name: Method(call_language, function)
         for name, function in explicit_functions.items()
         if "__syntax__" in function.__globals__
     }
+    # Hooks are the caller's own helper functions, which take their arguments unconverted.
     wrappers |= {name: Method(function) for name, function in hooks.items()}
     return rewriting.rewrite_module(tree, file), {**BUILT_IN_NAMES, **scope, **wrappers, RUNTIME: runtime}
 

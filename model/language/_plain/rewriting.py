@@ -158,8 +158,10 @@ def _rewrite_operation(node: ast.expr) -> ast.expr | None:
         case ast.BinOp(lhs, operator, rhs):
             return _call_helper("binary", _type_name(operator), _rewrite(lhs), _rewrite(rhs))
         case ast.IfExp(test, then, otherwise):
+            # `decision` turns the test into a condition, and `choose` runs both sides and merges their values.
             return _call_helper("choose", _call_helper("decision", _rewrite(test)), _delay(then), _delay(otherwise))
         case ast.Compare(lhs, [ast.In() | ast.NotIn()] as relations, [ast.Set(members)]):
+            # A Python set cannot hold symbolic values, and for `in` a tuple means the same.
             return _rewrite_operation(ast.Compare(lhs, relations, [ast.Tuple(members, ast.Load())]))
         case ast.Compare(lhs, relations, comparators):
             links = zip(map(_type_name, relations), map(_delay, comparators), strict=True)
@@ -175,6 +177,7 @@ def _rewrite_expression(node: ast.expr) -> ast.expr | None:
             return _call_helper("field", _rewrite(owner), name)
         case ast.Subscript(owner, key, ast.Load()):
             return _call_helper("entry", _rewrite(owner), _rewrite(key))
+        # The remaining uses assign or delete. `Target` intercepts them, and its flag tells a field from a key.
         case ast.Attribute(owner, name, context):
             return ast.Subscript(_call_helper("Target", _rewrite(owner), True), ast.Constant(name), context)
         case ast.Subscript(owner, key, context):
@@ -182,6 +185,7 @@ def _rewrite_expression(node: ast.expr) -> ast.expr | None:
         case ast.Slice(start, stop, step):
             return _call_helper("Slice", *(limit and _rewrite(limit) for limit in (start, stop, step)))
         case ast.Starred(value, context):
+            # `fixed` makes a real list, and `concrete` a Python value. Both refuse what the state would decide.
             return ast.Starred(
                 _call_helper("fixed", _rewrite(value)) if isinstance(context, ast.Load) else _rewrite(value), context
             )
@@ -196,6 +200,7 @@ def _rewrite_expression(node: ast.expr) -> ast.expr | None:
                 [_call_helper("concrete", _rewrite(dict_key)) for dict_key in keys], [*map(_rewrite, values)]
             )
         case ast.Lambda(parameters, body):
+            # `Flow().result` converts the value if the caller is not rewritten code.
             result = ast.Call(ast.Attribute(_call_helper("Flow"), "result", ast.Load()), [_rewrite(body)], [])
             return ast.Lambda(_rewrite_defaults(parameters), result)
         case ast.GeneratorExp(item, clauses):
@@ -212,10 +217,16 @@ def _rewrite_defaults(parameters: ast.arguments) -> Any:
 
 
 def _rewrite_comprehension(item: ast.expr, clauses: list[ast.comprehension]) -> ast.expr:
-    """Each clause becomes a function from one of its items to the items of the result."""
+    """Turn each clause into a function from one of its items to the items of the result.
+
+    `f(x) for x in xs if p(x)` becomes the following, where the inner comprehension only binds the target:
+
+        generator(xs, lambda item: [only(p(x), lambda: [f(x)]) for x in [item]], ("x",))
+    """
     new_node: ast.expr = ast.List([_rewrite(item)], ast.Load())
     parts = item, *clauses[1:]
     if any(isinstance(child, ast.Lambda | ast.GeneratorExp) for part in parts for child in ast.walk(part)):
+        # `computed` refuses a closure as a result, which in Python would see the variables of the last iteration.
         new_node = _call_helper("computed", new_node)
     for clause in reversed(clauses):
         for test in reversed(clause.ifs):
@@ -296,6 +307,7 @@ def _rewrite_body(function: ast.FunctionDef) -> list[ast.stmt]:
         if isinstance(node, ast.Name) and isinstance(node.ctx, ast.Del):
             return [_locate_at(node, ast.Expr(_call_helper("unsupported", "`del` of a name", "Leave it out")))]
     flow = ast.Name(_FLOW, ast.Store())
+    # A body without branches or loops has no locals to merge, and runs as it stands.
     if not any(isinstance(child, ast.If | ast.For) for child in function.body):
         return [ast.Assign([flow], _call_helper("Flow")), *map(_rewrite, function.body)]
     names = _list_assigned_names(function.body)
@@ -303,6 +315,7 @@ def _rewrite_body(function: ast.FunctionDef) -> list[ast.stmt]:
     steps = blocks.split_block([*function.body, _locate_at(function.body[-1], ast.Return(None))])
     # A bare annotation makes each name a local of the function, so that the closures can declare it `nonlocal`.
     declarations = (ast.AnnAssign(ast.Name(name, ast.Store()), ast.Constant(None), None, 1) for name in names)
+    # The lambda is never called. `Flow` saves and restores the locals through its closure.
     create_flow = ast.Assign([flow], _call_helper("Flow", _delay(ast.List([*map(_load_name, names)], ast.Load()))))
     return [
         *declarations,
@@ -331,6 +344,8 @@ class _BlockSplitter:
                 steps.append(self._define_step(statements))
                 statements = []
             if isinstance(node, ast.Return):
+                # `returning` lets a loop of unknown length skip the step while it searches for the iteration that
+                # exits.
                 steps[-1] = _call_helper("returning", steps[-1], owner=_FLOW)
         return ast.List(steps, ast.Load())
 
@@ -355,6 +370,7 @@ class _BlockSplitter:
 
     def _define_step(self, statements: list[ast.stmt], *parameters: str) -> ast.expr:
         name = f"<step {len(self.functions)}>"  # like `<lambda>`, which the tools that watch calls skip
+        # `end` tells the flow how the step was left, by default by falling through, and with which locals.
         end = _locate_at(statements[-1], ast.Return(_call_helper("end", owner=_FLOW)))
         new_node = ast.FunctionDef(name, _make_parameters(*parameters), [*self._nonlocals, *statements, end], [], None)
         self.functions.append(_locate_at(statements[0], new_node))

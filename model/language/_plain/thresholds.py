@@ -36,9 +36,11 @@ def note_reach(number: int, limit: int) -> None:
 
 def note_edges(item: Any, items: Any) -> None:
     """Record the values at which `item in items` changes as the item grows. For (1, 2, 5) they are 1, 3, 5 and 6."""
+    # Only the number matters, and not the condition that the item is None.
     _, item = split_none(item)
     edges: list[Any] = []
     if isinstance(items, Items):
+        # Among collections that depend on the state, only a range has edges: its start and its end.
         edges = [*items.edges]
     if isinstance(items, range):
         edges = [number + (items.step < 0) for number in (items.start, items.stop)]

@@ -117,7 +117,10 @@ def _is_option(value: Any) -> bool:
     -1.
     """
     if not is_symbolic(value):
+        # A `Choice` is such a number, made by the language's `where`.
         return isinstance(value.domain, Option) and not isinstance(value, Choice)
+    # With unknown bounds, `_origin` is the domain that the value was read from, if that is known. A named value
+    # (`Member`) of unknown origin is assumed to be optional.
     domain = value._origin
     if domain is None and value._term.op in (t.Op.VARIABLE, t.Op.ELEMENT):
         domain = symbolic_draft().declared(value._term)
@@ -191,6 +194,8 @@ def is_reference(value: Any) -> bool:
     if not isinstance(value, Composite):
         return False
     container: Any = value
+    # With unknown bounds, a container holds a computed term or a place in the state. With known bounds, it belongs to
+    # the state if it is the whole state (the `Draft`) or has an address in it.
     if is_symbolic(value):
         return not isinstance(container._held, t.Term)
     return isinstance(value._source, Draft) or bool(value._source._addresses(value._base))
@@ -207,6 +212,7 @@ def merge_branches(test: Any, then: Any, otherwise: Any) -> Any:
     if all(isinstance(side, Truth | bool) for side in sides):
         return _merge_conditions(test, then, otherwise)
     if any(isinstance(side, Member) for side in sides) and any(side is None for side in sides):
+        # A member's none cannot be mistaken for a number, so it needs no `Either`.
         return _where_unrecorded(test, *(none if side is None else side for side in sides))
     then_cases, else_cases = map(split_none, sides)
     then_is_none, then = then_cases
@@ -225,6 +231,7 @@ def merge_branches(test: Any, then: Any, otherwise: Any) -> Any:
 
 def _merge_conditions(test: Any, then: Any, otherwise: Any) -> Any:
     """Merge two conditions with "and" or "or" if possible, since these keep their parts for reports, unlike `where`."""
+    # A side that is the test itself is known in its own branch.
     then, otherwise = (
         test_outcome if type(side) is type(test) and is_same(test, side) else side
         for side, test_outcome in ((then, True), (otherwise, False))
@@ -258,6 +265,7 @@ def _merge_non_null(test: Any, then: Any, otherwise: Any) -> Any:
 
 
 def _have_same_domain(value: Any, other: Any) -> bool:
+    """Return whether `where` can merge the values. It would copy a reference, so references must stay apart."""
     if isinstance(value, Member):
         return isinstance(other, Member | str)
     if not isinstance(value, Composite) or is_reference(value) or is_reference(other):
@@ -303,6 +311,7 @@ def to_language_value(value: Any) -> Any:
     if isinstance(value := collapse_for_reading(value), Either) and value.then is None:
         if not isinstance(value.otherwise, Number | Member | int) or isinstance(value.otherwise, bool):
             return to_language_value(unwrap_optional(value))
+        # With unknown bounds, none is always stored as -1.
         is_symbolic_number = symbolic_draft() and is_number(value.otherwise)
         return _where_unrecorded(value.test, -1 if is_symbolic_number else none, value.otherwise)
     if callable(value) and not is_rewritten(value):
@@ -332,6 +341,7 @@ def convert_for_storing(value: Any, domain: object, is_part: bool = False) -> An
                 f"a {type(content).__name__} cannot be stored here", "Write a list, or assign and del single entries"
             )
         case Option(none=code), Number() | int():
+            # A number that equals the code of none would read back as None.
             instead = "Write `None if x == UNDEFINED else x`"
             fail_if(both(negated(missing), content + 0 == code), f"uses {code} in place of None", instead)
         case Range(low=int(low)), _ if is_part and low >= 0:
@@ -369,6 +379,7 @@ def concrete(value: Any, instead: str = _USE_COMPARISONS) -> Any:
         if node.op in (t.Op.CONSTANT, ex.Op.CONSTANT):
             return None if fold_condition(is_none(value)) else domain.to_json(node.value)
         if is_symbolic(value):
+            # Record the line, since after such a use the model's constants do not tell which bounds are large enough.
             note_opaque(scalar._term)
     if isinstance(value, STATE_DEPENDENT_TYPES):
         refuse("this operation needs a value that does not depend on the state", instead)

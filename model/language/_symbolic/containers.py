@@ -39,6 +39,7 @@ from tidegauge.model.language.domains import Domain, Map, Range, Record, Scalar,
 
 def _is_never_negative(number: Term) -> bool:
     if number.op is Op.IF:
+        # The operands of an `IF` are its test and its two branches.
         return all(map(_is_never_negative, number.args[1:]))
     return number.op is Op.LENGTH or t.compare(Op.AT_MOST, t.ZERO, number) is t.TRUE
 
@@ -46,6 +47,7 @@ def _is_never_negative(number: Term) -> bool:
 class _Container(Value):
     """A container whose `_held` is either a computed term or a `Place` in the state, which is read anew at each use."""
 
+    # An inherited method that works on single scalars needs `_source`, and is thereby refused.
     _source: Any = property(unsupported("this operation"))
     _domain: Any
     _held: Any
@@ -64,6 +66,8 @@ class _Container(Value):
         return wrap(self._term)
 
     def _get(self, selector: str | Term, domain: Domain) -> Any:
+        """Return a field or an entry. A scalar is read now, while a container of the state stays a reference."""
+        # A scalar's term does not keep its declared range, so the value carries that as its origin.
         origin = domain if isinstance(domain, Scalar) else None
         if isinstance(self._held, Term):
             return wrap(
@@ -84,6 +88,7 @@ class _Container(Value):
         """
         place = self._place.part(selector, domain)
         if not (isinstance(value, _Container) and not isinstance(value._held, Term) and value._held.is_at(place)):
+            # With `replaces`, existing references to a container in this place keep its old value.
             place.write(term_of(value, domain), replaces=not isinstance(domain, Scalar))
 
 
@@ -116,6 +121,7 @@ class _Entries(Span):
 
 class MapValue(_Container, containers.MapValue):
     def __iter__(self) -> Iterator[Any]:
+        # The caller's frame tells whether a quantifier is iterating, which gets one variable for all keys.
         return Span(every(self._domain.key)).iterated_by(sys._getframe(1))
 
     def keys(self) -> Any:
@@ -147,6 +153,7 @@ class MapValue(_Container, containers.MapValue):
             if loop is None:
                 new_map = t.with_part(new_map, key, term)
             else:
+                # `closed` binds the variable, which gives the map with this term for each key.
                 new_map = self._term if term is term_of(self[wrap(key)]) else loop.closed(Op.MAPPED, domain, term)
         return wrap(new_map)
 
@@ -161,6 +168,7 @@ class SequenceValue(_Container, containers.SequenceValue[Any]):
         capacity = self._domain.capacity
         if isinstance(capacity, int):
             return range(capacity)
+        # `PYTHON` marks a number that is a Python int with known bounds, and must behave like one here.
         return Span(every(Range(0, capacity - 1)), lambda offset: wrap(offset._term, PYTHON))
 
     def has(self, offset: Any) -> Any:
@@ -182,6 +190,7 @@ class SequenceValue(_Container, containers.SequenceValue[Any]):
         self._place.write(t.lowest(self._domain) if kept_count is t.ZERO else self._changed(Op.TAKE, kept_count))
 
     def pop(self, offset: object = None) -> Any:
+        # `TAKE` and `DROP`, which are `s[:n]` and `s[n:]`, can remove only an end.
         if not (offset is None or (isinstance(offset, int) and offset in (0, -1))):
             raise Refused("pop() at this offset has no symbolic form", "Pop the first or the last element")
         symbolic_draft().check(term_of(self.length > 0), "pops from an empty sequence")
@@ -211,6 +220,7 @@ class SetValue(_Container, sets.SetValue):
     def members(self) -> Any:
         """Return the whole element domain. Refuse a computed set that may have a member outside that domain."""
         domain = every(self._domain.element)
+        # Only a set that lists its members (`Op.SET`), as `including` makes, can bring in such a member.
         added_members = (item for term in t.walk([self._term]) if term.op is Op.SET for item in term.args)
         if all(t.has(domain, term) is t.TRUE for term in added_members):
             return Members(domain)
@@ -277,6 +287,7 @@ class SetValue(_Container, sets.SetValue):
         values.
         """
         set_term = self._term
+        # If `holds` needed a concrete value in an earlier run, its code is now listed in `unrolled`.
         if getattr(holds, "__code__", type(holds)) in symbolic_draft().unrolled:
             cases = [(member, self.has(member), holds(member)) for member in list(self.members())]
             if op is Op.FILTER:
@@ -288,6 +299,7 @@ class SetValue(_Container, sets.SetValue):
             if op is Op.ALL:
                 return loops.all_of([loops.implies(is_member, condition) for _, is_member, condition in cases])
             return loops.any_of([is_member & condition for _, is_member, condition in cases])
+        # Call `holds` once, on a fresh variable. The second `holds` identifies the loop, in case it must be unrolled.
         ((loop, _, condition),) = loops.apply_over_range(set_term, holds, holds)
         assert loop is not None
         body = term_of(condition, t.BOOLEAN)
@@ -303,4 +315,5 @@ class SetValue(_Container, sets.SetValue):
         return self._bind_members(Op.FILTER, holds)
 
 
+# Tell `wrap` which class to use for each kind of domain.
 CONTAINERS.update({Record: RecordValue, Map: MapValue, Sequence: SequenceValue, Set: SetValue})

@@ -30,9 +30,11 @@ class Definedness:
     def _is_defined(self, term: Term) -> Term:
         args = term.args
         defined = [self.is_defined(operand) for operand in term.args]
+        # `ENTRY` reads (map, key), and `ELEMENT` reads (sequence, offset). `t.both` is a conjunction.
         if term.op is Op.ENTRY:
             return t.both(*defined, _has_key(*args))
         if term.op is Op.ELEMENT:  # an unused slot may be read, but not an offset that can never exist
+            # The offset's lower limit must be below the capacity, and its upper limit must not be negative.
             may_fit = t.compare(Op.LESS, self._limit(args[1], False), term_of(args[0].domain.capacity))
             return t.both(*defined, may_fit, t.compare(Op.AT_MOST, t.ZERO, self._limit(args[1], True)))
         if all(condition is t.TRUE for condition in defined):
@@ -45,12 +47,14 @@ class Definedness:
             case Op.IF:
                 return t.both(defined[0], t.choose(args[0], *defined[1:]))
             case Op.PUT:  # the assignment has its own check of the key
+                # The operands are (map, key, new value).
                 return t.both(*defined[:2], t.implies(_has_key(*args[:2]), defined[2]))
             # The operands of FIRST are (range, condition, value, otherwise), and those of FOLD are (set, step, start).
             case Op.FIRST:
                 return t.both(_for_all(term, t.both(defined[1], t.implies(args[1], defined[2]))), defined[3])
             case Op.FOLD:
                 return t.both(defined[2], _in_every_iteration(term, defined[1]))
+        # Any other binder, such as a quantifier, has the operands (set, body), and its variable as its `value`.
         return t.both(defined[0], _for_all(term, defined[1])) if term.op in t.BINDERS else t.both(*defined)
 
     def _compute_limit(self, number: Term, is_upper: bool) -> Term:
@@ -70,8 +74,10 @@ class Definedness:
             case Op.SUBTRACT:
                 return t.arithmetic(number.op, limit(args[0]), self._limit(args[1], not is_upper))
             case Op.IF if any(operand.op is Op.STATE for operand in t.walk(args[:1])):
+                # A test of the state may go either way. Any other test is a constant in that analysis.
                 return t.arithmetic(Op.MAXIMUM if is_upper else Op.MINIMUM, *map(limit, args[1:]))
             case Op.FIRST | Op.LARGEST | Op.SMALLEST:  # at one end of its range
+                # A `RANGE` is (start, end), without the end. Put that end for the variable in the binder's value.
                 end = t.lowest(number.value.domain) if args[0].op is not Op.RANGE else args[0].args[is_upper]
                 end = t.arithmetic(Op.ADD, end, t.constant(-1)) if is_upper and args[0].op is Op.RANGE else end
                 return limit(t.substitute(args[2 if number.op is Op.FIRST else 1], {number.value: end}))
@@ -95,6 +101,7 @@ def _in_every_iteration(fold: Term, holds: Term) -> Term:
     key_range, step, value = fold.args
     key = fold.value
     conditions = []
+    # `SO_FAR` is the accumulator, the result of the earlier iterations. Its operand says of which fold.
     accumulators = [term for term in t.walk([holds]) if term.op is Op.SO_FAR and term.args[0] is key]
     if not accumulators or (members := enumerate_range(key_range)) is None:
         return t.FALSE if accumulators else _for_all(fold, holds)

@@ -80,6 +80,7 @@ class Place:
         if isinstance(selector, Term) and isinstance(self.domain, Map):
             keys = every(self.domain.key)
             key_range = self.draft.ranges.get(selector)
+            # A variable that ranges over exactly the map's keys needs no check.
             ranges_over_keys = key_range is not None and key_range.op is keys.op and key_range.args == keys.args
             has_key = t.TRUE if ranges_over_keys else t.has(keys, selector)
         times = (*self.times, len(self.draft.writes))
@@ -122,6 +123,7 @@ class Place:
 
 
 def _is_numeric(domain: Domain) -> bool:
+    """Return whether a domain may depend on a bound: a number, a sequence, or a map or set over numbers."""
     inner = domain
     if isinstance(domain, Map):
         inner = domain.key
@@ -188,6 +190,7 @@ class Draft:
 
     def opened(self, over: Term, site: object) -> Loop:
         """Start a loop over a set, with a fresh variable. `site` identifies the loop in the model's code."""
+        # A negative level keeps the variable apart from parameters (level 0) and from bound variables (from 1 on).
         variable = t.node(Op.VARIABLE, over.domain.element, value=t.Name("", -1 - len(self.ranges)))
         self.ranges[variable] = over
         if loops.enumerate_range(over if over.op is Op.RANGE else every(over.domain.element)) is not None:
@@ -206,6 +209,7 @@ class Draft:
         Their constants add up, so `length - 2 > 3` counts as 5. `timer < 100` is ignored if no bound affects the timer.
         """
         total = sum(map(self._magnitude, numbers))
+        # `meets_bound` says that the number is used where a bound may limit it, as in an assignment.
         if total > self.largest[0] and (meets_bound or not all(map(self._is_fixed, numbers))):
             self.largest = total, here()
         if total > self.most_members and any(map(self._grows_with_cluster, numbers)):
@@ -221,6 +225,7 @@ class Draft:
     def _has_fixed_range(self, number: Term) -> bool:
         """Return whether a number's range is independent of the bounds, once the replicas and min ISR are fixed."""
         if number.op in (Op.CONSTANT, Op.ADD, Op.SUBTRACT, Op.MULTIPLY, Op.MINIMUM, Op.MAXIMUM, Op.IF):
+            # The slice skips the test of an `IF`, which does not affect the range.
             return all(map(self._is_fixed, number.args[number.op is Op.IF :]))
         if _is_replica_count(number):
             return True
@@ -235,6 +240,7 @@ class Draft:
         """Return how much constants contribute to a number. A domain's lower limit counts, as does a fixed upper
         limit.
         """
+        # `DROP` is the slice `s[n:]`, whose n counts like a subtraction from the length.
         if (number.domain is not t.INTEGER and number.op is not Op.DROP) or number.op is Op.CONSTANT:
             return abs(number.value) if number.domain is t.INTEGER else 0
         if number.op is Op.SIZE and is_fixed(element := number.args[0].domain.element):
@@ -251,6 +257,7 @@ class Draft:
 
     def read_path(self, term: Term, path: Path) -> Term:
         for selector in path:
+            # The guard may say that two keys differ, so that an update at one key can be skipped.
             term = t.field(term, selector) if isinstance(selector, str) else t.entry(term, selector, self.guard)
         return term
 
@@ -284,6 +291,7 @@ class Draft:
         )
 
     def check(self, holds: Term, what: str) -> None:
+        """Require that `holds` is true wherever this line is reached, or else the step has the model error `what`."""
         if holds is not t.TRUE:
             self.checks.append(Check(t.implies(t.both(*self.guard, self._scope), holds), what, here()))
 
@@ -332,6 +340,7 @@ class Draft:
         try:
             yield
         except Impossible:
+            # The checks survive the rollback, since a `require` must not hide an error that comes before it.
             checks = self.checks[:]
             self._scope = outer_scope
             self.is_ruled_out = False
@@ -357,6 +366,7 @@ class Draft:
 
     @contextmanager
     def unguarded(self, _state: object) -> Iterator[None]:
+        """Ignore `require` in the block, which runs an action's code to build an initial state."""
         was_ignoring = self.ignores_guards
         self.ignores_guards = True
         yield
@@ -364,6 +374,7 @@ class Draft:
 
     @contextmanager
     def unless_it_needs_its_guard(self) -> Iterator[None]:
+        """Refuse a block that assigns and also ignores a guard. Only with known bounds can such a block be judged."""
         state_before = self.state
         ignored_count = len(self._ignored_guards)
         yield
@@ -401,6 +412,8 @@ class Draft:
         new_guards = self.guard[guard_count:]
         new_checks = self.checks[check_count:]
         conditions = [*new_guards, *(check.holds for check in new_checks)]
+        # Each variable gets a fold of its own, so it may read no other accumulator, and conditions may read none.
+        # Guards and checks cannot be mixed, since their order across iterations would be lost.
         for name, terms in (("", conditions), *((name, [t.field(state_after, name)]) for name in names)):
             other_accumulators = {term for other, term in accumulators.items() if other != name}
             if other_accumulators.intersection(t.walk(terms)) or (new_guards and new_checks):
@@ -423,6 +436,7 @@ def _build_fold(loop: Loop, accumulator: Term, next_value: Term, initial: Term) 
     key = loop.variable
     if next_value is accumulator:
         return initial
+    # `PUT` is (map, key, value), `EVERY` is a whole domain, and `MAPPED` builds a map from a value for each key.
     if next_value.op is Op.PUT and next_value.args[:2] == (accumulator, key) and loop.over.op is Op.EVERY:
         value = t.substitute(next_value.args[2], {t.entry(accumulator, key): t.entry(initial, key)})
         if accumulator not in t.walk([value]):

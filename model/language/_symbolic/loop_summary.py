@@ -44,6 +44,7 @@ def run_turns(draft: Draft, over: Term, body: Callable[[Any], None]) -> bool:
 
     Return False, with no effect, if a turn may read what an earlier turn assigned.
     """
+    # `opened` makes a fresh variable for the turn's number, and `restore` undoes a trial run of the body.
     loop = draft.opened(over, None)
     restore = draft._saved()
     before_loop = draft.state
@@ -55,9 +56,11 @@ def run_turns(draft: Draft, over: Term, body: Callable[[Any], None]) -> bool:
     assigned_paths = [write.path for write in draft.writes[write_count:]]
     replacing_writes = [write for write in draft.writes[write_count:] if write.replaces is not t.FALSE]
     restore()
+    # A term's `free` has the variables that it mentions.
     paths = _outermost_prefixes(assigned_paths, lambda selector: key not in selector.free)
     if any(draft.overlap(*pair) is not t.FALSE for pair in combinations(paths, 2)):  # one unknown must hold both
         paths = _outermost_prefixes(assigned_paths, lambda selector: selector.op is Op.CONSTANT)
+    # A `SO_FAR` term is the unknown: whatever the earlier turns have left in the part.
     unknowns = {path: t.node(Op.SO_FAR, draft.read_path(before_loop, path).domain, key, value=path) for path in paths}
     draft.writes += replacing_writes  # an earlier turn may have replaced these containers
     for path, unknown in unknowns.items():
@@ -128,6 +131,8 @@ def _value_after_loop(draft: Draft, loop: Loop, after_turn: Term, unknown: Term,
         )
         return t.node(Op.RECORD, domain, *fields)
     if isinstance(domain, Map | Set):
+        # Find the final entry for an arbitrary key. `closed` then binds that key, which gives the whole map or set.
+        # `PUT` is a map with one entry changed, and has the operands (map, key, value).
         entry_loop = draft.opened(every(domain.key if isinstance(domain, Map) else domain.element), None)
         entry_key = entry_loop.variable
         if after_turn.op is Op.PUT and after_turn.args[:2] == (
@@ -146,7 +151,8 @@ def _value_after_loop(draft: Draft, loop: Loop, after_turn: Term, unknown: Term,
         return entry_loop.closed(Op.MAPPED if isinstance(domain, Map) else Op.FILTER, domain, final_entry)
     assigns, value = _split_assignment(after_turn, unknown, before_loop)
     last_turn = loop.closed(Op.LARGEST, t.INTEGER, t.choose(assigns, key, t.constant(-1)))
-    # A counter does read earlier turns. If it grows by 1 in consecutive turns, their number gives its final value.
+    # A counter does read earlier turns. If it grows by 1 in consecutive turns, their number gives its final value. Its
+    # term is IF(test, unknown + 1, unknown).
     if (
         after_turn.op is Op.IF
         and after_turn.args[2] is unknown
@@ -154,6 +160,7 @@ def _value_after_loop(draft: Draft, loop: Loop, after_turn: Term, unknown: Term,
         and _is_increment(after_turn.args[1], unknown, key)
     ):
         later_turns = t.arithmetic(Op.SUBTRACT, last_turn, key)
+        # `first(test, value, default)` gives the value in the first turn that passes the test.
         return loop.first(
             after_turn.args[0],
             t.substitute(after_turn.args[1], {unknown: t.arithmetic(Op.ADD, before_loop, later_turns)}),
@@ -199,10 +206,12 @@ def _read_at_key(container: Term, key: Term, unknown: Term) -> Term:
 
 def _split_assignment(after_turn: Term, unknown: Term, before_loop: Term) -> tuple[Term, Term]:
     """Return the condition under which a turn assigns a scalar, and the value that it then assigns."""
+    # Conditions are simplified, so `if c: flag = True` arrives as `c or flag`, and clearing it as `not c and flag`.
     if after_turn.op in (Op.AND, Op.OR) and unknown in after_turn.args:
         other_operands = t.junction(after_turn.op, (operand for operand in after_turn.args if operand is not unknown))
         return (other_operands, t.TRUE) if after_turn.op is Op.OR else (t.negate(other_operands), t.FALSE)
     if after_turn.op is Op.IF:
+        # Each branch gives such a pair, and the test chooses between the conditions and between the values.
         then, otherwise = (_split_assignment(operand, unknown, before_loop) for operand in after_turn.args[1:])
         return t.choose(after_turn.args[0], then[0], otherwise[0]), t.choose(after_turn.args[0], then[1], otherwise[1])
     return (t.FALSE, before_loop) if after_turn is unknown else (t.TRUE, after_turn)

@@ -63,6 +63,7 @@ class Loop:
 
 def enumerate_range(over: Term) -> list[Term] | None:
     """List the members of a range, or return None if they depend on a bound."""
+    # `EVERY` is a whole domain of names or Booleans. `RANGE` has the operands (start, end), without the end.
     if over.op is Op.EVERY:
         return [t.constant(code, over.domain.element) for code in over.domain.element.codes()]
     if over.op is Op.RANGE and all(limit.op is Op.CONSTANT for limit in over.args):
@@ -112,6 +113,7 @@ class Span:
         members.
         """
         site = frame.f_code, frame.f_lasti
+        # `starts_clause` reads the caller's source. It gives None if that cannot tell, and the bytecode then decides.
         is_clause = starts_clause(frame) if symbolic_draft() else False
         if is_clause or (is_clause is None and bytecode.starts_loop(*site)):
             return self._iterate_clause(site, is_clause)
@@ -131,6 +133,7 @@ class Span:
     def _iterate_clause(self, site: object, is_clause: bool | None) -> Iterator[Any]:
         """Yield one item with fresh variables if a quantifier is running the caller, and otherwise every member."""
         draft = symbolic_draft()
+        # `_run_generator` has put the frame of the quantifier's generator here.
         frame, open_loops = draft.quantifying[-1] if draft.quantifying else (None, [])
         caller = sys._getframe(1)
         is_quantified = frame is caller and (is_clause or bytecode.runs_clause(caller.f_code, caller.f_lasti))
@@ -139,6 +142,7 @@ class Span:
             return
         new_loops = self._open_loops(site)
         open_loops += new_loops
+        # The body runs during the `yield`. The snapshot shows whether it changed any Python object.
         snapshot = HeapSnapshot(make_root_reader(caller))
         yield self.item(*(wrap(loop.variable) for loop in new_loops))
         del open_loops[-len(new_loops) :]
@@ -163,6 +167,7 @@ class Span:
         stop = high
         if index.stop is not None:
             stop = self._check_position(index.stop)
+            # If i ranges below the same end, neither `[:i]` nor `[:i + 1]` needs to be cut off at that end.
             variable, offset = t.split_offset(stop)
             is_inside = variable is not t.ZERO and offset <= 1 and symbolic_draft().ranges[variable].args[1] is high
             stop = stop if is_inside else t.arithmetic(Op.MINIMUM, stop, high)
@@ -215,6 +220,7 @@ def apply_over_range(over: Term, function: Callable[[Any], Any], site: Any) -> I
     loop = draft.opened(over, code)
     if getattr(code, "co_argcount", 0):
         loop.name = code.co_varnames[0].strip("_") or loop.name
+    # While this entry is there, the draft refuses assignments and `require`.
     draft.quantifying.append((None, [loop]))
     snapshot = HeapSnapshot(lambda: [function])
     result = function(wrap(loop.variable))
@@ -288,6 +294,7 @@ def where(condition: Any, then: Any, otherwise: Any) -> Any:
 
 def _choose_value(choose: Callable[[Term, Term], Term], *values: Any) -> Any:
     """Choose between two values. If the code for none may not be -1, return a `Choice`, which can only be assigned."""
+    # Here none is always -1. With known bounds, it lies just below the range of the other value.
     term = choose(*to_common_terms(*(wrap(value.assigned) if isinstance(value, Choice) else value for value in values)))
     has_none = term.domain is t.INTEGER and any(value is none for value in values)
     is_choice = any(isinstance(value, Choice) or (has_none and not _begins_at_0(value)) for value in values)
@@ -299,6 +306,7 @@ def _begins_at_0(value: object) -> bool:
     if not isinstance(value, Scalarlike):
         return True
     term = term_of(value, t.INTEGER)
+    # The origin is the domain that the value was read from, or `COMPUTED` for a result of arithmetic.
     origin = getattr(value, "_origin", None)
     if origin is COMPUTED:
         return False
@@ -318,6 +326,7 @@ def count(*conditions: Any) -> Any:
     for loops, condition in _collect_arguments(conditions):
         if loops:
             loop = _require_one_loop(loops, "count()")
+            # The count is the size of the set of those values that satisfy the condition.
             members = loop.closed(Op.FILTER, Set(loop.over.domain.element), term_of(condition, t.BOOLEAN))
             total += wrap(t.node(Op.SIZE, t.INTEGER, members))
         else:
@@ -332,6 +341,7 @@ def first(cases: Iterable[tuple[Any, Any]], *, otherwise: Any) -> Any:
             otherwise = where(condition, value, otherwise)
             continue
         loop = _require_one_loop(loops, "first()")
+        # The term picks the least number that passes, so it needs an ordered range with one case for each number.
         if loop.over.op is not Op.RANGE or loop.variable in used_variables or isinstance(value, dict):
             raise Refused("this first() has no symbolic form", "Give one value for each number", loop.variable)
         used_variables.append(loop.variable)

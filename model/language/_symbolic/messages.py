@@ -41,6 +41,7 @@ def table_after_discard(kind: Kind, table: Term, keys: Sequence[Term]) -> Term:
     def remove_copy(slot: Term) -> Term:
         copies = wrap(slot).copies
         empty = t.lowest(kind.slot)
+        # `most` is how many copies a slot can hold. `WITH` is a record with one field replaced.
         if kind.most == 1:
             return empty
         return t.choose(
@@ -90,6 +91,7 @@ def _update_nested(table: Term, keys: Sequence[Term], change: Callable[[Term], T
     """
     if not keys:
         return change(table)
+    # `ENTRY` reads a map at a key, and `PUT` is the map with that entry replaced.
     new_entry = _update_nested(t.node(Op.ENTRY, table.domain.value, table, keys[0]), keys[1:], change)
     return t.node(Op.PUT, table.domain, table, keys[0], new_entry)
 
@@ -97,12 +99,17 @@ def _update_nested(table: Term, keys: Sequence[Term], change: Callable[[Term], T
 def _is_in_domain(domain: Scalar, value: object) -> Term:
     key = term_of(value, domain)
     keys = every(domain)
+    # A parameter or loop variable that ranges over exactly this domain needs no test.
     key_range = symbolic_draft().ranges.get(key)
     return t.TRUE if key_range and (key_range.op, key_range.args) == (keys.op, keys.args) else t.has(keys, key)
 
 
 class KindValue(cells.KindValue):
-    """The messages of one kind. A `fields` argument has the values by which the user selects messages."""
+    """The messages of one kind. A `fields` argument has the values by which the user selects messages.
+
+    The base class builds `send` on `_put`, `discard` on `_remove`, and the queries on `_quantify` and `_count`. Its
+    `_slot(keys)` gives the part of the table at these keys, so `_slot(())` is the whole table, a field of `_net`.
+    """
 
     def _key_terms(self, keys: Keys) -> list[Term]:
         return list(map(term_of, keys, self._kind.keys.values()))
@@ -128,6 +135,7 @@ class KindValue(cells.KindValue):
             terms = (loops.quantify_loops(Op.ALL if is_all else Op.ANY, open_loops, term) for open_loops, term in cases)
             return wrap(t.junction(Op.AND if is_all else Op.OR, terms))
 
+        # A key outside its domain selects no message.
         keys_are_valid = wrap(self._are_keys_valid(fields))
         condition = quantify_keys(list(self._kind.keys), ())
         return loops.implies(keys_are_valid, condition) if is_all else keys_are_valid & condition
@@ -138,6 +146,7 @@ class KindValue(cells.KindValue):
         """Yield the body's condition for a variable of one key field or, if the body needs its value, for each
         value.
         """
+        # The last argument identifies this loop, so that a second run can unroll it.
         for loop, _, condition in loops.apply_over_range(every(self._kind.keys[name]), body, (site.__code__, name)):
             open_loops = []
             if loop:
@@ -151,6 +160,7 @@ class KindValue(cells.KindValue):
         A fixed range of numbers, such as the positions in a pair, is always unrolled: no proof can count numbers.
         """
         domains = {name: domain for name, domain in self._kind.keys.items() if name not in fields}
+        # Sort a key with an unknown number of values to the end, where it is the one that is counted over.
         free_keys = sorted(domains, key=lambda name: loops.enumerate_range(every(domains[name])) is None)
         keys_are_valid = wrap(self._are_keys_valid(fields))
         total = wrap(t.ZERO)
@@ -199,6 +209,7 @@ class KindValue(cells.KindValue):
         def rebuild_part(keys: Keys) -> Any:
             old_part = self._slot(keys)
             remaining = names[len(keys) :]
+            # While an unspecified key remains, rebuild every entry at this level. After that, one update is enough.
             if any(name not in fields for name in remaining):
                 is_free = remaining[0] not in fields
                 return old_part.mapped(
@@ -217,6 +228,11 @@ class KindValue(cells.KindValue):
 
 
 class PairsValue(cells.PairsValue, KindValue):
+    """The messages of a `per_pair` kind. `send` calls `_append`, and `discard` calls `_drop`.
+
+    `chosen(pair)` gives, for each slot of a pair, the condition that its message is to be removed.
+    """
+
     def _append(self, pair: Keys, payload: Fields) -> Any:
         kind = self._kind
         terms = self._check_and_convert(pair, payload)
@@ -234,6 +250,7 @@ class PairsValue(cells.PairsValue, KindValue):
 
 class MessagesValue(RecordValue):
     def __getattr__(self, name: str) -> Any:
+        # This raises an error if there is no such kind.
         self._table(name)
         kind = self._domain._kinds[name]
         return PairsValue(kind, self) if kind.per_pair else KindValue(kind, self)
@@ -242,4 +259,5 @@ class MessagesValue(RecordValue):
         return super().__getattr__(name)
 
 
+# Make `wrap` use this class for a variable that is declared as `Messages`.
 CONTAINERS[Messages] = MessagesValue

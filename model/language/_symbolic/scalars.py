@@ -39,6 +39,7 @@ class Refused(ModelError):
         why = "Proofs for all sizes and the export to TLA+ run the model without values for its bounds"
         super().__init__(what, where=here(), why=why, instead=instead)
         self.variables = frozenset().union(*(term.free for term in needed_terms))
+        # The draft is the record of the function that is running.
         if draft := symbolic_draft():
             draft.refusal = draft.refusal or self  # even if the function catches it
 
@@ -60,6 +61,7 @@ def note_opaque(term: Term) -> None:
 
     After such a use, as in `offset * offset`, the constants in the code no longer tell which bounds are large enough.
     """
+    # `OPAQUE` holds a list only while a caller is collecting such lines.
     if (opaque_lines := OPAQUE.get()) is not None:
         draft = symbolic_draft()
         parts = [term] if term.domain is t.INTEGER else t.walk([term])
@@ -138,6 +140,8 @@ class _Scalar(Value):
 
     def __repr__(self) -> str:
         """Ordinary staging shows the value of whatever does not depend on the state."""
+        # `UNSTAGED` is set while a model is built with unknown bounds. `STATE` and `NEXT` read the state before and
+        # after a step. Any other text could steer the model's code, so it must be the same in both runs.
         if not (symbolic_draft() or UNSTAGED.get()) or any(
             term.op in (Op.STATE, Op.NEXT) for term in t.walk([self._term])
         ):
@@ -239,6 +243,7 @@ def term_of(value: Any, domain: Domain | None = None) -> Term:
 def _term_of(value: Any, domain: Domain | None = None) -> Term:
     if isinstance(value, Value):
         term = value.assigned if isinstance(value, Choice) and isinstance(domain, Option) else value._term
+    # The next two cases are constants of ordinary staging, such as those that a file makes at its top level.
     elif isinstance(value, scalars.Scalarlike) and value.expr.is_constant:
         require_none_is_minus_one(value.domain)
         term = t.constant(value.expr.value, value.domain)
@@ -307,6 +312,7 @@ def require_none_is_minus_one(domain: Scalar) -> None:
 def every(domain: Scalar) -> Term:
     """Return the term for the set of all values of a domain. Replicas of unknown number are a range of integers."""
     require_none_is_minus_one(domain)
+    # `_is_crowd` marks such replicas. A `RANGE` excludes its end, and `EVERY` is a whole domain of known size.
     if domain.sort == INT or domain._is_crowd:
         return t.node(Op.RANGE, Set(domain), term_of(domain.low), term_of(domain.high + 1))
     if isinstance(domain, Option):
@@ -315,6 +321,7 @@ def every(domain: Scalar) -> Term:
 
 
 def member(domain: Scalar, code: int) -> Term:
+    """Return the constant with this integer code. The code of a parameter that is a set (`Subsets`) is a bit mask."""
     if isinstance(domain, Subsets):
         element = domain.element
         return t.node(

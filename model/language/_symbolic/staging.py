@@ -125,18 +125,21 @@ class Form:
         return self._action(self.start or _lowest_state, t.lowest(self._record))
 
     def actions(self) -> list[Action]:
+        # A lossy or duplicating network brings actions of its own.
         actions = [*self.action_functions, *network_actions(self.variables)]
         return [self._action(action.function, self._state(Op.STATE)) for action in actions]
 
     def predicate(self, marked: PredicateFunction) -> Predicate:
         function = marked.function
         extra_arguments = []
+        # An invariant that is written `(before, after)` also gets the state after the step.
         if compares_states(function):
             extra_arguments.append(wrap(self._state(Op.NEXT)))
         draft = Draft(self._state(Op.STATE), self.mechanisms, set())
         while not (outcome := self._run(function, draft, extra_arguments, marked.role is Role.LEMMA)):
             draft = Draft(self._state(Op.STATE), self.mechanisms, draft.unrolled)
         summary_and_location = inspect.getdoc(function) or "", definition(function)
+        # Only a function in plain Python, which the loader has rewritten, can raise in some states.
         checks = [check.holds for check in draft.checks if is_rewritten(function)]
         is_defined = t.both(self._is_defined(outcome[0]), *checks)
         return Predicate(marked.name, *summary_and_location, outcome[0], is_defined, draft.largest, draft.most_members)
@@ -160,10 +163,12 @@ class Form:
         return staged_hints
 
     def _state(self, op: Op) -> Term:
+        """Return a record of all variables, as they are before a step (`Op.STATE`) or after it (`Op.NEXT`)."""
         parts = (t.node(op, domain, value=name) for name, domain in self.variables.items())
         return t.node(Op.RECORD, self._record, *parts)
 
     def _action(self, function: Function, state: Term) -> Action:
+        # A parameter that is a message becomes one parameter for each key field, and the wrapper looks the message up.
         declared = declared_by(function, self.domains, self.variables)
         parameters = flatten_parameters(function, declared)
         function = with_messages(function, declared)
@@ -187,6 +192,8 @@ class Form:
         ]
         for arguments in itertools.product(*choices):
             draft = Draft(state, self.mechanisms, unrolled)
+            # Tell the draft what each parameter ranges over, and which parameters can be unrolled (`sites`). A
+            # parameter that is a set (`Subsets`) always can.
             for parameter, argument in zip(parameters, arguments, strict=True):
                 if not isinstance(parameter.domain, Subsets):
                     draft.ranges[argument] = every(parameter.domain)
@@ -212,6 +219,7 @@ class Form:
                         draft.checks.append(Check(holds, "reads what is not there", None))
                 cases.append(Case(arguments, tuple(dict.fromkeys(draft.guard)), updates, tuple(draft.checks)))
             elif draft.checks:
+                # A `require` always fails, but an error that comes before it must still be reported.
                 cases.append(Case(arguments, (t.FALSE,), updates, tuple(draft.checks)))
         return tuple(cases), largest, most_members
 
@@ -223,6 +231,7 @@ class Form:
         """
         result = t.TRUE
         try:
+            # `located` gives errors the user's line. `Impossible` ends the run at a `require` that always fails.
             with located(function), being_staged(draft), suppress(Impossible):
                 mechanisms = mechanisms_for(function, self.mechanisms)
                 returned = function(RecordValue(Place(draft, self._record)), *arguments, **mechanisms)
@@ -239,6 +248,7 @@ class Form:
                 draft.refusal = Refused("a loop's variable is used after the loop", "Use a quantifier", *escaped)
                 draft.refusal.where = definition(function)
         except ModelError:
+            # Creating a `Refused` records it in `draft.refusal`, so it counts even if the model's code has caught it.
             if draft.refusal is None:
                 raise
         if draft.refusal is None:
@@ -258,6 +268,7 @@ def _list_escaped_variables(term: Term) -> list[Term]:
 
 
 def _wrap_argument(parameter: Parameter, term: Term) -> Any:
+    # A term does not show whether it may be none, so the value is told if its domain is an option.
     return wrap(term, parameter.domain if isinstance(parameter.domain, Option) else None)
 
 

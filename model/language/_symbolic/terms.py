@@ -140,6 +140,7 @@ def node(op: Op, domain: Domain, *args: Term, value: Any = None) -> Term:
         term.level = max((arg.level for arg in args), default=0)
         if op in BINDERS:
             term.free = term.free - {value}
+            # A binder's `value` is its variable, whose own `value` is a `Name`.
             term.level = max(term.level, value.value.level)
     return term
 
@@ -246,6 +247,7 @@ def has(members: Term, item: Term) -> Term:
     if members.op is Op.RANGE:
         return both(compare(Op.AT_MOST, members.args[0], item), compare(Op.LESS, item, members.args[1]))
     if members.op is Op.EVERY and item.op is Op.CONSTANT:
+        # The only constant outside such a domain is none.
         return TRUE if item.value >= 0 else FALSE
     return node(Op.HAS, BOOLEAN, members, item)
 
@@ -310,6 +312,7 @@ def entry(table: Term, key: Term, assumptions: Collection[Term] = ()) -> Term:
     if table.op is Op.LOWEST:
         return lowest(domain.value)
     is_key = (key.op is Op.CONSTANT and key.value >= 0) or key.op is Op.VARIABLE
+    # A `MAPPED` is (keys, value), so its entry is that value with the key in place of the bound variable.
     if table.op is Op.MAPPED and isinstance(domain.value, Record) and table.args[0].op is Op.EVERY and is_key:
         return substitute(table.args[1], {table.value: key})
     return node(Op.ENTRY, domain.value, table, key)
@@ -317,6 +320,7 @@ def entry(table: Term, key: Term, assumptions: Collection[Term] = ()) -> Term:
 
 def with_part(container: Term, selector: str | Term, part: Term) -> Term:
     """Return a record with one field replaced, or a map with one entry replaced."""
+    # Drop an update of the same part that this one overwrites, and add none that would change nothing.
     if isinstance(selector, str):
         base = container.args[0] if container.op is Op.WITH and container.value == selector else container
         return base if field(base, selector) is part else node(Op.WITH, container.domain, base, part, value=selector)

@@ -22,6 +22,7 @@ _FUNCTION_NODES: Final = ast.FunctionDef | ast.AsyncFunctionDef | ast.Lambda
 @cache_per_site
 def find_entered_block(frame: FrameType) -> Block | bytecode.Block | None:
     """Return the `with` statement that the frame is entering, or None if it is not entering one."""
+    # The path leads from the module down to the node being run, and is empty for code without source.
     path = find_running_nodes(frame)
     scope_depths = [
         depth for depth, node in enumerate(path) if isinstance(node, _FUNCTION_NODES | ast.ClassDef | ast.Module)
@@ -29,6 +30,7 @@ def find_entered_block(frame: FrameType) -> Block | bytecode.Block | None:
     if not scope_depths:
         fallback = bytecode.Block(frame.f_code, frame.f_lasti)
         return None if fallback.end is None else fallback
+    # Python may place the instruction on the context expression, two nodes below the statement.
     path = path[scope_depths[-1] : -2 if isinstance(path[-2], ast.withitem) else None]
     return Block(path, frame.f_code, frame.f_lasti) if isinstance(path[-1], ast.With) else None
 
@@ -48,6 +50,7 @@ class Block:
         return self._jumps is not None and (self._jumps.end is None or self._jumps.is_left_early(left_at))
 
     def _reads(self, name: str) -> bool:
+        # The first item, normally the `when(...)` itself, is evaluated before the block.
         return _Liveness(name).is_live_before([self._node.items[1:], self._node.body], False, _LiveAtJumps())
 
     def _reads_later(self, name: str, is_in_template: bool) -> bool:
@@ -99,6 +102,7 @@ class _Liveness:
         live = partial(self.is_live_before, exits=exits)
         match node:
             case list():
+                # Any statement may raise, so a name that a handler reads is live before each statement.
                 for child in reversed(node):
                     live_out = live(child, live_out) or (exits.raised and isinstance(child, ast.stmt))
                 return live_out
@@ -127,6 +131,7 @@ class _Liveness:
             case ast.BoolOp():
                 return self._is_live_before_test(node, live_out, live_out, exits)
             case ast.Compare(head, _, [_, _, *_] as rest) | ast.Assert(head, rest):
+                # The rest may be skipped, so an assignment in it does not end the name's life.
                 return live(head, live_out | live(rest, live_out))
             case ast.Match(subject, cases):
                 live_in_cases = [live(child, live_out) for child in cases]
@@ -151,6 +156,7 @@ class _Liveness:
         return live_out if node is None else live(list(ast.iter_child_nodes(node)), live_out)
 
     def _is_live_before_test(self, node: Any, if_true: bool, if_false: bool, exits: _LiveAtJumps) -> bool:
+        """Analyse a test with its short circuits, given whether the name is live after each of its outcomes."""
         match node:
             case ast.Constant(value):
                 return if_true if value else if_false
@@ -168,6 +174,7 @@ class _Liveness:
             live_in_with = self.is_live_before(node.body, live_out, exits._replace(raised=live_out or exits.raised))
             return self.is_live_before(node.items, live_in_with, exits)
         if isinstance(node, ast.Try | ast.TryStar):
+            # Every way out passes through `finally`.
             live_out, *live_before_finally = (
                 self.is_live_before(node.finalbody, is_live, exits) for is_live in (live_out, *exits)
             )

@@ -33,6 +33,7 @@ class Block:
         # Whatever the body does, the handler that swallows its exceptions leads to the next statement.
         for handler in self._handlers_of(self._next_offset(entered_at)):
             if self._by_offset[self._next_offset(handler)].opname == "WITH_EXCEPT_START":
+                # The handler calls `__exit__`, and its first jump is taken if that swallows the exception.
                 self.end = next(
                     instruction.argval
                     for instruction in instructions
@@ -118,6 +119,7 @@ class Block:
 
 
 def _normalise(instruction: dis.Instruction) -> tuple[str, object]:
+    # Newer versions of Python may optimise only one copy of a load to `LOAD_FAST_BORROW`.
     return instruction.opname.replace("_BORROW", ""), instruction.argval
 
 
@@ -163,6 +165,7 @@ def runs_clause(code: CodeType, offset: int) -> bool:
     body_opnames = (
         instruction.opname for instruction in instructions if loop.offset < instruction.offset < loop.argval
     )
+    # `:=` stores to a variable outside the generator, which is none of its own cell variables.
     stored_names = {
         instruction.argval for instruction in instructions if instruction.opname in ("STORE_DEREF", "STORE_GLOBAL")
     }

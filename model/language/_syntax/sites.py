@@ -42,6 +42,7 @@ def find_running_nodes(frame: FrameType) -> list[Any]:
     """Return the nodes from the module down to the one being run, or an empty list if the code has no source."""
     code = frame.f_code
     file_globals = frame.f_globals
+    # There is one position for every two bytes of code.
     line, end_line, column, end_column = next(islice(code.co_positions(), frame.f_lasti // 2, None))
     # tidegauge's loader keeps the tree of a user's file in `__syntax__`.
     tree = file_globals.get("__syntax__") if file_globals.get("__file__") == code.co_filename else None
@@ -87,6 +88,7 @@ def _find_enclosing_nodes(node: Any, start: tuple[Any, Any], end: tuple[Any, Any
 def drops_result(frame: FrameType) -> bool:
     """Whether the call that the frame is making is a statement of its own."""
     path = find_running_nodes(frame)
+    # The last node is the call, and the one before it is its parent.
     return isinstance(path[-2], ast.Expr) if path else bytecode.drops_result(frame)
 
 
@@ -99,6 +101,7 @@ def starts_clause(frame: FrameType) -> bool | None:
     match find_running_nodes(frame):
         case []:
             return None
+        # Depending on its version, Python places the instruction on the whole generator or on the clause's iterable.
         case [*_, ast.GeneratorExp() as generator]:
             pass
         case [*_, ast.GeneratorExp() as generator, ast.comprehension(iter=iterable), node] if node is iterable:
