@@ -226,6 +226,7 @@ def _read_loop_variables(generator: GeneratorType[Any, Any, Any]) -> tuple[Bindi
 
 
 def _find_common_domain(*values: object) -> Scalar:
+    """Return the domain in which to read both alternatives, which is an option if either may be none."""
     domains = [value.domain for value in values if isinstance(value, Scalarlike)]
     if domains:
         options = [domain for domain in domains if isinstance(domain, Option)]

@@ -150,7 +150,7 @@ def protocol(
     once they are proved, with the lemmas listed among them or else with `lemmas`. `meanings` explain variables in
     `tidegauge show`, by their names without keys: `{"nodes.term": "…"}`.
     """
-    if build_symbolic_form := UNSTAGED.get():  # set by a caller that wants the model with unknown bounds
+    if build_symbolic_form := UNSTAGED.get():  # set by a caller that does its own staging
         properties = {"invariants": invariants, "lemmas": lemmas, "witnesses": witnesses}
         return cast("Protocol", build_symbolic_form(variables, initial, actions, properties, domains, mechanisms))
     variables = listable(variables, MOST_LEAVES)
@@ -525,6 +525,7 @@ def _call_read_only(
 def _stage_condition(
     stage: _StagingContext, function: Function, argument_values: Iterable[object] = (), shows_gaps: bool = False
 ) -> Formula:
+    """Stage a function that returns a condition. If it may read a missing entry, run it again with gaps."""
     draft = stage.new_draft(shows_gaps)
     result = _call_read_only(stage, draft, function, argument_values)
     if isinstance(result, Claim):

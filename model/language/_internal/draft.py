@@ -55,8 +55,14 @@ class Reliance:
 class Draft(Source):
     """The state being staged: one expression for each cell, and the guard collected so far.
 
+    Symbolic containers call `load` and `store` with a cell's number. An error that occurs in some states only, such as
+    popping from an empty list, is a `Clash` with a condition. `forbid` hands it to `_faults`, which tracks whether the
+    step goes on to use the wrong value.
+
     `reads` lists the reads that may find nothing, such as a map's at a missing key. They give the lowest value or, if
-    the draft `shows_gaps`, a fresh unknown (see `gaps`). `staged` has the actions that `enabled()` may ask about.
+    the draft `shows_gaps`, a fresh unknown, so that staging can test whether anything depends on them. `staged` has the
+    actions that `enabled()` may ask about. Kafka's helper functions look up the protocol's settings and rules in
+    `mechanisms`, and its declarations in `_variables`.
     """
 
     is_symbolic = False
@@ -267,7 +273,10 @@ def require(*conditions: Any) -> None:
 
 
 def note_ambiguity(text: str, *, only_warns: bool = False) -> None:
-    """Record a warning that the user's line runs with Python's meaning, which may not be the intended one."""
+    """Record a warning that the user's line runs with Python's meaning, which may not be the intended one.
+
+    Unless it `only_warns`, it also makes a strict CI check inconclusive.
+    """
     if drafts and not drafts[-1].is_symbolic and (location := here()):
         drafts[-1]._ambiguities.append(Caution(location, text, is_ambiguity=not only_warns))
 

@@ -68,7 +68,7 @@ class Recovery(LivenessProperty):
     spare: tuple[tuple[str, int], ...] = ()
     # The names of the fault-free actions that are not Kafka's.
     custom: tuple[str, ...] = ()
-    # What a recovery assumes by using certain actions of Kafka's.
+    # Pairs of the name of one of Kafka's actions and what a recovery assumes by using that action.
     caveats: tuple[tuple[str, str], ...] = ()
 
     def expressions(self) -> Iterator[Expr]:

@@ -40,7 +40,10 @@ class Source(Protocol):
         """
 
     def forbid(self, leaf: int, clash: Clash) -> None:
-        """Make the step a model error, reported for this leaf, in the states where `clash.occurs` holds."""
+        """Make the step a model error, reported for this leaf, in the states where `clash.occurs` holds.
+
+        A clash is an error with a condition, since an action runs once for all states and cannot simply raise.
+        """
 
     # As in Python, `me = state.nodes[n]` keeps the old record once `state.nodes[n]` is assigned. This method and the
     # next four support that. Their defaults suit values outside the state, which cannot be replaced.

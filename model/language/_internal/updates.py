@@ -91,6 +91,7 @@ def _group_by_signalling_cell(
 
 
 def _make_signalling_update(draft: Draft, cell: int, leaf: Leaf, errors: list[tuple[int, Clash]]) -> Update:
+    """Build an update that goes below the cell's domain where an error occurs, with what a report needs to name it."""
     invalid_value = ex.constant(leaf.domain.low - 1, leaf.domain.sort)
     value = ex.choose(ex.disjunction(clash.occurs for _, clash in errors), invalid_value, draft.cells[cell])
     texts = tuple((clash.occurs, clash.what) for _, clash in errors)

@@ -226,6 +226,8 @@ def _prepare_change(owner: Any) -> Any:
     return owner
 
 
+# An `Either` that arrives here is None where its test holds. Unless the rest is a scalar, each case is stored by
+# itself. `convert_for_storing` turns None into the domain's code for it, and keeps a number from passing for None.
 @in_each_case
 def _store(owner: Any, is_field: bool, key: Any, value: Any) -> None:
     if isinstance(value, Either) and not isinstance(value.otherwise, Scalarlike | int):

@@ -1,9 +1,10 @@
 """Dispatches every call that a model in plain Python makes while it runs on symbolic values.
 
 `rewriting` turns `f(x)` into `call(f, x)`. The model runs once for all states, through both branches of every `if`, so
-an arbitrary function could have a side effect or misread a symbolic argument. Only three kinds may run: other rewritten
-functions, tidegauge's own functions, and listed built-ins. For example, `len(log)` goes to a replacement that returns a
-symbolic number, and `my_list.append(x)` is refused.
+an arbitrary function could have a side effect or misread a symbolic argument. Only three kinds may run everywhere:
+other rewritten functions, tidegauge's own functions, and listed built-ins. For example, `len(log)` goes to a
+replacement that returns a symbolic number, and `my_list.append(x)` is refused. A user's other functions may run only
+outside any branch that depends on the state.
 
 An `Either` is one of two Python objects, depending on the state. `Items` is a collection whose members depend on it.
 """

@@ -68,6 +68,8 @@ def list_of(values: Any = (), /) -> Any:
     return copy_of(values) if isinstance(values, SequenceValue) else as_list(items_of(values))
 
 
+# Named values (`Member`) form a symbolic set of their domain, which is the union of one part for each item. An item
+# with a loop contributes those values of the loop's variable at which it is there (`FILTER`).
 def set_of(values: Any = (), /) -> Any:
     if isinstance(values, SetValue | Scalar):
         return copy_of(values) if isinstance(values, SetValue) else full_set(values)
@@ -156,6 +158,7 @@ def _is_constant(number: Any) -> bool:
 
 
 def _min_or_max(is_max: bool, /, *values: Any, default: Any = MISSING, key: Any = None) -> Any:
+    """Run `min` or `max`. If the items are known to ascend, that is just the first or last item that is there."""
     if len(values) != 1 and default is not MISSING:
         refuse("min() and max() take a default only with one collection", "Leave it out")
     items = items_of(values[0] if len(values) == 1 else values)
@@ -192,6 +195,7 @@ def _sorted(values: Any, /, *, reverse: Any = False, key: Any = None) -> Any:
 
 
 def _range(*arguments: Any) -> Any:
+    """Return Python's own range for constant limits, and otherwise a collection that depends on the state."""
     limits = [binary("Add", number, 0) for number in arguments]
     if all(map(_is_constant, limits)):
         # Record how far the bounds are from letting the range reach past its start, or past its first stride.

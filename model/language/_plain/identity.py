@@ -71,7 +71,7 @@ def _check_identity_test(lhs: _Operand, rhs: _Operand) -> None:
                 raise ModelError(
                     "`is` compares Python objects, not symbolic values", where=here(), instead=_USE_EQUALITY
                 )
-            # Both cases warn. Unless the local has really held None, the line is also marked as ambiguous.
+            # Both cases warn. Unless the local has really held None, a strict CI check also becomes inconclusive.
             note_ambiguity(_NEVER_SAME, only_warns=means_unset)
         elif (
             isinstance(value, Number)

@@ -149,6 +149,7 @@ def _merge_items(test: Any, then: list[Item], otherwise: list[Item]) -> list[Ite
 
 
 def has_same_presence(item: Item, other: Item) -> bool:
+    """Return whether two items are there under the very same condition. `==` would build a symbolic comparison."""
     conditions = item.is_there, other.is_there
     return (
         conditions[0] is conditions[1]

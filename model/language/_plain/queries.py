@@ -48,7 +48,7 @@ def as_plain(
         for name, function in explicit_functions.items()
         if "__syntax__" in function.__globals__
     }
-    # Hooks are the caller's own helper functions, which take their arguments unconverted.
+    # The hooks limit the work that a query may do, and take their arguments unconverted.
     wrappers |= {name: Method(function) for name, function in hooks.items()}
     return rewriting.rewrite_module(tree, file), {**BUILT_IN_NAMES, **scope, **wrappers, RUNTIME: runtime}
 

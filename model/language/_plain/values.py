@@ -247,6 +247,7 @@ def _merge_conditions(test: Any, then: Any, otherwise: Any) -> Any:
 
 
 def _merge_non_null(test: Any, then: Any, otherwise: Any) -> Any:
+    """Merge two values that are not None, into one value if they have a common form, and else into an `Either`."""
     sides = then, otherwise
     if all(isinstance(side, Truth | bool) for side in sides):
         return merge_branches(test, then, otherwise)

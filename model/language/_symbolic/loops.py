@@ -259,6 +259,7 @@ def _run_generator(generator: GeneratorType[Any, Any, Any]) -> list[tuple[tuple[
 
 
 def quantify_loops(op: Op, loops: Iterable[Loop], body: Term) -> Term:
+    """Bind the loops' variables with `Op.ALL` or `Op.ANY`. Only a body that agrees with an empty range needs none."""
     trivial_body = t.TRUE if op is Op.ALL else t.FALSE
     for loop in reversed(list(loops)):
         if body is not trivial_body:

@@ -31,6 +31,8 @@ from tidegauge.model.language.domains import Range, Scalar
 def table_after_send(
     kind: Kind, table: Term, keys: Sequence[Term], payload: Sequence[Term], copies: int | None = None
 ) -> Term:
+    """Write a message to its slot. `copies` overrides the usual count, for a duplicate that the network makes."""
+
     def fill_slot(slot: Term) -> Term:
         return t.node(Op.RECORD, kind.slot, term_of(copies or count_copies_after_send(kind, wrap(slot))), *payload)
 

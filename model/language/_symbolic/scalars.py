@@ -108,6 +108,7 @@ def _make_operator(build: Callable[[Term, Term], Term], is_reflected: bool = Fal
 
 
 def _wrap_result(term: Term, *operands: object) -> Any:
+    """Wrap an operator's result. Ordinary staging has a Python value there only if all operands are Python values."""
     is_python = all(
         operand._origin is PYTHON if isinstance(operand, Value) else isinstance(operand, int) for operand in operands
     )

@@ -95,7 +95,11 @@ MIN_ISR_BOUND: Final = "min_insync"
 
 
 class Name(NamedTuple):
-    """`text` is from the source. `level` is 0 for a parameter, and at least 1 for the variable of a binder."""
+    """A variable's name, whose `text` is from the source.
+
+    `level` is 0 for a parameter, at least 1 for the variable of a binder, and negative for a loop's variable that is
+    not bound yet.
+    """
 
     text: str
     level: int
