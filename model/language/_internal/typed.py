@@ -117,8 +117,6 @@ def as_domain(value: Any) -> Any:
     return domain_of(value) if value is bool or is_struct(value) or get_origin(value) else value
 
 
-# An `Option` adds none to a domain. A `dict` that may lack keys becomes a sparse `Map`, which has every key and stores
-# none for the absent ones. A `Sequence` is a list with a fixed capacity.
 def domain_of(hint: Any) -> Any:
     """Translate a type annotation to a domain. Raise `ModelError` for a type that has no finite domain."""
     if isinstance(hint, _DOMAINS):
