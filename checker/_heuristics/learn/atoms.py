@@ -9,6 +9,9 @@ len(log[B]) < 1)`. It prefers cheap atoms, because simple lemmas are likelier to
 
 Offsets, epochs and record numbers are all plain integers in a protocol. `ValueKinds` tells them apart, to avoid
 comparing an offset with an epoch.
+
+`system` is the protocol as a Boolean circuit. `system.state.holds(condition)` encodes a condition there and returns its
+literal: a gate's number, which is negative for a negation. `cell.read()` is the expression for a cell's value.
 """
 
 from __future__ import annotations
@@ -61,6 +64,7 @@ class ValueKinds:
         self._cell_by_path = {cell.path: cell for cell in protocol.cells}
         self._parents = list(range(len(protocol.cells)))
         self._cell_of_expr = {cell.read(): cell.number for cell in protocol.cells if cell.domain.size > 1}
+        # The nodes list arguments before the expressions that use them, so kinds spread upwards in one pass.
         for node in nodes:
             if (kind := self._unify(*node.args)) is not None:
                 self._cell_of_expr[node] = kind
@@ -112,6 +116,7 @@ class ValueKinds:
         For example, shifting offsets by 1 turns `log[0].id == 3 and hw < 1` into `log[1].id == 3 and hw < 2`.
         """
         if expr.op is Op.READ:
+            # The `value` of a read is its cell's number. A `Slot` in the path is a list index, and a `Key` a map key.
             parts = list(self._cells[expr.value].path.parts)
             for position, part in enumerate(parts):
                 if self._kinds_along_path[expr.value][position] == kind and isinstance(part, Slot | Key):
@@ -153,6 +158,7 @@ def _generate_atoms(protocol: Protocol, nodes: Sequence[Expr], kinds: ValueKinds
                 conjunction = node if node.op is Op.AND else ex.negate(node)
                 yield conjunction, cost + _CONJUNCT_COST * len(node.args[1:3]), cost + _PENALTY
             else:
+                # Naming one exact value is a sign of overfitting.
                 if node.op is Op.EQUAL and node.args[1].is_constant:
                     cost += _PENALTY
                 yield node, cost, cost
@@ -180,6 +186,7 @@ class Atoms:
         nodes = list(ex.walk([*(expr for step in protocol.steps for expr in step.expressions()), *predicates]))
         self._kinds = ValueKinds(protocol, nodes)
         cheapest = dict[int, tuple[Expr, int, int]]()
+        # Each `atom` here is a triple: the expression, its cost, and the cost of its negation.
         # Several expressions may encode to the same gate. Keep the cheapest expression, and drop the constants.
         for atom in sorted(_generate_atoms(protocol, nodes, self._kinds), key=lambda atom: atom[1] + atom[2]):
             cheapest.setdefault(abs(system.state.holds(atom[0])), atom)
@@ -189,6 +196,7 @@ class Atoms:
         self._atom_of_literal = {literal: number for number, literal in enumerate(self.literals)}
         self.costs = np.array([cost for atom in cheapest.values() for cost in atom[1:]], np.int64)
         self.evaluator = CircuitEvaluator(system.circuit, self.literals[::2])
+        # The table has a row for each even atom, and each word in it has the atom's values in 64 states.
         true_per_word = count_true(self.evaluator.evaluate_table(system.random_states)) / system.random_states.shape[1]
         #: Whether the atom is true in more than 2 and fewer than 62 of 64 random states, and so is far from constant.
         self.is_balanced = np.repeat(abs(true_per_word - 32) < 30, 2)

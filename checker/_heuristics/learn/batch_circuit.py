@@ -70,6 +70,7 @@ def _load_kernels(disk_cache: Cache) -> tuple[dict[str, Any], object]:
         return simplified(kernels.kernels_as_llvm(_KERNEL_NAMES))
 
     cache_key = [code_hash("tidegauge.checker._heuristics.learn.kernels")]
+    # `kept_object` returns the object file and whether it was cached. It calls `source` only on a miss.
     library = load_object(kept_object(disk_cache, "loop", cache_key, source)[0], _KERNEL_NAMES)
     signature = ctypes.CFUNCTYPE(ctypes.c_int64, ctypes.c_char_p)
     return {name: signature(entry_point) for name, entry_point in library.addresses.items()}, library
@@ -79,6 +80,9 @@ class BatchCircuit(Circuit):
     """A circuit that also records its gates as code for the native loops. Create all inputs before any gate.
 
     `input_masks` has a bit mask for each gate, of the inputs on which the gate depends.
+
+    The base class builds formulas (`both` and `all_of` for AND, `where` for IF), and passes each gate that it needs to
+    `_intern_gate`. It lists the gates by number in `gates`, and `_gate_numbers` is the reverse lookup.
     """
 
     def __init__(self, disk_cache: Cache) -> None:
@@ -88,6 +92,7 @@ class BatchCircuit(Circuit):
         self.input_count = 2
         self.input_masks = [0, 0]
         self._code = array("q", [0] * 4 + [TRUE] * 4)
+        # The code of gate `n` runs from row `_first_rows[n]` up to the first row of the next gate.
         self._first_rows = array("q", [0, 1, 2])
         # The operating system allocates pages only when they are used. The values are aligned to a cache line.
         buffer = np.zeros(BLOCK_WORDS * _MAX_GATES + 8, np.int64)
@@ -102,6 +107,7 @@ class BatchCircuit(Circuit):
         return int(self._kernels[kernel](array("q", words).tobytes()))
 
     def variable(self, implying: Literal = TRUE) -> Literal:
+        """Add an input that can be true only where `implying` is. Its row of code merely copies the input to itself."""
         self.input_masks.append(1 << self.input_count)
         self._code.extend([self.input_count] * 4)
         self.input_count += 1
@@ -118,6 +124,7 @@ class BatchCircuit(Circuit):
             if number * max(1, self.input_count // _INPUTS_PER_GATE_UNIT) >= _MAX_GATES:
                 raise GaveUp
             self.gates.append(gate)
+            # `a and b` is written as `b if a else FALSE`, so that one kind of row serves both kinds of gate.
             self._code.extend((number, gate[1], gate[2], gate[3] if gate[0] == IF else FALSE))
             input_mask = input_masks[abs(gate[1])] | input_masks[abs(gate[2])]
             for arg in gate[3:]:
@@ -132,6 +139,7 @@ class BatchCircuit(Circuit):
         """Return the rows of code on which the roots depend, in evaluation order. Each input read has a row too."""
         code = np.frombuffer(self._code, np.int64).reshape(-1, 4)
         row_indices = np.empty(len(code), np.int64)
+        # The loop `below` walks down from the roots, and lists the rows that it meets in `row_indices`.
         row_count = self.call_kernel(
             "below", code, self._first_rows.buffer_info()[0], roots, len(roots), self._visited, row_indices
         )
@@ -145,9 +153,11 @@ class CircuitEvaluator:
         self._circuit = circuit
         self.roots = np.array(roots, np.int64)
         self._rows = circuit.code_for(self.roots)
+        # Inputs have the lowest numbers, so their rows come first.
         input_count = int(self._rows[: circuit.input_count, 0].searchsorted(circuit.input_count))
         self.inputs = self._rows[:input_count, 0]
         self.code = self._rows[input_count:]
+        # Each loop that evaluates roots takes these as its first arguments.
         self.kernel_arguments = (
             circuit.values,
             array_address(self._rows),

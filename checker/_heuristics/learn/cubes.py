@@ -9,6 +9,9 @@ lemmas hold too. A cube's price is the cost of its atoms plus a penalty for the 
 
 Truth values are bit vectors with one bit, or lane, per state. Atom `2n + 1` negates atom `2n`, so only even atoms are
 stored, and `table[atom >> 1] ^ -(atom & 1)` gives the bits of any atom.
+
+For example, if `hw[A] > 0` and `len(log[B]) < 1` are both true in most CTIs, and never together in the corpus, they
+form a cheap cube. The lemma then says that B has a record whenever A has committed one.
 """
 
 from __future__ import annotations
@@ -67,14 +70,17 @@ def vary_ctis(system: TransitionSystem, ctis: Sequence[Array], constraints: Sequ
     """Return a table of 256 random variations of the CTIs, in all of which the constraints stay true."""
     circuit = system.circuit
     evaluator = CircuitEvaluator(system.circuit, constraints)
+    # A cell is one scalar variable of the state, given here as the range of the circuit's inputs that encode it.
     cells = system.rng.permutation(system.input_ranges)
     random_states = system.random_states.take(
         system.rng.permutation(system.random_states.shape[1])[:BLOCK_WORDS], axis=1
     )
     circuit.values[: circuit.input_count] = pack_states(ctis)
+    # This mask of 256 bits protects the lanes with the solver's own CTIs.
     variable_lanes = np.array([-1 << CTIS_PER_GUESS, -1, -1, -1])
     for cell_group in np.split(cells, range(_CELLS_PER_CALL, len(cells), _CELLS_PER_CALL)):
         system.charge_work(1 + len(evaluator.code) // _GATES_PER_WORK_UNIT)
+        # `scatter` gives each cell a random value in turn, and undoes that in the lanes where a constraint fails.
         circuit.call_kernel(
             "scatter",
             *evaluator.kernel_arguments,
@@ -101,12 +107,14 @@ class CubeSearch:
         self._system = system
         self._atoms = atoms
         self._samples = samples
+        # Each row has `BLOCK_WORDS` words for the strict set, followed by as many for the relaxed set.
         self._truth_in_ctis = table = atoms.evaluator.evaluate_table(np.hstack(cti_sets))
         # Only an atom that is true in one of the solver's CTIs can be part of a cube.
         useful_atoms = np.flatnonzero(np.column_stack([table[:, 0], ~table[:, 0]]) & 2**CTIS_PER_GUESS - 1)
         even_atom_counts = np.array(
             [count_true(table[:, :BLOCK_WORDS]), count_true(table[:, BLOCK_WORDS:]), samples.frequencies]
         ).take(useful_atoms >> 1, 1)
+        # A negated atom is true in all the states in which its even partner is false.
         strict_count, relaxed_count, frequency = np.where(
             useful_atoms & 1, [[LANES], [LANES], [_ALWAYS]] - even_atom_counts, even_atom_counts
         )
@@ -122,6 +130,7 @@ class CubeSearch:
 
     def search(self, max_atoms: int, beam_width: int) -> dict[Cube, int]:
         """Return cubes of the best `max_atoms` atoms with their prices, cheapest first. Each layer adds one atom."""
+        # Bring `atom_values`, the atoms' truth values in the corpus, up to date with any new samples.
         self._samples.index_corpus()
         atoms = self._ranked_atoms[:max_atoms]
         cube_prices = dict[Cube, int]()
@@ -136,6 +145,8 @@ class CubeSearch:
         layer: list[tuple[Cube, int, Array]] = [((), 0, np.full(rows.shape[1], -1))]
         while layer:
             self._system.charge_work(1)
+            # For each atom that could be added, the native loop `extend` writes a price and the number of reachable
+            # states still covered (-1 if the atom is useless). The rest of each row is its scratch space.
             out = np.empty((len(layer), 2 * atom_count + rows.shape[1]), np.int64)
             prices = out[:, :atom_count]
             reachable_counts = out[:, atom_count : 2 * atom_count]
@@ -149,6 +160,7 @@ class CubeSearch:
                     break
                 cube = self._drop_redundant_atoms((*layer[parent][0], atoms.item(column)))
                 if cube not in cube_prices:
+                    # If an atom was dropped, the price from the native loop no longer applies.
                     price = prices.item(parent, column) if len(cube) > len(layer[parent][0]) else self._price(cube)
                     is_overfitted = any(map(self._samples.occurs_in_corpus, self._atoms.shifted_cubes(cube)))
                     cube_prices[cube] = price + _OVERFIT_PENALTY if is_overfitted else price

@@ -3,6 +3,8 @@
 Those loops are translated to LLVM IR. At each call of a function below, the translator passes an IR builder as an extra
 first argument, and the function emits its instructions. A block is a vector of 256 bits that supports `&`, `|` and `^`.
 It holds one Boolean value for each of 256 states.
+
+`signed=True` tells the translator to treat a function's result as a signed integer.
 """
 
 from __future__ import annotations
@@ -22,6 +24,7 @@ bytes_at = as_intrinsic()(lambda builder, address: builder.inttoptr(address, ir.
 
 @as_intrinsic()
 def load_block(builder: Any, array_address: Any, index: Any) -> Any:
+    """Read the block at an index of an array of blocks. The array need only be aligned to a word."""
     return builder.load(builder.gep(builder.inttoptr(array_address, _BLOCK_TYPE.as_pointer()), [index]), align=8)
 
 
@@ -34,6 +37,7 @@ def store_block(builder: Any, array_address: Any, index: Any, block: Any) -> Non
 def broadcast(builder: Any, word: Any) -> Any:
     """Return a block that consists of four copies of a 64-bit word."""
     first_element = builder.insert_element(_BLOCK_TYPE(None), word, ir.IntType(32)(0))
+    # A shuffle mask of all zeros, which llvmlite writes as None, selects element 0 four times.
     return builder.shuffle_vector(first_element, first_element, ir.VectorType(ir.IntType(32), 4)(None))
 
 

@@ -8,6 +8,9 @@ every protocol. Arrays are passed as addresses:
   negative for a negation.
 - `cone` describes the part of the circuit on which some output literals, the roots, depend. Its code begins with one
   row for each input that it reads.
+
+`@kernel` marks an entry point, and `@part` a helper that kernels may call. `words_at` and `bytes_at` view an address as
+an array. `load_block(address, i)` reads the block at index `i`, and `broadcast` repeats one word to fill a block.
 """
 
 from __future__ import annotations
@@ -42,6 +45,7 @@ def _literal_value(values: int, literal: int) -> Any:
 
 @part
 def _select_bits(condition: Any, then: Any, otherwise: Any) -> Any:
+    """Return `then if condition else otherwise`, separately for each bit."""
     return otherwise ^ condition & (then ^ otherwise)
 
 
@@ -63,6 +67,8 @@ def below(code: int, first_rows: int, roots: int, root_count: int, visited: int,
     """List in `out_rows` the rows of code on which the roots depend, and return their number.
 
     `visited` is scratch space with a flag for each gate, and is left clear.
+
+    This is a breadth-first search with `out_rows` as its queue. `first_rows` says where each gate's code begins.
     """
     row_count = 0
     cursor = -root_count
@@ -108,6 +114,7 @@ def on_state(values: int, cone: Any, state: int, out: int) -> int:
         store_block(values, words_at(code)[4 * index], broadcast(-1 * bytes_at(state)[words_at(code)[4 * index]]))
     _evaluate_rows(values, code, input_count, row_count)
     for index in range(root_count):
+        # All lanes are equal, so the first word of the gate's block gives its value.
         bytes_at(out)[index] = (words_at(values)[4 * abs(words_at(roots)[index])] != 0) == (words_at(roots)[index] > 0)
     return 0
 
@@ -140,6 +147,7 @@ def sweep(
         if popcount_block(taking_lanes):
             _evaluate_rows(values, code, step[3], step[4])
             # The writes are simultaneous, so all are computed before any is stored.
+            # The row of a write is `(input, 0, new value, 0)`.
             for write in range(step[4], step[5]):
                 row = words_at(code + _ROW_BYTES * write)
                 store_block(
@@ -162,6 +170,7 @@ def scatter(
     """
     code, input_count, row_count, roots, root_count = cone
     masks = words_at(mask_buffer)  # For each gate, bit `cell + 1` says whether the gate depends on that cell.
+    # Each cell has two words here: its first input of the circuit, and the input after its last.
     input_ranges = words_at(cells)
     _evaluate_rows(values, code, input_count, row_count)
     for cell in range(cell_count):
@@ -201,6 +210,8 @@ def extend(
     that the longer cube still covers, or -1 if the atom is useless.
     """
     cube_words = words_at(cube)
+    # List the words in which the cube covers any sample, so that each atom need visit only those. The list is kept in
+    # `out`, after the two arrays of results.
     nonzero_indices = words_at(out + 16 * atom_count)
     nonzero_count = 0
     covered_before = 0
@@ -261,6 +272,7 @@ def novel(values: int, pairs: int, pair_count: int, out_lanes: int) -> int:
 
 def kernels_as_llvm(names: tuple[str, ...]) -> str:
     """Return the named kernels as LLVM IR. A `cone` is five integers, and any other parameter is one integer."""
+    # The last annotation is the return type. `text_of` takes each parameter's type from an example value.
     parameters = {globals()[name]: list(globals()[name].__annotations__)[:-1] for name in names}
     return text_of(
         {

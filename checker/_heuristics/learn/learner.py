@@ -3,6 +3,10 @@
 `_decide/methods/learning.py` creates a `Learner` and advances it within a budget. The answer is either candidate
 lemmas, which the caller must still prove, or a trace to a sampled state that violates a goal. The budget counts work
 and not time, so that every run gives the same result.
+
+The search itself is `ProofSearch`. It asks SAT for a state from which a step breaks a goal, and guesses a lemma that
+excludes this state but no state seen in random walks. Guesses are built from simple comparisons (`Atoms`). At the end,
+`graph.needed` has the goals and all lemmas that their proofs use. Those without a name are new to the protocol.
 """
 
 from __future__ import annotations
@@ -56,6 +60,7 @@ class Learner:
         clock: Clock,
         guesses: object = None,
     ) -> None:
+        # Refuse a certificate of another protocol. Its `names` are the predicates that induction has proved.
         certificate.require_for(protocol)
         self._protocol = protocol
         self._goals = goals
@@ -103,6 +108,7 @@ class Learner:
         search = self._search = ProofSearch(system, atoms)
         # Each clause is paired with the name of the invariant or lemma that it is part of, or with "".
         goals = [(goal.name, clause) for goal in self._goals for clause in split_into_clauses(goal.expr)]
+        # Unless induction has shown that no step assigns a value outside its domain, that is a goal too.
         if not self._certificate.in_domains:
             goals += [("", condition) for condition in in_domain_conditions(protocol)]
         candidates = [
@@ -142,6 +148,7 @@ class Learner:
         unproved = {predicate.name: predicate.expr for predicate in (*self._dropped_lemmas, *self._goals)}
         all_hold = ex.conjunction(unproved.values())
         failures = [failure for failure in self._certificate.dropped if failure.name in unproved]
+        # A failure is a root cause if all the unproved predicates still held in its state.
         root_failures = [failure for failure in failures if failure.state and evaluate(all_hold, failure.state)]
         suspect_actions = {protocol.steps[failure.step].action for failure in root_failures if failure.step is not None}
         suspect_actions |= {action.name for action in protocol.actions if action._is_new}
@@ -154,6 +161,8 @@ class Learner:
         state = search.system.decode_state(sample.bits)
         for goal in (goal for goal in self._goals if not evaluate(goal.expr, state)):
             run = replay(self._protocol, goal, *search.samples.walker.path_to(sample))
+            # The walk may have violated the goal before its end, so cut it there. For an invariant about a step,
+            # `completed` then appends the violating step.
             first_violation = [evaluate(goal.expr, visited_state) for visited_state in run.states].index(False)
             yield completed(replay(self._protocol, goal, run.states[0], run.steps[:first_violation]))
 
@@ -200,6 +209,7 @@ class Learner:
                 # This failure is a step that takes a value out of its domain.
                 violation = system.circuit.both(encode(transition.step.enabled), -transition.guard)
             else:
+                # `preimage` turns a condition after the step into one before it, and a minus sign negates it.
                 violation = system.circuit.both(transition.guard, -transition.preimage(encode(predicate.expr)))
             if not solver.is_satisfiable(violation):
                 continue

@@ -50,6 +50,7 @@ def pack_lemmas(
     protocol: Protocol, new_lemmas: Sequence[Sequence[Expr]], written_lemmas: Sequence[Sequence[Expr]] = ()
 ) -> LearnedLemmas:
     """Build the predicates and the JSON form of lemmas, each of which is a clause with its symmetric copies."""
+    # A constant of a named type (its sort) is stored by its name, such as "A". `Option` adds None to the type.
     domain_by_sort = {domain.sort: Option(domain) for domain in protocol.named_domains}
     node_indices = {
         node: index
@@ -62,6 +63,7 @@ def pack_lemmas(
                 node.sort,
                 domain_by_sort[node.sort].to_json(node.value) if node.sort in domain_by_sort else int(node.value),
             ]
+        # A read of a state variable is stored by its path, since an edit may renumber the variables.
         return (
             [str(protocol.cells[node.value].path)] if node.op is Op.READ else [node_indices[arg] for arg in node.args]
         )
@@ -69,6 +71,7 @@ def pack_lemmas(
     stored = {"nodes": [[node.op.value, *encode_operands(node)] for node in node_indices]}
     for key, lemmas in ("new", new_lemmas), ("written", written_lemmas):
         stored[key] = [[node_indices[clause] for clause in lemma] for lemma in lemmas]
+    # Nobody wrote these lemmas, so each is one opaque formula, without a source line or a summary.
     formulas = (Formula(Shape.ATOM, ex.conjunction(lemma)) for lemma in (*new_lemmas, *written_lemmas))
     predicates = (Predicate(f"learned lemma {number}", formula, None, "") for number, formula in enumerate(formulas, 1))
     return LearnedLemmas(tuple(predicates), stored, tuple(lemma[0] for lemma in new_lemmas))
@@ -87,6 +90,7 @@ def restore_lemmas(protocol: Protocol, stored: object) -> LearnedLemmas:
         entries = stored.get(key) if isinstance(stored, dict) else None
         if not isinstance(entries, list):
             return []
+        # A malformed entry becomes an empty list, so that later entries keep their indices.
         return [entry if isinstance(entry, list) else [] for entry in entries]
 
     def build_node(operation: str, *args: Any) -> Expr:
@@ -96,6 +100,7 @@ def restore_lemmas(protocol: Protocol, stored: object) -> LearnedLemmas:
             return ex.constant(value if is_int_or_bool else domain_by_sort[sort].code_of(value), sort)
         return cells[args[0]] if operation == Op.READ.value else _BUILDERS[operation](*(nodes[arg] for arg in args))
 
+    # If a node is skipped, each node that refers to it fails with a `KeyError`, and is skipped too.
     for index, node in enumerate(read_lists("nodes")):
         with suppress(*_INVALID_NODE_ERRORS):
             expr = build_node(*node)

@@ -20,6 +20,8 @@ _MAX_DEPTH: Final = 3
 
 
 class PreconditionGuesser:
+    """Derives guesses from tidegauge's own lemmas (`is_ours`) at the actions that the user has added (`_is_new`)."""
+
     def __init__(self, system: TransitionSystem, samples: Samples) -> None:
         protocol = system.protocol
         self._system = system
@@ -41,14 +43,17 @@ class PreconditionGuesser:
         may wait until those guards become true.
         """
         step = transition.step
+        # Only a built-in lemma or an earlier guess of this class is a starting point. Any other counts as too deep.
         depth = 0 if lemma.name in self._builtin_lemmas else self._depths.get(lemma, _MAX_DEPTH)
         if depth == _MAX_DEPTH or step.action not in self._user_actions:
             return None
-        # Find the symmetric copy of the lemma that the step breaks.
+        # A lemma has one clause, and one violation, for each renaming of the replicas. `preimage` gives the condition
+        # that the step leads to a violation, so this finds the clause that the step breaks.
         clause = lemma.clauses()[list(map(transition.preimage, lemma.violations)).index(violation_after_step)]
         guards = step.enabled.args if step.enabled.op is Op.AND else [step.enabled]
         new_values = {update.cell: update.value for update in step.updates}
         cube = [negate(substitute_cells(clause, new_values)), *guards]
+        # Give up if the guess says nothing about new variables, or if it is already known to be false.
         if self._unmentioned_variables.isdisjoint(walk(cube)) or self._occurs_in_samples(cube):
             return None
         for guard in (guard for guard in reversed(guards) if self._unmentioned_variables.isdisjoint(walk([guard]))):
@@ -60,5 +65,6 @@ class PreconditionGuesser:
         return guess
 
     def _occurs_in_samples(self, cube: list[Expr]) -> bool:
+        """Return whether the conjunction is true in a sampled reachable state, including the newest samples."""
         self._samples.index_corpus()
         return self._samples.try_refute(Lemma(self._system, cube))

@@ -8,6 +8,9 @@ obligation (G, `fetch`) is reopened.
 
 A lemma forbids a cube (a conjunction of literals) and its copies with the replicas renamed. A lemma from the search for
 cubes has a positive `cost`, which grows with its complexity. Goals and handwritten lemmas cost 0.
+
+Conditions are literals of the protocol's Boolean circuit, negated by a minus sign. A lemma's `violations` are those of
+its cubes, and `system.proved_facts` are the invariants that were proved before this search began.
 """
 
 from __future__ import annotations
@@ -126,6 +129,7 @@ class ProofGraph:
                 if guess in premises and prover not in self.candidates[dependent]
             ]
             for dependent, prover in proofs_using_guess:
+                # The old proof is replaced only if the solver finds no CTI without the guess.
                 support = LemmaSet()
                 if any(
                     prover.find_cti(dependent, query, set(), support) is not None
@@ -158,10 +162,13 @@ class StepProver:
         self.transition = transition
         self._facts = [transition.guard]
         self.solver: CircuitSolver | None = None
+        # A lemma's clauses count only in a query that assumes its activation literal. That lets one solver answer for
+        # different sets of lemmas, and lets the unsat core name the lemmas that were used.
         self._activation_literals: dict[Lemma, int] = {}
         self._rebuild_size = 0
         step = transition.step
         permuted_step = ledger.system.protocol.permuted_step
+        # These are the exchanges of two replicas that leave the step as it is.
         self._stabilizer = {swap for swap in ledger.system.swaps if permuted_step(step, swap.permutation) is step}
 
     def violations_after_step(self, lemma: Lemma) -> Iterator[Literal]:
@@ -178,6 +185,7 @@ class StepProver:
                 yield query
 
     def preserves(self, lemma: Lemma) -> bool:
+        """Return whether the step preserves the lemma if any candidate may be assumed. No support is recorded."""
         new_premises: set[Lemma] = set()
         return all(
             self.find_cti(lemma, query, new_premises, None) is None for query in self.violations_after_step(lemma)
@@ -265,5 +273,6 @@ class StepProver:
         self._activation_literals |= {
             lemma: solver.add_guarded(lemma.cubes) for lemma in premises if lemma not in self._activation_literals
         }
+        # Premises are no leftovers of old queries, so they must not bring the rebuild nearer.
         self._rebuild_size += len(solver.gates) - size_before
         return bool(premises)

@@ -8,6 +8,10 @@ new lemma, which forbids a cube (a conjunction of simple conditions) that contai
 A guess has a price, which is low if it is simple and excludes many CTIs. Expensive guesses are postponed, since a cheap
 guess elsewhere may make them unnecessary. Samples come from random walks, and are held in a large pool that is renewed
 and a small permanent corpus.
+
+`ProofGraph` keeps the books. `candidates[lemma]` has the steps that are not yet shown to preserve a lemma, each as a
+`StepProver` that asks SAT about it. `support[lemma]` has the lemmas that each step's proof used, and `needed` is all
+that the goals depend on. A lemma's `violations` are the conditions that it forbids, one for each renaming of replicas.
 """
 
 from __future__ import annotations
@@ -85,6 +89,7 @@ class ProofSearch:
             # On the second pass, the graph holds exactly the goals.
             graph.goals = dict.fromkeys(graph.candidates)
             for name, clause in clauses:
+                # Skip a clause that is trivially true, or that only renames the replicas of an earlier clause.
                 if self.system.canonical_literal(negate(clause)) not in known_violations:
                     lemma = Lemma(self.system, [negate(clause)], name=name)
                     graph.add(lemma)
@@ -92,6 +97,7 @@ class ProofSearch:
         self._remove_refuted(SampleBatch.from_samples(self.samples.initial))
         yield from self._draw_samples()
         solver = self.system.new_solver(self.system.proved_facts)
+        # Each candidate gets a literal that switches it on, so that the unsat core names the candidates used.
         lemma_by_activation = {
             solver.add_guarded(lemma.cubes): lemma for lemma in graph.candidates if lemma not in graph.goals
         }
@@ -113,6 +119,7 @@ class ProofSearch:
         def needs_proof(lemma: Lemma, prover: StepProver) -> bool:
             return not lemma.name or lemma in graph.goals or prover.transition.step.action in suspect_actions
 
+        # Once a named lemma is refuted, no guess can restore it.
         while self.refuted_names <= {""} and len(self._guesses) <= _MAX_REPAIR_GUESSES:
             graph.update_needed(lemma for lemma in graph.candidates if lemma.name)
             open_obligations = {
@@ -127,6 +134,7 @@ class ProofSearch:
             self._price_limit = max(_INITIAL_PRICE_LIMIT, min(prices))
             guess_count = len(self._guesses)
             for lemma, provers in open_obligations.items():
+                # After each new guess, the outer loop first recomputes what is needed.
                 if lemma in graph.candidates and len(self._guesses) == guess_count:
                     yield from self._prove_lemma(lemma, provers)
         return False
@@ -140,6 +148,7 @@ class ProofSearch:
         while True:
             graph.update_needed()
             if len(self._guesses) > prune_at:
+                # Try to redo proofs without earlier guesses, which later ones may have made unnecessary.
                 graph.prune_guesses()
                 prune_at = len(self._guesses) * 9 // 8 + _MIN_PRUNE_INTERVAL
             open_lemmas = [lemma for lemma in graph.needed if graph.candidates[lemma]]
@@ -178,6 +187,7 @@ class ProofSearch:
                         return
             graph.candidates[lemma][prover] = postponed_price
             graph.support[lemma][prover] = support
+            # The step stays open if new samples have meanwhile refuted a lemma that its proof used.
             if not postponed_price and support.keys() <= graph.candidates.keys():
                 del graph.candidates[lemma][prover]
             if not support:
@@ -223,6 +233,7 @@ class ProofSearch:
         pool_cti = samples.find_in_pool(cti_conditions)
         # A cube that turns out to be reachable adds a sample to the corpus, so the next round finds other cubes.
         while not (reachable_cti := next(iter(samples.find_in_corpus(evaluator)), pool_cti)):
+            # First try the weakest precondition of the lemma, which often suits a message that the user added.
             if cube_search is None and (
                 precondition := self._preconditions.guess_lemma(lemma, prover.transition, query)
             ):
@@ -241,6 +252,8 @@ class ProofSearch:
             if (price := min(cube_prices.values())) > self._price_limit:
                 return price
             if viable_cubes := self._select_unrefuted(cube_prices):
+                # Prefer a cube that needs no further lemma. Otherwise take the cheapest, unless walks aimed at it reach
+                # it.
                 inductive_cube = next(filter(self._is_inductive, viable_cubes), None) if len(viable_cubes) > 1 else None
                 if inductive_cube or not samples.try_reach_cube(viable_cubes[0]):
                     guess = self._add_guess(inductive_cube or viable_cubes[0])
@@ -290,6 +303,7 @@ class ProofSearch:
         viable_cubes = list[Cube]()
         for cube in cubes:
             evaluator = CircuitEvaluator(self.system.circuit, [atoms.literals[atom] for atom in cube])
+            # The search for cubes has not seen these samples, which refuted earlier cubes of this loop.
             new_samples = samples.corpus[samples.indexed_count :]
             if len(viable_cubes) == _MAX_CUBES_PER_GUESS or len(new_samples) > _MAX_NEW_SAMPLES:
                 break

@@ -30,10 +30,13 @@ def refute_by_walks(
 
     Raise `TooWide` if the protocol's numbers have too many values to be encoded as a circuit.
     """
+    # Encode the protocol as a Boolean circuit, on which many walks run at once. The certificate has what induction
+    # proved. The last argument would count work, but these walks have no budget.
     system = TransitionSystem(protocol, certificate, BatchCircuit(cache), lambda _: None)
     initial = [Sample(system.encode_state(state)) for state in protocol.initial]
     walker = Walker(system, initial[0])
     unrefuted = dict(enumerate(predicates))
+    # `holds` encodes a condition in the circuit, and the minus sign negates it.
     violations = CircuitEvaluator(system.circuit, [-system.state.holds(predicate.expr) for predicate in predicates])
     for batch in (walker.walk(initial, _SWEEPS_PER_WALK) for _ in range(_MAX_BATCHES) if unrefuted):
         # The result has a row for each predicate, with a bit for each visited state.
@@ -41,6 +44,8 @@ def refute_by_walks(
         for index in [index for index in unrefuted if violation_bits[index].any()]:
             predicate = unrefuted.pop(index)
             first_violation = batch.sample(int(true_lanes(violation_bits[index])[0]))
+            # `path_to` gives the initial state and the steps. The circuit is not trusted, so the reference evaluator
+            # must take those steps and confirm the violation.
             trace = replay(protocol, predicate, *walker.path_to(first_violation))
             if not evaluate(predicates[index].expr, trace.states[-1]):
                 yield trace

@@ -6,6 +6,9 @@ that agree with the corpus, and `proof_search.py` then tests them against the po
 
 States are stored in bit tables, with a row for each input of the protocol's circuit and a bit position (lane) for each
 state. A block is 256 lanes. A guess forbids a cube, which is a conjunction of numbered conditions called atoms.
+
+A lemma also forbids each copy of its cube with the replicas renamed. A sample that matches such a copy is renamed back
+(`swaps_to_first_cube`), so that it refutes the very cube that was guessed. By symmetry, it is still reachable.
 """
 
 from __future__ import annotations
@@ -59,6 +62,7 @@ class SamplePool:
         self.corpus = list(self.initial)
         self.refuting_samples = list[Sample]()
         self.walker = Walker(system, self.initial[0])
+        # Inputs 0 and 1 are constants. The number of pairs grows quadratically, so only some inputs are paired.
         inputs = np.sort(self._rng.permutation(np.arange(2, self._circuit.input_count))[:_MAX_PAIRED_INPUTS])
         cells = np.tile(system.cell_of_input[inputs], 2)
         # These are the pairs of literals about two different state variables that no sample has satisfied yet.
@@ -80,6 +84,7 @@ class SamplePool:
             lambda gate: CircuitEvaluator(self._circuit, [gate]).evaluate_table(pool)[0]
         )
         while (filled_blocks := len(block_origins)) < blocks:
+            # The corpus is listed twice, so that at least half of the walks start there.
             sources = (self.initial, self.refuting_samples or self.corpus, self.corpus, self.corpus)
             source = sources[self._rng.integers(len(sources))] if filled_blocks else self.initial
             # Drawing twice favours the most recent samples.
@@ -94,6 +99,8 @@ class SamplePool:
             for block in range(sweeps if blocks <= _MAX_NOVELTY_BLOCKS else 0):
                 values = batch.table[:, BLOCK_WORDS * block :][:, :BLOCK_WORDS].copy()
                 novel_lanes = np.zeros((2, BLOCK_WORDS), np.int64)
+                # The native loop marks such states in the first row of `novel_lanes`, and moves the pairs that remain
+                # unseen to the front of the array.
                 unseen_count = self._circuit.call_kernel(
                     "novel", values, self._unseen_pairs, len(self._unseen_pairs), novel_lanes
                 )
@@ -127,6 +134,7 @@ class Samples(SamplePool):
             return
         if len(self.corpus) * (len(self.atom_values) // 8 + self._circuit.input_count) > _MAX_BYTES:
             raise GaveUp
+        # The last block was padded with repeated states, so it is rebuilt along with the new blocks.
         first_block = self.indexed_count // LANES
         self.indexed_count = len(self.corpus)
         padded_indices = range(first_block * LANES, self.indexed_count + -self.indexed_count % LANES)
@@ -144,6 +152,7 @@ class Samples(SamplePool):
         self._atom_bits.cache_clear()
 
     def _compute_atom_bits(self, atom: int) -> int:
+        """Return an integer with a bit for each state of the corpus in which the atom holds. XOR with -1 negates."""
         return int.from_bytes((self.atom_values[atom // 2] ^ -(atom % 2)).tobytes(), "little")
 
     def occurs_in_corpus(self, atoms: Sequence[int]) -> bool:

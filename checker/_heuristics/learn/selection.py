@@ -6,6 +6,10 @@ and the protocol's handwritten lemmas are called the declared predicates here.
 The algorithm is Houdini, directed by the goals as in Sorcar (Neider and others, 2019). SAT finds a counterexample to
 induction (CTI): a state from which a step breaks a candidate. If some guess is false in that state, the guess is
 selected and must be proved too. Otherwise every candidate that is false after the step is dropped.
+
+Conditions are literals of a Boolean circuit, negated by a minus sign. `transition.preimage(condition)` says that the
+condition holds after the step, and is the same literal if the step cannot affect it. `add_guarded` gives the solver a
+guess that counts only while its activation literal is assumed, so an unsat core shows which guesses a proof used.
 """
 
 from __future__ import annotations
@@ -49,17 +53,20 @@ def select_guesses(
     """
     system = TransitionSystem(protocol, certificate, BatchCircuit(cache), charge_work)
     samples = np.hstack([batch.table for batch in SamplePool(system).renew(_SAMPLE_BLOCKS)])
+    # The certificate names what induction has proved already. Of the rest, drop what a sampled state refutes.
     unproved = [*(lemma for lemma in protocol.lemmas if lemma.name not in certificate.names), *goals]
     violations = CircuitEvaluator(
         system.circuit, [-system.state.holds(predicate.expr) for predicate in unproved]
     ).evaluate_table(samples)
     declared = [predicate for predicate, is_false in zip(unproved, violations, strict=True) if not is_false.any()]
+    # Steps that differ only by renaming replicas need one proof. Edited actions are likeliest to fail, so go first.
     transitions = [system.transitions[step.number] for step in representative_steps(protocol, certificate)]
     transitions.sort(key=lambda transition: transition.step.action not in (edited_actions or ()))
     selection = _Selection(
         system, transitions, [TemplateGuesses(system, template, samples) for template in templates], declared
     )
     while all(goal in selection.declared for goal in goals):
+        # The proofs for unedited actions may rely on any lemma, so they can be presumed only while none is dropped.
         selection.edited_actions = edited_actions if len(selection.declared) == len(unproved) else None
         if selection.try_make_inductive(goals):
             return [
@@ -133,6 +140,7 @@ class _Selection:
                 for obligation, support in self._supports.items()
                 if guess in support and obligation[0] in candidates
             ]
+            # Begin with the proof for which the guess was selected, since it is the likeliest to fail without it.
             dependents.sort(key=lambda obligation: obligation != self._causes[guess])
             if len(dependents) > _MAX_RECHECKS or not all(starmap(self._is_preserved, dependents)):
                 self._selected[guess] = activation
@@ -142,6 +150,7 @@ class _Selection:
 
     def _add_helpful(self) -> None:
         """Also select the guesses that let the prover skip some steps, as far as they are inductive."""
+        # These say that no broker sends a message to itself, so the steps that would receive one never run.
         helpful = [guess for group in self._guesses for guess in group.guesses if guess.forbids_self_send]
         added = [guess for guess in helpful if guess not in self._selected and guess not in self._dropped]
         for guess in added:
@@ -162,6 +171,7 @@ class _Selection:
         if isinstance(candidate, Guess) and candidate.is_stable:
             # Once this guess is true of a message, it is expected to stay true. So check only the instances whose
             # premise the step changes, as by sending the message.
+            # An instance stands for one possible message, and its first item is the premise that this is in flight.
             changed_instances = (
                 instance
                 for instance in candidate.template.instances

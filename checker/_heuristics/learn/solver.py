@@ -2,6 +2,9 @@
 
 The learner asks it whether a step can break a lemma. It gives unsat cores, which show the lemmas that a proof used, and
 models that resemble a chosen state. It calls MiniSat's C bindings directly, without PySAT's Python wrapper.
+
+A literal of the circuit is a gate's number, negative for its negation. `circuit.gates[number]` is a tuple of the gate's
+kind and its arguments: the operands of an AND, the condition and two branches of an IF, or what an input implies.
 """
 
 from __future__ import annotations
@@ -33,6 +36,7 @@ class CircuitSolver:
         self._charge_work = charge_work
         self._wrapper = MinisatGH()
         self._sat = self._wrapper.minisat
+        # Inputs have the same numbers in the solver as in the circuit. Other gates are numbered as they are encoded.
         self.gates = list(range(circuit.input_count))
         self._sat_literals = {literal: literal for literal in range(1 - circuit.input_count, circuit.input_count)}
         self._gate_evaluator: CircuitEvaluator | None = None
@@ -75,6 +79,7 @@ class CircuitSolver:
         true.
         """
         activation = len(self.gates)
+        # The variable has no gate. It is listed as FALSE, so that `prefer_state` too prefers it switched off.
         self.gates.append(FALSE)
         pysolvers.minisatgh_setphases(self._sat, [-activation])
         for cube in cubes:
@@ -90,6 +95,7 @@ class CircuitSolver:
         for slice_number in range(_MAX_SLICES):
             self._charge_work(_WORK_PER_EXTRA_SLICE if slice_number else 1)
             pysolvers.minisatgh_cbudget(self._sat, _CONFLICTS_PER_SLICE)
+            # The two zeros turn off PySAT's own handling of interrupts. None means that the slice ran out.
             if (answer := pysolvers.minisatgh_solve_lim(self._sat, assumptions, 0, 0)) is not None:
                 return bool(answer)
         raise GaveUp
@@ -99,6 +105,7 @@ class CircuitSolver:
 
     def model(self) -> Array:
         """Return the state that satisfied the last query, as a Boolean for each input of the circuit."""
+        # MiniSat numbers its variables from 1, so a value is added for the unused input 0.
         return np.array([0, *pysolvers.minisatgh_model(self._sat)[: self._circuit.input_count - 1]]) > 0
 
     def prefer_state(self, state: Array) -> None:

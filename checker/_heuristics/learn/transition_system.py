@@ -3,6 +3,10 @@
 The lemma learner and the recovery search use this circuit both for SAT queries and for random walks. A state consists
 of cells, each of which holds one small integer. Cells are in the order encoding: a cell `x` with the values 0 to 2 has
 the two circuit inputs `x >= 1` and `x >= 2`. A concrete state is an array with a Boolean for each input.
+
+A `Symbolic` state has such an encoded number for each cell in `values`. Each number lists its possible `values`, and in
+`thresholds` the literal "at least this value" for each; `rungs()` pairs the two. `holds(condition)` encodes a condition
+as a literal: a gate's number, which is negative for a negation.
 """
 
 from __future__ import annotations
@@ -78,6 +82,8 @@ class Swap(StateFunction):
     def __init__(self, circuit: BatchCircuit, state: Symbolic, protocol: Protocol, permutation: Permutation) -> None:
         self.permutation = permutation
         self._swapped_cells = [protocol.cells[destination] for destination in protocol.moved_cells(permutation)]
+        # Exchanging A and B moves values between cells, such as `log[A]` and `log[B]`. It also changes each value that
+        # names a replica, such as that of `leader`. The `scalarset` is the type whose members are exchanged.
         values = {index: state.values[cell.number] for index, cell in enumerate(self._swapped_cells)}
         for index, cell in enumerate(self._swapped_cells):
             if cell.domain.sort == permutation.scalarset:
@@ -90,6 +96,7 @@ class Swap(StateFunction):
     def _rename(self, expr: Expr) -> Expr:
         if expr.op is Op.READ:
             return self._swapped_cells[expr.value].read()
+        # None is stored as -1, and names no replica.
         if expr.is_constant and expr.sort == self.permutation.scalarset and expr.value >= 0:
             return ex.constant(self.permutation.image[expr.value], expr.sort)
         args = tuple(map(self.rename, expr.args))
@@ -114,6 +121,7 @@ class TransitionSystem:
         self.circuit = circuit
         self.charge_work = charge_work
         self.rng = np.random.default_rng(1)
+        # This creates the inputs, so that the state stands for any values of the cells.
         self.state = state = arbitrary(protocol.cells, circuit)
         thresholds = [
             (index, value) for index, cell_value in enumerate(state.values) for value in cell_value.values[1:]
@@ -153,6 +161,7 @@ class TransitionSystem:
         return bits
 
     def decode_state(self, bits: Array) -> State:
+        # In the order encoding, the number of true inputs is the index of the cell's value.
         return tuple(
             cell_value.values[sum(bits[index] for index in cell_value.thresholds[1:])]
             for cell_value in self.state.values
@@ -181,6 +190,7 @@ class TransitionSystem:
         if len(self._equivalence_solver.gates) > self.circuit.input_count + _MAX_EQUIVALENCE_GATES:
             self._equivalence_solver = self.new_solver()
         for earlier in lookalikes:
+            # `where` is if-then-else, so this asks whether the two literals can differ.
             if not self._equivalence_solver.is_satisfiable(self.circuit.where(literal, -earlier, earlier)):
                 return earlier
         lookalikes.append(literal)

@@ -61,6 +61,8 @@ class Walker:
         self._action_of_step = np.unique(
             [transition.step.action for transition in system.transitions], return_inverse=True
         )[1]
+        # Find the resources by a trial walk without any. An input means "this variable is at least n", so a bit that
+        # turns on between two sweeps shows a rise, and a bit that turns off shows a fall.
         self._assemble_program(set())
         table = np.hstack([pack_states([initial.bits]), self.walk([initial], _TRIAL_SWEEPS).table])
         earlier = table[:, :-BLOCK_WORDS]
@@ -71,7 +73,11 @@ class Walker:
         self._assemble_program(rising ^ falling)
 
     def _assemble_program(self, resources: set[int]) -> None:
-        """Lay out the steps for the native loop `sweep`. Each has code for its tests, its new values and its writes."""
+        """Lay out the steps for the native loop `sweep`. Each has code for its tests, its new values and its writes.
+
+        A row of code `(gate, condition, then, otherwise)` computes one gate. A write uses only two of the four words,
+        for the input and its new value. Each entry of `steps` has two tests and the limits of the three ranges.
+        """
         circuit = self._system.circuit
         cell_of = self._system.cell_of_input
         steps = []
@@ -79,6 +85,7 @@ class Walker:
         end = 0
         for transition in self._system.transitions:
             guarding_resources = resources.intersection(cell_of[transition.guard_evaluator.inputs])
+            # The step spends if any bit of such a resource differs from its new value.
             spends_resource = circuit.any_of(
                 circuit.where(bit, -new_bit, new_bit)
                 for bit, new_bit in transition.writes.items()
@@ -122,6 +129,7 @@ class Walker:
 
         action_count = len(self._system.protocol.actions)
         thrifty_lanes = random_masks()
+        # Draw several sets of disabled lanes for each action. In each sweep, it keeps its set or moves on to the next.
         disabled_lanes = random_masks(sweeps + 1, action_count) & (
             random_masks() | random_masks() | random_masks(sweeps + 1, action_count)
         )
@@ -155,6 +163,7 @@ class Walker:
         start = self._system.decode_state(sample.bits)
         for parent, derivation in reversed(ancestry):
             if isinstance(derivation, Swap):
+                # To reach a state with two replicas exchanged, exchange them in the whole path so far.
                 start = protocol.permuted(start, derivation.permutation)
                 steps = [protocol.permuted_step(step, derivation.permutation) or step for step in steps]
             elif isinstance(derivation, Transition):
@@ -164,6 +173,7 @@ class Walker:
                 orders, taking_lanes = self._run_sweeps(
                     [parent], seed, np.empty((len(parent.bits), BLOCK_WORDS * sweeps), np.int64)
                 )
+                # `lane // LANES` is the sample's sweep. Up to there, pick its walk's bit from the mask of each step.
                 was_taken = taking_lanes[: lane // LANES + 1, :, lane % LANES // 64] >> lane % 64 & 1
                 steps += [protocol.steps[number] for number in orders[was_taken.nonzero()]]
         return start, steps

@@ -3,6 +3,9 @@
 `engine.py` finds such a proof, and `_decide/methods/` caches it and has it checked. It consists of lemmas and of plans,
 which are sequences of fault-free steps that bring a state nearer to recovery. Steps and variables are stored by name,
 so that the proof can be tried again after an edit to the protocol.
+
+The recovery property consists of clauses, each with a list of subgoals to reach in order. A plan for rank 1 leads from
+states that meet only the first subgoal to states that meet more. A step's name is as in traces: `write(leader=A)`.
 """
 
 from __future__ import annotations
@@ -39,12 +42,16 @@ class CandidateProof:
         used.
         """
         stored = read_object(path)
+        # JSON has no tuples as keys, so each entry is stored as `[clause, rank, plans]`.
         if not has_shape(stored.get("plans"), list[tuple[int, int, list[list[str]]]]):
             return cls()
         return cls({(clause, rank): plans for clause, rank, plans in stored["plans"]}, stored.get("lemmas"))
 
     def plans_in(self, protocol: Protocol) -> Plans:
-        """Return the plans as step numbers of this protocol, leaving out any step that it lacks."""
+        """Return the plans as step numbers of this protocol, leaving out any step that it lacks.
+
+        The plans are checked before they count, so a plan that loses a step can only make the proof fail.
+        """
         numbers = {step_text(protocol, step): step.number for step in protocol.steps}
         return {
             key: [tuple(numbers[name] for name in plan if name in numbers) for plan in rank_plans]

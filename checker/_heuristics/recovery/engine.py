@@ -5,6 +5,10 @@ reach. `_decide` first calls `find_stuck_state`, which tests random reachable st
 looks for lemmas, and for sequences of steps (plans) that reach each subgoal. The caller must still check that proof.
 
 Budgets count work and not time, so that every run gives the same result.
+
+Each clause gets an explorer, which runs its fault-free steps, and a finder, which tests samples with that explorer. For
+a proof, a `RankProver` asks SAT for states that no plan helps yet, and adds plans for them. If such a state has no plan
+and seems unreachable, `RankingSearch` guesses a lemma that excludes it.
 """
 
 from __future__ import annotations
@@ -74,6 +78,7 @@ class RecoveryEngine:
 
     @cached_property
     def _system(self) -> TransitionSystem:
+        # Random walks need no proved invariants, so the circuit starts without a certificate. `kept()` is the cache.
         return TransitionSystem(self._protocol, None, BatchCircuit(self._options.kept()), self._charge_work)
 
     def _charge_work(self, work: int) -> None:
@@ -136,6 +141,7 @@ class RecoveryEngine:
         system = self._system
         earlier_plans = earlier_proof.plans_in(self._protocol)
         rank_provers = {}
+        # From here on, the solver may use the invariants and symmetries that induction has proved.
         system.assume(certificate)
         subgoals = [subgoal for explorer in self._stuck_state_finders for subgoal in explorer.clause.milestones]
         search = RankingSearch(system, Atoms(system, [predicate.expr for predicate in (*protocol.lemmas, *subgoals)]))
@@ -155,6 +161,7 @@ class RecoveryEngine:
         unproved_lemmas = [lemma for lemma in protocol.lemmas if lemma.name not in certificate.names]
         candidates = [(lemma.name, formula) for lemma in unproved_lemmas for formula in split_into_clauses(lemma.expr)]
         candidates += [("", formula) for formula in restore_lemmas(protocol, earlier_proof.lemmas).new_clauses]
+        # Unless induction has shown that no step assigns a value outside its domain, that must be proved too.
         domain_conditions = () if certificate.in_domains else in_domain_conditions(protocol)
         goals = [("", condition) for condition in domain_conditions]
         try:
@@ -162,6 +169,7 @@ class RecoveryEngine:
             deque(chain(search.initialise(goals, candidates), search.prove_ranks(list(rank_provers.values()))), 0)
         except GoalViolated as violation:
             # The only goals that a sample can violate say that values stay in their domains, so this is a model error.
+            # `WALK` is a placeholder for a property, and `fault_after` finds the error in the trace's last state.
             raise fault_after(replay(protocol, WALK, *search.samples.walker.path_to(*violation.args))) from None
         except NoPlan as failure:
             failed_prover, sample = failure.args
@@ -172,6 +180,7 @@ class RecoveryEngine:
             step = failed_prover.find_doubtful_step(sample.bits, unrestricted_by_explorer[failed_prover.explorer])
             reason = _DOUBTFUL_STEP_REASON.format(step_text(protocol, step)) if step else _UNKNOWN_REASON
             raise RecoveryNotProved(f"from some state {failed_prover.failure_summary}, {reason}") from None
+        # Keep only the lemmas that the proof uses. A guessed lemma has the name "".
         needed = search.graph.needed
         handwritten = [lemma.clauses() for lemma in needed if lemma.name and lemma not in search.graph.goals]
         lemmas = pack_lemmas(protocol, [lemma.clauses() for lemma in needed if not lemma.name], handwritten)

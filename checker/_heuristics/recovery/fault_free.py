@@ -58,12 +58,16 @@ class FaultFreeExplorer(Walker):
 
     def __init__(self, system: TransitionSystem, clause: Clause) -> None:
         self.clause = clause
+        # `system` is the protocol as a Boolean circuit. A shallow copy shares the circuit, but can have fewer steps.
+        # Each step is restricted to the condition under which it counts as fault-free.
         self._system = copy(system)
         self.transitions = {
             step.number: self._restrict_guard(system.transitions[step.number], condition)
             for step, condition in clause.benign
         }
         self._system.transitions = transitions = list(self.transitions.values())
+        # This sets `_program`, the steps' code for `sweep`. The empty set says that no variable is to be used
+        # sparingly.
         self._assemble_program(set())
         self._guards = CircuitEvaluator(system.circuit, [transition.guard for transition in transitions])
         self._subgoals = self.evaluator_for(*(subgoal.expr for subgoal in clause.milestones))
@@ -102,6 +106,8 @@ class FaultFreeExplorer(Walker):
             circuit.values[: circuit.input_count] = states
             self._taking_lanes.append(offered_lanes & unfinished_lanes)
             # The loop narrows the mask that was just appended to the lanes that took each step.
+            # Its last two arguments are the lanes that may use up a resource (here all those offered) and scratch
+            # space.
             circuit.call_kernel(
                 "sweep", *self._program, order, len(order), self._taking_lanes[-1], offered_lanes, states.copy()
             )
@@ -135,11 +141,13 @@ class FaultFreeExplorer(Walker):
         visited = {start.tobytes()}
         seen_values = dict[object, tuple[int, int]]()
         met_bound = False
+        # An entry has four sort keys (subgoals met, familiarity, length, order of discovery), the plan and its state.
         queue: list[tuple[int, bool, int, int, Plan, Array]] = [(0, False, 0, 0, (), start)]
         if target.evaluate_state(start)[0]:
             return PlanSearchResult(())
         while queue and len(visited) < max_states:
             *_, plan, state = heappop(queue)
+            # The index of the first false subgoal is the number of subgoals that are met in order.
             subgoals_met = int(self._subgoals.evaluate_state(state).argmin()) if target is self.goal else 0
             met_bound = met_bound or bool(self.at_bound.evaluate_state(state)[0])
             for transition in (transitions[index] for index in self._guards.evaluate_state(state).nonzero()[0]):

@@ -43,6 +43,9 @@ class RankProver(StepProver):
 
     To reuse the lemma learner, it poses as a step that must never be enabled. That step's guard holds in the states of
     this rank that no plan takes higher.
+
+    The base class asks SAT for a state that satisfies the guard and all candidate lemmas. It discards its `solver` when
+    that outgrows `_rebuild_size`, and builds the next one from `_facts`.
     """
 
     def __init__(
@@ -56,6 +59,7 @@ class RankProver(StepProver):
         system = graph.system
         recovery = recovery_of(graph.system.protocol)
         has_this_rank, self._higher_rank = rank_conditions(recovery, explorer.clause, rank)
+        # Any step will do as a template, since its guard and updates are replaced.
         pseudo_step = replace(system.protocol.steps[0], guard=(Condition(has_this_rank, None),), updates=())
         super().__init__(graph, Transition(system.circuit, system.state, pseudo_step))
         self.explorer = explorer
@@ -70,6 +74,7 @@ class RankProver(StepProver):
         }
 
     def violations_after_step(self, lemma: Lemma) -> Iterator[Literal]:  # noqa: ARG002  # there is one goal
+        """Yield the one query to ask. It is TRUE, because every state that satisfies the guard is a failure."""
         yield TRUE
 
     def find_cti(
@@ -83,6 +88,7 @@ class RankProver(StepProver):
         """Add plans for the solver's states until none is left, or return a state for which no plan is found."""
         while (state := super().find_cti(lemma, query, new_premises, support, near)) is not None:
             if not self.try_add_plan(state, _SHORT_SEARCH_STATES):
+                # Keep the state for `_prepare_cube_search`, in case its own queries find no other.
                 self.dead_end = state
                 break
         return state
@@ -95,6 +101,7 @@ class RankProver(StepProver):
             (earlier_plan for earlier_plan in self._earlier_plans if self._raises_rank(state, earlier_plan)), None
         ) or self._find_short_plan(state, max_states)
         if plan:
+            # Run the plan on the symbolic state, so that it covers every state from which it works.
             plan_fails = -self._effects.after(plan).holds(self._higher_rank)
             self.plans.append(plan)
             self._facts.append(plan_fails)
@@ -147,12 +154,15 @@ class RankingSearch(ProofSearch):
         goal = Lemma(self.system, [FALSE], name="every rung is climbed")
         self.graph.add(goal)
         self.graph.goals[goal] = None
+        # The learner keeps each lemma's open obligations with a price, where 0 means that none is postponed.
         self.graph.candidates[goal] = dict.fromkeys(rank_provers, 0)
         yield from self.prove_goals()
 
     def _block_cti(self, prover: StepProver, lemma: Lemma, query: Literal, new_premises: set[Lemma]) -> int:
         """Before guessing a lemma, give a plan to any reachable sample that lacks one, since no lemma can exclude
         it.
+
+        As in the base class, the result is 0 after progress, or else the price of a guess that is postponed.
         """
         if isinstance(prover, RankProver) and (sample := self._find_sample_without_plan(prover)):
             if not prover.try_add_plan(sample.bits, _LONG_SEARCH_STATES):
@@ -161,6 +171,7 @@ class RankingSearch(ProofSearch):
         return super()._block_cti(prover, lemma, query, new_premises)
 
     def _find_sample_without_plan(self, prover: RankProver) -> Sample | None:
+        """Search the small permanent set of reachable samples (the corpus), and then the large pool."""
         unplanned = [prover.transition.guard]
         corpus_matches = self.samples.find_in_corpus(CircuitEvaluator(self.system.circuit, unplanned))
         return next(iter(corpus_matches), None) or self.samples.find_in_pool(unplanned)
@@ -171,6 +182,8 @@ class RankingSearch(ProofSearch):
         """Vary the states without a plan at random, with and without the other lemmas, for the learner to generalise.
 
         A variation from which a random run reaches a higher rank is left out, since it needs a plan and not a lemma.
+
+        The `CubeSearch` then looks for a conjunction that is true in many of these states and in no reachable sample.
         """
         if not isinstance(prover, RankProver):
             return super()._prepare_cube_search(prover, lemma, query, new_premises)

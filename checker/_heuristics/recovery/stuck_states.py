@@ -7,6 +7,9 @@ through three stages:
 1. Random fault-free runs, 256 at once, dismiss the samples that recover. Each run has one bit position, or lane.
 2. An exhaustive search tests the end of a run that did not recover.
 3. The path to a stuck state is shortened, and replayed by the reference evaluator.
+
+The `walker` drew the samples, and can give the path to each. The `explorer` takes only fault-free steps. Its
+`run_randomly` returns a bit mask of the runs that met none of the given conditions, and the last states of all runs.
 """
 
 from __future__ import annotations
@@ -98,6 +101,7 @@ class StuckStateFinder:
                     start, steps = self._walker.path_to(batch.sample(LANES * block + lane))
                     yield start, [*(step.number for step in steps), *fault_free_steps]
                 else:
+                    # A search that decides nothing counts for more than one that finds a way to recover.
                     self._false_alarms += 1 if search_result.plan else _ALARMS_PER_UNDECIDED_SEARCH
 
     def _follow_leniently(self, state: Array, steps: Sequence[int]) -> tuple[list[int], Array]:
@@ -158,6 +162,7 @@ class StuckStateFinder:
         explorer = self._explorer
         protocol = self._system.protocol
         steps, end = self._follow_leniently(self._system.encode_state(start), steps)
+        # Take any one random run, here that of lane 0, as the extension.
         explorer.run_randomly(pack_states([end]), self._at_goal_or_bound)
         fault_free_steps = self._follow_leniently(end, explorer.steps_taken_by(0))[0]
 
@@ -168,8 +173,11 @@ class StuckStateFinder:
                 and explorer.find_plan(last_state, explorer.goal, _MAX_SEARCH_STATES).is_stuck
             )
 
+        # Further along the run, fewer states remain reachable. So bisect for the first point at which the search can
+        # show that the state is stuck. A length beyond the run's end means that there is no such point.
         length = 0 if is_stuck(0) else bisect_left(range(len(fault_free_steps) + 1), True, lo=1, key=is_stuck)
         run = [protocol.steps[number] for number in (*steps, *fault_free_steps[:length])]
+        # The replay checks again that the last state is stuck, and raises this error if it cannot tell.
         with suppress(UndecidedTraceError):
             return replay(protocol, recovery_of(protocol), start, run) if length <= len(fault_free_steps) else None
         return None

@@ -26,6 +26,7 @@ MOST_STATES: Final = 2**20
 
 def shortened(trace: Trace, options: Options) -> Trace:
     """Return a trace that is no longer, from the same initial state to the same invariant's violation or witness."""
+    # Drop chunks of steps for as long as the rest still reaches the target. `replay` makes a trace of what is left.
     needed_steps = without_idle(trace, trace.steps)
     # If the invariant is about a step, the trace is completed with the step that violates it.
     return _search_among_own_steps(
@@ -39,6 +40,7 @@ def _search_among_own_steps(trace: Trace, options: Options) -> Trace:
     Return the trace itself if that search has too many states.
     """
     restricted = _restrict_to_trace(trace)
+    # `prepare` compiles the protocol. With only some replicas' steps, it is no longer symmetric.
     # The mask stops the search at the first predicate, which is the only one.
     search = prepare(restricted, replace(options, symmetry="off")).search(
         replace(options, max_states=MOST_STATES, depth=len(trace.steps)), stop_mask=1
@@ -47,6 +49,7 @@ def _search_among_own_steps(trace: Trace, options: Options) -> Trace:
     if shortest is None:
         return trace
     protocol = trace.protocol
+    # The restricted protocol numbers its steps anew, so find the originals by action and arguments.
     steps = [protocol.steps[protocol.step_numbers[step.action, step.arguments]] for step in shortest.steps]
     return replay(protocol, trace.predicate, trace.states[0], steps)
 
@@ -59,6 +62,7 @@ def _restrict_to_trace(trace: Trace) -> Protocol:
     )
     invariants_and_witnesses = ([], [trace.predicate.name]) if trace.is_of_witness else ([trace.predicate.name], [])
     restricted = trace.protocol.selecting(*invariants_and_witnesses)
+    # An invariant about steps is stored as "no step from this state violates it", so `over_steps` rebuilds it.
     return replace(
         restricted, steps=steps, invariants=over_steps(restricted.invariants, steps), initial=(trace.states[0],)
     )

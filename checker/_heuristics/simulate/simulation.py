@@ -59,10 +59,13 @@ def simulate(
     depth = options.depth or DEPTH
     try:
         with clock.phase("staging"):
+            # Staging runs the protocol's Python on symbolic values, which gives its steps and properties as formulas.
             full_protocol = spec.protocol()
             # A finite walk can test a liveness property only where the system may stop, which is an invariant.
             protocol = with_stops(full_protocol)
+        # None stands for no proof of symmetry: walks store no states, and so need no reduction.
         compiled_protocol = compiled(protocol, None, options, clock)
+        # Set up the native walker. In its `stop_mask`, bit `n` ends all walks once invariant `n` is violated.
         walker = ground_of(compiled_protocol, depth, seed, options)
         with clock.phase("walking", to_the_end=True):
             walk_results = walker.walk(
@@ -76,6 +79,7 @@ def simulate(
         with clock.phase("replaying", to_the_end=True):
             outcome = _OutcomeBuilder(protocol, walker, walk_results, options, full_protocol).build(spec.sought, clock)
     except ModelFault as fault:
+        # Reword the error in the terms of the user's own code.
         raise spec.rephrase(fault) from fault
     return Simulation(outcome, walk_results.walks, depth, seed, walk_results.ended, walk_results.stopped)
 
@@ -102,6 +106,7 @@ class _OutcomeBuilder:
         """
         protocol = self.protocol
         walk_results = self.walk_results
+        # `met` has the shortest hit of each predicate, or None, in the order of the invariants and then the witnesses.
         hits = list(zip((*protocol.invariants, *protocol.witnesses), walk_results.met, strict=True))
         invariant_hits = hits[: len(protocol.invariants)]
         witness_hits = hits[len(protocol.invariants) :]
@@ -111,8 +116,10 @@ class _OutcomeBuilder:
             if predicate.name in sought
         }
         witness_depths = {predicate.name: None if hit is None else hit.steps for predicate, hit in witness_hits}
+        # Where a trace was shortened, report its new length.
         witness_depths |= {name: None if trace is None else len(trace.steps) for name, trace in witness_traces.items()}
         return Outcome(
+            # Walks do not count distinct states. The walker's depth counts steps, and the outcome's counts states.
             explored=Explored(
                 distinct=0,
                 generated=sum(walk_results.steps_taken),
@@ -121,14 +128,18 @@ class _OutcomeBuilder:
                 seconds=walk_results.seconds,
                 steps_taken=by_action(protocol, walk_results.steps_taken),
             ),
+            # No symmetry was used, which is the group with one permutation.
             symmetry=SymmetryUsed("trivial", 1, proved=False),
             invariants=(
                 *(self._judge_invariant(predicate, hit) for predicate, hit in invariant_hits),
+                # These properties did not fit the limit on predicates, so they were not tested.
                 *(self._judge_invariant(predicate, None) for predicate in protocol.progress),
             ),
             witnesses=witness_depths,
             never_enabled=(),
             phases=clock.seconds,
+            # Replay the walk up to the model error, and let `fault_after` find the failing step. That trace is about no
+            # property, so it gets the placeholder `ANYWHERE`.
             fault=None if walk_results.fault is None else fault_after(self._replay_walk(ANYWHERE, walk_results.fault)),
             reached=tuple(trace for trace in witness_traces.values() if trace is not None),
             sought=sought,
@@ -141,7 +152,9 @@ class _OutcomeBuilder:
             (candidate for candidate in self.full_protocol.progress if candidate.name == predicate.name), None
         )
         if trace and liveness:
+            # Restate the trace as a violation of the liveness property: a run that stays in its last state.
             trace = as_run(trace, self.full_protocol, liveness)
+        # Mark the trace, so that reports do not call it the shortest. `is_about_runs` marks a liveness verdict.
         trace = trace and replace(trace, _may_be_long=True)
         verdict = Verdict.VIOLATED if trace else Verdict.INCONCLUSIVE
         return InvariantOutcome(predicate.name, verdict, trace, is_about_runs=liveness is not None)
@@ -150,6 +163,7 @@ class _OutcomeBuilder:
         """Return the trace of a hit, shortened unless the user has pressed Ctrl-C."""
         if hit is None:
             return None
+        # `confirmed` raises an internal error unless the reference evaluator agrees with the native code.
         trace = confirmed(self._replay_walk(predicate, hit))
         try:
             return shortened(trace, self.options) if self.should_shorten else trace

@@ -31,6 +31,8 @@ def with_stops(protocol: Protocol) -> Protocol:
 
 def as_run(trace: Trace, protocol: Protocol, liveness: LivenessProperty) -> Trace:
     """Turn a violation of such an invariant into a violation of the property: a run that stays in its last state."""
+    # A property about fair runs is refuted by an infinite run, so the trace loops at its last state. A property that
+    # only asks whether a goal stays reachable needs no loop.
     loop_start = len(trace.steps) if liveness.wants_fairness else None
     return replay(protocol, liveness, trace.states[0], trace.steps, loop_start)
 
@@ -39,6 +41,7 @@ def _build_stop_invariant(protocol: Protocol, liveness: LivenessProperty) -> Pre
     """Build the invariant for one property. It sees only the last state, so it misses goals that an earlier state
     raised.
     """
+    # A property may consist of several claims, each of the form "the premise leads to the goal".
     stops_too_early = disjunction(_stops_with_pending_goal(protocol, conjunct) for conjunct in liveness.conjuncts)
     return Predicate(liveness.name, Formula(Shape.ATOM, negate(stops_too_early)), liveness.place, liveness.summary)
 
@@ -53,8 +56,10 @@ def _stops_with_pending_goal(protocol: Protocol, liveness: LivenessProperty) -> 
     # `goes_on` is the assumption that the system never stops while any step is possible. Under it, or for a property
     # that ignores fairness, every step counts as fair. An `undisturbed` property does without that assumption.
     only_fair_steps_count = liveness.wants_fairness and (liveness.undisturbed or not protocol.goes_on)
+    # `awaited` has the fair steps, grouped by their fairness constraint. A step is fair only where `fair_where` holds.
     fair_steps = [step for fairness_group in protocol.awaited for step in fairness_group]
     steps = fair_steps if only_fair_steps_count else [replace(step, fair_where=TRUE) for step in protocol.steps]
+    # A step `moves` if it is enabled, is fair in this state, and would change the state.
     must_continue = disjunction(moves(step, protocol.cells) for step in steps)
     premise = TRUE if liveness.premise is None else liveness.premise.expr
     return conjunction((negate(must_continue), premise, negate(liveness.expr)))

@@ -43,6 +43,7 @@ def _prefix_reaching_target(trace: Trace, steps: Sequence[Step]) -> Sequence[Ste
     """Return the steps up to the trace's target, or None if a step cannot be taken or the target is never reached."""
     state = trace.states[0]
     expr = trace.predicate.expr
+    # A witness must become true, and an invariant false.
     target_value = trace.is_of_witness
     for position, step in enumerate(steps):
         if bool(evaluate(expr, state)) is target_value:
@@ -52,6 +53,7 @@ def _prefix_reaching_target(trace: Trace, steps: Sequence[Step]) -> Sequence[Ste
         try:
             state = apply(trace.protocol, step, state)
         except ModelFault:
+            # Without the removed steps, this step takes a value out of its domain.
             return None
     return steps if bool(evaluate(expr, state)) is target_value else None
 
@@ -62,6 +64,8 @@ def ground_of(prepared: Prepared, depth: int, seed: int, options: Options) -> Gr
 
     protocol = prepared.protocol
     action_numbers = {action.name: number for number, action in enumerate(protocol.actions)}
+    # The walker gets the protocol's machine code, and the initial states packed into words. It counts its depth in
+    # steps, which is one less than in states. `kept()` is the cache on disk.
     return Ground(
         prepared.functions,
         initial=[prepared.packing.pack(state) for state in protocol.initial],
