@@ -14,6 +14,7 @@ from tidegauge.model.language.protocol import Cell, Protocol, Step
 
 def cells_of(protocol: Protocol, variable: str) -> list[Cell]:
     """Return the cells of a variable. For `replicas.up`, that is one for each broker."""
+    # `_variable` is the cell's path without its keys and indices.
     return [cell for cell in protocol.cells if cell.path._variable == variable]
 
 
@@ -44,4 +45,5 @@ def value_after(step: Step | None, cell: Cell) -> ex.Expr:
 
 def has_no_error(step: Step) -> ex.Expr:
     """Return the condition that the step raises no model error. Callers may assume so, since a check reports one."""
+    # Each update lists its possible errors, as pairs that begin with the condition under which the error occurs.
     return ex.conjunction(ex.negate(error) for update in step.updates for error, _ in update.errors)

@@ -11,6 +11,9 @@ is such a state, reachable or not.
 The rules read the machines' variables. `quorum` is the controller, `requests` its announcement of each leader epoch,
 and `unread` the metadata log. A leader's `proposal` is its ISR request, which `stands` while its partition epoch is
 current. `late_copies` has the brokers that ISR requests from closed connections would add or remove.
+
+The rules run on symbolic values, so they write `&`, `|` and `~` for and, or and not, and `where(c, a, b)` for `a if c
+else b`. `source_diff` compares the two files' texts, and finds the edited line to blame for each finding.
 """
 
 from __future__ import annotations
@@ -271,15 +274,18 @@ def find_changed_assumptions(pair: MachinePair, source_diff: SourceDiff) -> Iter
     rules = [rule for rule in RULES if pair.base.has_messages or rule is not late_copies_stay_in_flight]
     # To get the rules as expressions on the copy's cells, make them the invariants of a protocol without actions.
     rule_protocol = protocol("rules", variables=copy.variables, actions=[], invariants=[*map(invariant, rules)])
+    # Each of these is a function from a step to the states from which that step breaks the rule.
     violations = [cast("StepInvariant", rule).violations() for rule in rule_protocol.invariants]
     cells_by_name = defaultdict(set)
     for cell in copy.cells:
         cells_by_name[declared_name(cell)].add(cell.number)
+    # In an unreachable state, a message may hold any record. This works out which contents a broker really had.
     provenance = MessageProvenance(pair)
     yield from _check_initial_values(pair, source_diff)
     for step in copy.steps:
         if step.action not in pair.edited_actions:
             continue
+        # The twin is the original's step with the same action and arguments. A new step has none.
         original_step = pair.twin(step)
         breaches: list[_Breach] = []
         if original_step:
@@ -308,6 +314,7 @@ def find_changed_assumptions(pair: MachinePair, source_diff: SourceDiff) -> Iter
 
 def _check_initial_values(pair: MachinePair, source_diff: SourceDiff) -> Iterator[ChangedAssumption]:
     """Yield a finding for each cell of history or of a counter that can start with a value that the original lacks."""
+    # `shared_cells` has the copy's number for each of the original's cells.
     for in_original, in_copy in enumerate(pair.shared_cells):
         name = declared_name(pair.copy.cells[in_copy])
         new_values = {state[in_copy] for state in pair.copy.initial}
@@ -326,6 +333,7 @@ def _check_against_original(pair: MachinePair, step: Step, original_step: Step) 
     original_runs = ex.TRUE if step.action == "lose_power" else original_step.enabled
     both_run = ex.conjunction((step.enabled, original_runs, has_no_error(step)))
     for number in pair.shared_cells:
+        # Equal expressions are one object, so this skips the cells that both steps treat alike.
         if step_effect.get(number) is original_effect.get(number):
             continue
         cell = pair.copy.cells[number]

@@ -11,6 +11,9 @@ guard needs. So `may_change_channel` demands that
     the list after the step == the list before it - some needed messages + what the step leaves in an empty list
 
 `participants` are the brokers, or the controller, that take the step.
+
+For example, a receiver whose guard needs `m1` may turn `[m1, m2]` into `[m2]`, and a sender may append `m3`. A sender
+may not turn it into `[m1]`. All conditions are expressions over the state before the step.
 """
 
 from __future__ import annotations
@@ -63,6 +66,7 @@ def fills_channel(slot: MessageSlot, step: Step, participants: Collection[str]) 
 
 def _is_self_channel(slot: MessageSlot, participants: Collection[str]) -> bool:
     """Whether a participant sends these messages to itself, so that they are as good as its own state."""
+    # `ends` has the condition that an actor is the sender or the receiver. For a channel, that is a constant.
     return any(slot.ends[SENDER, actor] is slot.ends[RECEIVER, actor] is ex.TRUE for actor in participants)
 
 
@@ -97,6 +101,7 @@ def _append_messages(slots: _Slots, sent_messages: _Slots) -> _Slots:
     """Return the list with these messages appended. An empty slot among them appends nothing."""
     for message in sent_messages:
         # `choose_cells(condition, a, b)` is `a if condition else b`, cell by cell.
+        # `append_message` fills the first free slot. If there is none, the oldest message is lost.
         longer_slots = append_message(slots, [*map(has_message, slots)], message, choose_cells)
         slots = [choose_cells(has_message(message), new, old) for new, old in zip(longer_slots, slots, strict=True)]
     return slots
@@ -115,6 +120,7 @@ def _possible_receipts(
     slot_resets = ({cell.number: reset_value(cell) for cell in cells} for cells in slot.channel)
     needs = [ex.negate(substitute_cells(step.enabled, reset)) for reset in slot_resets]
     # Each slot is consumed or not. It can be consumed only if the guard reads it.
+    # A slot's first cell says whether it holds a message.
     choices = [(ex.FALSE, ex.TRUE) if cells[0].number in guard_cells else (ex.FALSE,) for cells in slot.channel]
     for is_chosen in product(*choices):
         is_needed = ex.conjunction(need for need, choice in zip(needs, is_chosen, strict=True) if choice is ex.TRUE)

@@ -23,6 +23,7 @@ def has_original_guard(source: MachineSource, crashes: Collection[str], fixed: C
 
     The bounds in `fixed` keep their values. The others, and the cluster, are unknown.
     """
+    # The source is a recipe for the machine. One flag makes its cluster symbolic, and the other selects the original.
     in_any_cluster = replace(source, is_any_cluster=True)
     original_conditions = [*_conditions_on_recovering(replace(in_any_cluster, is_original=True), ["lose_power"], fixed)]
     return all(
@@ -34,6 +35,7 @@ def _conditions_on_recovering(
     source: MachineSource, actions: Collection[str], fixed: Collection[str]
 ) -> Iterator[set[Formula]]:
     """Yield for each step of these actions the parts of its guard that read `recovering`."""
+    # The form has the machine's Python functions, and `System` turns them into formulas. Pass it only the crashes.
     form, _ = symbolic_machine(source, fixed)
     functions = [action for action in form.action_functions if action.function.__name__ in actions]
     steps = System(replace(form, action_functions=functions)).steps
@@ -44,4 +46,5 @@ def _conditions_on_recovering(
 
 
 def _reads_recovering(condition: Formula) -> bool:
+    # A `CELL` node reads the state, and its path begins with the variable's name.
     return any(node.kind is f.CELL and node.value.path[0] == "recovering" for node in f.walk([condition]))

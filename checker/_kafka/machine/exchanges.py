@@ -40,6 +40,7 @@ def find_exchanges(pair: MachinePair, owners: Mapping[int, str | None]) -> Itera
     """
     steps_by_participants: dict[tuple[str, ...], list[Step]] = defaultdict(list)
     for step in pair.twins():  # all the original's steps, on the cells of the user's machine
+        # The participants are the actor and then any partner, so a step with two is a merged request.
         if len(pair.participants(step)) == 2:
             steps_by_participants[*pair.participants(step)].append(step)
 
@@ -51,6 +52,7 @@ def find_exchanges(pair: MachinePair, owners: Mapping[int, str | None]) -> Itera
         ]
         for step in steps:
             conditions = [condition for condition in conditions if condition in conjuncts(step.enabled)]
+        # The cells that the user has added count as written, and so as readable too.
         written_cells = {cell.number for cell in pair.added_cells}.union(*map(assignments_of, steps))
         read_cells = cells_read_by_any(
             expr for step in steps for expr in (step.enabled, *assignments_of(step).values())

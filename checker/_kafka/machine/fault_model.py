@@ -7,6 +7,10 @@ the verdict can state them: "assuming that a crash keeps replicas.flushed".
 `pair` has the copy and the shipped original that it began as. A cell is one scalar of the state, and has a path such as
 `("replicas", "A", "up")`. The original assumes that a broker crashes only while fewer than min ISR brokers are
 `recovering` from a crash.
+
+A step's `twin` is the original's step with the same action and arguments, and the step `is_custom` if it differs from
+that or has none. `shared_cells` are the original's cells, and `added_cells` the user's. `networks` finds the variables
+that hold declared messages, and a slot there is the cells that can hold one message.
 """
 
 from __future__ import annotations
@@ -126,6 +130,7 @@ class FaultModel:
 
         A new struct has one name. A new field of the original's `Entry` has its own, such as `replicas.log.flushed`.
         """
+        # `_variable` is a cell's path without keys and indices, and `declared_name` is its first two parts.
         original_names = {declared_name(cell) for cell in self._pair.original.cells}
         names = (
             cell.path._variable if declared_name(cell) in original_names else declared_name(cell) for cell in cells
@@ -138,6 +143,7 @@ class FaultModel:
         For a cell that belongs to no broker, all crashes count.
         """
         effects = [effect for _, effect in self._crashes]
+        # A crash is this broker's if it assigns the broker's `up`.
         up_path = ("replicas", *cell.path.names[1:2], "up")
         broker_effects = [effect for effect in effects if up_path in effect]
         # The values that those crashes leave in the cell.
@@ -225,6 +231,7 @@ class FaultModel:
         slots = (
             slot for _, broker, slot in self.messages_dropped_by_crashes() if not _is_fixed_end(slot, SENDER, broker)
         )
+        # The path of a message's cell begins with its variable and its kind.
         return [*dict.fromkeys(slot.cells[0].path.names[1] for slot in slots)]
 
     def message_kinds(self) -> list[str]:

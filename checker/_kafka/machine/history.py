@@ -65,6 +65,7 @@ def auxiliary_lemmas(auxiliaries: Auxiliaries) -> list[PredicateFunction]:
 @lru_cache(maxsize=2)
 def _load_guessed_lemmas(source: str) -> list[PredicateFunction]:
     """Run the very source that the report prints, so that the user can paste exactly what was proved."""
+    # Load it as a user's file would be loaded. `@lemma` turns each function into a `PredicateFunction`.
     namespace = run(Path("guessed lemmas"), written_in_language("guess", ""), ast.parse(_PRELUDE + source))
     return [value for value in namespace.values() if isinstance(value, PredicateFunction)]
 
@@ -72,6 +73,7 @@ def _load_guessed_lemmas(source: str) -> list[PredicateFunction]:
 def with_history(copy: Protocol) -> Protocol:
     """Return the staged copy with the history. Its cells come last, so that all others keep their numbers."""
     variables = {**copy.variables, **history_variables(copy.variables)}
+    # Traces store `_hidden` variables, but reports leave them out.
     extended_copy = replace(copy, variables=variables, _hidden=(*copy._hidden, *VARIABLES))
     record = Record(**variables)
     cells = extended_copy.cells
@@ -83,6 +85,7 @@ def with_history(copy: Protocol) -> Protocol:
 
         The draft's cells are those of `after`, and then those of `before`. `view` presents either half as a state.
         """
+        # With False, a read of a missing entry gives the lowest value, as in ordinary staging.
         draft = Draft([*after, *before], False)
         with being_staged(draft):
             note_step(view(record, draft, 0), view(record, draft, len(cells)).replicas)
@@ -96,6 +99,7 @@ def with_history(copy: Protocol) -> Protocol:
         changed_cells = (
             number for number in sorted(draft.assigned) if draft.cells[number] is not current_values[number]
         )
+        # These updates have no source line. They are not `proved` to stay in their domains, so that gets checked.
         updates = (Update(number, draft.cells[number], None, proved=False) for number in changed_cells)
         return replace(step, guard=(*step.guard, *draft.guard), updates=(*step.updates, *updates))
 

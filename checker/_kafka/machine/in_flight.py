@@ -134,6 +134,7 @@ def _make_declared_slot(
 ) -> MessageSlot:
     """Return the slot at this path of a `Messages` variable. `cells_by_path` has the cells of every slot."""
     cells = cells_by_path[path]
+    # `kind.ends` has a sender or receiver that is the same for all messages of the kind, such as the controller.
     keys = dict(zip(kind.keys, path[2:], strict=True)) | dict(kind.ends)
     ends = {(end, actor): _is_actor_at_end(keys, cells, end, actor) for end in (SENDER, RECEIVER) for actor in actors}
     # Under `per_pair`, the last key is the message's position in its channel.
@@ -166,6 +167,7 @@ def new_slots_by_kind(machines: MachinePair) -> dict[str, list[MessageSlot]]:
 def _read_numeric_fields(kind: Kind, keys: Mapping[str, str], cells: Sequence[Cell]) -> dict[str, ex.Expr]:
     """Return the value of each field that is a number. It is a cell of the payload, or a key, and so a constant."""
     depth = len(cells[0].path.names) - 1  # the length of the message's own path
+    # Skip the first cell, which is the count. Below, `address` is the key fields without the position in a channel.
     payload = (cell for cell in cells[1:] if isinstance(cell.domain.without_none, Range))
     numbers = {".".join(cell.path.names[depth:]): cell.read() for cell in payload}
     for name, domain in kind.address.items():
@@ -212,6 +214,7 @@ class _SlotChange:
         self._slot = slot
         self._step = step
         self._participants = participants
+        # This turns an expression into its value after the step, in terms of the state before the step.
         self._after = partial(substitute_cells, values=assignments_of(step))
         self._empty_values = {cell.number: reset_value(cell) for cell in slot.cells}
         # The conditions that after the step a participant is the sender, and that no message is there.
@@ -283,7 +286,11 @@ class _SlotChange:
 
 
 def split_off_outdating(step: Step, cells: Sequence[Cell]) -> tuple[ex.Expr, Step]:
-    """Return the condition that the step outdates every ISR request, and the step without its updates that do so."""
+    """Return the condition that the step outdates every ISR request, and the step without its updates that do so.
+
+    When the controller begins a partition epoch, it clears flags in requests that it neither sends nor receives. The
+    caller allows that if all are cleared, and applies the ordinary rules to the rest of the step.
+    """
     flags = [cell for cell in cells if cell.path._variable in (_STANDS, "quorum.late_copies")]
     outdates_all = ex.negate(substitute_cells(is_any_set(flags), assignments_of(step)))
     other_updates = tuple(update for update in step.updates if all(update.cell != cell.number for cell in flags))

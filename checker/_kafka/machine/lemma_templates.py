@@ -12,6 +12,9 @@ Those must then be proved like any lemma, so nothing here is trusted.
 Throughout, `path` leads to a cell (a scalar of the state), as `("replicas", "A", "up")` does, and `text` is the Python
 for it, such as `state.replicas[replica].up`. A value is new if the user has added it. `FACTS` are the functions by
 which lemmas read the history variables about earlier epochs.
+
+An `Atom` is a condition's Python, its negation's Python, and whether it is about something new. Each guess must use at
+least one new atom, since Kafka's own lemmas cover the rest.
 """
 
 from __future__ import annotations
@@ -86,11 +89,13 @@ class LemmaTemplates:
 
     def __init__(self, pair: MachinePair, variables: Mapping[str, Domain], to_prove: Protocol) -> None:
         self._to_prove = to_prove
+        # `_hidden` names the variables that the checker has added to the user's, and `VARIABLES` those of the history.
         self._has_history = VARIABLES.keys() <= {*to_prove._hidden}
         self._fact_expr = cache(self._build_fact_expr)
         self._pair = pair
         self._variables = variables
         #: The names of the file's lemmas, and of those guessed so far.
+        # `_as_given` begins with the lemmas as the file passed them to `protocol(...)`.
         self._used_names = {lemma.function.__name__ for lemma in pair.copy._as_given[0]}
         self._new_paths = {cell.path.names for cell in pair.added_cells}
         self._cells = {cell.path.names: cell for cell in pair.copy.cells}
@@ -172,6 +177,7 @@ class LemmaTemplates:
         instances = []
         for key in kind.every_key():
             codes = dict(zip(kind.address, key, strict=False))  # without its position in a queue
+            # This is the path of the cells that hold the message with this key. Its cell `COPIES` counts the message.
             slot = (
                 variable,
                 kind.name,
@@ -292,6 +298,7 @@ class LemmaTemplates:
                     yield from self._scalars_in(Bool(), (*path, broker), f"({role} in {text})", roles)
             case Map(key, value) if key == self._replica_domain:
                 for role, broker in roles.items():
+                    # A sparse map may lack the key, and the pasted lemma must not raise then.
                     entry = f"{text}.get({role})" if domain._is_sparse else f"{text}[{role}]"
                     yield from self._scalars_in(value, (*path, broker), entry, roles)
             case Scalar():
@@ -344,7 +351,7 @@ class LemmaTemplates:
     def _history_atoms(self, values: list[_Value], roles: _BrokersByRole) -> _Atoms:
         """Return each fact about the history, applied to the new values in every way that their types allow."""
         numbers = [value for value in values if value.is_new and value.domain.sort == INT]
-        # then they may be of a broker's epoch
+        # If no new value is an epoch, offer each broker's `floor` for the facts' arguments that are epochs.
         if numbers and all(value.domain.high != _LAST_EPOCH for value in numbers):
             numbers += (value for value in values if value.text.startswith("floor("))
         arguments_by_type = {
@@ -368,6 +375,8 @@ class LemmaTemplates:
 
     def _build_fact_expr(self, fact: Callable[..., Any], *arguments: ex.Expr) -> ex.Expr:
         """Return the expression of a fact for these arguments, by running it on a symbolic state."""
+        # A draft is the symbolic state, here with each cell as its own unknown. `view` gives it named fields, and the
+        # stand-in for the model's rules tells the fact that the history variables exist.
         draft = Draft([cell.read() for cell in self._to_prove.cells])
         draft.mechanisms = {"rules": SimpleNamespace(has_history=True)}
         replica = self._replica_domain

@@ -18,6 +18,9 @@ first state does.
 
 A finding also notes whether the step only does what one of the original's merged requests (an `Exchange`) does, such as
 a fetch with its response. One declaration in the spec then accepts all such findings.
+
+A step's `twin` is the original's step with the same action and arguments, if any. A slot is the cells of one message.
+`state.holds(condition)` encodes a condition for SAT, and a minus sign negates the result.
 """
 
 from __future__ import annotations

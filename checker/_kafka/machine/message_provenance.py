@@ -132,6 +132,8 @@ class MessageProvenance:
     def _invented_sorts(self) -> set[str]:
         """The sorts of fact that some step may invent for a follower."""
         steps = [step for step in self._pair.copy.steps if self._pair.is_custom(step) and self._changes_facts(step)]
+        # `arbitrary` gives a symbolic state that stands for all states, and a minus sign negates an encoded condition.
+        # A sort counts as invented unless SAT proves that no state lets the step invent it.
         state = arbitrary(self._pair.copy.cells)
         with SatSolver(state) as solver:
             return {
@@ -142,6 +144,8 @@ class MessageProvenance:
 
     def _inventing_states(self, step: Step, sort: str) -> ex.Expr:
         """Return the states in which the step leaves a follower with a fact that is not known, and not a leader's."""
+        # A broker leads if its `leader` is its own number. What a leader holds after the step is a valid source, since
+        # `changed_assumptions.py` checks leaders' new records and commits by other rules.
         leader_facts = [
             [(fact, ex.conjunction((_equals_constant(leader.read(), number), condition))) for fact, condition in facts]
             for number, (leader, facts) in enumerate(zip(self._leader_cells, self._broker_facts, strict=True))
@@ -196,6 +200,8 @@ class MessageProvenance:
     def _generate_guesses(self) -> Iterator[_StatedFacts]:
         """Yield what the brokers' epochs may rule out, and what each kind of message may stand for."""
         copy = self._pair.copy
+        # `requests` has the leader that the controller announced for each epoch. `is_any_set` tests that it is not
+        # None.
         epoch_leaders = cells_of(copy, "requests.leader")  # one cell for each epoch
         next_epoch = cells_of(copy, "next_epoch")[0].read()
         # No epoch has a leader before it begins, and a broker knows the leader of its epoch, or none.
@@ -294,6 +300,7 @@ class MessageProvenance:
         is_known = _merge_by_fact((*self._broker_facts, *guesses))
         cells_read_by = {condition: cells_read_by_any([condition]) for _, condition in chain(*guesses)}
         with SatSolver(before) as solver:
+            # This is the induction hypothesis: no guess calls the state before the step impossible.
             solver.assume(-before.holds(is_known[_IMPOSSIBLE]))
             for step in steps:
                 holds_after = before.after(step.updates).holds
@@ -310,6 +317,7 @@ class MessageProvenance:
                     )
                     for guess in guesses
                 ]
+                # One query settles the step if it breaks nothing. Only otherwise is each guess asked about.
                 if isinstance(solver.prove(circuit.all_of(claims), premises), Proved):
                     continue
                 answers = (solver.prove(claim, premises) for claim in claims)

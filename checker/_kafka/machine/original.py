@@ -7,6 +7,8 @@ Both have the original's variables, but may number the cells differently.
 `base` says which shipped machine the original is. All are typed, meaning that they name each action's actor, except
 that of release 0.6.0. `on_fetch` says that followers find divergence by a fetch (KIP-595), and not by
 OffsetsForLeaderEpoch.
+
+A truncation policy is the rule by which a follower cuts its log after a change of leader.
 """
 
 from __future__ import annotations
@@ -48,12 +50,14 @@ def load_equivalent_spec(base: Original, on_fetch: bool = False) -> Document:
 def equivalent_full_model(base: Original, bounds: Bounds, on_fetch: bool = False) -> KafkaSource:
     """Return the variant of the full, configurable model (`model/kafka`) that the machine equals, at these bounds."""
     document = load_equivalent_spec(base, on_fetch)
+    # Read the spec's top-level table, which has the empty path, as the loader of specs would.
     return replace(kafka_source(Table(document, (), dict(document.data))), size=bounds)
 
 
 @lru_cache(maxsize=3)
 def load_original_function(base: Original) -> Any:
     """Return the function that stages the machine. The file is ours and frozen, so it needs no inspection."""
+    # `run` executes the file as modelling code and returns its globals. They include a function that takes the bounds.
     return run(base.path, written_in_language("machine", ""), ast.parse(base.path.read_bytes()))[MACHINE_FUNCTION]
 
 
@@ -81,6 +85,7 @@ def prestage_original(text: str, bounds: Mapping[str, int]) -> None:
     """
     for stamp, base in STAMPED.items():
         if f'"{stamp}"' in text:
+            # Guess that the copy keeps the default, in which `on_fetch` is off.
             _stage_original(base, False, **bounds)
 
 
@@ -107,6 +112,8 @@ class MachinePair(Twins):
         self.base = base
         #: The variant of Kafka's full model that the original equals.
         self.kafka = equivalent_full_model(base, Bounds(**bounds), on_fetch)
+        # This sets `original`. A step `is_custom` if it has no twin or differs from it. Twins use the copy's cell
+        # numbers.
         super().__init__(copy, _stage_original(base, on_fetch, **bounds))
         #: The copy's number for each cell of the original.
         self.shared_cells = _map_shared_cells(self.original, copy, location)

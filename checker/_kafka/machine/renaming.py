@@ -41,6 +41,7 @@ def find_renamed_locals(edited: ast.FunctionDef, original: ast.FunctionDef) -> d
         return {}
     if any(isinstance(node, ast.Nonlocal) for node in ast.walk(edited)):  # it may assign a name that is not its own
         return {}
+    # A name may be local in one nested scope and global in another. Renaming it would also change the global use.
     global_names = _collect_globals(symtable(ast.unparse(edited), edited.name, "exec"))
     new_locals = [name for name, is_bound in in_copy.items() if is_bound and name not in global_names]
     old_locals = [name for name, is_bound in in_original.items() if is_bound]

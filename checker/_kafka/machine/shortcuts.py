@@ -7,6 +7,10 @@ the ISR has changed. If an edit lets a request outlive that change, this unedite
 The originals are frozen, so `test_shortcuts.py` proves once where this can happen. Their steps keep twelve of the
 thirteen rules in every state, and so in every state of a copy. The rule on ISR requests is broken only by the actions
 in `Original.forgets_requests`. For those, `_decide/methods/findings/shortcuts.py` checks each copy.
+
+Here the original is the shipped one-file model of Kafka, and the copy is a user's edit of it. The rules, in
+`changed_assumptions.py`, keep an edit from hiding a loss. A leader's ISR request is its `proposal`, which `stands` for
+as long as its partition epoch is the controller's current one.
 """
 
 from __future__ import annotations
@@ -66,9 +70,12 @@ def list_shortcuts(pair: MachinePair) -> Iterator[Shortcut]:
     `isr_requests_stay_in_flight` would not do as the rule here. It takes any step after which no request stands for
     a new partition epoch. In a reachable state only one request stands, so to drop it would always pass.
     """
+    # These are the variable by which a spec can declare a breach, and the words for the breach in a report.
     variable, harm = RULES[isr_requests_stay_in_flight]
     rule = invariant(keeps_isr_requests)
     exemption = invariant(outdates_isr_requests)
+    # A protocol without actions serves to turn the rule's Python into a formula over the copy's variables.
+    # `violation(step)` then gives the states from which a step breaks the rule.
     staged = protocol("rule", variables=pair.copy.variables, actions=[], invariants=[rule])
     violation = cast("StepInvariant", staged.invariants[0]).violations()
     flags = cells_of(pair.copy, "replicas.proposal.stands")
@@ -77,7 +84,10 @@ def list_shortcuts(pair: MachinePair) -> Iterator[Shortcut]:
         breaches = []
         for step in pair.copy.steps:
             if step.action == action:
+                # A new partition epoch outdates every request. So suppose that all stood before the step: if one still
+                # stands after it, the epoch is unchanged and does not excuse the step.
                 stands_afterwards = substitute_cells(is_any_set(flags), assignments_of(step))
                 keeps_partition_epoch = substitute_cells(stands_afterwards, all_standing)
                 breaches.append((step, ex.conjunction((violation(step), keeps_partition_epoch))))
+        # `breaches` serves a check at these bounds. `rule` and `exemption` say the same for a proof for all sizes.
         yield Shortcut(action, variable, harm, breaches, rule, exemption, _LEMMAS, _FURTHER_LEMMAS.get(action))

@@ -6,6 +6,9 @@ Calling it stages the machine: its actions run on symbolic values, and become th
 A `MachineSource` offers three results. `as_written` has only what the file says. `pair` adds the shipped machine that
 the copy began as (its original), for comparison. `protocol` is what gets checked: the copy as a variant of Kafka, with
 Kafka's properties, lemmas and fairness.
+
+The base class `UserSource` runs the file and caches the result. Its `sizes` are the bounds as pairs of a name and a
+value, `_build_with` stages the machine with further arguments, and `_syntax` returns the file's syntax tree.
 """
 
 from __future__ import annotations
@@ -94,6 +97,7 @@ class MachineSource(UserSource):
         """Return the differences in the text. They do not depend on the bounds, so the cache's key has none."""
         return _diff_with_original(UserSource(self.name, self.path, self.function), self._definition())
 
+    # The decorator sends whatever the user's code prints to standard error.
     @prints_aside()
     def as_written(self) -> Protocol:
         """Stage the copy without Kafka's properties and lemmas."""
@@ -141,12 +145,15 @@ class MachineSource(UserSource):
             return with_claims(self.as_written(), self.base, Bounds(**self.size), self.aids)
         if self.is_original:
             pair, variant = self._pair_and_variant()
+            # The original borrows the properties that are staged only if a spec selects them, such as Recoverability.
             return replace(pair.original, _on_request=variant._on_request)
+        # Refuse too large a state as soon as it is declared, before the slow staging of its steps.
         with self._limit_bits():
             _, variant = self._pair_and_variant()
         return self._validate_protocol(variant)
 
     def names(self) -> dict[str, Any]:
+        """Return what a condition on the command line may use: Kafka's helpers, the bounds and the file's functions."""
         return {**HELPERS, **super().names()}
 
     def with_bounds(self, changes: Mapping[str, int], owner: str) -> UserSource:
@@ -173,7 +180,7 @@ def _stage_pair_and_variant(source: MachineSource, function: Callable[..., Any])
 @lru_cache(maxsize=2)
 def _diff_with_original(source: UserSource, _function: Callable[..., Any]) -> SourceDiff:
     """Compare the user's files with the original. `_function` is only part of the cache's key."""
-    # `first=1` skips the copy's own file, and leaves those that it imports.
+    # `start=1` skips the copy's own file, and leaves those that it imports.
     return SourceDiff(source.path, source._syntax(), [*source._syntax_of_files(start=1).items()])
 
 

@@ -48,6 +48,7 @@ def _stage_filtered(
             **predicates,
             domains=domains,
             mechanisms=rules,
+            # `protocol` stages a step only if its name, with its arguments, is in this set.
             _only=step_filter,
         )
 
@@ -57,6 +58,7 @@ def stage_with_cached_steps(run: Callable[[], Any], *identity: object) -> Protoc
 
     This is only for a shipped machine, since the key covers tidegauge's sources and `identity`, and no user's file.
     """
+    # This is the current check's cache on disk. It has no directory if caching is off.
     cache = IN_USE.get()
     key = key_of(source_hash(), repr(identity)) if cache.directory else ""
     if cached_bytes := cache.load(_CACHE_KIND, key):

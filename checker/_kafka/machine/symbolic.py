@@ -6,6 +6,11 @@ properties, lemmas and proof hints, and the mechanisms (rules that functions may
 
 A proof about the form is worthless if the file behaves differently with symbolic bounds, as `if isinstance(log_size,
 int)` would. So the first half of this module refuses code that could tell the difference.
+
+The form's `start` is the function for the initial state, and its `functions` are the invariants and lemmas. Its
+`meanings` describe the variables for readers. A source's `aids` are what only a proof adds to the user's file: history
+variables about earlier epochs, and lemmas that the checker has guessed. A map's key `_is_crowd` if its number of
+members is symbolic, as that of the brokers must be in a proof for any cluster.
 """
 
 from __future__ import annotations
@@ -46,6 +51,7 @@ def _collect_form(variables: Any, start: Any, actions: Any, predicates: Any, dom
 
 def unstaged_copy(source: MachineSource, bounds: Mapping[str, Any]) -> Form:
     """Run the file at these bounds, and stage none of its functions."""
+    # While this switch is set, `protocol(...)` hands its arguments to `_collect_form` and returns that result.
     with switched(UNSTAGED, _collect_form):
         copy: Form = source.run_with_bounds(bounds)
     return copy
@@ -68,6 +74,7 @@ def _require_same_meaning(source: MachineSource, _function: object) -> None:
         for is_refused, problem, instead in forbidden_code:
             if node := next(filter(is_refused, ast.walk(tree)), None):
                 raise _refusal_error(path, node, problem, instead)
+    # The first tree is the machine's own file, and the others are the files that it imports.
     _require_protocol_last(source, next(iter(trees.values())))
 
 

@@ -6,6 +6,10 @@ which actions are edited, which edits change what a verdict means, and which edi
 
 Most answers compare the two machines after staging, which turns their Python into steps over cells (the scalars of a
 state). Every original is typed, meaning that it names each action's actor, except that of release 0.6.0.
+
+A `MachineSource` is an immutable recipe for the copy, so `replace` with another flag selects another form of it. Its
+`base` describes the original. A step's `twin` is the original's step with the same action and arguments. Under
+`restricts`, a spec declares the behaviour that its edits rule out on purpose.
 """
 
 from __future__ import annotations
@@ -85,6 +89,7 @@ class MachineTraits(Traits):
         return KafkaBounds()
 
     def smaller_bounds(self) -> list[dict[str, int]]:
+        """Return cheaper bounds at which to look for a counterexample first."""
         return self._full_model_traits.smaller_bounds()
 
     def merged_steps(self) -> list[str]:
@@ -100,9 +105,11 @@ class MachineTraits(Traits):
         return replace(self.source, is_original=True)
 
     def for_induction(self, actions: Collection[str] | None, /) -> MachineSource:
+        """Return a form that is quicker to stage, with only the invariants, the lemmas and these actions (or all)."""
         return replace(self.source, is_for_induction=True, only_actions=None if actions is None else frozenset(actions))
 
     def symbolic_form(self, fixed: Collection[str], _requested: Collection[str], _place: KeyLocator) -> tuple[Any, Any]:
+        """Return the copy with unknown bounds apart from those in `fixed`, and the least value of each unknown."""
         from tidegauge.checker._kafka.machine.symbolic import symbolic_machine
 
         return symbolic_machine(self.source, fixed)
@@ -141,6 +148,7 @@ class MachineTraits(Traits):
         lists = (data[key] for key in (INVARIANTS, PROGRESS) if isinstance(data[key], list))
         if isinstance(expectations := data.get(EXPECT, {}), dict):
             data[EXPECT] = {str(name): "holds" for names in lists for name in names} | expectations
+        # Give the inherited list its lines in the shipped spec, so that messages about it point there.
         inherited_lines = {key: place for key, place in shipped_spec.lines.items() if key[0] == "never_enabled"}
         return replace(document, data=data, lines={**inherited_lines, **document.lines})
 
@@ -189,7 +197,10 @@ class MachineEdits:
         )
 
     def without_steps_of(self, actions: Collection[str]) -> MachineSource:
-        """Return the copy without the steps of these actions, unless they are crashes."""
+        """Return the copy without the steps of these actions, unless they are crashes.
+
+        Crashes stay because the assumptions about faults are read off their steps.
+        """
         remaining_actions = self._pair.copy.action_named.keys() - actions
         return replace(self._source, only_actions=frozenset(remaining_actions | self.fault_model().crash_actions()))
 
@@ -247,6 +258,7 @@ class MachineEdits:
             numbers += (domain.high for domain in domains if domain.without_none not in original_domains)
 
         # The constants in edited comparisons, which may be computed or come from another file.
+        # Staging records each in `_margins`, with its two operands as the first and third item.
         comparisons = (use for sites in self._pair.copy._margins.values() for uses in sites.values() for use in uses)
         for left_side, _, right_side, _ in comparisons:
             constants = (abs(operand.value) for operand in (left_side, right_side) if operand.is_constant)
@@ -309,6 +321,7 @@ class MachineEdits:
             yield from find_non_local_uses(with_room.pair(), self._source_diff, has_spare_slot=True)
 
     def list_shortcuts(self) -> Iterator[Shortcut]:
+        """Yield the actions that may forget an ISR request only because some states are unreachable in the original."""
         return list_shortcuts(self._pair)
 
     def affects_assumptions(self, variable: str) -> bool:

@@ -8,6 +8,9 @@ symbolic bounds. That proof checks by SAT that the two agree at small bounds.
 If `is_typed`, the copy is from after release 0.6.0, and commits are read off the high watermarks, which also serves a
 step that commits several records. An older copy reads them off `acknowledged` (each record's committed offset), as its
 stored traces and checkpoints have it.
+
+For example, if a step moves a high watermark from 0 to 2 over the log `[m0, m1]`, an empty `visible` becomes `{0: m0,
+1: m1}`. Those entries stay, even if the records are later lost.
 """
 
 from __future__ import annotations
@@ -30,6 +33,7 @@ VISIBLE: Final = "visible"
 
 def with_visible(copy: Protocol, kafka: Protocol, is_typed: bool) -> Protocol:
     """Return the copy with the variable, and with its updates in each step that assigns `acknowledged`."""
+    # The full model `kafka` supplies the variable's type. Reports leave out `_hidden` variables.
     extended_copy = replace(copy, variables={**copy.variables, VISIBLE: kafka.variables[VISIBLE]}, _hidden=(VISIBLE,))
     visible = extended_copy.cells[len(copy.cells) :]  # one cell for each offset
     acknowledged = cells_of(copy, "acknowledged")  # one cell for each record
@@ -60,6 +64,7 @@ def with_visible(copy: Protocol, kafka: Protocol, is_typed: bool) -> Protocol:
             for condition, record in commit_cases(step, offset):
                 committed_record = ex.choose(condition, record, committed_record)
             value = ex.choose(ex.equal(cell.read(), no_record), committed_record, cell.read())
+            # The update has no source line. Its value is a record's id or None, so its range needs no check.
             yield Update(cell.number, value, None, proved=True)
 
     steps = tuple(replace(step, updates=(*step.updates, *visible_updates(step))) for step in copy.steps)
@@ -80,7 +85,11 @@ def repeats_acknowledged(protocol: Protocol) -> ex.Expr:
 
 
 def add_visible_updates(action: ActionFunction, is_typed: bool) -> ActionFunction:
-    """Wrap an action of the symbolic form, so that it also updates `visible`, as the steps of `with_visible` do."""
+    """Wrap an action of the symbolic form, so that it also updates `visible`, as the steps of `with_visible` do.
+
+    The wrapper runs once on symbolic values, each of which holds its formula in `_term`. `where(c, a, b)` is their `a
+    if c else b`, and `mapped(entry)` gives a map with `entry(key, old value)` at every key.
+    """
 
     @wraps(action.function)
     def step(state: Any, *arguments: Any, **rules: Any) -> None:
@@ -120,11 +129,14 @@ def _note_commits_of_any_broker(state: Any, before: Any) -> None:
         return (before[replica].high_watermark <= offset) & (offset < broker.high_watermark), broker.log[offset].id
 
     def entry(offset: Any, old: Any) -> Any:
+        # `first` takes pairs of a condition and a value, and gives the value of the first whose condition holds.
         return where(old.is_none, first((commit(replica, offset) for replica in before), otherwise=old), old)
 
-    # `PUT(before, broker, value)` is the formula for a change of one broker. That needs no quantifier.
+    # If the action changed just one broker, the new map's formula is `PUT(old map, broker, new value)`. Only that
+    # broker can have committed, so the solver is spared a quantifier over all brokers.
     replicas_formula = state.replicas._term
     if replicas_formula.op is Op.PUT and replicas_formula.args[0] is before._term:
+        # `wrap` turns the formula for that broker into a symbolic value that can index a map.
         broker = wrap(replicas_formula.args[1])
         _note_commits_of_broker(state, before[broker].high_watermark, state.replicas[broker])
     else:
