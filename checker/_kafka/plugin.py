@@ -19,7 +19,10 @@ from tidegauge.checker.spec.user_protocol import UserSource
 
 
 def _make_traits(source: ProtocolSource) -> Traits:
-    """Return the object that answers the checker's model-specific questions, such as which bounds to try."""
+    """Return the object that answers the checker's model-specific questions, such as which bounds to try.
+
+    A source is the recipe for a protocol: Kafka's configurable model, a machine, or else a user's own protocol.
+    """
     if isinstance(source, KafkaSource):
         return KafkaTraits(source)
     if isinstance(source, UserSource) and source._is_machine:
@@ -41,6 +44,7 @@ def _warm_up(text: str) -> None:
     from tidegauge.checker._kafka.machine.original import prestage_original
     from tidegauge.checker._kafka.machine.source import DEFAULT_MACHINE_BOUNDS
 
+    # A copy is compared with the shipped machine that it began as, so build and cache that machine now.
     prestage_original(text, DEFAULT_MACHINE_BOUNDS)
 
 
@@ -55,6 +59,7 @@ register(
         missing_features,
         # the names that `check --policy` accepts
         POLICIES,
+        # gives the spec that checks a policy, which is a rule for log truncation
         policy_spec,
         # warns if a spec's short name is easily mistaken for another
         warn_of_ambiguous_name,

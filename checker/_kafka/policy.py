@@ -42,8 +42,12 @@ def policy_spec(policy: str) -> Spec:
         advice = nearest(name, POLICIES) if is_slip(name, POLICIES) else general_advice  # correct a likely typo
         raise UsageError(f"there is no policy {policy!r}", instead=advice)
     safe_spec = load_spec(_SAFE_POLICY_SPEC)
+    # Such a policy might never finish truncating, so that is checked too.
     spec = safe_spec.changed(features={"truncation": policy}, invariants=(*safe_spec.invariants, "TruncationEnds"))
+    # This refuses a file without the function `cut`, for which KIP-279's would silently be proved.
     traits_of(spec.protocol_source).require_all_sizes_support()
+    # `SIZELESS` is the method `all-sizes`. Set it both in the spec and in its raw TOML (`document`). KIP-279's citation
+    # (`source`) and its heading in the list of specs (`section`) no longer apply.
     document = replace(safe_spec.document, data={**safe_spec.document.data, "method": SIZELESS})
     spec = replace(spec, title=f"Followers truncate by {policy}", source="", section="", document=document)
     return replace(spec, name=Path(policy).stem, method=SIZELESS)
@@ -61,6 +65,7 @@ def warn_of_ambiguous_name(typed_name: str, spec: Spec) -> str:
     if typed_name in ("kafka-3", "kafka-4"):
         release = CURRENT.preset if typed_name == "kafka-4" else "releases/kafka-3.9"
         return f"For Kafka as released, run:\ntidegauge check {release}"
+    # The name may also be that of a known bug in the current release, which another spec reproduces.
     for bug in (bug for bug in CURRENT.bugs if bug.name == typed_name and bug.spec not in ("", spec.name)):
         if not spec.name.startswith("losses/"):
             return f"This spec is not the known loss {typed_name}. For that, run:\ntidegauge check {bug.spec}"

@@ -6,7 +6,7 @@ partial evaluator: a test of a feature gives way to the branch that is taken, a 
 function, and `hook(...)` becomes the calls of its handlers.
 
 The values come from watching the model while it is staged, that is, run on symbolic states. Each observed call of a
-function is a `Context`, with the values of its names and the rules then in force (`mechanisms`). An expression is
+function is a `CallContext`, with the values of its names and the rules then in force (`mechanisms`). An expression is
 constant if it names only features and rules, and has the same value in every context.
 
 One call may come to several functions, such as an action and its handlers. These callees are listed in order, each with
@@ -72,7 +72,10 @@ _MAX_LINE_LENGTH: Final = 120
 
 
 class KafkaPrinter(Pruner):
-    """Prints one function. The base class drops the branches that constant conditions rule out."""
+    """Prints one function. The base class drops the branches that constant conditions rule out.
+
+    `listing` has all observed functions, by a key of file, line and name. `called` is this function's entry there.
+    """
 
     # a call that ends every step in which it runs
     final_calls = ((note_rejoined, "state, before"),)
@@ -132,14 +135,17 @@ class KafkaPrinter(Pruner):
             return [(function, None)]
         closure = inspect.getclosurevars(function).nonlocals
         match function.__code__.co_qualname.replace("<locals>.", ""):
+            # These check the result of a truncation policy's function, which has the same name without the underscore.
             case "Policy._asked" | "Policy._answer" | "Policy._cut":
                 return cls.expand_call(getattr(function.__self__, function.__name__[1:]))
+            # The next three look up a rule or an action late, so that they get what the last extension left.
             case "rule.mark.call":
                 return cls.expand_call(attrgetter(f"{closure['bundle']}.{closure['part']}".rstrip("."))(context.rules))
             case "Model.final.call":
                 return cls.expand_call(closure["self"]._rule(closure["name"]))
             case "Model._as_part.run":
                 return cls.expand_call(closure["final"]())
+            # This is an action with a handler before or after it. `taken` is the handler's number of arguments.
             case "Model._extend.extended":
                 action = cls.expand_call(closure["action"])
                 handler_function = cls.expand_call(closure["handler"])[0][0]
@@ -356,6 +362,7 @@ class KafkaPrinter(Pruner):
     def _note_override(self, node: ast.expr, bound: str) -> None:
         """Add a comment if custom code gives this bound another value here than the spec does."""
         if isinstance(node, ast.Attribute) or bound in (parameter.arg for parameter in self.definition.args.kwonlyargs):
+            # `PASSED` has the rules that a caller passed in place of the model's, and `SELECTED` the spec's choices.
             installed_rules = (call.mechanisms for call in self.contexts)
             effective_rules = [
                 {**rules, **rules.get(PASSED, {})}
@@ -488,6 +495,7 @@ def _distinct_contexts(contexts: Iterable[CallContext], rules: set[str], assigne
 
 
 def _may_be_rule(value: object) -> bool:
+    """Rule out symbolic values and numbers, which vary between steps."""
     is_staged = type(value).__module__.startswith("tidegauge.model.language.")
     return isinstance(value, ActionFunction | PredicateFunction | bool) or not (is_staged or isinstance(value, int))
 
@@ -510,6 +518,7 @@ def _has_name(function: Any) -> bool:
 
 
 def _hook_callees(hook: str) -> CallSequence:
+    """Return a hook's handlers. A user's own protocol installs none, so there they follow from its variables."""
     installed: Any = drafts[-1].mechanisms.get("hooks")
     hook_handlers = (
         handlers.handlers_by_variables(hook, drafts[-1]._variables) if installed is None else installed[hook]

@@ -13,12 +13,17 @@ from tidegauge.model.kafka.releases import KnownBug, Release
 
 def evidence_text(bug: KnownBug, release: Release) -> str:
     """Say how and in which versions the bug was confirmed, as in `cluster (4.3.1, 4.4.0); inferred for 4.1`."""
+    # A bug is inferred for a release if it was neither run there nor read in its source, but only in other releases.
     is_inferred = bug.evidence_for(release.version) == "inferred"
     return bug.evidence.text + (f"; inferred for {release.version}" if is_inferred else "")
 
 
 def unmodelled_document(release: Release, bugs: Iterable[KnownBug]) -> dict[str, Any]:
-    """Return the bugs as the JSON field `unmodelled_losses`, which `docs/result.schema.json` specifies."""
+    """Return the bugs as the JSON field `unmodelled_losses`, which `docs/result.schema.json` specifies.
+
+    `needs_elr` says that a bug needs eligible leader replicas (KIP-966). `run` lists the versions on which it was
+    reproduced, and `read` those in whose source it was found.
+    """
     return {
         bug.name: {
             "summary": bug.summary,

@@ -2,6 +2,9 @@
 
 Its flags choose what the user will edit: a truncation policy (the default), one rule of Kafka, a new mechanism, or a
 copy of the whole state machine. Each `start` function writes the files of one such project.
+
+A truncation policy decides how a follower cuts its log after a change of leader. A feature is one configurable point of
+the model, such as `election`, and a rule is the code chosen for it. A spec is the TOML file that says what to check.
 """
 
 from __future__ import annotations

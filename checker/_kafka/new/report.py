@@ -37,11 +37,13 @@ def _report_lines(folder: Path, project: Started, width: int) -> Iterator[Line]:
     if project.workflow is not None:
         workflow_note = f"{project.workflow} is a GitHub workflow; it must be at the top of the repository."
         yield from wrapped(workflow_note, width)
+        # `package` is the pip requirement by which the CI job installs tidegauge. It is empty if that is not known.
         if not project.package:
             warning = "Before it can run, set the repository and revision to install tidegauge from."
             yield from wrapped(warning, width, Style.WARNING)
         yield BLANK
     yield from wrapped("Next:", width, Style.FAINT)
+    # Suggest the first file that can be checked: a spec, or the user's copy of the one-file model of Kafka.
     spec = next(name for name in project.names if name.endswith((".toml", "machine.py")))
     yield Line((plain(f"  cd {shlex.quote(str(folder))}"),))
     for command in (f"tidegauge check {spec}", "tidegauge gate . --strict"):

@@ -61,6 +61,7 @@ def start(folder: Path) -> Started:
     something is in the way.
     """
     name = _require_usable_folder(folder)
+    # This is the root of the Git repository around the folder, if any. Without one, the folder is its own root.
     repository = work_tree(folder)
     root = Path(os.path.relpath(repository or folder))
     workflow = root / _WORKFLOWS / f"{name}.yml"
@@ -88,6 +89,7 @@ def start_rule(folder: Path, feature: str) -> Started:
 
     Raises `UsageError` if the feature takes no custom rule.
     """
+    # Despite its name, `MECHANISMS` has the features for which there is an example of a rule to copy.
     if feature not in MECHANISMS:
         message = f"{feature!r} is not a feature that takes a custom rule"
         raise UsageError(message, instead=nearest(feature, MECHANISMS))
@@ -150,6 +152,7 @@ _SAFETY_ONLY: Final = ("tiering", "retries", "producer_state", "follower_sequenc
 
 def _find_required_feature(feature: str) -> str:
     """Return the feature itself if it is optional, and otherwise the first feature that it needs, or ""."""
+    # A need is written `feature=choice`, so the text before the first `=` names a feature.
     return feature if feature in _OPTIONAL_FEATURE_SPECS else "".join(SHIPPED_FEATURES[feature].needs).partition("=")[0]
 
 
@@ -174,6 +177,7 @@ def _render_recovery_spec(feature: str) -> str:
 
 
 def _render_rule_spec(feature: str) -> str:
+    """Return the spec that uses the copied rule. It must extend a shipped spec in which the feature has an effect."""
     if (required_feature := _find_required_feature(feature)) in _OPTIONAL_FEATURE_SPECS:
         base, *invariants = _OPTIONAL_FEATURE_SPECS[required_feature]
         expect = "\n".join(f'{name} = "holds"' for name in invariants)

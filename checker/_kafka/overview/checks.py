@@ -43,6 +43,7 @@ def check_with_cache(
     """
     # Unless the user has changed a spec, use the smaller bounds in its table `[quick]`.
     specs = [spec.at_quick_bounds() if spec.is_as_written else spec for spec in specs]
+    # A replay gives another result than a search, so the flag is part of the key. `kept()` is the cache on disk.
     keys = [answer_key(spec, options, str(may_replay)) for spec in specs]
     cache = options.kept()
     rows: dict[int, Row] = {}
@@ -53,6 +54,10 @@ def check_with_cache(
     uncached_positions = [position for position in range(len(specs)) if position not in rows]
 
     def record_result(number: int, row: Row) -> None:
+        """Take the result of one check.
+
+        `compare` numbers only the uncached specs, so map `number` back to a position.
+        """
         if row.outcome._is_reusable:
             remember(keys[uncached_positions[number]], (row.outcome, row.traces), cache)
         rows[uncached_positions[number]] = row
@@ -75,11 +80,13 @@ def replay_or_check(spec: Spec, options: Options, observer: Observer) -> Outcome
     if spec.name not in REPLAYABLE:
         return check(spec, options, observer)
     try:
+        # This object builds the protocol, and keeps track of which invariants the evidence so far has decided.
         bounded_check = BoundedCheck.from_spec(spec, options, options.clock(observer))
         # Run a plan whose only method is the replay.
         bounded_check.run_plan([PlanRow("shipped traces", _replay_shipped_traces)])
     except KeyboardInterrupt as interruption:
         return unfinished(spec.invariants, reason_of(interruption))
+    # Stop if the replay met a limit, such as the deadline, or has decided everything.
     if bounded_check.limit or not bounded_check.undecided_invariants:
         return build_replayed_outcome(bounded_check, AUTO)
     # Use the spec's own method. No search of current/kafka would end, so that spec lists runs to replay.
@@ -91,6 +98,7 @@ def _replay_shipped_traces(bounded_check: BoundedCheck) -> Iterator[Evidence]:
     spec = bounded_check.spec
     assert spec is not None
     for name in spec.invariants:
+        # A trace that no longer replays gives no evidence, so its invariant gets an ordinary check.
         with suppress(TraceError):
             trace = load_within(counterexamples_folder() / file_name(spec, name), spec, bounded_check.protocol).trace
             if (trace.predicate.name, len(trace.steps)) == (name, spec.expect[name].steps):

@@ -4,6 +4,9 @@ By default the bounds are pinned: each table cell has bounds at which its verdic
 user's options rule that out, each spec is checked at its own bounds, with any that the user gave.
 
 The columns are the `STRONG` invariants, Durability and Agreement. `LOSS` and `DIVERGENCE` name their weaker forms.
+
+A truncation policy is the rule by which a follower cuts its log after a change of leader. The command's `model` has the
+bounds, features and invariants from its flags. The method `AUTO` tries an inductive proof as well as a search.
 """
 
 from __future__ import annotations
@@ -68,6 +71,7 @@ def command(model: ModelChoice, options: Options, output: Path, json_file: str |
         json_only = (LOSS, DIVERGENCE)
     model = replace(model, invariants=tuple(dict.fromkeys(model.invariants)) or STRONG)
     overview = Overview(_load_entries(model, json_only, options, is_pinned), is_pinned, json_only)
+    # Refuse an unwritable output now, before any time is spent on checks.
     require_writable(output, json_file)
     console = Console(quiet or json_file == STANDARD_OUTPUT)
     with live_progress(quiet) as observer:
@@ -78,6 +82,7 @@ def command(model: ModelChoice, options: Options, output: Path, json_file: str |
                 console.show(overview.add(position, row, min(console.width, WIDTH)))
 
         comparison = check_with_cache(overview.specs, options, observer, print_row, may_replay=is_pinned)
+    # Save the counterexamples first, since the notes and the JSON give their paths.
     trace_folder = TraceFolder()
     for row in comparison.rows:
         trace_folder.add_texts(row.spec, row.traces, output)
@@ -94,6 +99,7 @@ def _load_entries(model: ModelChoice, json_only: tuple[str, ...], options: Optio
     if not is_pinned:
         names = tuple(name for labels in TABLES.values() for name in labels)
         specs = chosen_specs(names, replace(model, invariants=(*json_only, *model.invariants)), options)
+        # Only the strong invariants are checked under an assumption that limits crashes, so a spec may become two.
         return uniform_entries([part for spec in specs for part in split_by_assumption(spec)])
     with options.clock(SILENT).phase(LOADING):
         return pinned_entries(model.invariants, json_only)

@@ -3,6 +3,9 @@
 A row is a log truncation policy or a version of Kafka, and a column is an invariant. One row may need several specs,
 since a counterexample is found soonest at small bounds, while a proof should cover large bounds. `pinned_entries` gives
 each table cell such bounds of its own, and is the default. `uniform_entries` serves a user who chooses the bounds.
+
+`TABLES` has each table's rows, as the names of shipped specs with their labels. `CURRENT` is the latest modelled
+release of Kafka, and its `preset` is the name of its spec.
 """
 
 from __future__ import annotations
@@ -125,6 +128,7 @@ def _all_operations_entries(invariants: Sequence[str]) -> Iterator[Entry]:
         released = load_spec("current/kafka")
         fixed = load_spec("current/kafka-fixed")
         with_assumption = released.changed(features={"assumption": fixed.all_features()["assumption"]})
+        # Changing a spec's model drops its expected results, so they are put back here.
         yield Entry(
             ALL_OPERATIONS_TABLE,
             "as released",
@@ -142,6 +146,7 @@ def _restrict_to_invariants(spec: Spec, invariants: Sequence[str]) -> tuple[Spec
 
 
 def _pin_spec(spec: Spec, check: _PinnedCheck, invariants: Sequence[str]) -> Spec:
+    """Return the spec at the check's bounds, with the check's known results as its expectations."""
     expect = {name: Expectation(check.steps[name]) for name in invariants if name in check.steps}
     return replace(spec.changed(check.bounds, invariants=list(expect)), expect=expect)
 
@@ -156,6 +161,7 @@ def split_by_assumption(spec: Spec) -> list[Spec]:
     """Split a spec, since only the `STRONG` invariants are checked under the assumption that limits unclean stops."""
     strong_names = [name for name in spec.invariants if name in STRONG]
     other_names = [name for name in spec.invariants if name not in STRONG]
+    # Each part is the features to set, if any, and the invariants to check with them.
     parts = ((None, other_names), (ASSUMED, strong_names))
     return [spec.changed(features=features, invariants=names) for features, names in parts if names]
 

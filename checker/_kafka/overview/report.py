@@ -41,6 +41,7 @@ from tidegauge.model.kafka.releases import CURRENT
 _TracePaths: TypeAlias = Mapping[str, Mapping[str, Path]]
 
 _WIDEST_CELL: Final = len("holds, not exercised")
+# These are the two headings: of the policies' table, and of the table for Kafka's release without operations.
 _POLICIES, _PRESETS = TABLES
 _CAPTIONS: Final = {
     _POLICIES: "Truncation policies (check --policy NAME), in a simplified, bug-free Kafka",
@@ -79,6 +80,7 @@ class Overview:
         """Record the check of one spec. Returns the lines that can now be printed, in the tables' order."""
         self._spec_results[position] = row
         lines: list[Line] = []
+        # `specs` has each entry's specs in a run, so each entry takes the next few positions.
         positions = iter(range(len(self.specs)))
         for number, entry in enumerate(self._entries):
             entry_positions = list(islice(positions, len(entry.specs)))
@@ -110,6 +112,7 @@ class Overview:
             yield from wrapped(f"({bounds_text(row.spec)})", width, Style.FAINT)
 
     def _is_replayed(self, row: Row) -> bool:
+        """Return whether a shown verdict comes from a method that may replay a stored run in place of a search."""
         return any(
             verdict.method in (REPLAY, QUICK) for verdict in row.outcome.invariants if verdict.name in self._columns
         )
@@ -124,6 +127,7 @@ class Overview:
         """Yield what the tables assume and do not cover, and the command that draws a `stored` counterexample."""
         rows = self._entry_results
         yield from self._format_assumptions(width)
+        # A weaker invariant leaves out some cases. Say which, and name the invariant that covers them.
         for name, text in skipped(self.specs[0], self._columns).items():
             yield from wrapped(f"{name} {text}.", width, Style.WARNING)
         has_crash = any(row.crashes.get(name) for row in rows for name in self._columns)
@@ -166,6 +170,7 @@ class Overview:
         """Return the JSON form, with a result for each entry. Each invariant has its own check's bounds and
         assumption.
         """
+        # An entry's merged result goes by the name of its first spec, so gather all its traces under that name.
         paths = {
             entry.specs[0].name: {
                 name: path for spec in entry.specs for name, path in stored.get(spec.name, {}).items()
@@ -173,6 +178,7 @@ class Overview:
             for entry in self._entries
         }
         document = comparison_document(self._entry_results, paths)
+        # The inner loop takes one flag for each spec, and the next entry continues where it stopped.
         cached_flags = iter(self._spec_results[position]._is_cached for position in range(len(self.specs)))
         for entry, entry_json in zip(self._entries, document["results"], strict=True):
             for spec, is_cached in zip(entry.specs, cached_flags, strict=False):
@@ -198,6 +204,7 @@ def _suggest_another_election(rows: Sequence[Row], width: int) -> Iterator[Line]
     """Suggest one more epoch if logs diverge but no record is lost, which may only mean that the epochs ran out."""
     for loss, divergence in (STRONG, (LOSS, DIVERGENCE)):
         diverged_specs = (row.spec for row in rows if divergence in row.traces and loss not in row.traces)
+        # The suggested command starts from the bounds in the spec's file, so it fits only a check at those bounds.
         at_default_bounds = (
             spec for spec in diverged_specs if spec.all_bounds() == load_spec(spec.files[0]).all_bounds()
         )

@@ -1,4 +1,8 @@
-"""The shipped specs that `overview` checks, and their labels."""
+"""The shipped specs that `overview` checks, and their labels.
+
+A spec is a TOML file that says what to check. The first table compares the rules by which a follower truncates its log.
+The second has the latest modelled release of Kafka, whose spec is named by `CURRENT.preset`.
+"""
 
 from __future__ import annotations
 

@@ -36,7 +36,12 @@ EPOCH: Final = r"^e([0-9]{1,3})$"
 
 
 def initial_from(table: Table, replicas: int) -> Initial:
-    """Parse the table for this many replicas. Raises `SpecError`, with the line, for what cannot be read."""
+    """Parse the table for this many replicas. Raises `SpecError`, with the line, for what cannot be read.
+
+    The table's methods check a value's type as they read it. `want_only` refuses unknown keys, `count(key, 0)` reads an
+    optional integer of at least 0, and `table.table(key)` reads an optional nested table.
+    """
+    # Replicas are named A, B, C, … in the table, and numbered from 0 in the model.
     names = [individual_name(number) for number in range(replicas)]
     table.want_only((*OF_PARTITION, *names))
     return Initial(
@@ -63,6 +68,7 @@ def _parse_replica_name(table: Table, key: str, names: list[str]) -> int | None:
 
 
 def _parse_replica_names(table: Table, key: str, names: list[str]) -> tuple[int, ...]:
+    """Return the numbers of the listed replicas. An unknown name is refused, and a missing key gives none."""
     return tuple(names.index(name) for name in table.names(key, names, "replica", []))
 
 
@@ -137,6 +143,7 @@ def _replica_document(replica: InitialReplica) -> dict[str, Any]:
     }
     if replica.epoch_cache == epochs_of(replica.log):
         return _drop_defaults(entries)
+    # An epoch cache is written even if it is empty, since a missing one would be derived from the log.
     return _drop_defaults(entries) | {"epoch_cache": {f"e{epoch}": start for epoch, start in replica.epoch_cache}}
 
 

@@ -42,9 +42,12 @@ class UserMechanisms:
         """Return the variant and the mechanisms with these features set. Runs the files, and may raise `UsageError`."""
         mechanisms = load_mechanisms(self.paths)
         defaults = {feature.name: feature.choices[0] for mechanism in mechanisms for feature in mechanism.features}
+        # A mechanism's feature hides a shipped one of the same name. An unknown name goes to the mechanisms if there
+        # are any, and otherwise to the variant. Either will refuse it.
         shipped_names = SHIPPED_FEATURES.keys() - defaults.keys()
         custom_choices = {name: choice for name, choice in features.items() if self.paths and name not in shipped_names}
         variant = variant.changed({name: choice for name, choice in features.items() if name not in custom_choices})
+        # `choices_of` checks the choices against the variant, and fills in the defaults.
         return variant, replace(
             self, chosen=choices_of(variant, mechanisms, {**self.chosen, **custom_choices}), defaults=defaults
         )
@@ -55,6 +58,7 @@ def user_mechanisms(top: Table) -> UserMechanisms:
     files = top.values.get(MECHANISMS, [])
     if not _is_python_file_list(files):
         raise top.error(f"{MECHANISMS} is {shown(files)}", MECHANISMS, instead='List Python files: ["my_kip.py"]')
+    # `own_file` requires that the file exists, in or below the spec's folder.
     paths = tuple(top.own_file(MECHANISMS, file) for file in files)
     for index, path in enumerate(paths):
         if path in paths[:index]:

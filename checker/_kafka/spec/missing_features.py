@@ -36,6 +36,7 @@ def missing_features(requests: Sequence[Request]) -> Iterator[dict[str, str]]:
     The search is breadth-first, and changes only the features that the latest refusal is about.
     """
     requested_names = {name for _, features, _ in requests for name in features}
+    # A `Variant` is a dataclass with a field for each feature, whose metadata lists the possible values.
     choices = {
         feature.name: feature.metadata.get("choices", ())
         for feature in fields(Variant)
@@ -63,8 +64,10 @@ def _find_blamed_features(request: Request, extra_settings: Mapping[str, str]) -
     """Return the features of which one has to change, or none if the request is valid with the extra settings."""
     spec, features, bounds = request
     if not isinstance(spec.protocol_source, KafkaSource):
+        # Only the configurable Kafka model has features.
         return ()
     try:
+        # A setting may use one of Kafka's own names, and may really give a bound, as `min.insync.replicas` does.
         chosen_features, implied_bounds = split_settings({**features, **extra_settings}, {}, spec.protocol_source.rules)
         rules = spec.protocol_source.rules.changed(chosen_features)
     except UsageError as error:
@@ -73,5 +76,6 @@ def _find_blamed_features(request: Request, extra_settings: Mapping[str, str]) -
         if error.key in ("synchrony", "truncation"):  # these must fit the way in which followers truncate
             return (*suspects, "truncates")
         return suspects
+    # The features fit together, but a requested bound may have no effect under them.
     unused_bounds = (bound for bound in (*bounds, *implied_bounds) if bound in rules.unused_bounds)
     return [name for bound in unused_bounds for name in _FEATURES_BY_BOUND.get(bound, ())]

@@ -27,12 +27,14 @@ def list_code_usage(paths: Sequence[Path], chosen_features: Mapping[str, str]) -
     A function or a file counts as used if the folder mentions it anywhere else, outside comments.
     """
     for path, mechanism in zip(paths, load_mechanisms(paths), strict=True):
+        # A feature's first choice is its default. Line 0 stands for the file as a whole.
         for name, choice in (
             (feature.name, choice) for feature in mechanism.features for choice in feature.choices[1:]
         ):
             warning = f'No spec selects {name} = "{choice}", so that choice is not checked.'
             yield f"{name}={choice}", warning, SourceLocation(str(path), 0), chosen_features.get(name) == choice
         sibling_files = sorted((*path.parent.glob("*.py"), *path.parent.glob("*.toml")))
+        # Remove comments but keep the line breaks, so that line numbers stay right.
         texts = {file: re.sub(r"(?<!\S)#.*", "", source_text(file)) for file in sibling_files}
         word_counts = Counter(re.findall(r"\w+", " ".join(texts.values())))
         for file, source in texts.items():
@@ -41,6 +43,7 @@ def list_code_usage(paths: Sequence[Path], chosen_features: Mapping[str, str]) -
                 line_number = source.count("\n", 0, match.start()) + 1
                 location = SourceLocation(str(file), line_number)
                 if name == "install":
+                    # A spec may list the file, or another mechanism may import it.
                     mention = re.compile(rf"{re.escape(file.name)}|(from|import) \.?{re.escape(file.stem)}\b")
                     is_used = file in paths or any(mention.search(texts[other]) for other in texts if other != file)
                     yield name, f"{file.name} is not installed. List it under mechanisms.", location, is_used

@@ -5,6 +5,9 @@ Kafka, the schema also lists the valid names of properties and actions (the voca
 that the two cannot differ:
 
     python -m tidegauge.checker._kafka.spec.schema > docs/spec.schema.json
+
+In the descriptions, a machine is a user's edited copy of the one-file model of Kafka. Mechanisms are a user's files
+that add to the configurable model. `SUFFIX` is `.py`, and `SPEC_SUFFIX` is `.toml`.
 """
 
 from __future__ import annotations
@@ -91,6 +94,7 @@ def spec_schema() -> Schema:
         # A spec that extends another may take any key from there.
         "anyOf": [
             {"required": [EXTENDS]},
+            # A Python file without a function's name is a machine, for which all other keys have defaults.
             {"required": [PROTOCOL], "properties": {PROTOCOL: _string_schema(f"{re.escape(SUFFIX)}$")}},
             *(
                 {"required": ["title", model_key, goal_key]}
@@ -230,6 +234,7 @@ def _kafka_bounds_and_actions(vocabulary: Vocabulary) -> dict[str, Schema]:
     return {
         "never_enabled": actions,
         "bounds": _kafka_bounds_schema(),
+        # A bound that `[quick]` leaves out comes from `[bounds]`, so the model's defaults would mislead.
         "quick": _kafka_bounds_schema(defaults=False),
         SWEEP: sweep_schema,
     }
@@ -278,6 +283,7 @@ def _kafka_bounds_schema(defaults: bool = True) -> Schema:
 
 
 def _least_bound(name: str) -> int:
+    """Return 0 or 1, by trying whether `Bounds` accepts 0."""
     try:
         replace(Bounds(), **{name: 0})
     except UsageError:
@@ -366,6 +372,7 @@ def _integer_schema(minimum: int) -> Schema:
 
 def _merge_vocabularies() -> Vocabulary:
     """Return the names that any variant offers to a spec."""
+    # Include the properties that are built only if a spec selects them.
     vocabularies = [vocabulary._with_optional_properties for vocabulary in _sample_vocabularies()]
     return Vocabulary(
         tuple(dict.fromkeys(name for vocabulary in vocabularies for name in vocabulary.invariants)),
@@ -387,6 +394,7 @@ def _sample_vocabularies() -> Iterator[Vocabulary]:
             variant = base_variant.changed(change)
             if variant not in seen_variants:
                 seen_variants.add(variant)
+                # `assemble` only collects the variant's Python functions (`parts`), which is cheap.
                 names = set(map(name_of, assemble(variant, Bounds()).parts))
                 if not names <= seen_names:  # building the protocol is slow, so do it only for new names
                     yield kafka_vocabulary(variant)
@@ -396,6 +404,7 @@ def _sample_vocabularies() -> Iterator[Vocabulary]:
 def _single_feature_changes() -> Iterator[dict[str, str]]:
     """Yield each choice of each feature, alone and with each of the settings that it may need."""
     for feature in fields(Variant):
+        # `needs` lists alternative prerequisites of the feature, and `choice_needs` those of single choices.
         needs = [_parse_settings(need) for need in feature.metadata["needs"]]
         for choice, prerequisites in itertools.product(feature.metadata["choices"], [{}, *needs]):
             yield {**prerequisites, feature.name: choice}
@@ -408,6 +417,7 @@ def _single_feature_changes() -> Iterator[dict[str, str]]:
 
 
 def _parse_settings(text: str) -> dict[str, str]:
+    """Turn a text such as `a=x with b=y` into a dict."""
     return dict(pair.split("=") for pair in text.split(WITH))
 
 

@@ -64,6 +64,7 @@ def split_settings(
 
 
 def _translate_switch(name: str, value: str, current: Mapping[str, str]) -> dict[str, str]:
+    """Translate a Boolean setting. False undoes only the rule for true, since a feature may have further rules."""
     feature, rule_if_true, rule_if_false = SWITCHES[name]
     if value.lower() not in ("true", "false"):
         raise UsageError(f"{name} is {value!r}", key=name, instead="Write true or false")
@@ -79,6 +80,7 @@ def _translate_unclean_election(name: str, value: str, current: Mapping[str, str
 
     Kafka's `PartitionChangeBuilder.electAnyLeader` still tries the eligible replicas and the last known leader first.
     """
+    # ELR shows in the rule for restarts. `election_by_hand` is a separate feature, so `election` stays as it is.
     if value.lower() == "true" and current["controller"] == "kraft" and current["restart"] in _ELR_RESTARTS:
         return {"election_by_hand": "unclean"}
     return _translate_switch(name, value, current)

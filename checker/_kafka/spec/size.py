@@ -5,6 +5,9 @@
 77
 >>> estimate(Variant(), Bounds(50, 2, 2, 900)).problems[0]
 '50 replicas (at most 8)'
+
+A variant is a choice of the model's options. The bounds in these examples are the replicas, log size, records and
+epochs.
 """
 
 from __future__ import annotations
@@ -49,6 +52,8 @@ class Estimate:
 def estimate(variant: Variant, bounds: Bounds, mechanisms: UserMechanisms | None = None) -> Estimate:
     """Return the size of `kafka(variant, bounds)` with the user's extensions. Takes the same time for any bounds."""
     extensions = mechanisms or UserMechanisms()
+    # Collect the model's variables and Python functions (`parts`), without running any action. None stands for the
+    # usual initial state. The extensions are the user's files, with the options chosen in them.
     model = assemble(variant, bounds, None, extensions.paths, extensions.chosen)
     cells, bits = _count_cells_and_bits(Record(**model.state()))
     parameter_lists = [
@@ -59,6 +64,7 @@ def estimate(variant: Variant, bounds: Bounds, mechanisms: UserMechanisms | None
 
 
 def _count_cells_and_bits(domain: Domain) -> tuple[int, int]:
+    """Return the size of a value of this type. A map or list always has room for all its possible entries."""
     match domain:
         case Map(key, value):
             return _scale_size(key.size, _count_cells_and_bits(value))

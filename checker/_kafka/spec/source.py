@@ -131,6 +131,7 @@ class KafkaSource:
 
     @property
     def _has_unlimited_losses(self) -> bool:
+        """Whether `losses` is 0 under a user's crash rule, where that means "no limit" and not "none"."""
         return self.rules.takes_losses and is_user_rule(self.rules.crash) and self.size.losses == 0
 
     def document(self) -> dict[str, Any]:
@@ -150,6 +151,7 @@ class KafkaSource:
         return kafka_vocabulary(self.variant, _keep=self._stated)
 
     def names(self) -> dict[str, Any]:
+        """Return the bounds and helper functions that a condition on the command line may use."""
         return {**self.used_bounds(), **HELPERS}
 
     def _require_size(self) -> None:
@@ -174,8 +176,10 @@ class KafkaSource:
         cache_entry = _protocol_cache_entry(
             self.variant, self.size, self.initial, self.mechanisms, stated_messages, self._as_in_0_4
         )
+        # The entry is empty, or has one pair: the protocol, and each file that it read with its content then.
         if not cache_entry or not all(is_current(*file_version) for file_version in cache_entry[0][1]):
             with files_read() as files, switched(AS_IN_0_4, self._as_in_0_4):
+                # `fitting` stages the model with the fallback to merged steps, except for the features in `keep`.
                 staged = fitting(*arguments, keep=self._stated)
             cache_entry[:] = [(staged, files)]
         # Even a reused protocol must register its files and repeat its warnings.
@@ -206,6 +210,7 @@ class KafkaSource:
         # A bound that a change of features has left unused goes back to its default.
         default_values = {name: getattr(Bounds(), name) for name in self.rules.unused_bounds}
         source = replace(self, size=replace(size, **default_values))
+        # A user who lowers `losses` to 0 expects no losses, so refuse that if it would lift the limit instead.
         is_lowered = "losses" in changes and self.size.losses > 0
         if is_lowered and source._has_unlimited_losses and source._loses_without_limit():
             message = "losses=0 sets no limit on a custom crash rule"
@@ -231,6 +236,7 @@ class KafkaSource:
         if not (is_custom or self.size.crashes):
             return []
         staged = self.protocol()
+        # A shipped crash is known by its use of the counter `crashes_left`, and a user's crash by its action's name.
         name = name_of(assemble(self.variant, self.size)._rule("crash")) if is_custom else None
         paths_by_step = (
             (step, {staged.cells[update.cell].path.names for update in step.updates}) for step in staged.steps
@@ -246,6 +252,7 @@ class KafkaSource:
         return replace(self, _states_losses=is_stated)
 
     def _loses_without_limit(self) -> bool:
+        """Return whether some crash changes a log, although these rules have no built-in counter of losses."""
         if self.rules.counts_losses or self.rules.crash in ("none", "process"):
             return False
         return any("log" in names for paths in self._paths_assigned_by_crashes() for names in paths)
@@ -281,6 +288,7 @@ class KafkaSource:
         new_rules = {name: _make_relative_to(folder, rule) for name, rule in changes.items()}
         rules, mechanisms = self.mechanisms.setting(self.rules, new_rules)
         source = replace(self, rules=rules, folder=folder, mechanisms=mechanisms, _stated=self._stated.union(changes))
+        # Forget why a feature fell back if it is now set, and add the messages that the new rules switch off.
         earlier_fallbacks = (fallback for fallback in self._conflict if fallback[0] not in changes)
         source = replace(source, _conflict=(*earlier_fallbacks, *ruled_out(asdict(self.rules) | new_rules, rules)))
         return source.validated() if any(map(_is_user_code, new_rules.values())) else source
@@ -299,6 +307,7 @@ class KafkaSource:
     def with_initial(self, table: Table) -> KafkaSource:
         initial = initial_from(table, self.size.replicas)
         try:
+            # Refuse a state that these rules and bounds cannot have. The error's key is a path such as `A.log`.
             want_possible(initial, self.rules, self.size)
         except UsageError as error:
             key = []
@@ -322,6 +331,7 @@ class KafkaSource:
         return self
 
     def rephrase(self, fault: ModelFault) -> ModelFault:
+        """Reword a model error in the terms of the truncation policy, if that is its cause."""
         return rephrase(fault, self.variant.truncation)
 
 
@@ -361,6 +371,7 @@ def kafka_source(top: Table) -> KafkaSource:
 
 
 def _parse_rules(top: Table, name: str) -> tuple[Variant, UserMechanisms]:
+    """Return the named variant and the user's mechanisms, with the spec's `[features]` applied to both."""
     table = top.table(FEATURES)
     mechanisms = user_mechanisms(top)
     if table is None:
@@ -374,6 +385,8 @@ def _parse_rules(top: Table, name: str) -> tuple[Variant, UserMechanisms]:
         ):  # from an extended spec in another folder
             rules[feature] = os.path.relpath(table.folder(feature) / rule, _find_user_folder(top))
         elif feature in HIDEABLE and table.document._is_shipped(FEATURES, feature):
+            # `HIDEABLE` has the features that are newer than release 0.2.0. An `Inherited` choice gives way to the
+            # user's.
             rules[feature] = Inherited(rule)  # a shipped spec may have gained it after the user's code was written
     try:
         return mechanisms.setting(named_variant(name), rules)

@@ -8,6 +8,9 @@ Variants whose names end in `-messages` model a request and its arrival as separ
 bypass the user's code or make states too large, the model falls back to merged steps. That can hide a loss, so reports
 say so. A source's `_stated` features were chosen by the user and never fall back, and its `_conflict` has the reason
 for each feature that did.
+
+The source is the recipe for the protocol. Its `code` lists the user's files, and `_as_staged()` returns it with the
+rules that remain after any fallback. `MERGED` has, for each feature with messages, the rule that merges its steps.
 """
 
 from __future__ import annotations
@@ -103,6 +106,8 @@ class CustomTraits(Traits):
     printer = KafkaPrinter
 
     def fallback(self) -> dict[str, str]:
+        """Return the features that fell back to merged steps, each with the reason."""
+        # Allow states too large for a search, and send what the user's code prints to standard error.
         with suppress(TidegaugeError), sized_for_proofs(), prints_aside():  # its file may have changed since
             return dict(self.source.protocol()._conflict)
         return {}
@@ -112,6 +117,7 @@ class CustomTraits(Traits):
         return self._wiring().slips
 
     def handlers(self) -> dict[tuple[str, SourceLocation], bool]:
+        """Return for each of the user's handlers, by hook and line, whether the protocol has its event."""
         return self._wiring().handlers()
 
     def _wiring(self) -> Wiring:
@@ -177,6 +183,7 @@ class KafkaTraits(CustomTraits):
         source = self.source
         if not source.name.endswith(_MESSAGES_SUFFIX):
             return change(source)
+        # These are the choices that an earlier fallback switched off.
         left_out = dict(source._left_out)
         stated = source._stated.union(stated)
         with_messages = replace(source, rules=source.rules.changed(left_out), _stated=stated, _fitted=None)
@@ -197,8 +204,10 @@ class KafkaTraits(CustomTraits):
             if candidate.code:
                 for name, reason in candidate.protocol()._conflict:
                     raise Misfit(f"{name} does not fit", why=reason)
+            # `_fitted` notes that the fallback is decided for exactly this source.
             return replace(candidate, _fitted=candidate)
 
+        # `first_fitting` tries variants with ever fewer messages, until `try_rules` raises no error.
         # If nothing fits, go on regardless, since staging will report the error.
         candidate, fallback = first_fitting(with_messages.rules, stated, try_rules, otherwise=with_rules)
         return replace(candidate, _conflict=(*candidate._conflict, *fallback))
@@ -230,6 +239,7 @@ class KafkaTraits(CustomTraits):
 
     def known_fixes(self, actions: Collection[str]) -> Iterator[OtherRules]:
         """Yield the source with the fix for each known bug that it has, and that a trace of these actions can show."""
+        # `action` occurs in every trace of the bug, or is "" if none is required. `rule` describes the fix in words.
         for bug, faulty_rule, action, rule in FIXES:
             ((name, fixed),) = bug.fix.items()
             if getattr(self.source.rules, name) == faulty_rule and action in (*actions, ""):
@@ -305,6 +315,7 @@ class KafkaTraits(CustomTraits):
             guarded_by_user = {action for action, place in places if place and not place.is_ours}
             shipped_actions = {step.action for step in replace(source, mechanisms=UserMechanisms()).protocol().steps}
             without_steps = shipped_actions - {step.action for step in staged.steps}
+            # An action is not `possible` if staging found that none of its steps can run at these bounds.
             optional_actions = (action.name for action in staged.actions if not action.possible)
             return [
                 name
@@ -351,6 +362,7 @@ class KafkaTraits(CustomTraits):
             for bug, faulty, *_ in FIXES
             for name, fixed in bug.fix.items()
             if rules["controller"] == "kraft" and rules[name] != faulty and name not in _OMITTED_FAILURES
+            # Leave out a bug if these rules lack a prerequisite of its faulty or its fixed choice.
             if not any(SHIPPED_FEATURES[name]._unmet(rules | {name: rule}) for rule in (faulty, fixed))
         ]
 

@@ -2,6 +2,9 @@
 
 The spec loader needs them to report a misspelt name. They are read off the protocol itself, built at the smallest
 bounds, so that there is no second list to maintain.
+
+A variant chooses a rule for each of the model's options (features), and `is_shipped` if no rule is a user's code. The
+rule for log truncation is called a policy, and a user gives one as the name of a Python file.
 """
 
 from __future__ import annotations
