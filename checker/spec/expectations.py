@@ -60,6 +60,7 @@ class ExpectedCounts:
     generated: int | None = None
 
 
+# The keys of `[expect.counts]`, each with its least valid value.
 LEAST_COUNT: Final = {"distinct": 1, "orbits": 1, "depth": 1, "generated": 0}
 
 
@@ -107,6 +108,7 @@ def expected_counts(top: Table) -> ExpectedCounts | None:
     table = expect.table(COUNTS) if expect else None
     if table is None:
         return None
+    # Refuse any other key. Below, `count` reads an optional integer with a minimum.
     table.want_only(LEAST_COUNT)
     if not table.values:
         raise table.error("[expect.counts] is empty", instead=f"Give some of {', '.join(LEAST_COUNT)}, or remove it")

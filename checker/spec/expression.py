@@ -136,6 +136,7 @@ class _QueryCompiler:
         with warnings.catch_warnings(action="ignore"):
             nodes = list(ast.walk(self._parse()))
         free_names = _find_free_names(nodes)
+        # Syntax such as `and`, or a Python built-in such as `sum`, settles it. None selects the plain dialect.
         if any(map(_is_plain_only, nodes)) or (free_names & BUILT_IN_NAMES.keys()).difference(self.scope):
             return self._stage_in_dialect(None, wrapper)
         language_names = (free_names & VOCABULARY.keys()) | (
@@ -150,6 +151,7 @@ class _QueryCompiler:
         except UsageError as error:
             # Try the plain dialect. If that fails too, report the error of the dialect that the user seems to have
             # meant.
+            # `USE_PLAIN` is the advice in an error that plain Python would avoid.
             if not is_explicit or "len" in language_names or USE_PLAIN in error.instead:
                 return self._stage_in_dialect(None)
             with suppress(UsageError):
@@ -175,6 +177,7 @@ class _QueryCompiler:
             raise
 
     def _dialects_agree(self, explicit: Formula) -> bool:
+        """Return whether the text is also valid plain Python, and no state tells its two meanings apart."""
         with suppress(UsageError):
             plain = self._stage_in_dialect(None)
             return plain.expr is explicit.expr or not may_be_satisfied((Truth(plain) != Truth(explicit)).expr)
@@ -204,6 +207,7 @@ class _QueryCompiler:
 
         the_condition.__name__ = "the condition"  # Error messages quote this name.
         try:
+            # Stage the function by making it the only invariant of a copy of the protocol, and take its formula back.
             predicate = adding(self.protocol.selecting([], []), [PredicateFunction(the_condition)]).invariants[0]
         except ModelError as error:
             self._refuse(_column_of(error, self.file), error.what, error.why, error.instead)
@@ -225,6 +229,7 @@ class _QueryCompiler:
         module = ast.parse(f"def condition({STATE}): return 0")
         module.body[0].body[0].value = tree  # type: ignore[attr-defined]  # it is a function that returns
         is_plain = cautions is None
+        # `slips` is the linter for common mistakes in the modelling language.
         for mistake in slips(module, _is_plain=is_plain):
             self._refuse_node(mistake.node, mistake.what, mistake.instead)
         nodes = list(ast.walk(tree))
@@ -232,9 +237,11 @@ class _QueryCompiler:
         for node in nodes:
             self._require_allowed(node, free_names, is_plain=is_plain)
         self._store_columns_as_lines(tree)
+        # Pass every subexpression through the budget's hooks, which raise an error once the work is too much.
         Metered().visit(module)
         scope = self.scope
         hooks = Budget(_is_plain=is_plain).hooks()
+        # Each dialect rewrites the tree to run on symbolic values, and returns the helpers that the new code calls.
         module, names = as_plain(module, self.file, scope, hooks) if cautions is None else as_explicit(module, cautions)
         namespace: dict[str, Any] = {"__builtins__": {}, **scope, **hooks, **names}
         exec(compile(module, self.file, "exec", dont_inherit=True), namespace)

@@ -7,6 +7,10 @@ liveness properties (`progress`), actions and witnesses (conditions that some ru
 The protocol is Kafka's built-in model, a user's edited copy of the one-file model (a machine), or a custom protocol.
 `traits_of` answers what depends on that kind. Inside `blaming(line)`, a usage error is reported at that line of the
 spec.
+
+A `Table` reads typed values and reports mistakes with their lines: `want_only` refuses unknown keys, and `names(key,
+valid, noun, default)` reads a list of valid names. `document._is_shipped(key)` says that a key comes from a spec that
+ships with tidegauge. `prints_aside` sends what the user's code prints to standard error.
 """
 
 from __future__ import annotations
@@ -103,10 +107,12 @@ def _load_and_validate(spec: str | Path, is_trusted: bool) -> Spec:
     root_table = Table(document, (), dict(document.data))
     root_table.want_only(KEYS)
     source = _read_protocol_source(root_table)
+    # Defaults depend on the protocol, so the source comes first, and the table is then made again with them.
     with blaming(document.place("bounds")):
         document = traits_of(source).with_default_keys(document)
     document = _drop_unfitting_assumptions(document, source)
     root_table = Table(document, (), dict(document.data))
+    # This much is enough to list the protocol's names, against which the remaining keys are checked.
     bare_spec = Spec(document.name, source, user_invariants(root_table), document=document)
     with blaming(document.place(FEATURES)):
         bare_spec._refuse_merged_steps()
@@ -193,9 +199,11 @@ def _validate_assumptions(root_table: Table, source: ProtocolSource) -> None:
             raise root_table.error(f"{key} is only for an edited machine", key, instead="Remove the key")
         if key == DURABLE:
             names = edits.fault_model().broker_variables()
+            # A variable may be written `replicas.flushed` or just `flushed`.
             root_table.names(key, [*names, *(name.partition(".")[2] for name in names)], "new variable of a broker", [])
         else:
             kinds = root_table.names(key, edits.fault_model().message_kinds(), "message kind", [])
+            # `per_pair` limits the queue between two nodes, and a full queue drops its oldest message.
             for kind in filter(edits.fault_model().per_pair().__contains__, kinds):
                 problem = f"{kind} cannot be reliable, since per_pair loses messages"
                 raise root_table.error(
@@ -316,11 +324,13 @@ def _expected_beyond_base(root_table: Table, vocabulary: Vocabulary) -> list[str
 
 
 def _read_protocol_source(root_table: Table) -> ProtocolSource:
+    """Return the recipe for the spec's protocol, with its bounds and its initial state."""
     source: ProtocolSource = (
         user_source(root_table) if PROTOCOL in root_table.values else shipped_model().source(root_table)
     )
     bounds = root_table.table("bounds")
     initialised_source = _with_initial_state(source if bounds is None else source.with_bounds_table(bounds), root_table)
+    # Last, adapt the features that the spec does not state, since what fits depends on the code and the bounds.
     return traits_of(initialised_source).fit_features(root_table.values.get(FEATURES, ()))
 
 
@@ -405,10 +415,12 @@ def spec_for_trace(document: Mapping[str, Any], known: Known = NOTHING_KNOWN) ->
         notes = notes if spec.all_features() == bare_spec.all_features() else ""
         notes = OLDER_RULES if _predates_features(bare_spec, spec, document) else notes
         bare_spec = replace(bare_spec, title=_title_for_trace(spec, document), source=spec.source, notes=notes)
+        # The spec's title and citation do not describe custom code that only the trace has.
         bare_spec = (
             replace(bare_spec, title=f"A variant of {name}", source="") if source.code and not spec.code else bare_spec
         )
     vocabulary = bare_spec.vocabulary()
+    # Select all ordinary properties, and one that is built only on request if the trace is about it.
     optional_properties = [name for name in (*vocabulary._on_request, NO_DEADLOCK) if name == document.get("invariant")]
     return bare_spec.changed(invariants=(*vocabulary.invariants, *optional_properties, *vocabulary.progress))
 
@@ -424,6 +436,7 @@ def _title_for_trace(spec: Spec, document: Mapping[str, Any]) -> str:
 
 def _predates_features(trace_spec: Spec, spec: Spec, document: Mapping[str, Any]) -> bool:
     """Whether the spec has gained features since the trace was stored. A newer trace without them would name them."""
+    # `_before_messages` returns the same object if the spec uses no feature that is newer than release 0.2.0.
     has_gained = spec._before_messages() is not spec and trace_spec._before_messages() is trace_spec
     return has_gained and "isr_messages" not in document.get(FEATURES, ())
 

@@ -50,6 +50,7 @@ def proof_request(top: Table, source: ProtocolSource, provable: Sequence[str]) -
     table = top.table(CERTIFY)
     if table is None:
         return None
+    # `want_only` refuses other keys. `names` reads a list, given the valid names, a noun for errors and any default.
     table.want_only(("bounds", INVARIANTS, ALL_SIZES, _FIXED))
     names = table.names(INVARIANTS, provable, "provable invariant") if INVARIANTS in table.values else provable
     if not names:
@@ -64,6 +65,8 @@ def proof_request(top: Table, source: ProtocolSource, provable: Sequence[str]) -
         return replace(request, all_sizes=table.names(ALL_SIZES, provable, "provable invariant"), kept=fixed_bounds)
     if not isinstance(all_sizes, bool):
         raise table.error(f"{ALL_SIZES} is {shown(all_sizes)}", ALL_SIZES, instead="Give true, or a list of invariants")
+    # With `all_sizes = true` there is no bounded proof, so a bound in this table can only mean "keep this value". That
+    # is allowed for a count of faults, but not for a size.
     if bounds is not None:
         fixed_bounds += tuple(bounds.values)
     for name in (name for name in SIZES if all_sizes and name in fixed_bounds):

@@ -72,6 +72,7 @@ class Vocabulary:
 
     @property
     def properties(self) -> tuple[str, ...]:
+        """All that a spec may ask to check. Freedom from deadlock is available for every protocol."""
         return tuple(dict.fromkeys((*self.invariants, NO_DEADLOCK, *self.progress)))
 
     @property

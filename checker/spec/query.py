@@ -54,11 +54,14 @@ class Query:
 
         The text may call the functions in `file_globals`, which the user's protocol file defines at its top level. Any
         other meaning of a name takes precedence.
+
+        `label` names the text's origin in errors, such as `--never`. A `wrapper` runs around the text's evaluation.
         """
         # These are imported late, because they are slow to import.
         from tidegauge.checker.spec.expression import condition
         from tidegauge.model.language._plain.queries import BUILT_IN_NAMES
 
+        # A function `is_rewritten` if it is plain Python that was converted to run on a symbolic state.
         file_functions = {
             name: value for name, value in file_globals.items() if is_rewritten(value) and name not in BUILT_IN_NAMES
         }
@@ -78,13 +81,18 @@ def with_queries(
 
     A query may use the protocol's properties, the members of its domains, and further `names`. Raise `UsageError`, with
     the column, for an error in a query.
+
+    `_flat` has the globals of the user's protocol file, whose functions a query may call too.
     """
     invariants = list[Predicate]()
     witnesses = list[Predicate]()
     for query in queries:
+        # A search can only look for states, so look for one in which the action is enabled. The class `ActionWitness`
+        # tells later code to append the action's step to the trace.
         is_action = query.kind == REACH and query.text in protocol.action_named
         text = f"enabled({query.text!r})" if is_action else query.text
         formula = Query(query.kind, text)._to_formula(protocol, names, _flat, f"--{query.kind}")
+        # A query has no source line and no summary, hence None and "".
         if query.kind == NEVER:
             invariants.append(Predicate(query.name, denied(formula), None, ""))
         else:
@@ -133,6 +141,9 @@ def denied(formula: Formula) -> Formula:
 
     A report can then show for which replica or offset the result fails. For example, "there is no leader in epoch 1 or
     2" becomes a conjunction, which fails for one of the two epochs.
+
+    A formula has its meaning in `expr`, and its structure for reports in `shape` and `parts`. Its `bindings` are the
+    values of the loop variables that it stands for, and must survive when a double negation is removed.
     """
     negated_parts = tuple(map(denied, formula.parts))
     expr = negate(formula.expr)

@@ -29,7 +29,11 @@ _DIVIDEND_HOOK = "<dividend>"
 
 
 class Metered(ast.NodeTransformer):
-    """Passes the value of every subexpression through the hooks of a `Budget`."""
+    """Passes the value of every subexpression through the hooks of a `Budget`.
+
+    For example, `a + b` becomes `<value>(<value>(a) + <value>(b))`. The operators `*` and `%` can build a huge value in
+    one operation, so their operands get further hooks, which run before it is built.
+    """
 
     def visit(self, node: ast.AST) -> ast.AST:
         self.generic_visit(node)
@@ -97,6 +101,7 @@ class Budget:
                 case str(text) | bytes(text):
                     self._spend(len(text))
                 case Truth(formula=formula):
+                    # This is a symbolic condition, which is charged by the parts of its formula.
                     pending.append(formula)
                 case Either(then=then, otherwise=otherwise):
                     pending.append([then, otherwise])
@@ -111,6 +116,7 @@ class Budget:
         return value
 
     def _remember_left_factor(self, factor: Any) -> Any:
+        """Keep the left operand of `*` until the right one is known. Products can nest, so this is a stack."""
         self._left_factors.append(factor)
         return factor
 

@@ -17,7 +17,10 @@ from tidegauge.model.language.protocol import Protocol
 
 @dataclass(frozen=True)
 class StagedSource(UserSource):
-    """A source that returns a ready protocol. It has no file, and so offers no code and no helper names to queries."""
+    """A source that returns a ready protocol. It has no file, and so offers no code and no helper names to queries.
+
+    The base class is the recipe for a user's protocol. These overrides replace its methods that would read the file.
+    """
 
     staged: Protocol | None = None
 
@@ -38,6 +41,8 @@ class StagedSource(UserSource):
 
 def spec_of(protocol: Protocol) -> Spec:
     """Return a spec that checks all invariants, liveness properties and reachability conditions of the protocol."""
+    # The path and the function's name are placeholders, since nothing is run.
     source = StagedSource(protocol.name, Path(), "", staged=protocol)
+    # A spec lists liveness properties (`progress`) among its invariants. Witnesses are conditions to be reached.
     property_names = tuple(predicate.name for predicate in (*protocol.invariants, *protocol.progress))
     return Spec(protocol.name, source, invariants=property_names, reachable=protocol.witness_names)

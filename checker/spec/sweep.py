@@ -21,6 +21,8 @@ SWEEP: Final = "sweep"
 def swept_bounds(top: Table, source: ProtocolSource, name: str) -> dict[str, tuple[int, ...]]:
     """Return the values of each swept bound, from the top-level table of the spec `name`. Raise `SpecError` for a
     mistake.
+
+    `source` is the recipe for the spec's protocol, which knows the valid bounds and their ranges.
     """
     table = top.table(SWEEP)
     if table is None:

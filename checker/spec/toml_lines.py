@@ -96,6 +96,8 @@ class _Scanner:
             self.lines.setdefault(table, line)
             if is_element and number == len(keys):
                 self._array_lengths[table] = self._array_lengths.get(table, 0) + 1
+            # The name of an array of tables stands for its latest element: after two `[[a]]`, `[a.b]` is `("a", 1,
+            # "b")`.
             if table in self._array_lengths:
                 table = (*table, self._array_lengths[table] - 1)
                 self.lines.setdefault(table, line)
@@ -125,6 +127,7 @@ class _Scanner:
         self._consume(_SPACE)
         key_text = self._consume(_KEY)
         self._consume(_SPACE)
+        # A quoted key may have escapes, so let `tomllib` decode it as a string.
         return str(tomllib.loads(f"key = {key_text}")["key"]) if key_text[0] in "\"'" else key_text
 
     def _scan_value(self, path: KeyPath) -> None:

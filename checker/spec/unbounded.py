@@ -3,6 +3,9 @@
 Only a few epochs are in use in any state, so the search can renumber them and reuse the rest. Likewise it can give back
 a crash that was counted. It then stays within a finite range, called the window. `Spec.changed` sets the bounds to that
 window, and `_core/reduced/` does the search.
+
+For example, a state that uses only the epochs 3, 7 and 8 behaves like one with 0, 1 and 2. A `source` is the recipe for
+a protocol with its bounds. `traits_of` tells what kind it is, and `is_shipped` means Kafka's built-in model.
 """
 
 from __future__ import annotations
@@ -45,5 +48,6 @@ def proof_window(source: ProtocolSource) -> dict[str, int]:
     """Return the larger window for proofs, with room for the stale epochs in brokers' variables that the search
     resets.
     """
+    # The source already has the search's window as its bounds.
     bounds = source.bounds()
     return {"epochs": bounds["epochs"] + bounds["replicas"] * traits_of(source).epochs_per_broker()}

@@ -22,7 +22,10 @@ class CaveatPlacement(enum.Enum):
 
 
 class CaveatKind(enum.StrEnum):
-    """The value is the kind's name in JSON. `notice` is the kind of notice that the CI check gives for it, if any."""
+    """The value is the kind's name in JSON. `notice` is the kind of notice that the CI check gives for it, if any.
+
+    Each member is written as the arguments of `__new__`: its name, then optionally its placement and its notice.
+    """
 
     shown: CaveatPlacement
     notice: str
@@ -62,6 +65,7 @@ class CaveatKind(enum.StrEnum):
     SIZES = "sizes"  # what is known beyond the checked bounds
     OTHER_CLUSTER = "other cluster", CaveatPlacement.ASIDE  # about another number of replicas or min ISR
     LARGER_BOUNDS = "restricted at larger bounds", CaveatPlacement.ASIDE
+    # The shipped model forgets a request where it cannot be in flight, and that is not proved for the user's edit.
     UNPROVED_SHORTCUT = (
         "unproved shortcut",
         CaveatPlacement.ASIDE,

@@ -54,6 +54,7 @@ def shipped_model() -> ShippedModel:
 
 
 def traits_of(source: ProtocolSource) -> Traits:
+    """Return the object that answers model-specific questions about the source, such as which bounds to try."""
     return shipped_model().traits(source)
 
 

@@ -39,14 +39,19 @@ class ChangedAssumption(NamedTuple):
 
 
 class Shortcut(NamedTuple):
-    """An action that keeps a rule in the original only because some states are unreachable there."""
+    """An action that keeps a rule in the original only because some states are unreachable there.
+
+    The rules keep an edit from hiding a loss. For example, no step may take back an ISR request that is in flight. The
+    original forgets a request once it must be outdated, but an edit elsewhere could keep it valid for longer. A spec
+    can accept such a breach by listing it under its key `restricts`.
+    """
 
     action: str
     variable: str
     what: str  # completes "lets the action …"
     #: Each of the action's steps in the copy, with the states from which it breaks the rule.
     breaches: Sequence[tuple[Step, Expr]]
-    #: The rule as an unstaged invariant of a step, for a proof for all sizes.
+    #: The rule as a Python function of the states before and after a step, for a proof for all sizes.
     rule: PredicateFunction
     #: A step need not keep the rule if it satisfies this from every state, reachable or not.
     exemption: PredicateFunction

@@ -20,6 +20,7 @@ from tidegauge.model.errors import UsageError
 
 #: In a user's copy of the one-file model of Kafka (a machine), this variable names the model that was copied.
 STAMP: Final = "__original__"
+# A copy from release 0.6.0 has no stamp, and is known by its function `replication`.
 _MACHINE_MARKER: Final = re.compile(rf"def replication\(|^{STAMP}\b", re.MULTILINE)
 # A line like these marks a file as a spec, even if the file is broken.
 _SPEC_MARKER: Final = re.compile(r"[\"']?(?:variant|protocol|extends|invariants|expect)[\"']?\s*=|\[\s*expect\s*[\].]")
@@ -45,6 +46,7 @@ def want_nothing_hidden(name: str) -> None:
     if (full_name := shipped_called(name)) is None:
         return
     if is_project(name):
+        # If the user typed the full name already, only the shipped file's path is unambiguous.
         unambiguous_name = shipped_specs()[full_name] if full_name == name else full_name
         instead = f"Name a {SUFFIX} file in the folder, or write {unambiguous_name}"
         raise UsageError(f"{name!r} is both a folder of specs and the shipped spec {full_name}", instead=instead)
@@ -83,9 +85,11 @@ def is_meant(path: Path) -> bool:
     try:
         if path.name.startswith(".") or is_device(path):
             return False
+        # This only tests that the file can be read. The content is cached for `source_text`.
         read_once(path)
     except OSError:
         return True
+    # Without its NUL characters, a spec that was saved as UTF-16 is recognised too.
     return any(_SPEC_MARKER.match(line.lstrip()) for line in source_text(path).replace("\0", "").splitlines())
 
 

@@ -42,6 +42,7 @@ class Atom(NamedTuple):
 
     @property
     def reads_only_message(self) -> bool:
+        """Whether the atom uses only a message's own fields. A lemma reaches all else through its parameter `state`."""
         return "state" not in self.source
 
 
@@ -102,6 +103,7 @@ class Guess:
 
     @property
     def clause(self) -> tuple[tuple[int, bool], ...]:
+        """The guess as one disjunction: "the context implies a or b" becomes "not the context, or a, or b"."""
         return self.literals if self.context is None else ((self.context, False), *self.literals)
 
     @cached_property
@@ -137,6 +139,7 @@ def guesses_as_source(guesses: Sequence[Guess]) -> str:
         lemmas.append(template.source.replace("{}", f"\n{indent}and ".join(clauses)))
     source = "\n\n\n".join(lemmas)
     names_by_module: dict[str, list[str]] = {}
+    # All templates offer the same imports. Sort them by module, and keep those that the lemmas use.
     for name, module in sorted(guesses[0].template.imports.items(), key=lambda entry: entry[::-1]):
         if re.search(rf"\b{name}\b", source):
             names_by_module.setdefault(module, []).append(name)

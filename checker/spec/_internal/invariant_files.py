@@ -22,6 +22,7 @@ def properties_in(path: Path, taken: tuple[str, ...]) -> list[PredicateFunction]
 
     Raise `ModelError` if there are none, or if a property has one of the names that the protocol already uses.
     """
+    # `run` returns the file's globals, in which each decorated function has become a `PredicateFunction`.
     namespace = run(path, KIND, parsed(path, KIND))
     decorated = dict.fromkeys(value for value in namespace.values() if isinstance(value, PredicateFunction))
     properties = [predicate for predicate in decorated if _definition_location(predicate).file == str(path)]

@@ -3,6 +3,9 @@
 A verdict covers certain bounds, and may rest on assumptions, on fixes that Kafka has not released, or on a model that
 merges several real steps into one. All reports take their wording from here, so that they agree. The facts come from
 `traits_of`, which knows the particular kind of protocol.
+
+`SIZES` names the bounds on the log size, records and epochs, and `CLUSTER` the number of replicas and min ISR. Code
+whose `place.is_ours` belongs to tidegauge, and not to the user.
 """
 
 from __future__ import annotations
@@ -37,6 +40,8 @@ def caveats_of(spec: Spec) -> list[Caveat]:
     texts |= {CaveatKind.MERGES: merges_text(spec), CaveatKind.WEAKENED: weakened_text(spec)}
     # Only a user's edited copy of the one-file model of Kafka has edits.
     edits = traits_of(spec.protocol_source).edits()
+    # Reading the limits on messages builds the protocol. Allow states too large for a search, and if it still cannot be
+    # built, do without this caveat.
     with suppress(TidegaugeError), sized_for_proofs():
         texts[CaveatKind.IN_FLIGHT] = in_flight_text(edits.fault_model().per_pair()) if edits else ""
     merge_caveats = (Caveat(CaveatKind.MERGED, steps) for steps in traits_of(spec.protocol_source).merged_steps())
@@ -89,6 +94,7 @@ def skipped(spec: Spec, holding: Iterable[str]) -> dict[str, str]:
     The phrase is true only of the built-in invariants, so it is left out if the user's code defines either name.
     """
     traits = traits_of(spec.protocol_source)
+    # Each entry of `stronger_invariants` is a pair: the cases that are skipped, and the stronger invariant's name.
     names = [name for name in holding if name in traits.stronger_invariants]
     if names and (spec.code or not traits.is_shipped):
         protocol = _try_build_protocol(spec)
@@ -164,6 +170,7 @@ def spec_warnings(spec: Spec) -> list[str]:
 
 
 def _model_warnings(spec: Spec) -> Iterator[Caveat]:
+    """Yield warnings of steps merged unasked, wrong names in custom code, ignored bounds and outdated rules."""
     traits = traits_of(spec.protocol_source)
     yield from (Caveat(CaveatKind.FALLBACK, text, name) for name, text in traits.fallback_warnings().items())
     yield from (

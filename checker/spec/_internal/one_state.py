@@ -35,12 +35,16 @@ def stage_for_state(
     """
 
     def compute_and_check(is_concrete: bool, compute: Callable[[], Any]) -> Any:
+        """Compute the text's value during staging, and raise only the errors that occur in this state."""
         # The draft is the symbolic state that is being staged. Its cells are the state's scalar variables.
         draft = drafts[-1]
         if is_concrete:
+            # Until now, each cell is an expression that reads a variable, and its `value` is that variable's index.
             draft.cells[:] = [constant(state[cell.value], cell.sort) for cell in draft.cells]
         condition = to_condition(compute())
         # Staging has recorded each exception that Python could raise, with the condition under which it occurs.
+        # Take them off the list, or staging would report those of other states too. A draft that `shows_gaps` is an
+        # extra pass with unknowns in place of missing entries, so its conditions cannot be evaluated.
         while draft._raises:
             possible_error: Any = draft._raises.pop(0)
             if not draft.shows_gaps and evaluate(possible_error.occurs, state):
@@ -66,12 +70,16 @@ def format_value_in(state: State, value: object) -> str:
         case int() | str() | None:
             return str(value)
         case Scalarlike():
+            # A scalar evaluates to an integer code, which its domain (its type) turns into a name or a number.
             return value.domain.show(evaluate_scalar(value.expr))
         case Composite(_domain=domain):
+            # Flatten a record, map, set or sequence to its scalars, evaluate those, and put the structure back
+            # together.
             codes = map(evaluate_scalar, lift_composite(value, domain))
             return show_value(tree_of(domain, codes, lambda scalar, code: scalar.show(code)), domain)
         case set():
             return f"{{{', '.join(sorted(map(str, value)))}}}"
         case list() | tuple() | Items():
+            # `Items` is a collection that the text has built, and `fixed` returns its members as a real list.
             return f"[{', '.join(format_value_in(state, element) for element in fixed(value))}]"
     raise ModelError("this cannot be printed", instead="Ask for a variable, a number, a condition, a set or a list")

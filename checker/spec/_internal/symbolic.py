@@ -3,6 +3,9 @@
 `_decide` asks here which bounds may become unknown, and for the protocol in that symbolic form, which the TLA+ export
 reads too. The bounds in `SIZES` limit logs, records and epochs. The bounds in `COUNTS` limit crashes and lossy crashes,
 and a user may fix them on purpose, as in "safe with at most one crash".
+
+The work depends on the kind of protocol, so it is left to the object that `traits_of` returns. A symbolic `Form` has
+the protocol's variables and Python functions, with the invariants and lemmas in `functions`.
 """
 
 from __future__ import annotations
@@ -24,6 +27,7 @@ def fixed_fault_counts(spec: Spec) -> set[str]:
     them.
     """
     document = spec.document
+    # `lines` has every key of the spec, including inherited ones. A count from a shipped spec is not the user's.
     stated_counts = (name for name in COUNTS if ("bounds", name) in document.lines)
     return {*document.fixed_counts, *(name for name in stated_counts if not document._is_shipped("bounds", name))}
 
@@ -46,6 +50,7 @@ def induction_protocol_at(
     spec: Spec, bounds: Mapping[str, int], actions: Collection[str]
 ) -> tuple[Protocol, dict[str, int]]:
     """Return `protocol_for_induction` with some bounds changed, and the values of all its bounds."""
+    # A proof stores no states, so it may exceed a search's limit on their size.
     with sized_for_proofs():
         resized_spec = spec._resized(dict(bounds))
         return protocol_for_induction(resized_spec, actions), resized_spec.all_bounds()
@@ -59,7 +64,9 @@ def symbolic_form(spec: Spec, fixed: Collection[str] = ()) -> tuple[Form, dict[s
     """
     user_properties = []
     if spec.user_invariants is not None:
+        # Run the user's file of invariants. The empty tuple says that no names are refused as taken.
         user_properties = properties_in(spec.user_invariants.path, ())
+    # Some built-in properties exist only on request. Ask for those that the spec names and the user does not define.
     builtin_names = {*spec._requested_names} - {predicate.name for predicate in user_properties}
     form, minimum_by_bound = traits_of(spec.protocol_source).symbolic_form(fixed, builtin_names, spec.place)
     return replace(form, functions=[*form.functions, *user_properties]), minimum_by_bound

@@ -7,6 +7,9 @@ them.
 Kafka's model has features, each of which selects one of several rules, such as how a follower truncates its log. Some
 rules merge several real steps into one, which makes the model smaller but can hide a bug. Custom code is the user's
 Python that adds or replaces rules.
+
+Kafka's newer rules model a request and its arrival as separate steps, with a message in between. If those messages
+would bypass custom code, or make states too large, the feature falls back to merged steps.
 """
 
 from __future__ import annotations
@@ -100,6 +103,7 @@ class Traits:
         return None
 
     def has_custom_crashes(self) -> bool:
+        """Return whether custom code replaces the rule for crashes, which may take a bound of 0 for no limit."""
         return False
 
     def known_fixes(self, _actions: Collection[str]) -> Iterable[OtherRules]:
@@ -182,6 +186,7 @@ class Traits:
         return []
 
     def initial_text(self) -> str:
+        """Describe the initial state that the spec gives, or return "" if it gives none."""
         return ""
 
     def ignored_bounds(self) -> list[str]:
@@ -241,9 +246,11 @@ class Traits:
         return {}
 
     def default_features(self) -> dict[str, str]:
+        """Return the default rule of each feature."""
         return {}
 
 
+# This becomes the notes of a spec that is reopened with an earlier release's rules.
 OLDER_RULES: Final = (
     "This began with an earlier tidegauge, and keeps the rules that the spec had then. "
     "They lack behaviour of Kafka that it has now, so check it again."

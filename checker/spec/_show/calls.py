@@ -54,6 +54,7 @@ def runs_custom_code(stage: Callable[[], object] | None) -> bool:
     """Return whether staging calls a function that is no part of tidegauge."""
     if not stage:
         return False
+    # Only the files matter here, so no contexts are recorded. `is_ours` says that a file belongs to tidegauge.
     files = {file for file, _, _ in trace_calls(stage, lambda _: False)}
     files.discard("<string>")  # This is generated code, such as the methods of a dataclass.
     return not all(SourceLocation(file, 0).is_ours for file in files)
@@ -72,6 +73,7 @@ def trace_calls(
     wants_contexts = cache(wants_contexts)
 
     def observe(frame: FrameType, _event: str, _: object) -> None:
+        """Record one call. Returning None tells Python not to trace the lines inside it."""
         if is_protocol_file((code := frame.f_code).co_filename):
             if (key := function_key(code)) not in functions:
                 functions[key] = CalledFunction(code, frame.f_globals)

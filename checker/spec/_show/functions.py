@@ -32,6 +32,7 @@ _PLUMBING: Final = (
     "model/errors.py",
 )
 
+# A role's value is the decorator of a kind of property, such as `@invariant`.
 _LANGUAGE_DECORATORS: Final = ("@action", *(role.value for role in Role))
 
 Definition: TypeAlias = ast.FunctionDef | ast.Lambda
@@ -65,10 +66,15 @@ class Printer:
 
     @staticmethod
     def rewrites(_file: str) -> bool:
+        """Return whether this printer rewrites the file's functions.
+
+        Only then does tracing record their local values.
+        """
         return False
 
     @staticmethod
     def is_plumbing(key: FunctionKey) -> bool:
+        """Return whether the function is in one of tidegauge's own files that are never printed."""
         place = SourceLocation(key[0], 0)
         return place.is_ours and place.portable_file.startswith(_PLUMBING)
 
@@ -154,6 +160,7 @@ class Listing:
         return lines + final_lines
 
     def function(self, key: FunctionKey) -> PrintedFunction | None:
+        """Return a function's text, printing it on first use. None means that it has no source, or is being printed."""
         if key not in self._printed:
             self._printed[key] = None  # The placeholder ends the recursion if the function calls itself.
             if node := find_definition(key):
@@ -176,6 +183,10 @@ class Listing:
         return keys
 
     def _with_callees(self, keys: Iterable[FunctionKey], listed_keys: set[FunctionKey]) -> Iterator[PrintedFunction]:
+        """Yield the functions, each followed by its callees that are not listed yet.
+
+        The text may call a function in a branch that staging never took, and the reader needs that function too.
+        """
         for function in filter(None, map(self.function, keys)):
             yield function
             missing = [key for key in dict.fromkeys(function.callees) if key not in listed_keys]
@@ -184,6 +195,7 @@ class Listing:
 
 
 def find_definition(key: FunctionKey) -> Definition | None:
+    """Return a function's syntax tree, if it has one. Python's name `<lambda>` is indexed as `lambda`."""
     file, line, name = key
     return index_source(file, source_text(file))[1].get((name.strip("<>"), line))
 

@@ -27,6 +27,8 @@ _NEUTRAL_ARGUMENTS: Final = {"all_of": True, "require": True, "any_of": False}
 
 
 class Pruner(Printer):
+    """Renders the function `called`, which the base class holds. Each `render` method returns a node's new source."""
+
     def constant_value(self, _node: ast.expr) -> object:
         """Return the value that the expression always has, or `UNKNOWN`."""
         return UNKNOWN
@@ -45,6 +47,7 @@ class Pruner(Printer):
         file = self.called.code.co_filename
         self.lines = index_source(file, source_text(file))[0]
         self._bytes = "\n".join(self.lines).encode()  # The columns of a syntax tree count bytes.
+        # Lines count from 1, so the first entry is padding.
         self._line_offsets = [0, 0, *accumulate(len(line.encode()) + 1 for line in self.lines)]
         self.unused_names: set[str] = set()
 
@@ -96,6 +99,7 @@ class Pruner(Printer):
         branches.
         """
         truth = self._constant_truth(node.test)
+        # The syntax tree has an `elif` as an `if` inside the `else`. Only its column tells the two apart.
         elif_nodes = [
             child for child in node.orelse if isinstance(child, ast.If) and child.col_offset == node.col_offset
         ]
@@ -108,6 +112,7 @@ class Pruner(Printer):
         conditions = [] if truth else [node.test]
         header = self._render_header(node, conditions)
         if truth:
+            # The line with the `if` disappears, but its trailing comment still describes the body.
             comments = [f"{indent_of(node)}#{line.partition('  #')[2]}" for line in header if "  #" in line]
             return body and [*comments, *dedent_once(body)]
         # An `elif` is rendered as `if`, since the branches before it may vanish. A surviving parent changes it back.
@@ -152,6 +157,7 @@ class Pruner(Printer):
                 if truth is not None:
                     branch = body if truth else orelse
                     text = self.render_expression(branch)
+                    # A branch that spans lines needs brackets to stand alone, unless it is a call, which has its own.
                     return f"({text})" if "\n" in text and not isinstance(branch, ast.Call) else text
             case ast.BoolOp(operator, values) if any(self._constant_truth(operand) is not None for operand in values):
                 return self._render_and_or(isinstance(operator, ast.And), values)
@@ -177,6 +183,7 @@ class Pruner(Printer):
         deciding_value = not is_and
         evaluated = list(takewhile(lambda operand: self._constant_truth(operand) is not deciding_value, operands))
         remaining = [operand for operand in evaluated if self._constant_truth(operand) is None]
+        # Keep the constant that short-circuits, if any. If nothing is left, the last operand gives the value.
         remaining += operands[len(evaluated) :][:1]
         remaining = remaining or operands[-1:]
         texts = []
@@ -242,4 +249,5 @@ def _names_read(node: ast.AST) -> set[str]:
 
 
 def _has_no_side_effect(node: ast.expr) -> bool:
+    """Return whether the expression calls nothing but `copy_of`, which only takes a snapshot of a value."""
     return all(ast.unparse(child.func) == "copy_of" for child in ast.walk(node) if isinstance(child, ast.Call))

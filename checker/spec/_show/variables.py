@@ -59,6 +59,8 @@ def domain_text(domain: Domain | Kind) -> str:
     """Describe a domain or a kind of message in words, such as `set of Replica` or `0..2 or none`."""
     match domain:
         case Kind():
+            # Messages of a kind form a queue for each sender and receiver (`per_pair`), a bag or a set. `ends` has any
+            # fixed sender or receiver, `address` the fields that identify a message, and `payload` its other fields.
             words = []
             if domain.is_lossy:
                 words.append("lossy")
@@ -90,6 +92,7 @@ def domain_text(domain: Domain | Kind) -> str:
         case Enum(members=members):
             return " | ".join(members)
         case Scalarset(name):
+            # This is a type of interchangeable values, such as `Replica`.
             return name
         case _:
             return str(domain)
