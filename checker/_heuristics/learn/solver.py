@@ -2,6 +2,7 @@
 
 The learner asks it whether a step can break a lemma. It gives unsat cores, which show the lemmas that a proof used, and
 models that resemble a chosen state. It calls MiniSat's C bindings directly, without PySAT's Python wrapper.
+The two zeros passed to `solve_lim` turn off its handling of interrupts, and it answers None if its budget runs out.
 
 A literal of the circuit is a gate's number, negative for its negation. `circuit.gates[number]` is a tuple of the gate's
 kind and its arguments: the operands of an AND, the condition and two branches of an IF, or what an input implies.
@@ -95,7 +96,6 @@ class CircuitSolver:
         for slice_number in range(_MAX_SLICES):
             self._charge_work(_WORK_PER_EXTRA_SLICE if slice_number else 1)
             pysolvers.minisatgh_cbudget(self._sat, _CONFLICTS_PER_SLICE)
-            # The two zeros turn off PySAT's own handling of interrupts. None means that the slice ran out.
             if (answer := pysolvers.minisatgh_solve_lim(self._sat, assumptions, 0, 0)) is not None:
                 return bool(answer)
         raise GaveUp

@@ -1,5 +1,9 @@
 """States what must be true of a copy for the original's shortcuts to stay harmless. This is trusted code.
 
+Here the original is the shipped one-file model of Kafka, and the copy is a user's edit of it. The rules, in
+`changed_assumptions.py`, keep an edit from hiding a loss. A leader's ISR request is its `proposal`, which `stands` for
+as long as its partition epoch is the controller's current one.
+
 `question.py` does not blame a step for breaking a rule where the original's step breaks it too, because the original
 never reaches such a state. A copy might. For example, `leader_replays_partition` forgets the leader's ISR request once
 the ISR has changed. If an edit lets a request outlive that change, this unedited step takes back a request in flight.
@@ -7,10 +11,6 @@ the ISR has changed. If an edit lets a request outlive that change, this unedite
 The originals are frozen, so `test_shortcuts.py` proves once where this can happen. Their steps keep twelve of the
 thirteen rules in every state, and so in every state of a copy. The rule on ISR requests is broken only by the actions
 in `Original.forgets_requests`. For those, `_decide/methods/findings/shortcuts.py` checks each copy.
-
-Here the original is the shipped one-file model of Kafka, and the copy is a user's edit of it. The rules, in
-`changed_assumptions.py`, keep an edit from hiding a loss. A leader's ISR request is its `proposal`, which `stands` for
-as long as its partition epoch is the controller's current one.
 """
 
 from __future__ import annotations
@@ -72,10 +72,10 @@ def list_shortcuts(pair: MachinePair) -> Iterator[Shortcut]:
     """
     # These are the variable by which a spec can declare a breach, and the words for the breach in a report.
     variable, harm = RULES[isr_requests_stay_in_flight]
-    rule = invariant(keeps_isr_requests)
-    exemption = invariant(outdates_isr_requests)
     # A protocol without actions serves to turn the rule's Python into a formula over the copy's variables.
     # `violation(step)` then gives the states from which a step breaks the rule.
+    rule = invariant(keeps_isr_requests)
+    exemption = invariant(outdates_isr_requests)
     staged = protocol("rule", variables=pair.copy.variables, actions=[], invariants=[rule])
     violation = cast("StepInvariant", staged.invariants[0]).violations()
     flags = cells_of(pair.copy, "replicas.proposal.stands")

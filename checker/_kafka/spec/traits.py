@@ -315,7 +315,7 @@ class KafkaTraits(CustomTraits):
             guarded_by_user = {action for action, place in places if place and not place.is_ours}
             shipped_actions = {step.action for step in replace(source, mechanisms=UserMechanisms()).protocol().steps}
             without_steps = shipped_actions - {step.action for step in staged.steps}
-            # An action is not `possible` if staging found that none of its steps can run at these bounds.
+            # An action is not `possible` if its parameters alone rule out each of its steps.
             optional_actions = (action.name for action in staged.actions if not action.possible)
             return [
                 name

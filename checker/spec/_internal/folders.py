@@ -89,7 +89,7 @@ def is_meant(path: Path) -> bool:
         read_once(path)
     except OSError:
         return True
-    # Without its NUL characters, a spec that was saved as UTF-16 is recognised too.
+    # Without its NUL characters, a spec that was saved as UTF-16 with no byte order mark is recognised too.
     return any(_SPEC_MARKER.match(line.lstrip()) for line in source_text(path).replace("\0", "").splitlines())
 
 

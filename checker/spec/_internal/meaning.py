@@ -40,8 +40,6 @@ def caveats_of(spec: Spec) -> list[Caveat]:
     texts |= {CaveatKind.MERGES: merges_text(spec), CaveatKind.WEAKENED: weakened_text(spec)}
     # Only a user's edited copy of the one-file model of Kafka has edits.
     edits = traits_of(spec.protocol_source).edits()
-    # Reading the limits on messages builds the protocol. Allow states too large for a search, and if it still cannot be
-    # built, do without this caveat.
     with suppress(TidegaugeError), sized_for_proofs():
         texts[CaveatKind.IN_FLIGHT] = in_flight_text(edits.fault_model().per_pair()) if edits else ""
     merge_caveats = (Caveat(CaveatKind.MERGED, steps) for steps in traits_of(spec.protocol_source).merged_steps())
