@@ -1,12 +1,12 @@
 """States what must be true of a copy for the original's shortcuts to stay harmless. This is trusted code.
 
-Here the original is the shipped one-file model of Kafka, and the copy is a user's edit of it. The rules, in
-`changed_assumptions.py`, keep an edit from hiding a loss. A leader's ISR request is its `proposal`, which `stands` for
-as long as its partition epoch is the controller's current one.
-
 `question.py` does not blame a step for breaking a rule where the original's step breaks it too, because the original
 never reaches such a state. A copy might. For example, `leader_replays_partition` forgets the leader's ISR request once
 the ISR has changed. If an edit lets a request outlive that change, this unedited step takes back a request in flight.
+
+Here the original is the shipped one-file model of Kafka, and the copy is a user's edit of it. The rules, in
+`changed_assumptions.py`, keep an edit from hiding a loss. A leader's ISR request is its `proposal`, which `stands` for
+as long as its partition epoch is the controller's current one.
 
 The originals are frozen, so `test_shortcuts.py` proves once where this can happen. Their steps keep twelve of the
 thirteen rules in every state, and so in every state of a copy. The rule on ISR requests is broken only by the actions
