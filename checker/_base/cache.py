@@ -190,7 +190,8 @@ def _resolve_import(origin: str, names: str) -> list[str]:
 
 @cache
 def _locate_module(module: str) -> str:
-    is_apart = module.startswith("tidegauge.compat") and not (_ROOT / "compat").is_dir()  # as in a checkout
+    # a checkout keeps only `compat` in tidegauge/
+    is_apart = module.startswith("tidegauge.compat") and not (_ROOT / "compat").is_dir()
     path = "/".join((str(_ROOT), *module.split(".")[0 if is_apart else 1 :]))
     return f"{path}/__init__.py" if isfile(f"{path}/__init__.py") else f"{path}.py"  # noqa: PTH113
 

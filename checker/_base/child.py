@@ -27,6 +27,7 @@ class Child:
         context: Any = multiprocessing.get_context("fork" if can_fork else "spawn")
         self._connection, child_end = context.Pipe(duplex=False)
         self._process = context.Process(target=_run, args=(work, child_end, *arguments))
+        # The child inherits the blocked SIGINT and SIGTERM, which leaves it to the parent to react to them.
         with signals_held_back():
             self._process.start()
         child_end.close()

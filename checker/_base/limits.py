@@ -187,6 +187,7 @@ def room_for_depth() -> Iterator[None]:
     """
     depth = sys.getrecursionlimit()
     stack, hard_stack_limit = resource.getrlimit(resource.RLIMIT_STACK)
+    # The stack can grow if its hard limit is infinite or at least `STACK_BYTES`.
     can_grow = sys.platform == "linux" and hard_stack_limit in (
         resource.RLIM_INFINITY,
         max(hard_stack_limit, STACK_BYTES),

@@ -128,6 +128,7 @@ class Clock:
             )
 
     def _build_watchdog(self, name: str, share: float, minds_memory: bool) -> Lookout:
+        """Return the limits that `limited` polls from a timer signal. Only a `Stoppable` observer is polled too."""
         now = time.monotonic()
         deadline = None if self.deadline is None else now + share * max(0.0, self.deadline - now)
         interrupted = self.observer.interrupted if isinstance(self.observer, Stoppable) else None

@@ -106,6 +106,7 @@ class _Worker:
     def __init__(self, context: Any, stop: Any, work: Callable[..., Any]) -> None:
         self.number = -1
         self.connection, worker_end = context.Pipe()
+        # `WATCHER` is set under `--watch`. The worker gets `warned_lines` so that it repeats no warning.
         serve = _serve_watched_check if WATCHER.get() else _serve
         self.process = context.Process(
             target=serve, args=(worker_end, stop, os.getpid(), work, warned_lines), daemon=True
@@ -126,7 +127,7 @@ class _Worker:
             if self.connection.poll():
                 message = self.connection.recv()
                 value, read_paths = (message, ()) if isinstance(message, Note) else message
-                READ.get(set()).update(read_paths)  # it may have been the first to read a file
+                READ.get(set()).update(read_paths)  # `READ` collects the files that the result depends on
                 return WorkResult(value)
         self.process.join()
         return WorkResult(exit=self.process.exitcode)
@@ -167,6 +168,7 @@ class Team:
                 self.busy.remove(worker)
                 self._idle.append(worker)
             was_stopped = self._stop.value != 0 or time.monotonic() > self._deadline
+            # A worker that died after a stop request or the deadline counts as stopped, not as crashed.
             yield worker.number, WorkResult() if was_stopped and result.exit is not None else result
         if time.monotonic() > self._deadline:
             self.kill()
@@ -222,7 +224,7 @@ def _serve_watched_check(*arguments: Any) -> None:
 
 
 def _serve(connection: Connection, stop: Any, parent: int, work: Callable[..., Any], warned: set[Any]) -> None:
-    """In the worker process: do one piece of work after the other, until no more are requested."""
+    """Run tasks in the worker until the parent hangs up. Each arrives as the files' snapshot, then the arguments."""
     gc.set_threshold(500_000)  # as `cli.main` does
     Stopping.begin(stop, parent)
     TO_PARENT.append(connection)

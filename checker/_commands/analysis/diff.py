@@ -76,9 +76,12 @@ class OneWay:
 
 @dataclass(frozen=True, slots=True)
 class Difference:
-    """The two specs, what differs between them, and the comparison in each direction. `left_out` are variables that are
-    not compared, as the specs start differently there; `incomparable` says why they could not be explored side by side
-    at all."""
+    """The comparison of two specs. Each pair has the first spec's entry, then the second's.
+
+    `rows` has the result of checking each spec alone, `actions` the actions that only that spec has, and `ways` the
+    search for a trace that only that spec allows. `left_out` names the variables that are not compared because their
+    initial values differ. `incomparable` says why the product could not be searched, if so.
+    """
 
     rows: tuple[Row, Row]
     settings: Mapping[str, Pair]
@@ -166,6 +169,8 @@ def _search_one_direction(
 ) -> OneWay:
     """The shortest trace that the first (0) or the second (1) protocol allows and the other forbids."""
     observer.phase("searching")
+    # The product's invariants are: shared variables agree, the second allows every step of the first, and the reverse.
+    # The mask has a bit for each invariant whose violation ends the search.
     same_effect = product.protocol.invariants[0]
     other_allows = product.protocol.invariants[1 + side]
     goals = (same_effect, other_allows)
@@ -192,6 +197,7 @@ def _explain_forbidden_trace(product: Product, side: int, product_trace: Trace) 
     disagreements = tuple(_list_disagreements(product, side, last_state))
     if disagreements:
         return Forbidden(_replay_on_side(product, side, product_trace.states[0], labels), disagreements=disagreements)
+    # The states still agree, so the forbidden step is the next: one that only this side has enabled.
     label = product.difference(last_state, side)
     assert label is not None
     trace = _replay_on_side(product, side, product_trace.states[0], [*labels, label])
@@ -207,6 +213,7 @@ def _replay_on_side(product: Product, side: int, start: State, labels: Sequence[
     protocol = (product.first, product.second)[side]
     halves = product.halves(start)
     steps = [product.steps[side][label] for label in labels]
+    # A trace must have a predicate, although this one is no counterexample.
     placeholder_predicate = Predicate("", protocol.invariants[0].formula, None, "")
     return replay(protocol, placeholder_predicate, halves.second if side else halves.first, steps)
 

@@ -95,6 +95,7 @@ def _parse_entry(root_table: Table, index: int) -> Iterator[Equivalent]:
             change=_CHANGES[change],
             source=source,
             function=table.text("function", ""),
+            # 1 is the least value allowed.
             part=table.count("part", 1),
             why=" ".join(_read_required_text(table, "why").split()),
             place=root_table.document.place(ENTRY, index),
@@ -115,7 +116,7 @@ def _read_strings(table: Table, key: str, singular_noun: str, plural_noun: str) 
 
 
 def _read_required_text(table: Table, key: str) -> str:
-    """A text that must be there, of one line or several."""
+    """Read a text of one or more lines. A blank text is read again without a default, to get the table's error."""
     text = table.text(key, "", lines=True)
     return text if text.strip() else table.text(key)
 

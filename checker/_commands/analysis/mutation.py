@@ -78,6 +78,8 @@ def _attach_explanations(
     used_entries = set()
     for result in report.results:
         entries = [entry for entry in equivalents if entry.matches(result.mutant)]
+        # Only the first match counts as used, so that a duplicate is reported as stale. An entry matches in part if it
+        # names only some of the older mutants that this one replaces. A kill does not refute such an entry.
         used_entries |= {*entries[:1], *(entry for entry in entries if entry._matches_in_part(result.mutant))}
         applicable_entries = (
             entry for entry in entries if not (result.is_killed and entry._matches_in_part(result.mutant))
@@ -135,6 +137,7 @@ def _test_mutants_of_spec(
 
 
 def _search_mutant(prepared: Prepared, number: int, stop_mask: int, options: Options, observer: Observer) -> Search:
+    """Search mutant `number`, until an invariant with a bit in `stop_mask` fails. A mask of 0 never stops early."""
     search = prepared.search(options, observer, initial_states_of(prepared.protocol, number), stop_mask)
     if search.exploration.stopped is Stopped.INTERRUPTED:
         raise _Interrupted
@@ -150,6 +153,7 @@ def _build_baseline(spec: Spec, search: Search) -> _Baseline:
     holding = tuple(predicate for predicate in protocol.invariants if search.steps_to(predicate) is None)
     violated_names = {predicate.name for predicate in protocol.invariants if predicate not in holding}
     for name, expected in spec.expect.items():
+        # An expectation without a number of steps says that the invariant holds.
         if expected.steps is None and name in violated_names:
             raise UsageError(f"{spec.name} expects that {name} holds, and it does not", instead=f"Run {checking(spec)}")
     reached = tuple(predicate for predicate in protocol.witnesses if search.steps_to(predicate) is not None)
@@ -185,6 +189,7 @@ def _find_kill_reason(baseline: _Baseline, search: Search) -> str | None:
     if shortest is not None:
         steps, name = shortest
         return f"{name} is violated in {steps_text(steps)}"
+    # Only a complete search shows that something is never reached.
     if not search.exploration.complete:
         return None
     missed_witnesses = [

@@ -105,6 +105,7 @@ class Product:
                 "second": Record(**self.second.variables),
                 APART: Bool(),
             },
+            # Each common step becomes an action without parameters, named by its number.
             actions=tuple(Action(str(number), (), True, None, "") for number in range(len(common_labels))),
             steps=tuple(
                 self._combine_steps(number, first[label], second[label]) for number, label in enumerate(common_labels)
@@ -174,6 +175,7 @@ class Product:
 
     @property
     def _apart_flag(self) -> Expr:
+        """An expression that reads `apart`, the last cell, with the codes 0 to 1. Its `value` is the cell's number."""
         return ex.read(len(self.first.cells) + len(self.second.cells), BOOL, 0, 1)
 
     @cached_property
@@ -184,6 +186,7 @@ class Product:
         return ex.shifted((*parts, *reads), len(self.first.cells))
 
     def _combine_steps(self, number: int, first_step: Step, second_step: Step) -> Step:
+        """Return a step that needs both guards, makes both updates, and sets `apart` if their effects differ."""
         size = len(self.first.cells)
         second_guard = [
             Condition(self._shifted_expressions[condition.expr], condition.place) for condition in second_step.guard

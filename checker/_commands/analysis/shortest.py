@@ -50,6 +50,7 @@ def all_shortest(
     protocol = trace.protocol.selecting([invariant], witnesses=())
     prepared = prepare(protocol, observer=observer)
     observer.phase("searching")
+    # The mask stops the search at a violation of the only invariant. `depth` counts levels, so it is the steps plus 1.
     search = prepared.search(Options(max_states=MOST_STORED), observer, stop_mask=1)
     depth = first_level(search, invariant)
     observer.phase("walking back")
@@ -57,6 +58,7 @@ def all_shortest(
     builder = _GraphBuilder(
         protocol, most, advice, lambda state: search.packed_representative(search.packing.pack(state))
     )
+    # `kept_levels` is the backward pass. It gives each level's representatives, packed into machine words.
     final_states = builder.add_levels(kept_levels(prepared, search))
     if up_to_renaming:
         builder.keep_paths_to(_pick_one_per_orbit(final_states, trace.states[-1], builder.representative))

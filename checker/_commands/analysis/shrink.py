@@ -101,6 +101,7 @@ class _Shrinker:
         return True
 
 
+# Users' files are read once, so that an edit meanwhile does not affect later candidates.
 @snapshot()
 def shrink(
     spec: Spec, invariants: Sequence[str] = (), options: Options = DEFAULTS, observer: Observer = SILENT
@@ -110,6 +111,7 @@ def shrink(
     Raises `UsageError` if an invariant is not violated, so that there is nothing to shrink, or if a limit was hit
     before that was known; `KeyboardInterrupt` when interrupted.
     """
+    # Restate the spec as changes to the safe variant, so that its `features` are the rules that could be restored.
     start = replace(spec.changed(invariants=tuple(invariants) or None).relative_to_safe(), reachable=(), sweep={})
     start = replace(start, expect={})  # a listed run need not be a shortest one
     observer.spec(spec.name)
@@ -124,6 +126,7 @@ def shrink(
         for name in new_bounds
         if name in old_bounds and old_bounds[name] != new_bounds[name]
     )
+    # An undecided change matters only if it starts from a value that the final spec still has.
     undecided = tuple(
         change for change in shrinker.undecided if change.before in _get_current_values(shrinker.spec, change.name)
     )

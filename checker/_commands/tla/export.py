@@ -46,6 +46,7 @@ def export_tla(spec: Spec) -> tuple[Files, list[str]]:
     left_out += ["symmetry and reductions", f"checks for model errors other than {checked}"]
     if spec.code and not _compare_translations(spec, module):
         left_out += ["the check that custom code means the same here as in a search"]
+    # Some models take two of Kafka's steps as one. The export does too, so it repeats the check's warning.
     if weakened_text(spec):
         left_out += [
             f"separate steps for {merged_step}, which can hide a loss"
@@ -86,12 +87,14 @@ def _compare_translations(spec: Spec, module: Module) -> bool:
         }
     except ModelError:
         return False
+    # The solver compares the symbolic form, with these bounds filled in, with the protocol that a search would use.
     finite = EncodingPair(system, protocol, small_spec.all_bounds())
     finite.require_same_steps()
     for part in (part for part in protocol.invariants if part.name in claims):
         finite.require_same_claim(part.name, part.place, claims[part.name], part.expr)
     symbolic_bounds = lifted_bounds(small_spec, ())
     functions: list[Action | Predicate] = [*system.actions, *module.invariants]
+    # Code such as `if epoch > 5` only acts at larger bounds. `largest[0]` is the largest number in a function's code.
     skipped = {part.name for part in functions if part.largest[0] > LARGEST_CONSTANT}
     larger_audit = LargerBoundsAudit(
         system, partial(induction_protocol_at, small_spec), {name: finite.sizes[name] for name in symbolic_bounds}

@@ -44,7 +44,9 @@ _OPERATOR_NAMES: Final = {
 
 @dataclass
 class Globals:
-    """The module's top-level names. `labels` has the Python names of terms, and `used` the names printed so far."""
+    """The module's top-level names, by keys such as `("variable", "log")`. `labels` has the Python names of terms,
+    `ranges` the names of integer ranges by their limits, and `used` the names printed so far.
+    """
 
     taken: set[str]
     labels: dict[Term, str]
@@ -81,6 +83,7 @@ class Scope:
     def bind_names(self, preferred_names: Mapping[Term, str]) -> Scope:
         taken = set(self.taken)
         variables = {term for term in preferred_names if term.op is Op.VARIABLE}
+        # An outer LET no longer stands for its term if one of the term's `free` variables is bound anew.
         outer_names = {term: name for term, name in self.named.items() if not term.free & variables}
         return replace(
             self,
@@ -130,7 +133,10 @@ class Scope:
         return Box("", [["LET ", Box("", [[definition] for definition in definitions])], ["IN  ", body(inner)]], s.OPEN)
 
     def _is_worth_a_name(self, term: Term, uses: int, size: int) -> bool:
-        """`size` is the number of operations that would be printed, other than reads."""
+        """Whether a LET would read better. `size` counts the printed operations other than reads.
+
+        A term that uses `@` (OLD) cannot leave its EXCEPT. The thresholds are a matter of taste.
+        """
         if term.op in (Op.NOT, Op.RANGE) or any(arg.op is OLD for arg in term.args):
             return False
         has_name = term in self.module.labels or (term.op is CALL and uses > 1)
@@ -176,6 +182,7 @@ class Scope:
             case Op.ADD if t.split_offset(term)[1] < 0:
                 _, offset = t.split_offset(term)
                 return infix(args[0], "-", Box(str(-offset)), s.SUM)
+            # Print `x > 0` rather than `0 < x`.
             case Op.LESS | Op.AT_MOST if term.args[0].op in (Op.CONSTANT, Op.BOUND):
                 return infix(args[1], ">" if op is Op.LESS else ">=", args[0], s.RELATION)
             case Op.HAS:
@@ -247,6 +254,7 @@ class Scope:
         return self._print_operation(total) if total.op is Op.ADD else self.print_term(total)
 
     def print_interval(self, low: Term, end: Term) -> Box:
+        """Print the integers from `low` up to but excluding `end`. A named range with -1 added keeps its name."""
         if low is t.constant(-1) and (t.ZERO, end) in self.module.ranges:
             named_range = Box(self.module.mark_used(self.module.ranges[t.ZERO, end]))
             return infix(named_range, "\\cup", enclose("{", [self.print_term(low)], "}"), s.SETS)
@@ -260,6 +268,7 @@ class Scope:
     def _print_constant(self, code: int, domain: Scalar) -> Box:
         if domain == t.BOOLEAN:
             return Box("TRUE" if code else "FALSE")
+        # The model encodes a missing value as -1.
         if code == -1:
             return Box(self.module.mark_used("Nil" if domain is t.INTEGER else "None"))
         if domain is t.INTEGER:
@@ -269,6 +278,7 @@ class Scope:
         return Box(self.module.mark_used(self.module.names["member", domain.sort, code]))
 
     def _print_except(self, term: Term, args: list[Box]) -> Box:
+        """Print `[f EXCEPT ![k].a = v]` from the arguments f, k and v. Its path in `term.value` is `(None, "a")`."""
         operands = iter(args[1:])
         changes = []
         for path in term.value:
@@ -297,6 +307,7 @@ class Scope:
         op = term.op
         variable = term.value
         members = self.print_term(term.args[0])
+        # A FOLD's body reads the running result as SO_FAR, and its third argument is the starting value.
         accumulators = [node for node in walk(term.args[1:2]) if node.op is Op.SO_FAR and node.args[0] is variable]
         inner = self.bind_names({variable: variable.value.text} | dict.fromkeys(accumulators, "so_far"))
         head = row(f"{inner.named[variable]} \\in ", members.as_operand(s.SETS))

@@ -37,7 +37,7 @@ def build_domain_test(domain: Scalar, item: Term) -> Term:
 
 
 def list_read_conditions(read: Term) -> tuple[Term, ...]:
-    """The conditions under which TLA+ defines a read. Elsewhere the model reads the lowest value."""
+    """Return the conditions under which TLA+ defines a read of a map (ENTRY) or of a sequence (ELEMENT)."""
     if read.op is Op.ENTRY:
         return split_conjuncts(build_domain_test(read.args[0].domain.key, read.args[1]))
     if read.op is Op.ELEMENT:
@@ -69,6 +69,7 @@ class Facts:
         return facts
 
     def _derive_consequences(self, term: Term) -> Iterator[Term]:
+        """Yield a true condition and what plainly follows from it, such as the conjuncts of a called helper's body."""
         yield term
         implied = list(term.args if term.op is Op.AND else ())
         inner = term.args[0] if term.op is Op.NOT else term
@@ -86,6 +87,7 @@ class Facts:
             pairs = [inner.args, inner.args[::-1]]
             flipped = t.equal(*pairs[1])
             yield flipped if inner is term else t.negate(flipped)
+            # a = b gives a <= b and b <= a, whereas a != b sharpens a known a <= b to a < b.
             order = Op.AT_MOST if inner is term else Op.LESS
             if inner.args[0].domain is t.INTEGER:
                 implied = [t.compare(order, *pair) for pair in pairs if inner is term or self.at_most(pair[0], pair[1])]
@@ -98,6 +100,7 @@ class Facts:
         """A domain that the value is in whenever TypeOK holds."""
         if term.op in (Op.STATE, Op.NEXT):
             return self.variables[term.value]
+        # EVERY is the set of all values of a domain. TYPED is the fact that a helper's argument lies in its domain.
         if term.op is Op.EVERY or t.node(TYPED, t.BOOLEAN, term) in self.true:
             return term.domain  # type: ignore[no-any-return]  # a domain
         if term.op in (*t.READS, Op.FILTER, Op.MINUS, Op.TAKE, Op.DROP) and (outer := self.infer_domain(term.args[0])):
@@ -135,6 +138,7 @@ class Facts:
 
     def _is_at_most(self, lhs: Term, rhs: Term, slack: int, steps: int) -> bool:
         """Whether `lhs <= rhs + slack` follows by a chain of at most `steps` inequalities."""
+        # Move constants into the slack: x + 1 <= y becomes x <= y - 1. A plain number has the base ZERO.
         lhs_base, lhs_offset = t.split_offset(lhs)
         rhs_base, rhs_offset = t.split_offset(rhs)
         slack += rhs_offset - lhs_offset

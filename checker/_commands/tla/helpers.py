@@ -51,6 +51,7 @@ def replace_terms(root: Term, values: Mapping[Term, Term]) -> Term:
 
 
 def is_in_scope(binder: Term, position: int) -> bool:
+    """Whether this argument sees the binder's variable: the body does, and so does the value that FIRST selects."""
     return binder.op in BINDERS and (position == 1 or (position == 2 and binder.op is Op.FIRST))
 
 
@@ -92,6 +93,7 @@ class Helper:
         def matches(pattern: Term, term: Term, scope: _Scope) -> bool:
             if _get_type_key(pattern) != _get_type_key(term):
                 return False
+            # A parameter stands for the same term everywhere, which must use no variable bound inside the pattern.
             if pattern in self.parameters:
                 return bindings.setdefault(pattern, term) is term and not any(
                     variable in term.free for _, variable in scope
@@ -125,6 +127,7 @@ class Helpers:
     def watching(self) -> Iterator[None]:
         with watched_by(self._on_profile_event):
             yield
+        # Go from small to large, so that a mere wrapper is dropped in favour of the function that it calls.
         for helper in sorted(
             self._by_name.values(), key=lambda helper: (helper.size, -len(helper.parameters), not helper.summary)
         ):
@@ -132,6 +135,7 @@ class Helpers:
                 self.ranked.insert(0, helper)
 
     def _on_profile_event(self, frame: FrameType, event: str, result: object) -> None:
+        """Note a model function's arguments at its call, and its pattern at its return, as Python's profiler hook."""
         code = frame.f_code
         if event not in ("call", "return") or code.co_filename.startswith(LANGUAGE) or code.co_name[0] == "<":
             return
@@ -159,11 +163,13 @@ class Helpers:
             if _is_variable(term)
         }
         body = replace_terms(result, parameters)
+        # An operator can see only its parameters and the state, so no other variable may be left `free`.
         is_closed = not replace_terms(result, dict.fromkeys(parameters, t.ZERO)).free
         if is_closed and _is_variable(body) and count_operations(body) >= MIN_OPERATIONS:
             used_parameters = tuple(
                 dict.fromkeys(parameters[arg] for _, arg in arguments if parameters.get(arg) in body.free)
             )
+            # A frame has only the code object, so build a dummy function to get the docstring.
             text = FunctionType(code, {}, closure=tuple(CellType() for _ in code.co_freevars)).__doc__ or ""
             helper = Helper(
                 name, inspect.cleandoc(text).split("\n\n")[0], used_parameters, body, count_operations(body)
@@ -211,6 +217,7 @@ def _is_variable(term: Term) -> bool:
 def _extract_terms(name: str, value: Any) -> Iterator[tuple[str, Term]]:
     """A value's term, or those of its fields."""
     if isinstance(value, Value) and (draft := symbolic_draft()):
+        # The draft, the step being staged, remembers a refused read. Merely watching must not make the step fail.
         refusal = draft.refusal
         try:
             yield name, value._term

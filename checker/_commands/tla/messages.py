@@ -80,6 +80,7 @@ def _build_slot_updates(kind: Kind, table: Term, keys: list[Term], payload: list
 
 
 def _build_queue_updates(kind: Kind, table: Term, keys: list[Term], payload: list[Term]) -> Iterator[_Operator]:
+    # The last key of a queue is the message's position, counted from the oldest.
     *pair, older_count = keys
     summary = "With this message added after the others of its pair. A full pair loses its oldest."
     yield "send", summary, [*pair, *payload], table_after_append(kind, table, pair, payload)
@@ -106,6 +107,10 @@ def build_send_checks(actions: Sequence[Action], taken_names: set[str]) -> list[
 def _build_invariant(
     actions: Sequence[Action], kind: type, name: str, summary: str, taken_names: set[str]
 ) -> list[Predicate]:
+    """Return an invariant that the actions' assertions of this `kind` pass for all arguments, unless it is trivial.
+
+    A `Misuse` assertion guards against a faulty send, and a `Presumed` one states an assumption of the translation.
+    """
     parts = []
     for action in actions:
         for case in action.cases:
@@ -117,6 +122,7 @@ def _build_invariant(
     term = t.both(*parts)
     if term is t.TRUE:
         return []
+    # The arguments other than name, summary and term are placeholders, since this invariant has no Python source.
     return [Predicate(claim_identifier(name, taken_names), summary, None, term, t.TRUE, (0, None))]
 
 

@@ -86,11 +86,13 @@ class Module:
         self.least = least
         self.step_invariants = [prop.name for prop in invariants if compares_states(prop.function)]
         self.helpers = Helpers(skipped={part.function.__name__ for part in form.functions})
+        # Translating runs the model's Python, and each helper function called meanwhile may become a TLA+ operator.
         with self.helpers.watching():
             self.start = form.initial()
             self.actions = form.actions()
             self.invariants = [_translate_invariant(form, prop) for prop in invariants]
         self.checks = build_send_checks(self.actions, {prop.name for prop in self.invariants})
+        # Helpers are tried in the order of `ranked`, so this gives the message operators priority.
         self.helpers.ranked[:0] = build_message_operators(form.variables)
         self.rewriter = Rewriter(self.helpers)
         self.facts = Facts(form.variables)
@@ -156,6 +158,7 @@ class Module:
     def render_files(
         self, name: str, introduction: Sequence[str], bounds: Mapping[str, int], lists_replicas: bool
     ) -> Files:
+        # Marking one replica's name as used makes the module list them all, which fixes their number.
         self.globals.used |= {self._members("Replica")[0]} if lists_replicas else set()
         sets = self.print_sets()
         constants = self._assign_constants(bounds)
@@ -177,6 +180,7 @@ class Module:
     # Terms
 
     def _rewrite_term(self, term: Term, facts: Facts, within: Helper | None = None) -> Term:
+        """Rewrite an invariant, or the body of the helper `within`. `facts` are the conditions known to hold there."""
         with_calls = self.helpers.insert_calls(term, within)
         self.rewriter.note_shared_terms([with_calls])
         simplified = self.rewriter.simplify(with_calls, self.facts if within else facts)
@@ -193,6 +197,8 @@ class Module:
         for parameter, argument in zip(action.parameters, case.arguments, strict=True):
             variable = rebuild_term(variable_of(parameter))
             domain = parameter.domain
+            # A case may cover just one value of a parameter. Otherwise the parameter's domain becomes a fact, which
+            # `True` marks as valid in all branches.
             if argument.op is not Op.VARIABLE:
                 guard.append(t.equal(variable, argument))
             elif not isinstance(domain, Subsets):
@@ -212,6 +218,7 @@ class Module:
     def _rewrite_helpers(self, roots: list[Term]) -> dict[Helper, Term]:
         """Return the bodies of the helpers in the order of first use, each after those that it calls."""
         bodies = {}
+        # This has each helper that is called, with the conditions that hold at all of its calls.
         assumed = self.rewriter.assumed
         for helper in self.helpers.ranked:  # callers first, so that what they guarantee is known
             if helper in assumed:
@@ -394,6 +401,7 @@ class Module:
         names = [self.globals.names["variable", variable] for variable in self.form.variables]
         lines = ["VARIABLES"]
         for variable, name in zip(self.form.variables, names, strict=True):
+            # `meanings` has the model's description of each variable and field, by dotted path.
             for path, meaning in self.form.meanings.items():
                 if meaning and path.partition(".")[0] == variable:
                     text = meaning if path == variable else f"{path[len(variable) :]}: {meaning}"

@@ -83,6 +83,7 @@ class Rewriter:
         return new_args
 
     def _open_binder(self, binder: Term, members: Term, facts: Facts) -> tuple[Term, list[Term], Facts]:
+        """Return a fresh variable, the arguments in terms of it, and the facts one binder deeper: it is a member."""
         variable = t.node(Op.VARIABLE, binder.value.domain, value=t.Name("", -1 - facts.depth))
         args = [t.substitute(arg, {binder.value: variable}) for arg in binder.args]
         self.note_shared_terms(args)
@@ -104,6 +105,7 @@ class Rewriter:
         return t.FALSE if facts.holds(negate_condition(simplified)) else simplified
 
     def _apply_identities(self, term: Term, facts: Facts) -> Term:
+        """Apply an algebraic identity at the root. `t.choose` builds an IF, `t.both` an AND, and HAS is `b in a`."""
         op = term.op
         a, b, c, *_ = (*term.args, term, term, term)  # the operands, padded to three
         match op:
@@ -139,10 +141,12 @@ class Rewriter:
                 part = t.field(a, term.value)
                 if part.op is not Op.FIELD or part.args[0] is not a:
                     return self.simplify(part, facts)
+            # [f EXCEPT ![k] = v][b] is IF b = k THEN v ELSE f[b].
             case Op.ENTRY if a.op is Op.PUT:
                 return self.simplify(
                     t.choose(t.equal(b, a.args[1]), a.args[2], rebuild_term(term, a.args[0], b)), facts
                 )
+            # [x \in S |-> e][b] is e with b for x, if b is in S. A `level` of 0 says that b contains no binder.
             case Op.ENTRY if a.op is Op.MAPPED and not b.level and all(map(facts.holds, list_read_conditions(term))):
                 return self.simplify(t.substitute(a.args[1], {a.value: b}), facts)
             case Op.HAS if a.op in (Op.UNION, Op.MINUS):
@@ -172,6 +176,7 @@ class Rewriter:
         variable, args, inner_facts = self._open_binder(term, members, facts)
         body = self.simplify(args[1], inner_facts)
         rest = [self.simplify(arg, facts) for arg in args[2 + (op is Op.FIRST) :]]
+        # The first x with x = e can only be e.
         if op is Op.FIRST and body.op is Op.EQUAL and body.args[0] is variable and variable not in body.args[1].free:
             value = t.substitute(args[2], {variable: body.args[1]})
             return self.simplify(t.choose(t.has(members, body.args[1]), value, rest[0]), facts)
@@ -218,6 +223,7 @@ class Rewriter:
         body = self.lower(args[1], inner_facts)
         if term.op is not Op.FIRST:
             return _close_binder(term, variable, members, body, *(self.lower(arg, facts) for arg in args[2:]))
+        # TLA+ has no FIRST, so take the minimum of the matching members, or the default if there are none.
         text = term.value.value.text
         matches = t.bind(Op.FILTER, members.domain, variable, text, members, body)
         least = t.bind(Op.SMALLEST, t.INTEGER, variable, text, matches, variable)
@@ -228,6 +234,7 @@ class Rewriter:
         )
 
     def _record_call(self, call: Term, facts: Facts) -> None:
+        """Keep only those assumptions of the helper that this call guarantees. TYPED says a value is in its domain."""
         helper: Helper = call.value
         values = dict(zip(helper.parameters, call.args, strict=True))
         if helper not in self.assumed:
@@ -257,6 +264,7 @@ class Rewriter:
         for path, new, old in self._list_changes(term, base, (), facts):
             value = self.lower(new, facts)
             before = self.lower(old, facts)
+            # Write `@` (OLD) for an operand that is the value being replaced.
             if value.op not in (*BINDERS, EXCEPT) and before.op in (Op.FIELD, Op.ENTRY):
                 value = rebuild_term(value, *(t.node(OLD, old.domain) if arg is before else arg for arg in value.args))
             args += [*(self.lower(key, facts) for key in path if isinstance(key, Term)), value]
@@ -299,10 +307,11 @@ def _merge_conditionals(test: Term, then: Term, otherwise: Term) -> Term:
 
 def _simplify_min_max(term: Term, facts: Facts) -> Term:
     for low, high in (term.args, term.args[::-1]):
+        # max(d, the largest of (IF p(x) THEN x ELSE d)) becomes the largest of {x : p(x)} and d.
         if term.op is Op.MAXIMUM and high.op is Op.LARGEST and not low.level:
             members, body = high.args
             variable = high.value
-            if body.op is Op.IF and body.args[1:] == (variable, low):  # the largest that qualifies, or a default
+            if body.op is Op.IF and body.args[1:] == (variable, low):
                 matches = t.node(Op.FILTER, members.domain, members, body.args[0], value=variable)
                 return rebuild_term(high, t.combine(Op.UNION, matches, t.node(Op.SET, members.domain, low)), variable)
         if facts.at_most(low, high):
@@ -311,7 +320,7 @@ def _simplify_min_max(term: Term, facts: Facts) -> Term:
 
 
 def _narrow_range(members: Term, variable: Term, condition: Term, facts: Facts) -> tuple[Term, Term]:
-    """A smaller set for a quantifier, and what is left of the condition on its members."""
+    """Move conjuncts `x < limit` and `x in limit` into a quantifier's set. Return that set and the other conjuncts."""
     rest = []
     for conjunct in split_conjuncts(condition):
         limit = conjunct.args[conjunct.op is Op.LESS] if conjunct.op in (Op.LESS, Op.HAS) else variable

@@ -28,7 +28,7 @@ KEYWORDS: Final = frozenset(
     )
 )
 
-# Precedence. An operand of a lower level than its place needs is put in parentheses.
+# Precedence, loosest first; OPEN is for IF, LET and the like. An operand below the level needed gets parentheses.
 OPEN, JUNCTION, NEGATION, RELATION, SETS, RANGE, SUM, PRODUCT, ATOM = range(9)
 
 
@@ -132,6 +132,7 @@ def apply_operator(name: str, *args: Box) -> Box:
 
 
 def infix(lhs: Box, sign: str, rhs: Box, level: int) -> Box:
+    """Join two operands. Only sums and products chain to the left without parentheses."""
     return hanging(
         lhs.as_operand(min(level + 1, SUM) if level <= SUM else level),
         row(f"{sign} ", rhs.as_operand(level + 1)),
@@ -140,6 +141,7 @@ def infix(lhs: Box, sign: str, rhs: Box, level: int) -> Box:
 
 
 def quantify(sign: str, sets: Mapping[str, Box], body: Box) -> Box:
+    """Put a quantifier before the body. Neighbouring variables with the same set share it, as in `a, b` in S."""
     following = [*sets.values(), None][1:]
     ranges = [
         Box(name) if members == next_members else row(f"{name} \\in ", members.as_operand(SETS))

@@ -50,6 +50,7 @@ _CONCERNS_TOPICS: Final = re.compile(r"(?i)topic|producer|(?<![a-z])(?:rf|isr|re
 _ADDRESSES: Final = re.compile(r"(?:[\w./:-]+:\d{4,5},?)++")
 #: Names only: no NAME=VALUE, and no single digit after a colon, which in `orders:6:1` is a replication factor.
 _NAME_LIST: Final = re.compile(r"(?:[\w./@%*^, -]|:(?!\d\b))*+")
+# Plain words, but no lone digit, which might be acks or a replication factor, unless it counts workers or the like.
 _STRICT_COMMAND: Final = re.compile(
     r"(?:(?:--(?:concurrency|workers|threads|prefetch-multiplier)[= ]\d+|-w ?\d+|&&"
     r"|(?:--[\w.-]+=)?(?!(?:-[A-Za-z]?)?\d(?: |$))(?:[\w./@%,;-]|:(?!\d\b))++)(?:\s+|$))*+"
@@ -74,6 +75,7 @@ def classify_image(image: str) -> ImageKind:
 
 
 def mentions_kafka(text: str, hosts: Collection[str] = ()) -> bool:
+    """Whether the text names Kafka, a setting that the model uses (`MODELLED_NAME`), or one of the nodes' `hosts`."""
     words = {*re.findall(r"[\w-]+", text), *re.findall(r"[\w.-]+", text)}
     return bool(_KAFKA_MENTION.search(text) or MODELLED_NAME.search(text)) or not words.isdisjoint(hosts)
 
@@ -104,6 +106,7 @@ def is_harmless_variable(name: str, text: str) -> bool:
         or (name.endswith("_OPTS") and are_safe_jvm_options(text))
     ):
         return True
+    # A structured value that concerns topics, by its name or its text, could hide settings.
     if _CONCERNS_TOPICS.search(name.replace("PRODUCER", "")) and not _NAME_LIST.fullmatch(text):
         return False
     if not (_HARMLESS_VARIABLE.search(name) or _NAME_LIST.fullmatch(text)) and _CONCERNS_TOPICS.search(text):
@@ -116,6 +119,7 @@ def is_harmless_command(command: str, image: str, hosts: Collection[str], uses_k
     """Whether the command only starts the service's own code. `image` is empty if the project builds the service,
     whose scripts then count as its code unless it uses Kafka.
     """
+    # A known image may be given options. A passive one may also name its program, which starts like the image's name.
     program_prefix = re.escape(image.rpartition("/")[2][:5]) if classify_image(image) is ImageKind.PASSIVE else "-"
     if classify_image(image) is not ImageKind.UNKNOWN and re.match(
         rf"-|(?!kafka-){program_prefix}[\w-]*(?: |$)", command

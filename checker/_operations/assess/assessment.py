@@ -286,9 +286,11 @@ class _GroupAssessor:
             is_likely_safe = settings.replicas == 1 or (settings.acks == "all" and not settings.unclean)
             combined = combined_scenario(settings, scenario, self.scenarios) if is_likely_safe else None
             return spec_for(self.release, settings, combined) if combined else None
+        # `EXPANSIONS` let a follower join the ISR unawaited, which should not matter if a write needs all replicas.
         if bug in EXPANSIONS and settings.min_isr == settings.replicas:
             bug_features = {name: rule for expansion_bug in EXPANSIONS for name, rule in expansion_bug.features.items()}
             return scenario_spec(self.release, settings, scenario, bug_features, "with the bugs of ISR expansions")
+        # The reassignment bugs leave a replica in the ELR, and share their features, so one proof covers both.
         if bug.needs_reassignment and settings.min_isr == 1:
             epochs = max(trigger.more_epochs for trigger in TRIGGERS.values())
             return scenario_spec(
@@ -316,6 +318,7 @@ class _GroupAssessor:
         election_loss = self.find_election_loss()
         if scenario in self.released_cells:
             return
+        # Every scenario includes elections, so their loss answers this one too.
         if election_loss:
             self.released_cells[scenario] = Cell(scenario, election_loss, _by_elections=True)
             return
@@ -340,6 +343,7 @@ class _GroupAssessor:
         )
 
     def _check_bug(self, bug: KnownBug, quick: bool) -> BugResult:
+        """Check one bug alone. `TRIGGERS` has each modelled bug, with the scenario and the features that it needs."""
         if bug not in TRIGGERS or quick:
             return BugResult(bug, reason="--quick was given" if bug in TRIGGERS else "assess does not model it")
         trigger_scenario = SCENARIOS[TRIGGERS[bug].scenario]
@@ -414,6 +418,7 @@ class _GroupAssessor:
         return {}
 
     def _find_fix(self, scenario: Scenario, bug: KnownBug | None, min_isr: int | None = None) -> Fix:
+        """Try stricter settings, the smallest change first. Skip those that a cheap replay shows to lose data."""
         is_conclusive = True
         for settings in stricter(self.group.settings, self.release):
             if min_isr not in (None, settings.min_isr):

@@ -26,6 +26,7 @@ class Trigger(NamedTuple):
     more_epochs: int = 0
 
 
+# The features by which a replica that a reassignment removes stays eligible to lead. Two bugs follow from them.
 _STAYS_ELIGIBLE: Final = releases.REPLACED_REPLICA.features
 TRIGGERS: Final = {
     **{

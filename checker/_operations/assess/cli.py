@@ -128,6 +128,7 @@ def command(
     emit(lambda width: (*report_lines(width), *footer), document, json_file, quiet)
     for file, result in zip(spec_files, assessment.groups, strict=False):
         write_text(file, _render_group_spec(assessment, result))
+    # A failure to write a trace is raised only now, so that the user still gets the report.
     traces.raise_failure()
     if assessment.exit_code is ExitCode.MISTAKE:
         raise unclear_input_error(assessment._unclear_notes)
@@ -191,7 +192,8 @@ def _render_group_spec(assessment: Assessment, result: GroupResult) -> str:
         has_one_record = sum(step.startswith("write(") for step in loss.run) == 1  # far fewer states
         spec = cell.answer.spec.changed(ONE_RECORD if has_one_record else None, invariants=[loss.invariant])
         return spec_text(spec, spec.title, {})
-    # The answer's own spec may be a larger model, so build this one anew. It is seldom within reach of a search.
+    # The answer's own spec may be a larger model, so build this one anew. It is seldom within reach of a search, so let
+    # `check` choose the method, and add the stronger invariants that help a proof.
     spec = (released_spec if assessment._as_released else spec_for)(
         assessment.release, result.group.settings, cell.scenario
     )

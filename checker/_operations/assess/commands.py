@@ -107,6 +107,7 @@ class CommandReader:
         arguments = [
             part for argument in arguments for part in (argument.split("=", 1) if argument[:2] == "--" else [argument])
         ]
+        # The allowlists expect one space after each argument, and none inside it.
         text = "".join(f"{argument.replace(' ', '_')} " for argument in arguments)
         if any(
             "$" in argument for option in ("--config", "--add-config") for argument in _option_values(arguments, option)
@@ -114,6 +115,7 @@ class CommandReader:
             self.inputs.note(self.where, "a variable in these settings is assumed to hold no further setting")
         if program == "kafka-topics" and "--create" in arguments:
             self._declare_topic(arguments)
+        # These could change or pass on a setting that the model uses, by naming it or inside a word of several values.
         elif program in ("kafka-configs", "for", "set") and (
             MODELLED_NAME.search(text) or any(map(MULTIPLE_VALUES.search, words))
         ):
@@ -132,6 +134,7 @@ class CommandReader:
             )
             return "$X"
 
+        # Compose writes `$` as `$$`. Substitutions are then cut out, innermost first, and read as scripts of their own.
         text = re.sub(r"(?m)^[ \t]*#[^\n\"']*$", "", text.replace("$$", "$"))
         for _ in range(_DEPTH_LIMIT):
             text = _INNERMOST_SUBSTITUTION.sub(extract_substitution, text)
@@ -186,7 +189,7 @@ class CommandReader:
         name = "".join(_option_values(words, "--topic")[:1])
         label = name if re.fullmatch(TOPIC_NAME, name) else f"(topic {len(inputs.declared) + 1}, at {where})"
         inputs.declare(label, factor, values, where)
-        # clients may also create topics with the defaults
+        # Clients may also create topics with the defaults. The empty name stands for those.
         if not any(topic_name == "" for topic_name, _ in inputs.declared):
             inputs.declare("", None, {}, where)
 
