@@ -38,6 +38,7 @@ def split(updates: Updates) -> CaseSplit | None:
     """Split the updates by the index that most of them test. Return None if that would not pay."""
     test_counts = Counter(index for _, value in updates for index in dict.fromkeys(_iter_tested_indexes(value)))
     index, test_count = max(test_counts.items(), key=lambda index_and_count: index_and_count[1], default=(ex.TRUE, 0))
+    # `low` and `high` are the least and the greatest value that an expression can have.
     if test_count < _MIN_TESTING_UPDATES or index.high - index.low >= _MAX_CASES:
         return None
     dependent_nodes = {index: None}  # an ordered set, in which each node follows its arguments

@@ -27,6 +27,7 @@ def emit_rewrites(
     is_vector = isinstance(words[0].type, ir.VectorType)
     for rewrite in rewrites:
         assigned_domains = [packing.protocol.cells[update.cell].domain for update in rewrite.updates]
+        # An `Emitter` turns expressions into IR that reads these words, and computes in a type that fits all values.
         integer_type = number_type(list(rewrite.expressions()), assigned_domains)
         emitter = Emitter(builder, packing, WORD if is_vector else integer_type, words)  # converting vectors is slow
         guard_holds = emitter.all_of(condition.expr for condition in rewrite.guard)
@@ -40,6 +41,7 @@ def emit_rewrites(
         with builder.if_then(guard_holds):
             new_words = _emit_updates(emitter, rewrite)
             block_inside = builder.block
+        # `joined` is a phi node, which gives the new word only if the guarded block ran.
         words = [
             joined(builder, {block_before: old, block_inside: new}) for new, old in zip(new_words, words, strict=True)
         ]

@@ -21,6 +21,7 @@ from tidegauge.checker._core.compile.orbits import Exchange, Fields, Sorting, Sw
 
 def differing(builder: ir.IRBuilder, value: ir.Value, fields: Fields, member: int) -> ir.Value:
     """Return a word in which the lowest bit of each field is set if that field does not name the member."""
+    # `filled` has the member's code in every field. `move` shifts left, or right for a negative distance.
     difference = builder.xor(value, constant(value.type, fields.filled(member)))
     # A field differs if any of its bits does, so OR them all into its lowest one.
     any_bit = difference
@@ -70,6 +71,7 @@ class SwapWriter:
         swapped_words = self.swapped(words, swap)
         builder.branch(block_after)
         builder.position_at_end(block_after)
+        # `joined` is a phi node: it takes the value that belongs to the block from which control came.
         keys[index : index + 2] = [
             joined(builder, {block_before: left_key, swap_block: right_key}),
             joined(builder, {block_before: right_key, swap_block: left_key}),

@@ -64,6 +64,7 @@ def _emit_truths(module: ir.Module, packing: Packing, conditions: Sequence[Expr]
 
     def emit_body(builder: ir.IRBuilder, index: ir.Value) -> None:
         words = words_of_many(builder, state_at(builder, states, index, packing.words), packing.words)
+        # The emitter unpacks variables from the words as `packing` lays them out, and gives a bit for each lane.
         emitter = Emitter(builder, packing, number_type(conditions), words)
         byte_offset = builder.udiv(index, word(LANES))
         for condition in conditions:

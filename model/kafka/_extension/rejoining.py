@@ -29,7 +29,7 @@ class Before(NamedTuple):
 
 
 def _before(state: State) -> Before:
-    down = state.recovering.filter(lambda each: ~state.replicas[each].up)
+    down = state.recovering.filter(lambda replica: ~state.replicas[replica].up)
     removed = copy_of(state.quorum.removed) if features.has_removals else None
     return Before(copy_of(state.quorum.isr), copy_of(state.recovering), down, removed)
 

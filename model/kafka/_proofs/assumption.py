@@ -4,6 +4,9 @@ It is a guard in `failures.limit_unclean_stops`, and so allows less than Kafka d
 names it. `_protocol/assumption.py` extends it to operations. Here are the features and lemmas of both.
 
 A variable `own` is the state of one replica. `features` has the spec's choice of Kafka's behaviours.
+
+`Durability` says that no acknowledged record is lost. A lemma is a helper invariant, which is proved before it is used.
+Careful operation is the extended assumption: its `CLAUSES` also limit reassignments and changes of min ISR.
 """
 
 from __future__ import annotations
@@ -52,6 +55,7 @@ def assumption(features: Features, min_insync: int) -> str:
         return clauses_text(features)
     if features.unclean_stops == "any":
         return ""
+    # In a proof for all sizes, the bound is symbolic and the comparison is no bool.
     if (min_insync == 1) is True:
         return "no broker stops uncleanly (min.insync.replicas is 1)"
     return "fewer than min.insync.replicas brokers have stopped uncleanly and not yet rejoined the ISR"
@@ -100,6 +104,7 @@ def install(model: Model) -> None:
     meaning = "History: the brokers that have stopped uncleanly and not yet rejoined the ISR."
     model.variables(recovering=(Set(model.replica), meaning))
     if model.features.assumption == "watched":
+        # Nothing is enforced in this case, so the lemmas would be false.
         model.variables(broken=(Enum("Clause", ("none", *CLAUSES)), "History: the first clause that was broken."))
     elif model.features.assumption == "careful-operation":
         model.add(few_brokers_are_recovering, one_assigned_candidate_is_intact)
@@ -107,4 +112,5 @@ def install(model: Model) -> None:
         model.add(stopped_brokers_are_recovering)
         if model.features.has_eligible_replicas:
             model.add(one_candidate_is_intact)
+    # Any step may end a broker's recovery. So once all actions are added, each is extended to update `recovering`.
     model.deferred.append(functools.partial(end_steps_with, model, note_rejoined))

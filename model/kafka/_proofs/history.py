@@ -34,6 +34,7 @@ def history_variables(variables: Mapping[str, Any]) -> dict[str, Any]:
     """
     if taken := [name for name in VARIABLES if name in variables]:
         raise ModelError(f"{taken[0]} is the name of a variable of the history of epochs", instead="Rename yours")
+    # Reuse the machine's own domains: `requests` is keyed by epoch, and a value of `positions` is an offset or none.
     epoch = variables["requests"].key
     brokers = variables["replicas"]
     fields = brokers.value.fields
@@ -59,8 +60,10 @@ def _note_broker(state: Any, name: Any, old: Any, own: Any) -> None:
         own.leader_epoch != old.leader_epoch,
         own.truncating != old.truncating,
     )
+    # Until a broker has truncated, its log need not be a prefix of its leader's.
     is_news = has_changed & ~own.truncating
     restarts = own.up & ~old.up
+    # `is_false` means false in every state, so a step that cannot affect this broker gets no further updates.
     if is_false(is_news) and is_false(restarts):
         return
 
@@ -92,6 +95,7 @@ def past_of(state: Any, epoch: Any) -> Past:
 
 
 def _want_history() -> None:
+    # The draft is the record of the function being translated. Its `rules` describe the proof that is under way.
     if not getattr(draft_of("a fact about an epoch").mechanisms.get("rules"), "has_history", False):
         raise ModelError(
             "this reads the history of epochs, which only the lemmas and terms of the small machine have",
@@ -102,6 +106,7 @@ def _want_history() -> None:
 
 def _in_epoch(state: Any, epoch: Any, fact: Callable[[Past], Any]) -> Any:
     _want_history()
+    # None is stored as -1, so `maximum` keeps the index in range.
     return all_of(epoch >= 0, fact(past_of(state, maximum(epoch, 0))))
 
 
@@ -149,7 +154,7 @@ def had_later_epochs(state: Any, epoch: Any, start: Any, other: Any) -> Any:
 
     def are_later(past: Past) -> Any:
         log = past.log
-        later = (implies(log.has(at) & (start <= at), log[at].epoch > other) for at in log.offsets)
+        later = (implies(log.has(index) & (start <= index), log[index].epoch > other) for index in log.offsets)
         return past.start.is_some & all_of(later)
 
     return all_of(other < epoch, _in_epoch(state, epoch, are_later))

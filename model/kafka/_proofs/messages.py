@@ -4,6 +4,10 @@ The safety argument keeps its steps: in `terms`, they speak of the smallest ISR 
 
 `state.quorum` is the controller's view of the partition. A variable `own` is the state of one replica. `features` has
 the spec's choice of Kafka's behaviours.
+
+A leader's request is its `proposal`, which `stands` while its epochs are current. `late_copies` has the followers that
+abandoned copies of requests would add or remove. Unread records are the ISR changes that a leader has yet to apply,
+oldest first, in slots whose ISR is empty if unused. A broker's `awaited` is its ISR and whom it has asked to add.
 """
 
 from __future__ import annotations
@@ -183,7 +187,9 @@ def late_fetches_are_past(state: State) -> Truth:
     return all_of(is_past(own, fetch.epoch) for own in followers for fetch in delayed_fetches(own))
 
 
-# Reductions
+# Reductions. A `late` step is one in an old epoch, which a search may skip because it could have been taken earlier. A
+# `@normaliser` resets values that nothing will read, so that more states are equal. Which values those are depends on
+# whether late steps are skipped or taken.
 
 
 @normaliser(late_steps="skipped")
@@ -257,8 +263,10 @@ def _install_isr_messages(model: Model) -> None:
     borrowed = [leader_is_in_its_isr, isr_is_active]
     borrowed += [] if model.rules[SELECTED].has_elr_switch else [leaderless_isr_is_minimal]
     model.add(*structure, unstarted_epochs_only_shrink, leaders_expect_every_member)
+    # The proofs of the reductions may assume the `structural` lemmas, once these are proved.
     model.add(*structural(*structure, unstarted_epochs_only_shrink, *borrowed))
     if model.features.min_insync_change != "none":
         model.add(requests_know_min_insync, committing_leaders_leave_nobody_out)
+    # The last of these actions exists only with that choice.
     actions = _OF_LEADERS if model.features.known_metadata == "drops-request" else _OF_LEADERS[:-1]
     model.add(late(*actions)(leads_old_epoch.function), old_responses, old_records, obsolete_records)

@@ -2,6 +2,10 @@
 
 `state.quorum` is the controller's view of the partition. `state.visible[offset]` is the record first committed at an
 offset. `features` has the spec's choice of Kafka's behaviours.
+
+A reduction spares a search some states, and is proved before use. A `late` step is skipped because it could have been
+taken earlier. A `@normaliser` resets values that nothing will read, given that late steps are skipped, or taken. A
+broker `is_behind` if it lacks the current leader epoch, and to save is to flush or to checkpoint the high watermark.
 """
 
 from __future__ import annotations
@@ -114,8 +118,8 @@ def saves_in_old_epoch(state: State, replica: Replica) -> Truth:
     """The broker is in an old epoch, or could adopt one. One that restarted in this epoch could not save earlier."""
     broker, current_epoch = state.replicas[replica], state.quorum.leader_epoch
     could_adopt = (
-        state.requests[each].leader.is_some & (each < current_epoch) & may_adopt(broker, each)
-        for each in state.requests
+        state.requests[epoch].leader.is_some & (epoch < current_epoch) & may_adopt(broker, epoch)
+        for epoch in state.requests
     )
     return is_behind(state, replica) & any_of(broker.leader_epoch.is_some, broker.truncating, *could_adopt)
 
@@ -151,8 +155,8 @@ def unreadable_records(state: State, epoch: Epoch) -> None:
         broker = state.replicas[replica]
         require(~(presumes_leadership(state, replica) & (broker.leader_epoch == epoch)))
         require(~((state.requests[epoch].leader == replica) & may_adopt(broker, epoch)))
-    for each in records_of(state, epoch):
-        reset(each, *each._domain.fields)
+    for record in records_of(state, epoch):
+        reset(record, *record._domain.fields)
 
 
 def _saves(variant: Features) -> bool:
@@ -193,6 +197,8 @@ def install(model: Model) -> None:
         if variant.reassignment != "none" and variant.isr_messages == "separate":
             added.append(unreadable_records)
             replaced.append("obsolete_records")
+        # A search must resume with the reductions that it began with. A `Revision` lists these changes separately, so
+        # that an older checkpoint can do without them.
         if lemmas := structural(*_lemmas(variant)):
             model.parts += [*lemmas, Revision(revise, tuple(added), tuple(replaced), tuple(map(name_of, lemmas)))]
 

@@ -8,6 +8,9 @@ Each claim is true of some variants only. The checker proves it for the spec at 
 `state.quorum` is the controller's view of the partition. A variable `own` is the state of one replica.
 `state.visible[offset]` is the record first committed at an offset. `features` has the spec's choice of Kafka's
 behaviours.
+
+A `@normaliser` is such a reset, and applies where its `require` holds. A `@renaming` is a relabelling that no action
+notices, by which the results of two steps may differ when their order is exchanged.
 """
 
 from __future__ import annotations
@@ -45,7 +48,8 @@ from tidegauge.model.language.rewriting import Numbers
 
 RecordId: TypeAlias = Number
 
-#: Besides what is declared with `model.epoch` and `model.record`: see `_explained`.
+#: Name patterns of the variables whose values or keys are epochs, or record ids, and so must be renumbered. `install`
+#: adds the variables that are declared with those domains.
 EPOCHS: Final = Numbers(values=("*epoch", "registration"), keys=("requests", "*epoch_cache", "*epochs"))
 RECORDS: Final = Numbers(values=("id", "*_id", "record", "visible"), keys=("acknowledged", "waiting", "*records"))
 
@@ -141,6 +145,7 @@ def old_views(state: State, replica: Replica) -> None:
 def forget_old_view(state: State, replica: Replica) -> None:
     broker = state.replicas[replica]
     require(is_behind(state, replica))
+    # The invariant StrongIsr reads who claims to lead, but only where something is committed.
     broker.leader = where(presumes_leadership(state, replica) & (broker.high_watermark > 0), broker.leader, none)
     reset(broker, "leader_epoch")
 
@@ -273,6 +278,8 @@ def reductions(variant: Features, actions: Iterable[ActionFunction]) -> Iterator
     yield from lemmas_for(variant)
     crashes, kraft = variant.crash != "none", variant.controller == "kraft"
     resets = variant.has_positions and variant.positions != "kept"
+    # Each reduction is mapped to whether it is worth trying. A `Refund` gives back a used unit of a bound, and names
+    # that bound and the variable that counts it.
     tried: dict[Reduction, bool] = {
         record_order: True,
         first_commit: variant.acks != "unobserved",

@@ -1,6 +1,10 @@
 """The actions of a variant: its next-state relation. Steps are numbered in this order, and checkpoints depend on it.
 
 `features` has the spec's choice of Kafka's behaviours.
+
+A variant is one such choice. Each function `of_*` yields the actions of one role or topic, which `_assembly` adds to
+the model. With `isr_messages=separate`, an AlterPartition response and its metadata record arrive in steps of their
+own. With `merged`, the leader learns the outcome in one step.
 """
 
 from __future__ import annotations
@@ -37,6 +41,7 @@ MERGED: Final = {
     "leader_replays_partition": replace(isr_changes.leader_replays_partition, **_AS_ONE_STEP),
 }
 _TRUNCATING: Final = (follower.follow, follower.ask_and_truncate, fetch.fetch_diverging, fetch.receive_divergence)
+# `leaving_entries` adds the bug: a truncation that removes no record leaves the epoch cache alone.
 _WITH_KAFKA_10706: Final = {action: follower.leaving_entries(action) for action in _TRUNCATING}
 
 
@@ -51,6 +56,7 @@ def of_controller(features: Features) -> Iterator[ActionFunction]:
         yield from (controller.unfence, controller.unfence_and_elect, controller.elect_preferred)
         if features.election == "longest-log-of-all":
             yield controller.unfence_and_elect_another
+        # A spec that assumes careful operation rules out some acts of an operator, so those actions are left out.
         if features.election_by_hand == "unclean" and may_break_clauses(features):
             yield controller.elect_by_hand
     else:
@@ -167,6 +173,7 @@ def of_operations(features: Features) -> Iterator[ActionFunction]:
     if features.offline_replicas == "unfenced":
         yield from (failures.remove_offline_follower, failures.remove_offline_leader, failures.depose_offline_leader)
         yield from (failures.repeat_election, failures.unfence_offline)
+        # Otherwise the action was already yielded above.
         if not waits:
             yield controller.elect_when_possible
     if features.checkpoint == "periodic":

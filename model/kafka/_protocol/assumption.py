@@ -5,6 +5,9 @@ is not recovering, so the last known leader is never needed. The others exclude 
 records.
 
 `state.quorum` is the controller's view of the partition. `features` has the spec's choice of Kafka's behaviours.
+
+A broker is in `state.recovering` from an unclean stop until it rejoins the ISR. Actions call the functions here after a
+change that could break a clause. `features.has_clauses` is false if the spec neither assumes nor watches them.
 """
 
 from __future__ import annotations
@@ -50,6 +53,7 @@ def clauses_text(variant: Features) -> str:
 
 
 def _assume(state: State, clause: str, is_kept: Truth | bool) -> None:
+    """Disable a step that breaks the clause. With `assumption=watched`, allow it and record the first clause broken."""
     if features.assumption == "careful-operation":
         require(is_kept)
     else:
@@ -124,8 +128,10 @@ def note_rejoined(state: State, before: Before) -> None:
     """A broker has rejoined once it is up and in the controller's ISR, even in the step in which it stopped. `before`
     has these variables as the step began, and in `down` the recovering brokers that were down."""
     was_in, was_recovering, was_down = _settled(before), before.recovering, before.down
-    running = _settled(state.quorum).filter(lambda each: state.replicas[each].up)
+    running = _settled(state.quorum).filter(lambda replica: state.replicas[replica].up)
     # Stated as changes, so that a step that makes none of them does not touch the variable.
+    # A recovery ends in three ways: the broker stopped and restarted within this step (`bounced`), it entered the ISR
+    # while running, or it came up while in the ISR.
     bounced = running.intersection(state.recovering.minus(was_recovering))
     still = state.recovering.minus(running.minus(was_in)).minus(running.intersection(was_down))
     state.recovering = still.minus(bounced)

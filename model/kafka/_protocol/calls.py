@@ -1,6 +1,10 @@
 """Parts of steps for users' actions and handlers. They work with separate messages and with merged steps.
 
 A variable `own` is the state of one replica. `features` has the spec's choice of Kafka's behaviours.
+
+With separate messages, an AlterPartition response and late copies of the request are in the state. With merged steps
+they are not. A leader's request is its `proposal`, whose ISR is empty if there is none, and which `stands` while its
+epochs are current. `run_handler` runs a function within the caller's step, and lets it overwrite earlier assignments.
 """
 
 from __future__ import annotations
@@ -43,6 +47,7 @@ def _send(state: State, leader: Replica, isr: SetValue) -> None:
     is_sent = all_of(is_change, is_up_to_date(state, leader), may_ask(state, leader))
     own.proposal.stands = is_sent | (~pending.is_empty & own.proposal.stands)
     if features.isr_messages == "separate":
+        # A leader that asks to add a follower knows its broker epoch, which outdates fetches from before a restart.
         added = own.proposal.isr.minus(own.isr)
         for follower in in_turn(state.replicas):
             with only_if(is_sent & added.has(follower) & (own.positions[follower] != none)):
@@ -59,6 +64,7 @@ def withdraw_alter_partition(state: State, leader: Replica) -> None:
 def _withdraw(state: State, leader: Replica) -> None:
     own = state.replicas[leader]
     if features.isr_messages == "separate":
+        # The request stays in the network as a late copy, although the leader forgets it.
         leave_copy(state, own)
         drop_request(own)
     else:

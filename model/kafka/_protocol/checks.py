@@ -2,6 +2,10 @@
 
 `state.quorum` is the controller's view of the partition. A variable `own` is the state of one replica. `features` has
 the spec's choice of Kafka's behaviours.
+
+A witness (`@reachable`) is a condition that some run must reach, which shows that a feature is exercised at all.
+`state.requests[epoch]` has the leader that the controller named for an epoch. A replica `presumes_leadership` if it
+takes itself for leader, and `is_true_leader` if the controller agrees on leader and epoch.
 """
 
 from __future__ import annotations
@@ -85,8 +89,9 @@ def last_leader_is_known(state: State) -> Truth:
 
 
 def _is_last_led(state: State, epoch: Epoch) -> Truth:
+    """Return whether this is the latest epoch that has a leader."""
     later = listed(state.requests.__getitem__, state.requests)[epoch + 1 :]
-    return state.requests[epoch].leader.is_some & all_of(each.leader == none for each in later)
+    return state.requests[epoch].leader.is_some & all_of(request.leader == none for request in later)
 
 
 @invariant
@@ -118,6 +123,7 @@ def counted_in_this_epoch(state: State) -> Truth:
     """A leader counts only fetch offsets that the follower sent in this leader epoch."""
 
     def is_counted_rightly(state: State, follower: Replica, leader: Replica) -> Truth:
+        # `positions` has the last fetch offset of each follower. A follower has no epoch after a crash.
         epoch, is_counted = state.replicas[follower].leader_epoch, state.replicas[leader].positions[follower].is_some
         has_come_so_far = epoch.is_none | (epoch >= state.replicas[leader].leader_epoch)
         return implies(presumes_leadership(state, leader) & is_counted, has_come_so_far)
@@ -165,6 +171,7 @@ def answers_are_whole(state: State) -> Truth:
 
 
 def _is_whole(answer: Answer) -> Truth:
+    # `fetched_from` is the fetch offset, or none if no response is in flight.
     brings_record, tells_end = answer.record.is_some, answer.diverges_at.is_some
     names_epoch = answer.epoch.is_some == (brings_record | tells_end)
     is_empty = ~brings_record & ~tells_end & (answer.high_watermark == 0)
@@ -199,6 +206,7 @@ def crash_happened(state: State) -> Truth:
 @invariant
 def elected_in_this_life(state: State) -> Truth:
     """The leader was elected in its current broker epoch."""
+    # `registration` is the controller's leader epoch at the time when the broker last registered.
     return all_of(
         implies(state.quorum.leader == replica, state.replicas[replica].registration < state.quorum.leader_epoch)
         for replica in state.replicas

@@ -49,7 +49,7 @@ from tidegauge.model.language._internal.sizeless import in_turn, key_count
 #: A replica, or none.
 Successor: TypeAlias = Replica
 
-# Brokers
+# Brokers. `features` has the spec's choice of Kafka's behaviours, and users can replace a function marked `@rule`.
 
 
 @rule("brokers.works")
@@ -79,7 +79,7 @@ def nobody_leads(state: State, replica: Replica) -> Truth:
     return state.quorum.leader == none
 
 
-# The partition
+# The partition. With `has_elr_switch`, an operator can turn the ELR off, which sets `quorum.elr_off`.
 
 
 @rule("membership.store")
@@ -137,14 +137,14 @@ def new_partition_epoch(state: State, when: Truth | bool = True) -> None:
     quorum = state.quorum
     slots = records_of(state, quorum.leader_epoch)
     is_due = when & quorum.isr.has(quorum.leader)
-    for each, later in zip_longest(slots, slots[1:]):
+    for slot, later in zip_longest(slots, slots[1:]):
         if features.min_insync_change == "any":
-            each.min_insync = where(is_due & each.isr.is_empty, quorum.min_insync, each.min_insync)
+            slot.min_insync = where(is_due & slot.isr.is_empty, quorum.min_insync, slot.min_insync)
         # Only a custom action can find every slot taken. Its record replaces the last, as if both came in one batch.
         is_here = (
-            is_due if later is None else is_due & (each.isr.is_empty | (each.isr == quorum.isr) & later.isr.is_empty)
+            is_due if later is None else is_due & (slot.isr.is_empty | (slot.isr == quorum.isr) & later.isr.is_empty)
         )
-        each.isr = where(is_here, quorum.isr, each.isr)
+        slot.isr = where(is_here, quorum.isr, slot.isr)
         is_due = is_due & ~is_here
 
 
@@ -162,7 +162,7 @@ def records_of(state: State, epoch: Epoch) -> list[Any]:
     return [records[slot] for slot in records]
 
 
-# Fencing
+# Fencing. A `fair` action must eventually run if it stays enabled, but only in states where `fair_where` holds.
 
 
 @action(describe=text.describe_fence, draws=text.draw_fence, fair="weak", fair_where=is_down)
@@ -214,6 +214,7 @@ def _fence(state: State, replica: Replica) -> None:
 def unfence(state: State, replica: Replica) -> None:
     """A fenced broker's heartbeats resume."""
     _unfence(state, replica)
+    # If an election is now possible, an action that also elects must take this step instead.
     require((state.quorum.leader != none) | ~has_successor(state))
 
 
@@ -243,7 +244,7 @@ def _unfence(state: State, replica: Replica) -> None:
     state.quorum.fenced.remove(replica)
 
 
-# Elections
+# Elections. `hook` and `announce` run the handlers that extensions have attached to an `@event`.
 
 
 @action(describe=text.describe_elect_preferred, draws=text.draw_controller_elects)
@@ -320,9 +321,9 @@ def hand_over(state: State, successor: Successor) -> None:
     """A leader epoch begins. The leader stays unless it has left the ISR or may be without its log directory."""
     quorum, leader = state.quorum, state.quorum.leader
     must_stay = any_of(
-        (leader == each) & quorum.isr.has(each) & ~_may_be_offline(state, each) for each in state.replicas
+        (leader == name) & quorum.isr.has(name) & ~_may_be_offline(state, name) for name in state.replicas
     )
-    stays = (leader == successor) & any_of((successor == each) & quorum.isr.has(each) for each in state.replicas)
+    stays = (leader == successor) & any_of((successor == name) & quorum.isr.has(name) for name in state.replicas)
     require(stays | ~must_stay)
     if successor == none:
         require(~has_successor(state))
@@ -331,15 +332,15 @@ def hand_over(state: State, successor: Successor) -> None:
             note_last_leader(state, leader)
         return
     with only_if(~stays):
-        elect(state, next(each for each in state.replicas if each == successor))
+        elect(state, next(name for name in state.replicas if name == successor))
     with only_if(stays):
         enter_epoch(state, successor, quorum.isr)
 
 
 def has_successor(state: State) -> Truth:
     if features.offline_replicas == "unfenced":
-        return any_of(rules.succession.follows(state, each) & ~_may_be_offline(state, each) for each in state.replicas)
-    return ~all_of(~rules.succession.follows(state, each) for each in state.replicas)
+        return any_of(rules.succession.follows(state, name) & ~_may_be_offline(state, name) for name in state.replicas)
+    return ~all_of(~rules.succession.follows(state, name) for name in state.replicas)
 
 
 def _may_be_offline(state: State, replica: Replica) -> Truth:
@@ -352,7 +353,7 @@ def is_first_candidate(state: State, successor: Replica) -> Truth | bool:
     """Kafka takes the first in the assignment. By default any may be first, which covers every assignment."""
     if features.election_order == "assignment":
         replicas = list(state.replicas)
-        return all_of(~rules.succession.follows(state, each) for each in replicas[: replicas.index(successor)])
+        return all_of(~rules.succession.follows(state, rival) for rival in replicas[: replicas.index(successor)])
     return True
 
 
@@ -396,8 +397,8 @@ def from_longest_log_of_all(state: State, replica: Replica) -> Truth:
     """KIP-966, not in Kafka yet (Balanced): as before, but the controller waits until all that are assigned have
     answered. The proposal waits for the last known eligible replicas, which may be fewer."""
     everybody = all_of(
-        any_of(state.quorum.removed.has(each) if features.has_removals else False, _answers(state, each))
-        for each in state.replicas
+        any_of(state.quorum.removed.has(name) if features.has_removals else False, _answers(state, name))
+        for name in state.replicas
     )
     is_longest = _nobody_is_eligible(state) & everybody & _has_longest_log(state, replica)
     return from_eligible(state, replica) | is_longest
@@ -430,8 +431,8 @@ def _has_longest_log(state: State, replica: Replica) -> Truth:
 
 
 def _is_longer(log: SequenceValue[LogRecord], than: SequenceValue[LogRecord]) -> Truth:
-    one, other = (where(each.is_empty, UNDEFINED, each.last.epoch) for each in (log, than))
-    longer: Truth = (one > other) | ((one == other) & (log.length > than.length))
+    epoch, other_epoch = (where(records.is_empty, UNDEFINED, records.last.epoch) for records in (log, than))
+    longer: Truth = (epoch > other_epoch) | ((epoch == other_epoch) & (log.length > than.length))
     return longer
 
 

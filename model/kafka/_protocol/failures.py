@@ -6,6 +6,9 @@ and its high watermark checkpoint are what the crash left.
 `state.quorum` is the controller's view of the partition. A variable `own` is the state of one replica. `features` has
 the spec's choice of Kafka's behaviours. `hook` runs the handlers that extensions have attached to an event.
 
+The parameter `kept` is the length of the log that survives. `state.crashes_left` and `state.losses_left` bound the
+crashes, and those that lose records. A user's action can trigger a function marked `@event` by that name.
+
 Source: KAFKA-10432 (recovery), KAFKA-10533 (flushing), KIP-101; UnifiedLog.append, LogLoader.recoverLog,
 ReplicaManager.checkpointHighWatermarks, Partition.createLog (4.3.1, read).
 """
@@ -38,6 +41,7 @@ def lose_power(state: State, replica: Replica, kept: Offset) -> None:
     """The machine dies, and any suffix of the log that was not flushed is gone."""
     own = state.replicas[replica]
     require(kept <= own.log.length)
+    # `rules.flushing` says that the variant tracks a flushed offset. Otherwise any suffix may be lost.
     if rules.flushing:
         require(own.flushed <= kept)
         own.flushed = kept
@@ -96,6 +100,7 @@ def limit_unclean_stops(state: State, replica: Replica) -> None:
         require(state.recovering.size < limit)
     if features.has_retention:
         recover_log_start(state, replica)
+    # A spec may instead assume careful operation, a list of clauses of which the first is a similar limit.
     assumption.count_unclean_stop(state, replica)
     hook("crash", state, replica)
 
@@ -131,6 +136,7 @@ def forget_progress(own: ReplicaState) -> None:
     if features.response_records == "several":
         reset(own, "fetched_log")
     if features.has_retention:
+        # A lost or old checkpoint must not leave the high watermark below the log start.
         bound_high_watermark(own)
     hook("forget", own)
 
@@ -283,7 +289,7 @@ def remove_offline_leader(state: State, replica: Replica, successor: Successor) 
     require(successor != replica, state.quorum.leader == replica)
     _report(state, replica)
     if features.has_elr_switch:  # without ELR the last member stays, unless one that is left in the ELR succeeds it
-        is_eligible = state.quorum.eligible.any(lambda each: successor == each)
+        is_eligible = state.quorum.eligible.any(lambda candidate: successor == candidate)
         state.quorum.isr = where(is_eligible, state.quorum.isr.without(replica), state.quorum.isr)
     hand_over(state, successor)
 
@@ -315,6 +321,7 @@ def repeat_election(state: State) -> None:
 def keep_offline_leader(state: State, replica: Replica) -> None:
     """The last ISR member of a partition that went offline without ELR sends a heartbeat after ELR is enabled. That
     elects it and reports its failed directory, in two changes that do not see each other: it leads an empty ISR."""
+    # Only a run that has switched ELR off gets here, and that has already broken the assumption of careful operation.
     assumption.is_already_broken(state)
     require(state.quorum.leader == replica, state.quorum.isr.is_just(replica), ~state.quorum.elr_off)
     _report(state, replica)

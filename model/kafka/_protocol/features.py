@@ -1,4 +1,16 @@
-"""The features of the replication protocol. The first choice of each is what the published model of KIP-320 does."""
+"""The features of the replication protocol. The first choice of each is what the published model of KIP-320 does.
+
+A feature is a setting that a spec chooses, such as `crash=power`. The arguments of `Feature` are its name, its choices
+with the default first, its description, the prerequisites of every choice but the default, and those of single choices.
+Any one prerequisite in a tuple is enough, and "a with b" requires both. `CACHES` stands for a way of truncating that
+uses epoch caches, `CRASHING` for either kind of crash, and `SEPARATE` for `isr_messages=separate`.
+
+With a `RuleKind`, a spec may name a user's function in place of a choice, and `OWN` stands for any such function. Its
+arguments are the shipped functions by choice, the choice that serves as a template, the function's parameters, and its
+kind of result if that is not a condition. `rule_feature` is a short form whose choices are the keys of such a table.
+
+There are three lists because three modules of `_assembly` install them.
+"""
 
 from __future__ import annotations
 

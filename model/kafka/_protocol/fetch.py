@@ -6,6 +6,9 @@ Most actions take these four parts in one step. Others keep the response in the 
 A variable `own` is the state of one replica. `features` has the spec's choice of Kafka's behaviours. Users can replace
 a function marked `@rule`. `hook` runs the handlers that extensions have attached to an event.
 
+`rules.truncation_policy` is the spec's algorithm for finding where two logs diverge. A follower is `truncating` from
+when it adopts an epoch until its log is known to match. A leader's `positions` are its followers' last fetch offsets.
+
 Source: Partition.readRecords, ReplicaFetcherThread.processPartitionData (4.3.1, read and run);
 AbstractFetcherThread.processFetchRequest (3.9.2 to 4.3.1, read, and before KAFKA-18991).
 """
@@ -52,6 +55,7 @@ def fetches(state: State, follower: Replica, leader: Replica) -> None:
 
 @rule("fetch_fencing")
 def may_fetch(state: State, follower: Replica, leader: Replica) -> Truth | bool:
+    # `chosen.fetch_fencing` is the spec's entry of `FETCH_FENCING`, or a user's function.
     may = chosen.fetch_fencing(state, follower, leader)
     if features.flush == "before-it-counts":
         own = state.replicas[follower]
@@ -99,6 +103,7 @@ def fetched(state: State, leader: Replica, follower: Replica) -> None:
 @event("fetch")
 def finish_serving(state: State, follower: Replica, leader: Replica) -> None:
     if features.outsider_offsets == "kept":
+        # `positions` forgets a follower that leaves the ISR, but a re-elected leader may count its offset again.
         state.replicas[leader].last_offsets[follower] = state.replicas[leader].positions[follower]
     if features.has_retention:
         is_in_range(state, follower, leader)
@@ -112,7 +117,8 @@ def is_in_range(state: State, follower: Replica, leader: Replica) -> None:
     require(state.replicas[follower].log.length >= state.replicas[leader].log_start)
 
 
-# The patch for trimmed-epoch, which `_optional/storage/fetch_range.py` explains
+# With fetch_at_log_start=not-counted, a proposed fix: a leader that has deleted everything below a fetch offset cannot
+# verify the follower's last record, so it does not count that offset.
 
 
 def ends_at_log_start(state: State, follower: Replica, leader: Replica) -> Truth:
@@ -152,7 +158,9 @@ class Response(NamedTuple):
 
 def read(source: ReplicaState, *offsets: Offset) -> Response:
     """It has the high watermark that the leader had before this fetch."""
-    return Response(source.high_watermark, [Entry(at, source.log[at], source.log[at].epoch) for at in offsets])
+    return Response(
+        source.high_watermark, [Entry(index, source.log[index], source.log[index].epoch) for index in offsets]
+    )
 
 
 # 4. The follower applies it
@@ -167,6 +175,7 @@ def apply(state: State, follower: Replica, leader: Replica, response: Response) 
     own.high_watermark = minimum(response.high_watermark, own.log.length)
     if features.fetch_answers == "may-be-late" and response.discard:
         response.discard()
+    # `announce` runs only users' handlers, whereas `hook` also runs those of shipped features.
     for gap in entries[:-1]:
         announce("append", state, follower, gap.offset)
     if entries:
@@ -255,6 +264,7 @@ def fetch_diverging(state: State, follower: Replica, leader: Replica) -> None:
         is_in_range(state, follower, leader)
     fetches_diverging(state, follower, leader)
     own = state.replicas[follower]
+    # A `round` is the leader's answer about the follower's last epoch, and the truncation that follows from it.
     truncate_log(own, rules.truncation_policy.round(own, state.replicas[leader]).offset)
 
 
@@ -331,6 +341,7 @@ def send_fetch(state: State, follower: Replica, leader: Replica) -> None:
     answer.epoch = where(has_record, source.log[offset].epoch, none)
     answer.diverges_at = none
     if features.response_records == "several":
+        # Keep a copy of the leader's log only if there is a second record to deliver.
         own.fetched_log = source.log.take(where(source.log.has(offset + 1), source.log.length, 0))
     if features.checks_log_start:
         answer.log_start = source.log_start
@@ -374,10 +385,11 @@ def receive_one_of_several(state: State, follower: Replica, leader: Replica) -> 
     own = state.replicas[follower]
     offset, answer, log = own.log.length + 1, copy_of(own.answers[leader]), copy_of(own.fetched_log)
     require(follower != leader, log.has(offset))
+    # Receiving a record clears the response, so it is put back with the next record in it.
     rules._receive_record(state, follower, leader)
-    kept = {name: getattr(answer, name) for name in answer._domain.fields}
+    fields = {name: getattr(answer, name) for name in answer._domain.fields}
     own.answers[leader] = record(
-        **kept | {"fetched_from": offset, "record": log[offset].id, "epoch": log[offset].epoch}
+        **fields | {"fetched_from": offset, "record": log[offset].id, "epoch": log[offset].epoch}
     )
     own.fetched_log = log
 

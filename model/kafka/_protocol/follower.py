@@ -2,6 +2,9 @@
 
 A variable `own` is the state of one replica. `features` has the spec's choice of Kafka's behaviours. Users can replace
 a function marked `@rule`. `hook` runs the handlers that extensions have attached to an event.
+
+The policy (`rules.truncation_policy`) is the spec's algorithm for finding the offset to truncate to, such as that of
+KIP-101. `state.requests[epoch]` has the leader and ISR that the controller announced. A mutation is a deliberate bug.
 """
 
 from __future__ import annotations
@@ -41,9 +44,11 @@ def follow(state: State, follower: Replica, leader: Replica, epoch: Epoch) -> No
     if features.empty_epoch == "kept":
         cache, log_end = copy_of(own.epoch_cache), own.log.length
     has_no_epoch = rules.truncation_policy.is_silent(own)
+    # Truncating to the log end removes no record, but does drop the cache entry of an epoch without records.
     truncate_log(own, where(has_no_epoch, rules.truncation_policy.without_answer(own).offset, own.log.length))
     own.truncating = where(has_no_epoch | ~as_truth(must_truncate(own, leader)), False, True)
     _adopt(own, leader, epoch, isr_of_follower(state.requests[epoch].isr))
+    # Drop what belongs to the old epoch, as far as the variant does: fetch responses, and waiting producers.
     leave_epoch(own)
     rules.deposed(own)
     start_following(state, follower)
@@ -164,6 +169,7 @@ def leaving_entries(action: ActionFunction) -> ActionFunction:
     def act(state: State, follower: Replica, *others: Any, **mechanisms: Any) -> None:
         own = state.replicas[follower]
         length, entries = own.log.length, copy_of(own.epoch_cache)
+        # Users' handlers wait for `finish`, so that they see the cache with its entries restored.
         with Unfinished() as truncation:
             action.function(state, follower, *others, **mechanisms)
         for epoch in in_turn(entries):

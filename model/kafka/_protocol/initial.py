@@ -2,6 +2,9 @@
 
 `state.quorum` is the controller's view of the partition. A variable `own` is the state of one replica. `features` has
 the spec's choice of Kafka's behaviours.
+
+A spec either chooses from `STARTS`, or describes a cluster as an `Initial`, in which replicas are numbered by position.
+`in_turn` is a loop that also works when the number of replicas is unknown, as in some proofs.
 """
 
 from __future__ import annotations
@@ -32,6 +35,7 @@ def epoch_zero_led(state: State, leader: Replica) -> None:
         own.isr = everyone
     rules.epoch_cache.elected(state.replicas[leader], state.quorum.leader_epoch)
     start(state)
+    # Users' handlers hear of the election, so that their own variables fit this state.
     announce_epoch_zero(state, leader)
 
 
@@ -76,10 +80,12 @@ def starting_from(initial: Initial) -> Callable[..., None]:
             _restore(state.replicas[replica], initial_replica, initial.leader_epoch)
         _register(state, initial, replicas)
         state.next_record = max(initial.offsets, default=-1) + 1
+        # The invariants judge by these two history variables: each record's offset, and each offset's record.
         for written in initial.committed:
             offset = initial.offsets[written]
             state.acknowledged[written] = offset
             state.visible[offset] = written
+        # `start` reads `rules.initial` to see which brokers are up.
         with with_rules(initial=initial):
             start(state)
         announce_history(state, initial.committed)
@@ -94,6 +100,7 @@ def _restore(own: ReplicaState, initial_replica: InitialReplica, leader_epoch: i
         own.epoch_cache[epoch] = start
     own.high_watermark = initial_replica.high_watermark
     if initial_replica.up:
+        # A broker accepts no leader epoch from before its registration.
         own.registration = leader_epoch
     if features.has_flushed_offset:
         own.flushed = len(initial_replica.log)
@@ -108,5 +115,6 @@ def _register(state: State, initial: Initial, replicas: list[Replica]) -> None:
             getattr(quorum, field).add(replicas[member])
     if initial.last_leader is not None:
         quorum.last_leader = replicas[initial.last_leader]
+    # `enter_epoch` begins the epoch `next_epoch`, and announces its leader and ISR.
     state.next_epoch = initial.leader_epoch
     enter_epoch(state, none if initial.leader is None else replicas[initial.leader], quorum.isr)

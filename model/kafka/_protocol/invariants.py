@@ -2,6 +2,13 @@
 
 `state.quorum` is the controller's view of the partition. `state.visible[offset]` is the record first committed at an
 offset. `features` has the spec's choice of Kafka's behaviours.
+
+A witness (`@reachable`) is a condition that some run must reach. Likewise, `exercised_by` lists the situations in which
+an invariant could fail, so that a report can say when the bounds are too small to test it.
+
+`state.acknowledged[record]` is the offset that a producer was told, or none, and `cases` gives the value of such an
+entry with the condition that it is set. `keeps` says that a replica has a record at an offset. Under retention or
+compaction (`features.excuses_deleted`), it also accepts a record that was deleted on purpose.
 """
 
 from __future__ import annotations
@@ -49,10 +56,10 @@ def agreement(state: State) -> Truth:
     """No two replicas hold different records below both high watermarks."""
 
     def agree(one: Replica, other: Replica) -> Truth:
-        left, right = state.replicas[one], state.replicas[other]
+        own, peer = state.replicas[one], state.replicas[other]
         return all_of(
-            implies((at < left.high_watermark) & (at < right.high_watermark), agree_at(state, one, other, at))
-            for at in left.log.offsets
+            implies((at < own.high_watermark) & (at < peer.high_watermark), agree_at(state, one, other, at))
+            for at in own.log.offsets
         )
 
     return all_pairs(state.replicas, agree)
@@ -85,11 +92,12 @@ def no_divergence_below_high_watermark(state: State) -> Truth:
 
 
 def _do_not_diverge(state: State, one: Replica, other: Replica) -> Truth:
-    left, right = state.replicas[one], state.replicas[other]
-    same_epoch, ends = left.leader_epoch == right.leader_epoch, (left.high_watermark, right.high_watermark)
-    settled = left.leader_epoch.is_some & same_epoch & ~left.truncating & ~right.truncating
-    agree = numbered(listed(partial(agree_at, state, one, other), left.log.offsets))
-    return all_of(implies(settled, implies((offset < ends[0]) & (offset < ends[1]), each)) for offset, each in agree)
+    own, peer = state.replicas[one], state.replicas[other]
+    same_epoch, ends = own.leader_epoch == peer.leader_epoch, (own.high_watermark, peer.high_watermark)
+    settled = own.leader_epoch.is_some & same_epoch & ~own.truncating & ~peer.truncating
+    # `listed` and `numbered` are `map` and `enumerate` for logs whose size may be unknown.
+    agree = numbered(listed(partial(agree_at, state, one, other), own.log.offsets))
+    return all_of(implies(settled, implies((offset < ends[0]) & (offset < ends[1]), same)) for offset, same in agree)
 
 
 # What consumers see, and what an epoch says of a record

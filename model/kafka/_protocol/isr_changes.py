@@ -7,6 +7,10 @@ step, because the leader then just waits for the metadata.
 `state.quorum` is the controller's view of the partition. A variable `own` is the state of one replica. `features` has
 the spec's choice of Kafka's behaviours. Users can replace a function marked `@rule`.
 
+A leader's request is its `proposal`, whose ISR is empty if there is none, and which `stands` while its epochs are
+current. `unread` lists the metadata records that the leader has yet to apply, oldest first. With merged messages there
+is no such list, and the leader learns the controller's ISR in one step.
+
 Source: Partition.submitAlterPartition and makeLeader, NodeToControllerRequestThread,
 ReplicationControlManager.validateAlterPartitionData (4.3.1, read; the losses were run).
 """
@@ -58,6 +62,7 @@ def propose_shrink_of_several(state: State, leader: Replica, followers: ReplicaS
     require(~followers.has(leader))
     require(presumes_leadership(state, leader))
     require(followers.all(lambda follower: may_leave(state, leader, follower)))
+    # `as_step_of` runs the handlers that users have attached to another action, here once for each follower.
     with ExitStack() as steps:
         if has_handlers("propose_shrink"):
             for follower in filter(followers.has, state.replicas):
@@ -130,6 +135,7 @@ def retry_alter_partition(state: State, leader: Replica) -> None:
 def leave_copy(state: State, own: ReplicaState) -> None:
     """A request that has not arrived stays in flight, but the leader no longer waits for its response."""
     asked, late = own.proposal.isr, state.quorum.late_copies
+    # Late copies are stored as one set, of the followers that they would add or remove.
     changes = asked.minus(own.isr).union(own.isr.minus(asked))
     is_on_its_way = all_of(own.proposal.stands, own.isr_response == "pending")
     state.quorum.late_copies = where(is_on_its_way, late.union(changes), late)
@@ -286,6 +292,7 @@ def leader_learns_isr(state: State, leader: Replica) -> None:
         with as_step_of("leader_replays_partition", state, leader):
             _adopt_isr(state, leader, own.proposal.isr)
             if features.known_metadata == "drops-request":
+                # The metadata record of this change is still to come, in `leader_replays_known_change`.
                 own.known_record = True
     else:
         require(is_true_leader(state, leader))
@@ -344,6 +351,7 @@ def _adopt_isr(state: State, leader: Replica, isr: SetValue) -> None:
     own.isr = isr
     if rules.positions.learned is not forget_outsiders:  # which would drop an offset that a late copy can make count
         rules.positions.learned(own)
+    # Remove the oldest record by moving the others up.
     records = unread(state, leader)
     for earlier, later in pairwise(records):
         earlier.isr = later.isr

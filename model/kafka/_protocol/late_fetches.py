@@ -6,6 +6,10 @@ fetch. The state has room for one or three delayed requests of each follower, an
 `state.quorum` is the controller's view of the partition. A variable `own` is the state of one replica. `features` has
 the spec's choice of Kafka's behaviours.
 
+A delayed request has the follower's leader epoch, its fetch offset and the epoch of its last record. It is marked
+`restarted` if the follower has restarted since, and `superseded` once the leader knows the new broker epoch.
+`announce("fetch_offset", ...)` tells users' handlers of each offset that arrives.
+
 Source: Partition.fetchRecords and updateFollowerFetchState, Replica.updateFetchStateOrThrow,
 KRaftMetadataCache.getAliveBrokerEpoch (4.3.1, read).
 """
@@ -56,6 +60,7 @@ def _delay(state: State, follower: Replica, fetch: Any) -> None:
     last_epoch = rules.truncation_policy.epoch_asked_by(own)
     is_unknown = last_epoch == UNDEFINED
     if features.has_idle_fetchers:
+        # KAFKA-15510: after an empty response, the fetcher sends no last epoch.
         is_unknown = is_unknown | own.idle
     if features.fetch_at_log_start == "not-counted":  # without records, it has nothing for the leader to compare
         is_unknown = is_unknown | (own.log_start == own.log.length)
@@ -85,6 +90,7 @@ def _arrive(state: State, follower: Replica, leader: Replica, fetch: Any) -> Non
         _require_in_range(fetch, source)
     require(follower != leader, presumes_leadership(state, leader), source.leader_epoch == fetch.epoch)
     require(_is_accepted(state, follower, leader, fetch))
+    # The leader applies its usual test for divergence, to the log that the follower had when it sent the request.
     check = rules.truncation_policy.fetch_check(source.epoch_cache, source.log.length, fetch.last_epoch, fetch.offset)
     require(check.served)
     require(fetch.offset <= source.log.length)
@@ -122,8 +128,10 @@ def _skips_broker_epoch(state: State, follower: Replica, leader: Replica) -> Tru
 def _record_late(state: State, follower: Replica, leader: Replica, fetch: Any) -> None:
     source, counted = state.replicas[leader], fetch.offset
     if features.fetch_at_log_start == "not-counted":  # the patch for trimmed-epoch
+        # The leader has deleted the record before this offset, so it cannot verify the follower's log.
         counted = where(fetch.last_epoch.is_some & (fetch.offset == source.log_start), none, counted)
     if is_handled("fetch_offset"):
+        # `_is_accepted` has let every fetch through for the handler's sake, so the filter applies here.
         matters = _matters(state, follower, leader, fetch)
         with only_if(matters | fetch.superseded if features.stale_broker_epoch == "accepted-if-fenced" else matters):
             _record(source, follower, counted)

@@ -7,6 +7,10 @@ into the followers' logs instead.
 the spec's choice of Kafka's behaviours. Users can replace a function marked `@rule`. `hook` runs the handlers that
 extensions have attached to an event.
 
+A leader's `positions` are those fetch offsets, and its `proposal` is its pending AlterPartition request. `rules` has
+the functions that the spec has selected. For example, `rules.producer` admits and acknowledges writes as `acks`
+demands.
+
 Source: Partition.makeLeader, makeFollower, Replica.resetReplicaState (4.3.1, read and run);
 Partition.maybeIncrementLeaderHW (4.3.1, read).
 """
@@ -64,6 +68,7 @@ def is_current(state: State, leader: Replica) -> Truth:
 
 
 def unread(state: State, leader: Replica) -> list[Any]:
+    # These are the metadata records of its epoch that it has yet to apply, oldest first. An unused slot has no ISR.
     return records_of(state, state.replicas[leader].leader_epoch)
 
 
@@ -132,6 +137,7 @@ def start_leading(state: State, leader: Replica) -> None:
     if features.isr_messages == "separate":
         _forget_response(own)
     if features.min_insync_change == "any":
+        # This is the lowest min.insync.replicas since the epoch began.
         value = state.first_min_insync[own.leader_epoch]
         # In Kafka, a batch of metadata updates the log's configuration after the partition.
         own.min_insync = minimum(own.min_insync, value) if features.min_insync_fencing == "none" else value
@@ -203,13 +209,14 @@ def keeps_stale_offset(state: State, leader: Replica, follower: Replica) -> Trut
     a follower into the ISR (KIP-903), so the model drops those that could serve for nothing else."""
     if features.isr_messages == "separate":
         return ~is_true_leader(state, leader) | may_wait_for(state, leader, follower)
+    # An empty `any_of` is false.
     return any_of()
 
 
 def may_wait_for(state: State, leader: Replica, follower: Replica) -> Truth:
     """The follower is in the leader's ISR, or in that of a record which the leader has yet to apply."""
     if features.isr_messages == "separate":
-        return any_of(each.isr.has(follower) for each in (state.replicas[leader], *unread(state, leader)))
+        return any_of(view.isr.has(follower) for view in (state.replicas[leader], *unread(state, leader)))
     return any_of()
 
 
@@ -251,9 +258,10 @@ def advance_high_watermark(state: State, leader: Replica) -> None:
 
 def may_acknowledge(state: State, leader: Replica, waited_for: SetValue, min_insync: int) -> Truth:
     """A producer gets a success response if the maximal ISR is large enough, even if custom code waits for fewer."""
+    # `is_as_in_0_4` asks for the model of tidegauge 0.4, which lacked this case.
     if rules.commitment.waits_for not in COMMITMENT_WAITS_FOR.values() and not features.is_as_in_0_4:
-        usual = maximal_isr(state, leader) if features.has_proposals else the_isr(state, leader)
-        return any_of(is_enough_for(state, leader, each, min_insync) for each in (waited_for, usual))
+        kafka_isr = maximal_isr(state, leader) if features.has_proposals else the_isr(state, leader)
+        return any_of(is_enough_for(state, leader, isr, min_insync) for isr in (waited_for, kafka_isr))
     return is_enough_for(state, leader, waited_for, min_insync)
 
 
@@ -312,6 +320,7 @@ def is_caught_up(state: State, follower: Replica, leader: Replica, offset: Numbe
 
 def flushed_end(own: ReplicaState) -> Number:
     """The end of what the broker takes to be flushed."""
+    # After a process crash, a broker also counts the records that it `recovered` from the page cache.
     return maximum(own.flushed, own.recovered) if features.counts_recovered else own.flushed
 
 
@@ -319,6 +328,7 @@ def by_position(state: State, follower: Replica, leader: Replica, offset: Number
     """What brokers do: the leader remembers from which offset the follower fetched last."""
     position = state.replicas[leader].positions[follower]
     has_fetched = (position != none) & (position >= offset)
+    # A leader sends no fetch, so it goes by its own log end. `by_parameters` is an if-then-else.
     return by_parameters(follower == leader, state.replicas[leader].log.length >= offset, has_fetched)
 
 

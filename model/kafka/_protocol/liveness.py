@@ -5,6 +5,10 @@ have no more crashes, writes or preferred elections. An exhausted bound must not
 required where no leader can be elected, for lack of candidates or leader epochs.
 
 A variable `own` is the state of one replica.
+
+`quiet()` is true in quiescent states. `@progress` marks a liveness property, which `undisturbed=True` limits to the
+runs described above. The model supplies keyword parameters by name: `brokers.works` says that a broker is up,
+`succession.follows` that the election rule allows a replica, and `epochs` is the bound on leader epochs.
 """
 
 from __future__ import annotations
@@ -104,6 +108,7 @@ def can_elect(state: State, brokers: Brokers, succession: Succession, epochs: in
 
 
 def takes_part(state: State, replica: Replica, brokers: Brokers) -> Truth:
+    # An active broker is assigned, and neither fenced nor shutting down.
     return is_active(state, replica) & brokers.works(state, replica)
 
 
@@ -111,6 +116,7 @@ def _waits(state: State, replica: Replica, epochs: int) -> Truth:
     own = state.replicas[replica]
     if features.isr_change != "in-flight":
         return own.truncating
+    # `proposal` is a pending AlterPartition request. Granting it may take a leader epoch, so one must be left.
     return own.truncating | (~own.proposal.isr.is_empty & (state.next_epoch < epochs))
 
 

@@ -4,6 +4,9 @@ Where records are deleted on purpose, a log keeps an entry for every offset. The
 still hold a record, and `_may_lack` when a deletion excuses a replica that does not store a committed one.
 
 A variable `own` is the state of one replica. `features` has the spec's choice of Kafka's behaviours.
+
+`features.excuses_deleted` is true in those variants. The ledger is a pair of history variables: each acknowledged
+record's offset (`state.acknowledged`), and the record first committed at each offset.
 """
 
 from __future__ import annotations
@@ -28,7 +31,7 @@ def serves_reads(own: ReplicaState) -> Truth:
 def cases(value: Number, values: Iterable[Number]) -> Iterable[tuple[Number, Truth]]:
     """What an entry of the ledger may be, each with the condition under which it is."""
     if features.excuses_deleted:
-        return listed(lambda each: (each, value == each), values)  # the rules of deletion take constants
+        return listed(lambda case: (case, value == case), values)  # the rules of deletion take constants
     return [(value, value.is_some)]
 
 
@@ -45,12 +48,12 @@ def agree_at(state: State, one: Replica, other: Replica, offset: int) -> Truth:
     """Both replicas hold the same record at this offset."""
     if features.excuses_deleted:
         # Any deletion on purpose is exempt, as a lagging replica may have fetched a gap and not yet its cause.
-        left, right = state.replicas[one].log, state.replicas[other].log
-        in_left, in_right = rules.is_stored(state, one, offset), rules.is_stored(state, other, offset)
+        log, other_log = state.replicas[one].log, state.replicas[other].log
+        in_log, in_other_log = rules.is_stored(state, one, offset), rules.is_stored(state, other, offset)
         return all_of(
-            implies(in_left & in_right, left[offset] == right[offset]),
-            implies(in_left & ~in_right, state.deleted_records.has(left[offset].id)),
-            implies(in_right & ~in_left, state.deleted_records.has(right[offset].id)),
+            implies(in_log & in_other_log, log[offset] == other_log[offset]),
+            implies(in_log & ~in_other_log, state.deleted_records.has(log[offset].id)),
+            implies(in_other_log & ~in_log, state.deleted_records.has(other_log[offset].id)),
         )
     return holds_the_same(state.replicas[one], state.replicas[other], offset)
 
@@ -65,6 +68,7 @@ def has_copy(state: State, one: Replica, other: Replica, offset: int) -> Truth:
 def has_committed(state: State, leader: Replica, offset: int) -> Truth:
     own = state.replicas[leader]
     if features.excuses_deleted:
+        # An entry that is no longer stored counts only if it was acknowledged, which a gap in a batch was not.
         is_acknowledged = own.log.has(offset) & (state.acknowledged[own.log[offset].id] == offset)
         return (offset < own.high_watermark) & (rules.is_stored(state, leader, offset) | is_acknowledged)
     return offset < own.high_watermark
@@ -77,10 +81,11 @@ def serves_at(state: State, replica: Replica, offset: Number, end: Number, serve
 
 
 def are_equal(state: State, one: Replica, other: Replica) -> Truth:
-    left, right = state.replicas[one], state.replicas[other]
+    own, peer = state.replicas[one], state.replicas[other]
     if features.excuses_deleted:
-        same_ends = (left.log.length == right.log.length) & (left.high_watermark == right.high_watermark)
+        # Replicas delete independently, so their logs are compared only as far as `agree_at` demands.
+        same_ends = (own.log.length == peer.log.length) & (own.high_watermark == peer.high_watermark)
         return same_ends & all_of(
-            implies(offset < left.log.length, agree_at(state, one, other, offset)) for offset in left.log.offsets
+            implies(offset < own.log.length, agree_at(state, one, other, offset)) for offset in own.log.offsets
         )
-    return (left.log == right.log) & (left.high_watermark == right.high_watermark)
+    return (own.log == peer.log) & (own.high_watermark == peer.high_watermark)

@@ -5,6 +5,10 @@ The model does not store the target of a reassignment: any replica may be the on
 `state.quorum` is the controller's view of the partition. A variable `own` is the state of one replica. `features` has
 the spec's choice of Kafka's behaviours. Users can replace a function marked `@rule`.
 
+The controller has the sets `removed` (not assigned), `adding` (assigned since the last removal) and `deleting` (told to
+delete the log). A spec may assume that operators are careful. Each call into `assumption` then disables the step if it
+would break a clause of that assumption, for example by leaving too few replicas.
+
 Source: KIP-455, KIP-570; PartitionReassignmentReplicas.maybeCompleteReassignment before and after KAFKA-19975
 (4.2.1 and 4.3.1, read); PartitionReassignmentRevert, PartitionChangeBuilder.build, TopicDelta.localChanges (4.3.1, read
 and run).
@@ -60,6 +64,7 @@ MinInsync: TypeAlias = Number
 def assign_replica(state: State, replica: Replica) -> None:
     """The replica is assigned again, outside the ISR and with whatever log it still has."""
     _assign(state, replica)
+    # If the new replica makes an election possible, `assign_replica_and_elect` takes the step instead.
     require((state.quorum.leader != none) | ~has_successor(state))
     assumption.few_recover(state)
 
@@ -75,6 +80,7 @@ def assign_replica_and_elect(state: State, replica: Replica) -> None:
 
 def _assign(state: State, replica: Replica) -> None:
     require(state.quorum.removed.has(replica))
+    # Every partition change recomputes the ELR, even if the ISR stays the same.
     store_isr(state, state.quorum.isr)
     state.quorum.removed.remove(replica)
     state.quorum.adding.add(replica)
@@ -116,6 +122,7 @@ def cancel_reassignment(state: State, replica: Replica) -> None:
     require(quorum.leader != none)
     require(quorum.adding.has(replica))
     require(quorum.isr.has(replica))
+    # Users' handlers of `remove_replica` run for this step too.
     with as_step_of("remove_replica", state, replica):
         _unassign(state, quorum.isr.without(replica), replica)
         enter_epoch(state, quorum.leader, quorum.isr)
@@ -170,9 +177,9 @@ def replace_last_leader(state: State, replica: Replica) -> None:
 
 def _is_asked_for(state: State, added: Replica) -> Truth:
     """A request to add it is valid, or a late copy of one. A refused request may have been sent again."""
-    asked = [is_valid(state, each) & state.replicas[each].proposal.isr.has(added) for each in state.replicas]
+    asked = [is_valid(state, leader) & state.replicas[leader].proposal.isr.has(added) for leader in state.replicas]
     if features.isr_messages == "separate":
-        is_pending = (state.replicas[each].isr_response == "pending" for each in state.replicas)
+        is_pending = (state.replicas[leader].isr_response == "pending" for leader in state.replicas)
         return any_of(state.quorum.late_copies.has(added), *map(all_of, zip(asked, is_pending, strict=True)))
     return any_of(asked)
 
@@ -205,6 +212,7 @@ def finish_removal(state: State, replica: Replica) -> None:
     if features.has_elr and features.removal == "leaves-isr-and-elr":
         state.quorum.eligible.remove(replica)
     if features.log_deletion == "when-read":
+        # Remember the epoch that this removal is about to begin, for `delete_log_late`.
         state.removal_epochs = state.removal_epochs.mapped(
             lambda epoch, replicas: where(epoch == state.next_epoch, replicas.including(replica), replicas)
         )
@@ -220,6 +228,7 @@ def delete_log(state: State, replica: Replica) -> None:
     truncate_log(own, 0)
     forget_view(own)
     if features.has_broker_epochs:
+        # The broker will accept no leader epoch from before the deletion.
         own.registration = state.quorum.leader_epoch
     write_checkpoint(own)
 
@@ -257,6 +266,7 @@ def set_min_insync(state: State, value: MinInsync) -> None:
     if features.has_elr and features.min_insync_fencing == "on-rise":
         require((value > 1) | (quorum.eligible.size <= 1))  # the next leader commits alone: `trim_elr` comes first
     require(epoch != none)  # always, under KRaft
+    # A reduction also applies to the start of the epoch and to the records that its leader has yet to apply.
     state.first_min_insync[epoch] = minimum(state.first_min_insync[epoch], value)
     for slot in state.unread[epoch]:
         state.unread[epoch][slot].min_insync = minimum(state.unread[epoch][slot].min_insync, value)

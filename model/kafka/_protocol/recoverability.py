@@ -60,6 +60,7 @@ class _Partition:
         self.quorum = state.quorum
         self.replicas = state.replicas
         paths = ([part.name for part in cell.path.parts if isinstance(part, Field)] for cell in host.cells)
+        # For example, `self.has("quorum.fenced")` says whether Kafka's own model has that variable.
         self.has = ({".".join(names[:2]) for names in paths} - added).__contains__
         actions = protocol.action_named
         self.kafka_actions = (twins.original if twins else host).action_named
@@ -78,6 +79,7 @@ class _Partition:
         self.writes = [
             step for step in client_writes if step.action in self.kafka_actions or not actions[step.action].fairness
         ] or client_writes
+        # A fair write means that the design appends records by itself, and may use up the log.
         self.fills_log = any(actions[step.action].fairness for step in writes)
         self.min_insync = self.quorum.min_insync if self.has("quorum.min_insync") else min_insync
         self.is_led = any_of((self.quorum.leader == name) & self.runs(name) for name in self.replicas)
@@ -90,8 +92,9 @@ class _Partition:
         )
         spans_epochs = self.shrinking or (changes_logs and any(map(self.keeps_leader, protocol.steps)))
         leads = self.is_in_office if spans_epochs else self.leads
-        # Asked about every step, so staged once.
+        # For each broker: whether it leads, whether it stays up, and its log end. Every step is judged by these.
         self.roles = [(leads(name), self.stays(name), broker.log.length) for name, broker in self.replicas.items()]
+        # For each broker: whether it is a working leader, and whether it has records to commit.
         self.serving = [
             (leads(name) & self.stays(name), ~_has_committed(broker)) for name, broker in self.replicas.items()
         ]
@@ -192,6 +195,7 @@ class _Partition:
             for enabled in (step.enabled, self.at_bound(step, self.twin(step)) if self.fills_log else ex.FALSE)
         )
         fits = _is_below_bound(self.state.next_record) & self.of_leader(lambda leader: ~leader.log.is_full)
+        # `Truth(Formula(Shape.STEPS, ...))` only wraps a raw expression as a condition of the model's language.
         return implies(fits | self.fills_log, Truth(Formula(Shape.STEPS, ex.disjunction(accepted))))
 
     def grows_leader(self, step: Step) -> Expr:
@@ -223,10 +227,12 @@ class _Partition:
         action = self.protocol.action_named[step.action]
         if action._is_fault or not (action.fairness or action.name in self.user_actions):
             return ex.FALSE
+        # In the second clause, no broker may start or stop.
         harms = [] if restarts else [_changes(step, stays) for _, stays, _ in self.roles]
         for leads, _, length in self.roles:  # dropping a write is no way to have committed the whole log
             harms.append(ex.conjunction((leads.expr, ex.less(_after(step, length), length.expr))))
         if not action.fairness:
+            # An unmarked step must not write, crash, depose a running leader, or take a healthy broker out of service.
             budgets = filter(self.has, ("next_record", "crashes_left", "losses_left"))
             harms += [_changes(step, getattr(self.state, name)) for name in budgets]
             harms.append(ex.conjunction((self.is_led.expr, _changes(step, self.state.next_epoch))))
@@ -309,6 +315,7 @@ class _Partition:
         lengths = [length for *_, length in self.roles]
         doubts = defaultdict[int, list[Expr]](list)
         for step, log in product(() if self.fills_log else self.custom_steps, lengths):
+            # The step makes this log longer than every log was, so it writes rather than copies.
             doubts[step.number].append(ex.conjunction(ex.less(length.expr, _after(step, log)) for length in lengths))
         for broker, replica in zip(self.brokers, self.replicas.values(), strict=False):
             # Kafka's own steps, too, could run on a stopped broker that keeps its role.
@@ -340,6 +347,8 @@ class _Partition:
         if self.may_write(step):
             sizes = self.state.next_record, *(broker.log.length for broker in self.replicas.values())
             used_up |= {size.expr: _runs_out(step, size) for size in sizes}
+        # Waive each conjunct of the guard that reads an exhausted counter. For example, `is_candidate and next_epoch <
+        # 3` is at its bound where `is_candidate` holds and `next_epoch` is 3.
         parts = step.enabled.args if step.enabled.op is ex.Op.AND else (step.enabled,)
         bounds = {part: ex.walk([part]) for part in parts if not twin or part in ex.walk([twin.enabled])}
         relaxed_guard = ex.conjunction(
@@ -358,6 +367,7 @@ class _Partition:
             if step.action in self.user_actions or (self.has_own_epoch(step) and step not in self.shrinking)
         )
         steps_down = any(_changes(step, epoch) is not ex.FALSE for step in user_steps)
+        # An election takes one epoch, and deposing a stopped leader before it takes another.
         needed = where(self.is_led, 0, where(self.quorum.leader.is_none, 1, 2)) + int(steps_down)
         if actions.keys() & self.kafka_actions.keys() & _SHRINKING:
             needed += self.quorum.isr.filter(lambda member: ~self.runs(member) & (self.quorum.leader != member)).size
@@ -371,6 +381,7 @@ class _Partition:
             )
             counted = (Truth(Formula(Shape.STEPS, ex.disjunction(map(ex.conjunction, cases)))) for cases in leaving)
             needed += minimum(sum(where(is_leaving, 1, 0) for is_leaving in counted), len(self.roles) - 1)
+        # `expr.high` is the largest value that an expression can have, here the bound on epochs.
         has_room = epoch + needed <= epoch.expr.high
         spare = {"epochs": needed.expr.high}
         if any(map(self.may_write, fair)):
@@ -385,6 +396,7 @@ class _Partition:
         )
         counted = ((step, self.counts(step, restarts)) for step in self.protocol.steps)
         benign = tuple((step, counts) for step, counts in counted if counts is not ex.FALSE)
+        # Where a step is blocked only by a bound, or abandons a write, the state is not reported as stuck.
         unknown = [ex.conjunction((counts, self.at_bound(step))) for step, counts in benign]
         unknown += [ex.conjunction((counts, step.enabled, self.abandons(step))) for step, counts in benign]
         benign = tuple((step, ex.conjunction((counts, ex.negate(self.abandons(step))))) for step, counts in benign)
@@ -399,6 +411,7 @@ class _Partition:
         )
 
     def recovery(self) -> Recovery:
+        # The first clause has restarts and applies to every state, since an empty `all_of` is true.
         with_restarts = self.clause(True, all_of(), "Even if faults stop")
         degraded = self.clause(False, self.can_do_without_stopped(), "While the stopped brokers stay down")
         goal = Formula(Shape.STEPS, with_restarts.goal)
@@ -424,6 +437,7 @@ def with_recoverability(
     staged = list[Recovery]()
     matched = twins() if twins else None  # this stages a protocol, which cannot be done inside a property
 
+    # Only a property is given a symbolic state. So `adding` stages (symbolically runs) this dummy, for its side effect.
     @reachable
     def recoverability(state: Any) -> Truth:
         staged.append(staged[0] if staged else _Partition(protocol, state, min_insync, host, added, matched).recovery())
@@ -454,6 +468,7 @@ def _is_below_bound(number: Any) -> Truth:
 
 
 def _after(step: Step, value: Any) -> Expr:
+    """Return the value after the step, as an expression over the state before it."""
     return substitute_cells(value.expr, {update.cell: update.value for update in step.updates})
 
 

@@ -3,6 +3,9 @@
 `state.quorum` is the controller's view of the partition. A variable `own` is the state of one replica. `features` has
 the spec's choice of Kafka's behaviours. `hook` runs the handlers that extensions have attached to an event.
 
+The model stores no broker epochs. A restart instead invalidates what the old one covered: fetch offsets (`positions`),
+pending AlterPartition requests (`proposal.stands`) and their `late_copies`. `own.clean` is the clean shutdown file.
+
 Source: KAFKA-1120, KIP-380 (broker epochs), KIP-841, KIP-903, KIP-966; ReplicationControlManager, Kafka 3.9 to 4.x;
 BrokerServer.shutdown, LogLoader.load (4.3.1, read).
 """
@@ -43,6 +46,7 @@ def begin_shutdown(state: State, replica: Replica) -> None:
         require(quorum.leader != replica)
         _shut_down(state, replica)
     else:
+        # The ZooKeeper variant has no metadata log to replay, so the leader learns the smaller ISR in this step.
         require(state.replicas[replica].up)
         require(~quorum.shutting_down.has(replica))
         require(quorum.leader != replica)
@@ -98,6 +102,7 @@ def stop_unannounced(state: State, replica: Replica) -> None:
     """A broker stops cleanly without the controller's consent: it is fenced already, or its shutdown times out."""
     write_checkpoint(state.replicas[replica])
     require(~state.quorum.shutting_down.has(replica))
+    # Users' handlers of `stop` run for this step too.
     with as_step_of("stop", state, replica):
         go_down(state, replica)
         finish_stop(state, replica)
@@ -190,6 +195,7 @@ def outdate_progress_of(state: State, replica: Replica) -> None:
 def finish_restart(state: State, replica: Replica) -> None:
     own = state.replicas[replica]
     if features.has_broker_epochs:
+        # KIP-380: the broker will accept no leader epoch below this one.
         own.registration = state.quorum.leader_epoch
     if features.restart == "as-stopped":
         own.clean = False
@@ -232,6 +238,7 @@ def restart_after_fencing(state: State, replica: Replica) -> None:
 def restart_in_new_epoch(state: State, replica: Replica) -> None:
     """The controller sees a new registration: the old leadership ends, but the broker stays in the ISR."""
     leads = state.quorum.leader == replica
+    # `decide` stores and announces the leader and the ISR in a new leader epoch.
     decide(state, where(leads, none, state.quorum.leader), state.quorum.isr)
     announce("leaderless", state, replica, when=leads)
     come_up(state, replica)

@@ -1,6 +1,10 @@
 """Situations that exercise the invariants: a report says if none of them is reachable.
 
 They read only what reductions preserve: logs, high watermarks, the ledger and the controller's leader.
+
+With one record, for example, logs cannot disagree, so it means little that they never do. `bound` names the bound that
+the report suggests raising. An invariant names one of the tuples at the end as its `exercised_by`. Reductions let a
+search skip states, the ledger is the history of acknowledgements, and `brokers.works` says that a broker is up.
 """
 
 from __future__ import annotations
@@ -30,9 +34,9 @@ def logs_conflict(state: State) -> Truth:
     """Two replicas hold different records at one offset."""
     logs = [state.replicas[replica].log for replica in state.replicas]
     return any_of(
-        one.has(offset) & other.has(offset) & (one[offset].id != other[offset].id)
-        for one, other in combinations(logs, 2)
-        for offset in one.offsets
+        log.has(offset) & other_log.has(offset) & (log[offset].id != other_log[offset].id)
+        for log, other_log in combinations(logs, 2)
+        for offset in log.offsets
     )
 
 

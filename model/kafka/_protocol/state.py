@@ -3,6 +3,9 @@
 A partition has a controller (`quorum`), its replicas, and the metadata on its way from the one to the others
 (`requests`, and `unread` for changes within a leader epoch). There are no queues: a message is a variable of its sender
 or receiver.
+
+A variant is a spec's choice of `features`, and has only the variables that these need. Each keyword below declares a
+variable with its domain and its description. An entry of `model.domains` is a type for the parameters of actions.
 """
 
 from __future__ import annotations
@@ -74,6 +77,7 @@ def declare_replicas(model: Model, features: Selected) -> None:
             epoch_start=(offset, "A leader's log end when its epoch began."),
         )
     if features.isr_change == "in-flight":
+        # The ISR is empty if there is no request. A request `stands` while its epochs are current.
         declare(proposal=(Record(isr=replicas, stands=Bool()), "A leader's pending AlterPartition request."))
     if features.fetched_epoch == "not-when-idle":
         declare(idle=(Bool(), "The last response was empty, so the next fetch has no last fetched epoch."))
@@ -106,6 +110,7 @@ def declare_messages(model: Model, features: Selected) -> None:
     declare, replicas = model.replica_variables, Set(model.replica)
     if features.isr_messages == "separate":
         settings = {"min_insync": Range(1, model.bounds.min_insync)} if features.min_insync_change == "any" else {}
+        # Each further record has a smaller ISR, so one slot for each replica is enough.
         records = Map(model.epoch, Map(Range(0, model.bounds.replicas - 1), Record(isr=replicas, **settings)))
         model.domains["ReplicaSet"] = replicas
         model.variables(unread=(records, "The records of each epoch that its leader has yet to apply."))
@@ -172,6 +177,7 @@ def forget_answers(own: ReplicaState) -> None:
 
 
 def forget_answer(answer: Answer) -> None:
+    # Every field gets its initial value, so that a consumed response does not tell states apart.
     answer.fetched_from = none
     answer.high_watermark = 0
     answer.record = none

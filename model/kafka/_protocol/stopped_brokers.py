@@ -29,6 +29,8 @@ class Broker:
     message in its name. In a new action, so does its entry in a variable of the design's own, such as `held[B]`."""
 
     def __init__(self, protocol: Protocol, name: str, added: Collection[str]) -> None:
+        # A cell's path is like ("replicas", "A", "log", ...). `added` has the paths of the user's variables, which are
+        # local to the broker even if they are named like one of Kafka's messages.
         fields = {cell: cell.path.names[2] for cell in protocol.cells if cell.path.names[:2] == ("replicas", name)}
         self.up, self.leader = (next(cell for cell in fields if fields[cell] == field) for field in ("up", "leader"))
         self._protocol = protocol
@@ -50,6 +52,8 @@ class Broker:
             is_added = any(path in added for path in (variable, *(f"{variable}.{part}" for part in rest[:2])))
             notes = self._controller_cells if variable == "quorum" else self._foreign_cells
             if variable in nets:
+                # In a user's network, the path goes on with the kind of message, the keys of its slot, and a field.
+                # `COPIES` is the field that counts the copies in flight.
                 kind = nets[variable]._kinds[rest[0]]
                 key = {**dict(zip(kind.keys, rest[1:], strict=False)), **kind.ends}
                 if key.get(SENDER) != name:
@@ -85,6 +89,7 @@ class Broker:
 
     def takes(self, step: Step) -> bool:
         """Whether the step is plainly its own: it needs the broker to be up, or its guard tests the broker's state."""
+        # An expression simplifies as it is built, so FALSE means that the guard cannot hold while the broker is down.
         if (while_down := substitute_cells(step.enabled, {self.up.number: ex.FALSE})) is ex.FALSE:
             used_cells = {
                 *(cell for expr in step.expressions() for cell in ex.cells_read(expr)),
@@ -129,6 +134,7 @@ class Broker:
     def _is_named(self, step: Step) -> Expr:
         """Return where the step names the broker: in an argument, or as the receiver in a payload that it reads."""
         reads = {*ex.cells_read(step.enabled)}
+        # A count is an `IF` where the receiver depends on the message's content and not on its slot alone.
         by_payload = (count for count in self._copies[RECEIVER] if count.op is Op.IF)
         pending = (ex.less(ex.constant(0), count) for count in by_payload if reads.intersection(ex.cells_read(count)))
         return ex.disjunction((ex.truth(self._name in self._protocol.arguments(step).values()), *pending))
@@ -158,6 +164,7 @@ class Broker:
             accesses.append(
                 ex.conjunction((ex.less(ex.constant(0), after[count]), ex.negate(ex.equal(part, after[part]))))
             )
+        # More copies from the broker mean that it sends, and fewer copies to it that it receives.
         accesses += (ex.less(copies, after[copies]) for copies in self._copies[SENDER] if after[copies] is not copies)
         accesses += (ex.less(after[copies], copies) for copies in self._copies[RECEIVER] if after[copies] is not copies)
         return ex.disjunction(accesses)
@@ -174,8 +181,10 @@ def _find_dependence(roots: list[Expr], cells: Collection[int]) -> list[Expr]:
         parts = [depends[operand] for operand in node.args]
         depends[node] = ex.truth(node.value in cells) if node.op is Op.READ else ex.disjunction(parts)
         if node.op is Op.IF:
+            # The result depends on the test, which is the first operand, and on the branch that is taken.
             depends[node] = ex.disjunction((parts[0], ex.choose(node.args[0], *parts[1:])))
         elif node.op in (Op.AND, Op.OR) and depends[node] is not ex.FALSE:
+            # An operand that does not depend on the cells, and decides the result alone, hides the others.
             neutral = [operand if node.op is Op.AND else ex.negate(operand) for operand in node.args]
             depends[node] = ex.conjunction((depends[node], *map(ex.disjunction, zip(parts, neutral, strict=True))))
     return [depends[root] for root in roots]

@@ -76,12 +76,16 @@ def edges_of(
     given.
     """
     each = store.native.max_successors if each is None else each
+    # These are the model's compiled functions, the hash table, and the stored states.
     functions, table, rows = store.parts
     sources = np.ascontiguousarray(sources, np.uint32)
+    # The search has counted the successors of each step, which bounds the number of edges.
     max_edges = min(sum(store.steps_taken), len(sources) * each)
     edge_counts = np.zeros(len(sources), np.uint32)
     targets = np.empty(max_edges, np.uint32)
     steps = np.empty(max_edges, np.uint16)
+    # Successors are looked up in batches, and the last state of a batch may overfill it. The length of `width` is the
+    # number of words in a state.
     batch_capacity = BATCH + store.native.max_successors
     loop = link_loop(len(functions.width), cache)
     batch = empty_batch(len(functions.width), batch_capacity)

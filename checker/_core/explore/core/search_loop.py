@@ -134,6 +134,7 @@ def _wrap_kernel(address: int) -> Callable[..., int]:
     entry = _KERNEL_SIGNATURE(address)
 
     def call(*arguments: object) -> int:
+        # `leaves` flattens nested tuples into their integers and addresses.
         words = list(leaves(arguments))
         return int(entry((ctypes.c_uint64 * len(words))(*words)))
 

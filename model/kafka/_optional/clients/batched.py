@@ -6,6 +6,9 @@ exactly if Kafka counts the batch so. Sequence numbers count batches, where Kafk
 
 `features` has the spec's choice of Kafka's behaviours.
 
+A truncation inside a batch leaves a gap, an offset at which `is_stored` is false. `install` adapts the clients of a
+model that has batches. What it passes to `model.provide` reaches the actions as keyword parameters.
+
 Source (4.3.1, read): LocalLog.read; UnifiedLog.analyzeAndValidateProducerState; ProducerStateEntry.findDuplicateBatch;
 ProducerAppendInfo.checkSequence.
 """
@@ -44,6 +47,7 @@ def write_batch(
     state: State, leader: Replica, message: MessageId, *, records: int, log_size: int, _write_half: Function
 ) -> None:
     """A produce request with two records, or its retry, arrives. The leader checks and appends it as a whole."""
+    # Mark the next two records as the halves of one batch, and then run the producer's `write` for each.
     begin_batch(state, leader, records, log_size)
     for half in (FIRST, SECOND):
         _write_half(state, leader, message, _half=half)
@@ -59,8 +63,10 @@ def install(model: Model) -> None:
     if features.batches == "one-record":
         return
     if features.consumer != "none":
+        # `_as_part` gives a function that runs an existing action inside a larger step.
         model.provide(_consume=model._as_part("consumer_fetches"))
         model.add(consumer_skips_gap)
+        # Many specs have no gap, so it is not reported if this action is never enabled.
         model.optional.add("consumer_skips_gap")
     if features.retries != "none":
         model.provide(_write_half=model._as_part("write"))

@@ -86,7 +86,8 @@ def consumer_domain(model: Model) -> Record:
     )
 
 
-# Rules
+# Rules: the alternatives among which a spec chooses. `install` provides each choice under its feature's name, and an
+# action receives it as the keyword parameter of that name.
 
 
 def with_both_epochs(consumer: Consumer, _is_assigned: bool) -> Truth:
@@ -167,6 +168,7 @@ def complete_validation(consumer: Consumer, response: EpochEnd, accepts: Rule, p
     consumer.error = first(
         [(~is_usable, ERROR["unknown_epoch"]), (is_truncated, ERROR["truncated"])], otherwise=ERROR["ok"]
     )
+    # `policy` is auto.offset.reset. Without one, the application gets an exception.
     if policy == "none":
         consumer.phase = where(is_usable & ~is_truncated, PHASE["fetching"], PHASE["failed"])
         return
@@ -176,6 +178,7 @@ def complete_validation(consumer: Consumer, response: EpochEnd, accepts: Rule, p
 
 
 def _optional(epoch: Number | int) -> Any:
+    # Turn Kafka's -1 into none. `maximum` keeps the unused branch within the range of epochs.
     return where(epoch < 0, none, maximum(epoch, 0))
 
 
@@ -195,8 +198,8 @@ def _take_metadata(state: State, epoch: Epoch, publishes: Rule, is_fenced: bool)
 
 def _serves(state: State, replica: Replica) -> Truth:
     """Partition.checkCurrentLeaderEpoch: a request without an epoch is not fenced."""
-    own, known = state.replicas[replica], state.consumer.leader_epoch
-    return serves_reads(own) & any_of(known.is_none, known == own.leader_epoch)
+    own, epoch = state.replicas[replica], state.consumer.leader_epoch
+    return serves_reads(own) & any_of(epoch.is_none, epoch == own.leader_epoch)
 
 
 def _is_its_leader(state: State, leader: Replica) -> Truth:
@@ -413,6 +416,8 @@ RESPONSES: Final = {"cached-epoch": from_cache, "current-epoch": with_current_ep
 COMMITS: Final = {"never": no_epoch, "with-epoch": epoch_of_position, "offset-only": no_epoch}
 METADATA: Final = {"every-epoch": every_epoch, "misses-reassignment": unless_reassigned}
 
+# After its description, a `Feature` lists its prerequisites, and then those of single choices. A `RuleKind` lets a spec
+# name a user's function instead, and has the shipped functions, the template among them, and the parameters.
 _ON: Final = ("consumer=from-leader", "consumer=from-followers")
 _RULES: Final = (
     Feature(
@@ -476,6 +481,7 @@ def install(model: Model) -> None:
     model.on("start", start_consumer)
     model.wrap("lanes", text.with_consumer)
     model.add(consumer_refreshes, consumer_validates_position, consumer_fetches, consumer_out_of_range)
+    # It is not reported if these actions are never enabled.
     model.optional |= {"consumer_out_of_range", "consumer_resets"}
     if features.consumer_reset != "none":
         model.add(consumer_resets)

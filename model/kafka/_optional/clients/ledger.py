@@ -3,6 +3,9 @@
 A variable `own` is the state of one replica. `state.visible[offset]` is the record first committed at an offset.
 `features` has the spec's choice of Kafka's behaviours.
 
+The history variables are called the ledger. A `Producer` has three functions that the leader calls: `admits` before a
+write, `appended` after it, and `committed` when the high watermark passes the record.
+
 Source: KIP-679 (acks), min.insync.replicas; KAFKA-15583 (the high watermark frozen below it). For delayed responses:
 DelayedProduce, Partition.checkEnoughReplicasReachOffset, ReplicaManager.applyLocalFollowersDelta (4.3.1, read).
 """
@@ -138,6 +141,7 @@ def producers_wait_for_their_record(state: State, *, rules: Rules) -> Truth:
 
 def install(model: Model) -> None:
     features, slot = model.features, Range(0, model.bounds.log_size - 1)
+    # `deposed` runs when a broker becomes a follower. With `whoever-led`, its waiting requests survive that.
     model.provide(
         producer=model.chosen(_ACKS), deposed=wait_no_more if features.acknowledges == "by-offset" else nothing
     )
@@ -156,8 +160,11 @@ def install(model: Model) -> None:
             instead="Set acknowledges=with-commit, or write committed=see in the rule",
         )
     model.replica_variables(waiting=(Map(model.record, Option(slot)), "Offsets that producers wait for."))
+    # A commit now only makes the record visible, and a separate action responds.
     model._override("producer.committed", see)
     model.on("produce", delay_response)
+    # The event `forget` is the loss of a broker's memory, as in a crash.
     model.on("forget", wait_no_more)
+    # This keeps the action, and inserts the new one directly after it.
     model.replace("advance_high_watermark", model.get("advance_high_watermark"), acknowledge_by_offset)
     model.add(producers_wait_for_their_record)

@@ -2,6 +2,12 @@
 
 A variable `own` is the state of one replica. `state.visible[offset]` is the record first committed at an offset.
 
+Kafka's own action reports each commit to `rules.producer.committed`, which updates the history that invariants read. A
+user's assignment would bypass that, so this module wraps the action and reports the offsets that were passed.
+
+Actions are staged, which means run on symbolic values. With fixed bounds, that gives a `Protocol`. The symbolic form
+has unknown bounds, for proofs, and `symbolic_draft()` is then the record of the step so far.
+
 Source: Partition.checkEnoughReplicasReachOffset (4.3.1, read), which compares offsets and does not ask what moved them.
 """
 
@@ -52,6 +58,7 @@ def record_own_commits(model: Model, staged: Protocol | None = None) -> bool:
 
 
 def _moving(staged: Protocol) -> set[str]:
+    # A path is like ("replicas", "A", "high_watermark"). A place `is_ours` if it is a line of tidegauge itself.
     marks = {cell.number for cell in staged.cells if cell.path.names[::2] == _HIGH_WATERMARK}
     return {
         step.action
@@ -113,13 +120,16 @@ def _commit_from(state: State, leader: Replica, old: _Before, calls: list[tuple[
         return leads & log.has(offset) & (old.high_watermark <= offset) & (offset < own.high_watermark)
 
     def is_due(offset: Number | int) -> Truth:
-        return all_of(is_passed(offset), *[~runs | (at != offset) for runs, at in calls])
+        # Skip an offset that the action has reported itself. `calls` has each such offset after its condition.
+        return all_of(is_passed(offset), *[~runs | (index != offset) for runs, index in calls])
 
     def commit(offset: Any) -> None:
         with only_if(is_due(offset)):
             committed(state, log[offset].id, offset, enough)
 
     if committed not in (see, see_and_acknowledge):
+        # A user's rule must be called for each offset. With unknown bounds, `run_turns` can do that only if no call
+        # reads what an earlier one assigned. Failing that, the proof must show that the step passes a single offset.
         offsets: Any = log.offsets
         if not (draft := symbolic_draft()):
             for offset in offsets:
@@ -128,15 +138,18 @@ def _commit_from(state: State, leader: Replica, old: _Before, calls: list[tuple[
             commit(old.high_watermark)
         elif not run_turns(draft, offsets.over, commit):
             # The audit refuses a step that passes a second offset, but sees only small sizes.
-            is_single = all_of(~is_due(at) | (at == old.high_watermark) for at in offsets)
+            is_single = all_of(~is_due(index) | (index == old.high_watermark) for index in offsets)
             draft.check(term_of(is_single), Presumed("commits several offsets"))
             commit(old.high_watermark)
         return
     # The shipped rules, for all offsets at once.
-    state.visible = state.visible.mapped(lambda at, seen: where(is_passed(at) & (seen == none), log[at].id, seen))
+    state.visible = state.visible.mapped(
+        lambda index, seen: where(is_passed(index) & (seen == none), log[index].id, seen)
+    )
     if committed is see_and_acknowledge:
         state.acknowledged = state.acknowledged.mapped(
-            lambda record, known: first(
-                ((enough & is_passed(at) & (log[at].id == record), at) for at in log.offsets), otherwise=known
+            lambda record, old_offset: first(
+                ((enough & is_passed(index) & (log[index].id == record), index) for index in log.offsets),
+                otherwise=old_offset,
             )
         )

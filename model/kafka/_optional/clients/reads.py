@@ -2,6 +2,10 @@
 
 A variable `own` is the state of one replica. `state.visible[offset]` is the record first committed at an offset.
 `features` has the spec's choice of Kafka's behaviours.
+
+`install` provides three functions, which invariants and consumers receive as keyword parameters: whether a replica
+`serves` reads, the end of what is `readable`, and whether a leader `lists_offsets`. A replica `serves_reads` once it
+has a leader epoch. A mutation is a deliberate bug, and `FAILOVER` is the situation that puts the invariant to the test.
 """
 
 from __future__ import annotations
@@ -76,5 +80,6 @@ def install(model: Model) -> None:
         return has_truncated(own) if is_plain and not model.has_custom_updates else serves_reads(own)
 
     model.provide(serves=serves, readable=READS[features.reads], lists_offsets=LATEST_OFFSET[features.latest_offset])
+    # Other variants lack `epoch_start` or `state.visible`, which these invariants read.
     if features.uses_epoch_caches and features.acks != "unobserved":
         model.add(only_committed_is_read, latest_offset_never_back)

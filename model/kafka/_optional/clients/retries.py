@@ -7,6 +7,9 @@ and retriable errors.
 
 A variable `own` is the state of one replica. `features` has the spec's choice of Kafka's behaviours.
 
+A spec chooses among the functions under "Rules". `install` provides each choice under its feature's name, and actions
+receive it as the keyword parameter of that name. `model.on` runs a function in every step that has the named event.
+
 Source (4.3.1, read): ProducerAppendInfo, ProducerStateEntry, ProducerStateManager.truncateAndReload,
 UnifiedLog.analyzeAndValidateProducerState; TransactionManager.canRetry and handleFailedBatch.
 """
@@ -108,6 +111,7 @@ def _is_next(remembered: list[tuple[Truth, Batch]], batch: Batch, if_unknown: Tr
 def check_replicated(
     state: State, replica: Replica, offset: Offset, *, follower_sequence: Rule, producer_state: Rule
 ) -> None:
+    # A follower that has no state for the producer appends only a sequence number that its rule accepts.
     broker = state.replicas[replica]
     is_known = any_of(is_remembered for is_remembered, _ in _remembered(state, broker, offset, producer_state))
     batch = _batch_at(state, broker, offset)
@@ -127,6 +131,7 @@ def reload_state(own: ReplicaState) -> None:
 
 
 def truncate_state(own: ReplicaState) -> None:
+    # The state is rebuilt only if the truncation has removed a batch that was part of it.
     has_state = own.has_producer_state
     own.has_producer_state = where(
         any_of(has_state[offset] & ~own.log.has(offset) for offset in has_state), _rebuilt(own), has_state
@@ -178,10 +183,12 @@ def write(
     """A produce request or its retry arrives, and the leader appends it because its sequence number is the next."""
     broker, batch, written = state.replicas[leader], state.messages[message], state.next_record
     end = broker.log.length
+    # A batch of two calls this twice. It is checked with its FIRST record, and its SECOND carries the message.
     if _half != SECOND:
         require(~_has_failed(batch), _open_before(state, message) < max_in_flight)
         require(_is_next(_remembered(state, broker, end, producer_state), batch, first_sequence(batch.sequence, end)))
         require(_keeps_its_size(state, message, SECOND if _half else 0))
+    # Users' handlers of the append wait for `finish`, when the record has its message.
     with Unfinished() as append:
         run_handler(append_record, state, leader)
     if _half != FIRST:
@@ -290,8 +297,8 @@ def no_duplicate_message(state: State) -> Truth:
     """No log has a message twice below its high watermark, counting the records that retention has deleted."""
 
     def differ(own: ReplicaState, earlier: int, later: int) -> Truth:
-        one, other = (_batch_at(state, own, offset).message for offset in (earlier, later))
-        return implies((later < own.high_watermark) & one.is_some, one != other)
+        message, later_message = (_batch_at(state, own, offset).message for offset in (earlier, later))
+        return implies((later < own.high_watermark) & message.is_some, message != later_message)
 
     return all_of(
         differ(state.replicas[replica], earlier, offset)

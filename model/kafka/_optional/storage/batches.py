@@ -4,6 +4,10 @@ A truncation inside a batch removes all of it but sets the log end as requested,
 
 `features` has the spec's choice of Kafka's behaviours.
 
+`state.batched_records` marks each record as alone, or as the FIRST or SECOND half of a batch. A batch's action uses
+`run_handler` to run the action for one record inside its own step. `_is_part=True` lifts the guards that otherwise keep
+that action from splitting a batch. Keyword parameters are what `install` and other modules `provide` under those names.
+
 Source (4.3.1, read): UnifiedLog.append, LocalLog.truncateTo, Partition.appendRecordsToFollowerOrFutureReplica.
 """
 
@@ -121,6 +125,8 @@ def fetch_both_halves(
 ) -> None:
     broker = state.replicas[follower]
     second = broker.log.length + 1
+    # Only the first record is a fetch that the leader sees. `Unfinished` holds back users' handlers until both records
+    # are in the log. They then hear of the two appends in order, and of the response last.
     with Unfinished() as fetch:
         run_handler(single.fetch, state, follower, leader, _is_part=True)
     response = rest()
@@ -172,6 +178,7 @@ def restart_with(
 ) -> None:
     broker = state.replicas[follower]
     second = broker.log.length
+    # The ordinary fetch supplies the guards and the leader's part. Its append is undone, as the log is replaced.
     with Unfinished() as fetch:
         run_handler(single.fetch, state, follower, leader, _is_part=True)
     fetch.cancel("append")
@@ -249,6 +256,7 @@ def batch_committed(state: State) -> Truth:
     )
 
 
+# `late` lets a search skip these steps in an old leader epoch, since they could have been taken before it ended.
 batches_in_old_epoch: Final = late(write_batch, commit_batch, commit_gap)(leads_old_epoch.function)
 fetches_in_old_epoch: Final = follows_old_epoch.function
 

@@ -5,6 +5,9 @@ Offsets do not change, and fetches jump over gaps. `write` produces a value for 
 A variable `own` is the state of one replica. `state.visible[offset]` is the record first committed at an offset.
 `features` has the spec's choice of Kafka's behaviours.
 
+A log keeps an entry for every offset, and `compacted` says which of them still hold a record. `install` provides the
+keyword parameters of the actions, among them the spec's choice of the functions under "Rules".
+
 Source (4.3.1, read): LogCleanerManager.cleanableOffsets; Cleaner.shouldRetainRecord and checkBatchRetention.
 """
 
@@ -68,8 +71,10 @@ YesNo: TypeAlias = Truth
 @action(describe=text.describe_write_keyed)
 def write_keyed(state: State, leader: Replica, key: Key, tombstone: YesNo, *, write_one: Function) -> None:
     """The leader appends a tombstone, or a value for another key."""
+    # A value for key 0 is left to the ordinary `write`.
     require(tombstone | (key > 0))
     written = state.next_record
+    # Users' handlers of the write wait for `finish`, when the record has its key.
     with Unfinished() as writing:
         run_handler(write_one, state, leader)
     state.keyed_records[written] = record(key=key, tombstone=tombstone)
@@ -104,6 +109,7 @@ def clean(
         causes = {offset: expired[offset]} | {
             later: stored[later] & (content[later].key == content[offset].key) for later in stored if later > offset
         }
+        # The invariants excuse the removal only if its cause is committed.
         note_deleted(
             state,
             broker,
@@ -132,6 +138,7 @@ def fetch_compacted(
     broker, source = state.replicas[follower], state.replicas[leader]
     require(start <= offset, offset < broker.log.capacity)
     require(broker.log.length == start, source.log.has(offset), source.compacted[start] != INTACT)
+    # Users' handlers of the ordinary fetch run for this step too.
     with as_step_of(_record_fetch, state, follower, leader):
         run_handler(serve_fetch, state, follower, leader)
         offsets = [index for index in state.visible if start <= index <= offset]
@@ -217,8 +224,8 @@ def replay_matches_commits(state: State, *, is_stored: IsStored, is_retained: Is
 
     def matches(replica: Replica, key: int) -> Truth:
         own = state.replicas[replica]
-        local = [where(is_stored(state, replica, at), own.log[at].id, none) for at in own.log.offsets]
-        committed = [where(counts(replica, at), state.visible[at], none) for at in own.log.offsets]
+        local = [where(is_stored(state, replica, offset), own.log[offset].id, none) for offset in own.log.offsets]
+        committed = [where(counts(replica, offset), state.visible[offset], none) for offset in own.log.offsets]
         has_caught_up = (own.high_watermark == own.log.length) & all_of(
             state.visible[at].is_some == own.log.has(at) for at in own.log.offsets
         )
@@ -256,9 +263,13 @@ def _expired_records_are_deleted(state: State) -> Truth:
 @reachable
 def tombstone_removed(state: State) -> Truth:
     """The cleaner removes a tombstone."""
-    return any_of(state.deleted_records.has(each) & state.keyed_records[each].tombstone for each in state.keyed_records)
+    return any_of(
+        state.deleted_records.has(record_id) & state.keyed_records[record_id].tombstone
+        for record_id in state.keyed_records
+    )
 
 
+# `late` lets a search skip these steps in an old leader epoch, since they could have been taken before it ended.
 writes_in_old_epoch: Final = late(write_keyed)(leads_old_epoch.function)
 skips_gap_in_old_epoch: Final = late(fetch_compacted)(follows_old_epoch.function)
 
@@ -334,6 +345,7 @@ def install(model: Model) -> None:
         compacted=(Map(slot, Range(INTACT, GAP)), "At each offset: 0 a record, 1 an empty batch, 2 a gap."),
         cleaned=(model.offset, "The cleaner has compacted the log below this offset."),
     )
+    # `is_retained` is `is_stored` before it is wrapped below, and so ignores compaction.
     model.provide(keys=keys, write_one=model._as_part("write"), is_retained=model._rule("is_stored"))
     model.provide(_record_fetch=name_of(record_fetch(model)))
     model.provide(serve_fetch=serve_if_matching if model.features.truncates == "on-fetch" else serve_after_asking)

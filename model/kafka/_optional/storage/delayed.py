@@ -3,6 +3,10 @@ it by its own log when it arrives.
 
 `features` has the spec's choice of Kafka's behaviours.
 
+A follower's `answers[leader]` is the response in flight. Its `record` is at the fetch offset, and `other_record` is the
+other half of that batch, if any. `single` has the actions for one record, which the actions here run as parts of their
+steps (`_is_part`). `batch_restart` says whether a follower may restart its log, and exists only with retention.
+
 Source (4.3.1, read): Partition.readRecords and appendRecordsToFollowerOrFutureReplica;
 ReplicaFetcherThread.processPartitionData; AbstractFetcherThread.processFetchRequest.
 """
@@ -33,6 +37,7 @@ from tidegauge.model.language.scalars import as_truth
 def send_whole_batch(state: State, follower: Replica, leader: Replica) -> None:
     """The leader reads the batch that has the fetch offset, even if that begins below it."""
     broker, log = state.replicas[follower], state.replicas[leader].log
+    # An offset `is_inside_batch` if it holds a second half. The fetch may ask for either half.
     cases = (
         ((broker.log.length == asked) & is_inside_batch(state, leader, second), log[other].id)
         for second in log.offsets[1:]
@@ -86,6 +91,8 @@ def restart_at_received_batch(
     require(follower != leader, second > 0, answer.other_record != none, _overlaps(state, answer))
     require(batch_restart(state, follower))
 
+    # `restart_with` calls this after it has run the ordinary receipt, which clears the response. So the response's
+    # fields were read above.
     def batch() -> Batch:
         broker.log.truncate(second - 1)
         for entry in records:
@@ -125,5 +132,6 @@ def install(model: Model) -> None:
         receiving = [receive_batch, reject_batch]
         if features.retention != "none":
             receiving.append(restart_at_received_batch)
+        # `late` lets a search skip these steps in an old leader epoch, since they could have been taken earlier.
         model.add(*receiving, late(*receiving)(follows_old_epoch.function), batch_in_flight)
         model.optional.add("reject_batch")

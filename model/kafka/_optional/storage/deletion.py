@@ -1,6 +1,10 @@
 """What retention, compaction and batches share. `_protocol/logs.py` says what deletion means for the invariants.
 
 A variable `own` is the state of one replica. `features` has the spec's choice of Kafka's behaviours.
+
+A log keeps an entry for each deleted record, and each of these features narrows the function `is_stored` to hide such
+entries. The invariants excuse the records in `state.deleted_records`. The ledger is the history of each acknowledged
+record's offset (`state.acknowledged`) and of the record first committed at each offset (`state.visible`).
 """
 
 from __future__ import annotations
@@ -69,13 +73,15 @@ def skips_only_deleted(state: State, leader: Replica, position: Number) -> Truth
     """Everything between a consumer's position and its leader's log start was deleted on purpose."""
     return all_of(
         implies((leader == each) & (position <= offset) & (offset < own.log_start), is_deleted_at(state, own, offset))
-        for each, own in ((each, state.replicas[each]) for each in state.replicas)
+        for each, own in ((replica, state.replicas[replica]) for replica in state.replicas)
         if features.retention != "none"
         for offset in own.log.offsets
     )
 
 
 def _with_deletion(stated: PredicateFunction) -> PredicateFunction:
+    # Return the invariant in a form that excuses deleted records. `REGROUPED` has equivalent formulas for some
+    # invariants, in the shape by which stored checkpoints are identified.
     return excusing_deleted(stated, REGROUPED.get(stated.function.__name__, stated), _is_deleted)
 
 
@@ -109,6 +115,7 @@ def allow_deletion(model: Model) -> None:
     model.provide(is_stored=is_in_log, _may_lack=_is_deleted)
     model.variables(deleted_records=(Set(model.record), "History: the committed records that were deleted on purpose."))
     model.add(*structural(deleted_records_were_written), record_deleted)
+    # These invariants are added only if a spec selects them. Each list has the invariant first, and then its lemmas.
     for parts in model._on_request.values():
         parts[0] = _with_deletion(parts[0])
     for part in list(model.parts):

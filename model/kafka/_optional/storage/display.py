@@ -134,6 +134,7 @@ def draw_receive_batch(before: Snapshot, after: Snapshot, follower: str, leader:
 
 def draw_batches(state: Snapshot, broker: Snapshot, lane: Lane) -> Lane:
     halves = [state.batched_records[record.id] for record in broker.log]
+    # A record is 0 if alone, else FIRST or SECOND. A batch is drawn in parentheses, and a first half alone as a gap.
     forms = ("{}", "({}", "{})")
     cells = (
         replace(cell, text=forms[half].format(cell.text)) for cell, half in zip(lane.cells or (), halves, strict=True)
@@ -152,6 +153,7 @@ def describe_write_keyed(before: Snapshot, after: Snapshot, leader: str, key: in
 
 def describe_clean(before: Snapshot, after: Snapshot, replica: str, end: int, expiring: bool) -> str:
     old, new = before.replicas[replica], after.replicas[replica]
+    # A snapshot's maps have text keys. `compacted` is 0 where the record is intact.
     gone = [
         record.id
         for offset, record in enumerate(old.log)
@@ -195,6 +197,7 @@ REMOTE: Final = "Remote"
 
 
 def _named(state: Snapshot, epoch: int, first: int) -> str:
+    # Each epoch has the log that its leader copied, and `ends` maps a segment's first offset to its end.
     copied = state.remote_epochs[str(epoch)]
     return f"[{', '.join(record.id for record in copied.log[first : copied.ends[str(first)]])}] at offset {first}"
 

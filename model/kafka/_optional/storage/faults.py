@@ -5,6 +5,9 @@ invariant that holds with one says nothing about Kafka. Those that replace a log
 
 A variable `own` is the state of one replica. `features` has the spec's choice of Kafka's behaviours.
 
+The contract is what the model otherwise assumes: a crash leaves a prefix of the log, with an epoch cache that fits it.
+Each action here damages the log or the cache, and then calls the ordinary `lose_power` with the length to keep.
+
 Source: LocalLog.roll and truncateTo, LeaderEpochFileCache.truncateFromEndAsyncFlush, LogLoader.recoverLog,
 LogSegment.recover (4.3.1, read and run).
 """
@@ -49,9 +52,10 @@ def _lose_power_with(state: State, replica: Replica, entries: Sequence[object], 
     for entry in entries:
         own.log.append(entry)
     own.log.truncate(length)
-    for at in own.log.offsets:
-        announce("append", state, replica, at, when=at < length)
+    for index in own.log.offsets:
+        announce("append", state, replica, index, when=index < length)
     if features.limits_losses:
+        # `lose_power` will keep the whole log and count no loss, so the bound on losses is charged here.
         count_loss(state, length > 0)
     lose_power(state, replica, length)
 
@@ -61,7 +65,10 @@ def lose_power_after_roll(state: State, replica: Replica, offset: Offset) -> Non
     """A segment loses its last record, and the next segment survives. An unused record id stands for the hole."""
     log = state.replicas[replica].log
     require(offset < bounds.log_size, log.has(offset), state.next_record < bounds.records)
-    entries = [record(id=where(at == offset, state.next_record, log[at].id), epoch=log[at].epoch) for at in log.offsets]
+    entries = [
+        record(id=where(index == offset, state.next_record, log[index].id), epoch=log[index].epoch)
+        for index in log.offsets
+    ]
     state.next_record = state.next_record + 1
     _lose_power_with(state, replica, entries, log.length)
 
@@ -87,6 +94,7 @@ def write_new_entry(state: State, replica: Replica, offset: Offset) -> None:
 def crash_before_epoch_file(state: State, replica: Replica) -> None:
     """The process dies before the background task that writes a truncated epoch cache."""
     own = state.replicas[replica]
+    # Unless the file would load as a different cache, this is an ordinary crash.
     require(epoch_cache.truncated(own.epoch_file, own.log.length) != own.epoch_cache)
     own.epoch_cache = own.epoch_file
     lose_power(state, replica, own.log.length)
@@ -109,11 +117,14 @@ def lose_power_after_truncation(state: State, replica: Replica) -> None:
     """The segment is as it was last written back, but the epoch file is current. Recovery only adds newer epochs."""
     own = state.replicas[replica]
     old = own.written_back
-    require(any_of(old.has(at) & (~own.log.has(at) | (old[at] != own.log[at])) for at in old.offsets))
-    for at in old.offsets:
-        is_newer = old.has(at) & (old[at].epoch > epoch_cache.latest(own.epoch_cache))
-        own.epoch_cache = where(is_newer, epoch_cache.assigned(own.epoch_cache, old[at].epoch, at), own.epoch_cache)
-    _lose_power_with(state, replica, [old[at] for at in old.offsets], old.length)
+    # The disk must hold a record that the log has since dropped or replaced.
+    require(any_of(old.has(index) & (~own.log.has(index) | (old[index] != own.log[index])) for index in old.offsets))
+    for index in old.offsets:
+        is_newer = old.has(index) & (old[index].epoch > epoch_cache.latest(own.epoch_cache))
+        own.epoch_cache = where(
+            is_newer, epoch_cache.assigned(own.epoch_cache, old[index].epoch, index), own.epoch_cache
+        )
+    _lose_power_with(state, replica, [old[index] for index in old.offsets], old.length)
 
 
 def install(model: Model) -> None:

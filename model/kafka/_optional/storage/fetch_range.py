@@ -36,6 +36,7 @@ from tidegauge.model.language import Truth, require
 def is_unverifiable(state: State, follower: Replica, leader: Replica) -> Truth:
     """The fetch is below the leader's log start, or at it with a last fetched epoch."""
     own, start = state.replicas[follower], state.replicas[leader].log_start
+    # With KAFKA-15510, a fetcher is `idle` after an empty response, and then sends no epoch.
     names_epoch = (
         ~is_empty(own.epoch_cache) & ~own.idle
         if features.fetched_epoch == "not-when-idle"
@@ -50,6 +51,7 @@ def is_verifiable(state: State, follower: Replica, leader: Replica) -> None:
 
 
 def has_only_deleted(state: State, follower: Replica, leader: Replica) -> Truth:
+    # `ends_at_log_start` says that the follower has records, and that they end just where the leader's log starts.
     is_behind: Truth = state.replicas[follower].log.length < state.replicas[leader].log_start
     return is_behind | ends_at_log_start(state, follower, leader)
 
@@ -74,6 +76,8 @@ def install(model: Model) -> None:
         return
     is_fixed = features.fetch_at_log_start == "out-of-range"
     if is_fixed:
+        # `_is_out_of_range` is the condition on which a follower restarts its log. `on` and `before` add a guard to an
+        # event and to an action.
         model.provide(_is_out_of_range=is_unverifiable)
         model.on("fetch", is_verifiable)
         is_late = features.fetch_answers == "may-be-late"
@@ -86,6 +90,8 @@ def install(model: Model) -> None:
         if features.fetch_recording == "after-check":
             model.before("stall_fetch", will_count)
     if features.fetch_at_log_start != "served":
+        # The lemmas for proofs with retention are added only with a fix.
         lemmas.install(model)
     if features.fetch_recording == "after-check":
+        # A stalled request thread records its offset without the event `fetch`, so it needs the guard separately.
         model.before("stall_fetch", is_verifiable if is_fixed else is_in_range)

@@ -6,6 +6,10 @@ What a fetch, a truncation and a crash do with it is in their own files, under `
 A variable `own` is the state of one replica. `state.visible[offset]` is the record first committed at an offset.
 `features` has the spec's choice of Kafka's behaviours.
 
+A log keeps its entries below the start, and `is_stored` hides them. `install` provides the actions' keyword parameters:
+the spec's choice of the functions under "Rules", and `advance_start`, which raises a log start and trims the epoch
+cache.
+
 Source (4.3.1, read): UnifiedLog.deletableSegments, maybeIncrementLogStartOffset, truncateFullyAndStartAt, truncateTo;
 Partition.readRecords; AbstractFetcherThread.fetchOffsetAndTruncate; ReplicaFetcherThread.processPartitionData.
 """
@@ -93,6 +97,7 @@ def restart_log(
     fetches(state, follower, leader)
     own, source = state.replicas[follower], state.replicas[leader]
     require(_is_out_of_range(state, follower, leader))
+    # This comes first because the rule may read the old high watermark, which `begin_at` resets.
     high_watermark = restarted_high_watermark(state, follower, source.log_start)
     begin_at(own, source.log, source.log_start)
     advance_start(own, source.log_start)
@@ -114,6 +119,7 @@ def fetch_during_deletion(
 ) -> None:
     """The leader's log start moves after it has read a follower's records, and before it completes the response."""
     at_read = state.replicas[leader].log_start
+    # Users' handlers of the fetch wait for `finish`, when the follower has its new log start.
     with Unfinished() as fetch:
         run_handler(fetch_one, state, follower, leader)
     _delete(state, leader, offset, _is_part=True)
@@ -131,7 +137,7 @@ def expire(state: State, own: ReplicaState, end: Number) -> None:
     if is_symbolic(end) and not features.has_expired_records:  # a proof for all sizes takes no loop that builds a set
         records = full_set(deleted._domain.element)
         gone = records.filter(
-            lambda each: any_of(expires(at) & log.has(at) & (log[at].id == each) for at in log.offsets)
+            lambda record: any_of(expires(index) & log.has(index) & (log[index].id == record) for index in log.offsets)
         )
         state.deleted_records = deleted.union(gone)
         return
@@ -197,6 +203,7 @@ def log_starts_skip_only_deleted(state: State) -> Truth:
     )
 
 
+# `late` lets a search skip this step in an old leader epoch, since it could have been taken before that ended.
 restarts_in_old_epoch: Final = late(restart_log)(follows_old_epoch.function)
 
 
@@ -257,6 +264,7 @@ def install(model: Model) -> None:
     model.provide(advance_start=raise_log_start, **{feature.name: model.chosen(feature) for feature in _RULES})
     model.wrap("is_stored", from_log_start)
     model.add(delete_records, restart_log, log_start_in_range, log_starts_below_high_watermark)
+    # A `structural` lemma is one that the proofs of such reductions may assume, once it is proved itself.
     model.add(log_starts_skip_only_deleted, *structural(log_starts_below_high_watermark))
     model.add(late(delete_records)(is_behind), restarts_in_old_epoch)
     if features.response_log_start != "with-records":  # otherwise the race equals a fetch followed by a deletion

@@ -1,5 +1,9 @@
 """This file exists only for earlier releases. A checkpoint is identified by the staged formulas, and with deletion
-these invariants were released with their terms in another grouping. Each says the same as its namesake."""
+these invariants were released with their terms in another grouping. Each says the same as its namesake.
+
+A staged formula is the expression that a function builds, so even the order of its terms matters. `deletion.py` looks
+up `REGROUPED` by an invariant's name. `listed` and `numbered` are `map` and `enumerate` for logs of unknown size.
+"""
 
 from __future__ import annotations
 
@@ -28,12 +32,13 @@ def strong_isr(state: State, *, brokers: Brokers) -> Truth:
 
 
 def _agrees_with(state: State, leader: Replica, isr: SetValue, brokers: Brokers) -> Truth:
+    """If the replica takes itself for leader, each running member of the ISR has every record that it has committed."""
     leads = presumes_leadership(state, leader)
     below = listed(partial(has_committed, state, leader), state.replicas[leader].log.offsets)
 
-    def has_all(member: Replica, *given: Truth | bool) -> Truth:
+    def has_all(member: Replica, *premises: Truth | bool) -> Truth:
         return all_of(
-            implies(all_of(leads, is_below, *given), has_copy(state, leader, member, offset))
+            implies(all_of(leads, is_below, *premises), has_copy(state, leader, member, offset))
             for offset, is_below in numbered(below)
         )
 
@@ -41,18 +46,20 @@ def _agrees_with(state: State, leader: Replica, isr: SetValue, brokers: Brokers)
 
 
 def no_divergence_below_high_watermark(state: State) -> Truth:
+    # Two replicas that have truncated for the same epoch hold the same records below both high watermarks.
     def do_not_diverge(one: Replica, other: Replica) -> Truth:
-        left, right = state.replicas[one], state.replicas[other]
-        settled = left.leader_epoch.is_some & ~left.truncating & right.leader_epoch.is_some & ~right.truncating
-        agree = numbered(listed(partial(agree_at, state, one, other), left.log.offsets))
-        end = minimum(left.high_watermark, right.high_watermark)
-        same_epoch = left.leader_epoch == right.leader_epoch
-        return implies(settled & same_epoch, all_of(implies(offset < end, each) for offset, each in agree))
+        own, peer = state.replicas[one], state.replicas[other]
+        settled = own.leader_epoch.is_some & ~own.truncating & peer.leader_epoch.is_some & ~peer.truncating
+        agree = numbered(listed(partial(agree_at, state, one, other), own.log.offsets))
+        end = minimum(own.high_watermark, peer.high_watermark)
+        same_epoch = own.leader_epoch == peer.leader_epoch
+        return implies(settled & same_epoch, all_of(implies(offset < end, same) for offset, same in agree))
 
     return all_pairs(state.replicas, do_not_diverge)
 
 
 def loss_is_certain(state: State) -> Truth:
+    # Any working leader lacks an acknowledged record, so a counterexample is a recovery without loss.
     is_led = any_of(is_true_leader(state, leader) for leader in state.replicas)
     return implies(is_led, ~no_acknowledged_loss(state))
 

@@ -1,6 +1,10 @@
 """Remote segments, and the lookups by leader epoch that `tiered_storage` makes in them (RemoteLogManager, 4.3.1).
 
 A variable `own` is the state of one replica. `state.visible[offset]` is the record first committed at an offset.
+
+`state.remote_epochs[epoch]` has the log that the epoch's leader copied, and each segment's end by its first offset. A
+loop over `state.visible` just runs over all offsets. An epoch cache maps an epoch to its first offset, and a segment is
+in a replica's lineage if its epochs fit that cache.
 """
 
 from __future__ import annotations
@@ -45,10 +49,12 @@ def segments(state: State) -> list[Segment]:
 
 def is_in_lineage(epochs: MapValue, end: Number, cache: MapValue, log_end: Number) -> Truth:
     """RemoteLogManager.isRemoteSegmentWithinLeaderEpochs, for a segment with these `epochs` and exclusive `end`."""
+    # Epochs below the cache's oldest have been trimmed by retention, and are not compared.
     oldest, last = _after(cache, UNDEFINED), latest(epochs)
     first_kept = _after(epochs, oldest - 1)
 
     def fits(epoch: Epoch) -> Truth:
+        # The segment's last epoch may go on in the cache. Each earlier one must end where it ends in the cache.
         border = next_start(cache, epoch)
         same_border = (_after(cache, epoch) == _after(epochs, epoch)) & (border == next_start(epochs, epoch))
         return all_of(
@@ -70,6 +76,7 @@ def is_wholly_in_lineage(epochs: MapValue, end: Number, cache: MapValue, log_end
 
 
 def _after(cache: MapValue, epoch: Number | int) -> Number:
+    """Return the first cached epoch above `epoch`, or UNDEFINED (-1). For UNDEFINED, that is the oldest epoch."""
     next_epoch: Number = first_of(
         ((cache[candidate].is_some & (candidate > epoch), candidate) for candidate in cache), otherwise=UNDEFINED
     )
@@ -99,6 +106,7 @@ def within_own_epoch(state: State, replica: Replica) -> Number:
 
 
 def of_any_lineage(state: State, replica: Replica) -> Number:
+    # KAFKA-15241: without that limit, a segment from a diverged log counts as a copy of this one.
     broker = state.replicas[replica]
     return _copied(state, broker, lambda _: broker.log.capacity)
 

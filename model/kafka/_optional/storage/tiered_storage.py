@@ -5,6 +5,10 @@ and only the current leader deletes remote segments.
 
 A variable `own` is the state of one replica. `state.visible[offset]` is the record first committed at an offset.
 
+A segment is named by the `epoch` of the leader that copied it and by its `first` offset. It is in a replica's lineage
+if its epochs fit that replica's epoch cache. `install` provides the spec's choice for each of `_RULES` as the keyword
+parameter of that name. `advance_start` raises a log start, and `is_stored` says whether an offset can be read.
+
 Source (4.3.1, read): RemoteLogManager, TierStateMachine.buildRemoteLogAuxState, UnifiedLog.truncateTo,
 ReplicaManager.handleOffsetOutOfRangeError.
 """
@@ -118,6 +122,8 @@ def expire_segment(
     require(is_true_leader(state, leader))
     require(segment.covers(broker.log_start), segment.end <= broker.high_watermark)
     require(lineage_test(segment.epochs(broker), segment.end, broker.epoch_cache, broker.log.length))
+    # Either the log start moves and `delete_segment` follows, or (KAFKA-15352) the segment goes and the start stays. In
+    # both cases, `expire` tells the invariants that the records are deleted on purpose.
     moves_start = remote_expiry(state, leader)
     expire(state, broker, segment.end)
     advance_start(broker, where(moves_start, maximum(segment.end, 0), broker.log_start))
@@ -132,6 +138,7 @@ def delete_segment(state: State, leader: Replica, epoch: Epoch, first: Offset) -
     require(segment.end <= state.replicas[leader].log_start)
     require(~any_of(other.end.is_some & (other.end < segment.end) for other in segments(state)))
     copied.ends[first] = none
+    # Forget the records beyond the last segment, which would only tell states apart.
     copied.log.truncate(maximum(0, *(copied.ends[offset] for offset in copied.ends)))
 
 
@@ -144,6 +151,7 @@ def rebuild_from_tier(state: State, follower: Replica, leader: Replica, epoch: E
     broker, source, segment = state.replicas[follower], state.replicas[leader], _existing(state, epoch, first)
     require(source.log_start <= broker.log.length, broker.log.length < source.local_start)
     require(segment.has(source.local_start - 1, epoch_at(source.epoch_cache, source.local_start - 1)))
+    # The end is not none here. `maximum` only removes that value from its range.
     end = maximum(segment.end, 0)
     begin_at(broker, segment.log, end)
     broker.epoch_cache = trimmed(of_log(broker.epoch_cache, broker.log), source.log_start)

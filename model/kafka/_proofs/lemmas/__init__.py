@@ -40,6 +40,7 @@ class NameOnly(PredicateFunction):
 def rules_of(variant: Features, bounds: Bounds, policy: Policy, initial: Initial | None = None) -> Rules:
     """What the lemmas ask for as `rules`."""
     flushes_first = variant.flush == "before-it-counts"
+    # A bound may be symbolic, and the comparison is then no bool.
     loses_nothing = variant.crash in ("none", "process") or (variant.counts_losses and (bounds.losses == 0) is True)
     smallest_isr = 0 if variant.commit_allowed == "always" else bounds.min_insync
     initial_epoch = initial.leader_epoch if initial and initial.leader is not None else None
@@ -77,19 +78,23 @@ def install(model: Model) -> None:
     if features.controller == "kraft":
         model.add(structure.leader_is_unfenced)
     steps = [epochs, logs, *([empty_epochs] if features.empty_epoch == "kept" else []), fetches, elections]
+    # The lemmas on commits read the history of acknowledgements, which other variants lack.
     if features.acks != "unobserved":
         steps += [commits, late_fetches] if features.fetch_requests == "may-be-late" else [commits]
         if features.checkpoint == "periodic" or features.fetch_at_log_start != "served":
             steps.append(known_commits)
         elif is_user_policy(features.truncation):
+            # A user's truncation policy needs them only if it reads the high watermark. That is tested after assembly.
             model.deferred.append(lambda: known_commits.add_for_policy(model))
     for step in steps:
         model.add(*(member for member in vars(step).values() if isinstance(member, PredicateFunction)))
+    # `_on_request` has the invariants, with their lemmas, that are added only if a spec selects them.
     if model._rule("rules").durable and features.has_eligible_replicas and "Durability" in model._on_request:
         model._on_request["Durability"].append(keepers.some_replica_keeps_each_commit)
         if features.has_last_leader and features.reassignment != "none":
             model._on_request["Durability"].append(keepers.leader_or_last_leader)
     if late_fetches in steps and features.isr_messages == "merged":  # else it speaks of possible successors only
+        # With no replacement, this removes the lemma.
         model.replace(commits.counted_followers_keep_records)
     if features.reassignment != "none" and features.fetch_requests == "may-be-late":
         model.add(removals.removed_replicas_fetch_no_more)

@@ -3,6 +3,10 @@
 `state.visible[offset]` is the record first committed at an offset. In a pair of brokers, `ahead` is the leader and
 `behind` the other replica. A broker's `own` has its variables, and its `floor` is the oldest epoch in which it may
 still act. It is `intact` if no crash or reassignment may have taken records that a leader counted.
+
+A broker's `log` includes the records of a response in flight, whereas `stored` has only those that a leader may count.
+A leader `has_enough` if its ISR is large enough to commit, and then waits for its `maximal_isr`. A broker `may_start`
+an epoch that it was elected for and has yet to adopt, and `may_succeed` an epoch if it could lead a later one.
 """
 
 from __future__ import annotations
@@ -59,8 +63,9 @@ def _with_keeping(
     state: State, everyone: list[tuple[Replica, Broker]], offset: Offset | int
 ) -> list[tuple[Replica, Broker, Truth]]:
     """Each broker with what `keepers_of` says of it, for any number of replicas."""
+    # `everyone` pairs each replica's name with its `Broker`. It is a real list only if their number is known.
     if isinstance(everyone, list):
-        return [(*each, keeps) for each, keeps in zip(everyone, keepers_of(state, everyone, offset), strict=True)]
+        return [(*pair, keeps) for pair, keeps in zip(everyone, keepers_of(state, everyone, offset), strict=True)]
 
     def keeps(broker: Broker) -> Truth:
         return state.visible[offset].is_none | any_of(
@@ -68,7 +73,7 @@ def _with_keeping(
             for epoch in state.requests
         )
 
-    return for_each(lambda each: (*each, keeps(each[1])), everyone)
+    return for_each(lambda pair: (*pair, keeps(pair[1])), everyone)
 
 
 def keepers_of(state: State, everyone: list[tuple[Replica, Broker]], offset: Offset | int) -> list[Truth]:
@@ -88,6 +93,7 @@ def settled_commits(
 ) -> tuple[dict[Broker, Truth], Truth]:
     """Whether each broker has reached the epoch with the committed record, and all that may lead from it on."""
     has = {broker: has_commit(state, broker, offset, epoch) for _, broker in everyone}
+    # `past_leaders_had` reads only the shared history of epochs, so any broker can answer it.
     _, anyone = everyone[0]
     return has, _leaders_have(has.__getitem__, everyone, epoch) & anyone.past_leaders_had(epoch, offset)
 
@@ -186,10 +192,11 @@ def successors_get_every_commit(state: State, *, rules: Rules) -> Truth:
 def could_commit(state: State, everyone: list[tuple[Replica, Broker]], epoch: Epoch, rules: Rules) -> Truth:
     """The ISR that the epoch's leader is sent is large enough, and none of its members has moved on."""
     is_enough, isr = committing_view(state, epoch, rules)
-    return is_enough & all_of(for_each(lambda each: implies(isr.has(each[0]), each[1].floor <= epoch), everyone))
+    return is_enough & all_of(for_each(lambda pair: implies(isr.has(pair[0]), pair[1].floor <= epoch), everyone))
 
 
 def committing_view(state: State, epoch: Epoch, rules: Rules) -> View:
+    # This says whether the epoch's leader can commit once it starts, and whom it will then wait for.
     return first_view(state, epoch, lambda isr: isr.size >= rules.smallest_isr, rules)
 
 

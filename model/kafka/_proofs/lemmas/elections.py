@@ -2,6 +2,9 @@
 
 `state.quorum` is the controller's view, and `state.requests[epoch]` the leader and ISR that it announced for an epoch.
 In a pair of brokers, `ahead` is the leader and `behind` the follower. A broker's `own` has its variables.
+
+A broker `may_start` an epoch that it was elected for and has yet to adopt, and `is_candidate` if it could be elected
+without fetching again. A leader `has_enough` if its ISR reaches `rules.smallest_isr`, the size that a commit needs.
 """
 
 from __future__ import annotations
@@ -48,6 +51,7 @@ def new_leader_will_wait_for_candidates(state: State, *, rules: Rules) -> Truth:
     """If a new leader is sent an ISR that is large enough to commit, every replica that can be elected is in it."""
     everyone = each_broker(state, rules)
     is_large = partial(is_enough, state, min_insync=rules.smallest_isr)
+    # A view says whether the epoch's leader can commit once it starts, and which `members` it will then wait for.
     views = listed(lambda epoch: (epoch, first_view(state, epoch, is_large, rules)), state.requests)
     return all_of(
         implies(

@@ -2,6 +2,9 @@
 
 The entry is for an epoch in which that leader wrote nothing, so no log has the epoch. `state.requests` is keyed by
 epoch, and a broker's `own` has its variables.
+
+`has_leftover` says that a broker which does not lead has such an entry at its log end. Its next fetch may name that
+epoch, so the proof must know that no record has it and that nobody may still write one (`is_empty_epoch`).
 """
 
 from __future__ import annotations

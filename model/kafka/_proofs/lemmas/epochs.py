@@ -1,6 +1,9 @@
 """Step 1 of the safety proof: each leader epoch has one leader, which leads it at most once.
 
 `state.quorum` is the controller's view. A broker's `floor` is the oldest epoch in which it may still act.
+
+Each `@lemma` is a helper invariant, which the checker proves by induction before it uses it. `each_broker` pairs each
+replica's name, which a report shows if the lemma fails, with facts about it in the variant that `rules` describes.
 """
 
 from __future__ import annotations
@@ -54,6 +57,7 @@ def unstarted_epochs_are_empty(state: State, *, rules: Rules) -> Truth:
     """Until a broker has become leader of its epoch, no record has that epoch, and no follower with records has
     finished truncating for it."""
     everyone = each_broker(state, rules)
+    # Deleted records are exempt: a follower that has no others may have no epoch to ask about, and is done at once.
     return all_of(
         implies(
             some_may_start(everyone, epoch),

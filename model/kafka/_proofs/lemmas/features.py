@@ -2,6 +2,10 @@
 
 The functions `of_*` select the lemmas for a variant of Kafka while its model is assembled. `state.quorum` is the
 controller's view, a broker's `own` has its variables, and a candidate is a replica that may be elected.
+
+A leader's `proposal` is its pending AlterPartition request, which `stands` while its epochs are current. A broker
+`may_start` an epoch that it was elected for and has yet to adopt. Records are `recovered` if they survived a process
+crash in the page cache, and so count without being flushed.
 """
 
 from __future__ import annotations
@@ -90,6 +94,7 @@ def only_restarts_cost_candidates(state: State, *, crashes: int, min_insync: int
     but a reassignment may leave just one of them."""
     replicas = [state.replicas[replica] for replica in state.replicas]
     crashed = count(~own.up & ~own.clean if features.restart == "as-stopped" else ~own.up for own in replicas)
+    # Each crash so far has been followed by a restart, unless its broker is still down.
     restarts = crashes - state.crashes_left - crashed
     wanted = minimum(min_insync, len(replicas)) if features.reassignment == "none" else 1
     return (restarts >= 0) & (electable(state).size + restarts >= wanted)
@@ -160,6 +165,7 @@ def responses_are_awaited(state: State, *, rules: Rules) -> Truth:
 
 def _is_well_formed(broker: Broker, replica: Replica, leader: Replica, rules: Rules) -> Truth:
     own, response = broker.own, broker.own.answers[leader]
+    # With no response in flight, every field has its lowest value.
     is_blank = all_of(getattr(response, leaf.path.names[0]) == leaf.domain.low for leaf in leaves(response._domain))
     return is_blank | all_of(
         replica != leader,
@@ -184,6 +190,7 @@ def removed_replicas_are_no_candidates(state: State) -> Truth:
 @lemma
 def deleted_replicas_never_lead(state: State, *, rules: Rules) -> Truth:
     """A replica that has deleted its log leads no epoch that it was elected for earlier."""
+    # `leaderships` says of each epoch whether the broker may lead it. A deleted log is not `intact`.
     return all_of(
         implies(may, broker.intact)
         for replica, broker in each_broker(state, rules)
@@ -220,7 +227,7 @@ def recovered_is_in_log(state: State) -> Truth:
 @lemma
 def unflushed_restarts_cost_one_candidate(state: State, *, crashes: int, min_insync: int) -> Truth:
     """A running broker with recovered records has restarted, and that restart cost no candidate but itself."""
-    restarts = crashes - state.crashes_left - count(~state.replicas[each].up for each in state.replicas)
+    restarts = crashes - state.crashes_left - count(~state.replicas[name].up for name in state.replicas)
     wanted = min(min_insync, len(list(state.replicas)))
     return all_of(
         implies(

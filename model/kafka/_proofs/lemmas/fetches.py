@@ -37,6 +37,8 @@ def positions_are_of_this_epoch(state: State, *, rules: Rules) -> Truth:
 def positions_describe_followers(state: State, *, rules: Rules) -> Truth:
     """A follower's log matches its leader's up to the fetch offset that the leader has recorded, until the follower
     moves to a later epoch."""
+    # `relies_on` leaves out an offset that may date from before the follower's restart and no longer matters. The
+    # follower's `log` includes a response in flight, whereas `stored` has only the records that a leader may count.
     return all_of(
         implies(
             ahead.own.positions[follower].is_some

@@ -19,10 +19,12 @@ def some_replica_keeps_each_commit(state: State, *, rules: Rules) -> Truth:
     that."""
     everyone = each_broker(state, rules)
     quorum = state.quorum
+    # A broker is `intact` if no crash or reassignment may have taken its records. A removed one will delete them.
     are_retained = [
         broker.intact & (~quorum.removed.has(name) if features.reassignment != "none" else True)
         for name, broker in everyone
     ]
+    # Both lists have a condition for each broker, and some broker must satisfy both.
     return all_of(
         any_of(state.visible[offset].is_none, *map(all_of, are_retained, keepers_of(state, everyone, offset)))
         for offset in state.visible

@@ -39,6 +39,7 @@ from tidegauge.model.language.marks import PredicateFunction
 
 def _committed_ends(broker: Broker) -> list[tuple[Number, Epoch]]:
     """Offsets below which the broker has learned that everything is committed, each with the epoch that it was in."""
+    # A delayed fetch without a last epoch is from a follower that had deleted all its records, so they were committed.
     late = [
         (where(fetch.epoch.is_some & fetch.last_epoch.is_none, fetch.offset, 0), fetch.epoch)
         for fetch in broker.late_fetches
@@ -56,6 +57,7 @@ def _leaders_have(state: State, rules: Rules, ends: Callable[[Broker], Iterable[
     everyone = each_broker(state, rules)
 
     def is_known(offset: Number) -> Truth:
+        # For each epoch: whether everyone who may lead it or a later one has the record committed at this offset.
         coverage = listed(lambda since: (since, settled_commits(state, everyone, offset, since)[1]), state.requests)
         return all_of(
             implies(
@@ -71,6 +73,8 @@ def _leaders_have(state: State, rules: Rules, ends: Callable[[Broker], Iterable[
 def spare(model: Model) -> list[PredicateFunction]:
     """Guesses for the learner: the lemma, and the same of each custom offset with each epoch that is kept beside it."""
 
+    # The learner tests guessed lemmas on a user's design, and keeps those that it can prove. This function returns the
+    # user's variables in `holder` that have the domain, with or without none.
     def custom(holder: Any, prefix: str, domain: Scalar) -> list[Any]:
         fields = holder._domain.fields.items()
         names = [name for name, field in fields if getattr(field, "without_none", None) is domain]
@@ -107,6 +111,7 @@ def add_for_policy(model: Model) -> None:
         reads.append(not is_same(*(state.end + cut for cut in cuts)))  # a cut may be a plain int
         return True
 
+    # The policy, a user's algorithm for truncation, needs symbolic arguments. Building a dummy protocol supplies them.
     small = Range(0, 2)
     variables: dict[str, Any] = {
         "cache": Map(small, Option(small)),

@@ -5,6 +5,10 @@ only serve the request with records that some log has today.
 
 In a pair of brokers, `ahead` is the leader and `behind` the follower. A broker's `floor` is the oldest epoch in which
 it may still act, and `state.visible[offset]` is the record first committed at an offset.
+
+A broker `can_serve` a fetch if its log has the record with which the follower's ended. It `may_start` an epoch that it
+was elected for and has yet to adopt, and `may_succeed` an epoch if it could lead a later one. It is `intact` if no
+crash or reassignment may have taken records, and `stored` has the records that a leader may count.
 """
 
 from __future__ import annotations
@@ -61,7 +65,7 @@ def late_fetches_name_written_records(state: State, *, rules: Rules) -> Truth:
 
 def _reaches(broker: Broker, epoch: Epoch, end: Offset) -> Truth:
     """It leads the epoch, or has records of it up to this end offset or beyond."""
-    has = any_of(entry.exists & (entry.epoch == epoch) & (end <= at + 1) for at, entry in numbered(broker.log))
+    has = any_of(entry.exists & (entry.epoch == epoch) & (end <= index + 1) for index, entry in numbered(broker.log))
     return has | broker.leads & (broker.epoch == epoch)
 
 
@@ -74,7 +78,7 @@ def responses_come_from_leaders(state: State, *, rules: Rules) -> Truth:
             ~ahead.may_start(behind.epoch)
             & implies(
                 ahead.leads & (ahead.epoch == behind.epoch),
-                any_of(entry.exists & ~entry.matches(ahead.log[at]) for at, entry in numbered(behind.log))
+                any_of(entry.exists & ~entry.matches(ahead.log[index]) for index, entry in numbered(behind.log))
                 | any_of(behind.has_leftover(epoch) for epoch in state.requests),
             ),
         )
@@ -147,6 +151,7 @@ def successors_get_early_commits(state: State, *, rules: Rules) -> Truth:
     everyone = each_broker(state, rules)
 
     def get_them(epoch: Epoch) -> Truth:
+        # The view says whether the epoch's leader can commit once it starts, and which `members` it will wait for.
         view, is_unstarted = committing_view(state, epoch, rules), _is_unstarted(everyone, epoch)
         successors = [(name, broker, broker.may_succeed(epoch)) for name, broker in everyone]
         # SAT is faster with one goal for each offset, and z3 with one premise for all replicas.
@@ -176,6 +181,7 @@ def early_commits_never_conflict(state: State, *, rules: Rules) -> Truth:
     views = listed(lambda epoch: (epoch, committing_view(state, epoch, rules)), state.requests)
 
     def agrees(offset: int) -> Truth:
+        # A keeper has the record committed at this offset, and no possible leader would make it truncate that.
         keepers = list(zip(everyone, keepers_of(state, everyone, offset), strict=True))
         return all_of(
             implies(
@@ -187,4 +193,5 @@ def early_commits_never_conflict(state: State, *, rules: Rules) -> Truth:
             for replica, source in everyone
         )
 
+    # All logs have the same range of offsets, so the first broker's will do.
     return all_of(agrees(offset) for offset in everyone[0][1].own.log.offsets)

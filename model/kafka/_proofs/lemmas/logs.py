@@ -2,6 +2,9 @@
 
 A broker's `own` has its variables, and its `log` also includes the records of a fetch response in flight. In a pair of
 brokers, `ahead` is the leader and `behind` the follower.
+
+`pairs` yields a name and a broker for each of two different replicas. A broker `leads_afresh` if its epoch had no
+records when it started, which only a spec's own initial state can make false.
 """
 
 from __future__ import annotations
@@ -61,6 +64,7 @@ def _cache_is_right(broker: Broker) -> Truth:
     def starts_in_place(epoch: Epoch) -> Truth:
         start = own.epoch_cache[epoch]
         is_in_log = log.has(start) & (log[start].epoch == epoch)
+        # A former leader may still have the entry of an epoch in which it wrote nothing.
         is_left_over = broker.may_keep_empty(epoch) & (start == log.length)
         if features.recovery == "keep-everything":  # the file may be ahead of the log
             is_left_over = start >= log.length
@@ -78,6 +82,7 @@ def _cache_is_right(broker: Broker) -> Truth:
     is_whole = own.log_start == 0 if features.retention != "none" else True  # deletion trims the cache
     if features.compaction != "none":  # a follower skips the gaps
         is_whole = all_of(is_whole, *(own.compacted[offset] == 0 for offset in log.offsets))
+    # Both directions are needed: each entry points into its epoch, and each record has an entry at or before it.
     entries = (starts_in_place(epoch) for epoch in own.epoch_cache)
     return implies(is_whole, all_of(entries, (is_indexed(offset) for offset in log.offsets)))
 
@@ -92,24 +97,25 @@ def _shares(own: ReplicaState, source: ReplicaState, offset: int) -> Truth:
 
 def _had_a_prefix(before: State, _after: State, follower: Replica, leader: Replica) -> Truth:
     old, source = before.replicas[follower], before.replicas[leader]
-    return all_of(implies(old.log.has(at), _shares(old, source, at)) for at in old.log.offsets)
+    return all_of(implies(old.log.has(index), _shares(old, source, index)) for index in old.log.offsets)
 
 
 def _keeps_only_a_prefix(before: State, after: State, follower: Replica, leader: Replica) -> Truth:
     old, new, source = before.replicas[follower], after.replicas[follower], before.replicas[leader]
     return all_of(
-        implies(old.log.has(at) & new.log.has(at) & ~new.truncating, _shares(old, source, at)) for at in old.log.offsets
+        implies(old.log.has(index) & new.log.has(index) & ~new.truncating, _shares(old, source, index))
+        for index in old.log.offsets
     )
 
 
 def _keeps_everything(before: State, after: State, follower: Replica) -> Truth:
     old, new = before.replicas[follower], after.replicas[follower]
-    return all_of(implies(old.log.has(at), new.log.has(at)) for at in old.log.offsets)
+    return all_of(implies(old.log.has(index), new.log.has(index)) for index in old.log.offsets)
 
 
 def _keeps_what_the_leader_has(before: State, after: State, follower: Replica, leader: Replica) -> Truth:
     old, new, source = before.replicas[follower], after.replicas[follower], before.replicas[leader]
-    return all_of(implies(_shares(old, source, at), new.log.has(at)) for at in old.log.offsets)
+    return all_of(implies(_shares(old, source, index), new.log.has(index)) for index in old.log.offsets)
 
 
 HINTS: Final = (_had_a_prefix, _keeps_only_a_prefix, _keeps_everything, _keeps_what_the_leader_has)

@@ -5,6 +5,9 @@ lemma here is about a particular design. The model with late fetches would need 
 
 `state.past_ends[replica][epoch]` is a broker's last log end in an epoch, and `state.visible[offset]` the record first
 committed at an offset. A broker's `floor` is the oldest epoch in which it may still act.
+
+A `Past` has that log, the offset at which the epoch started, and the highest high watermark in it (`committed`). A
+broker `may_start` an epoch that it was elected for and has yet to adopt.
 """
 
 from __future__ import annotations
@@ -22,6 +25,7 @@ def _agree_at(log: Any, other: Any, at: Any) -> Truth:
 
 
 def _id_of(entry: Entry) -> Any:
+    # No record has the id -1, so no leader can have had an entry that does not exist.
     return where(entry.exists, entry.id, -1)
 
 
@@ -82,10 +86,10 @@ def past_logs_agree(state: Any) -> Truth:
 def past_records_keep_their_epoch(state: Any) -> Truth:
     """A record has the same epoch in the logs of all past leaders."""
 
-    def agree(one: Any, other: Any) -> Truth:
+    def agree(log: Any, other: Any) -> Truth:
         return all_of(
-            implies(one.has(at) & other.has(at) & (one[at].id == other[at].id), one[at].epoch == other[at].epoch)
-            for at in one.offsets
+            implies(log.has(at) & other.has(at) & (log[at].id == other[at].id), log[at].epoch == other[at].epoch)
+            for at in log.offsets
         )
 
     return all_of(
@@ -141,6 +145,7 @@ def past_watermarks_cover_commits(state: Any) -> Truth:
 def past_leaders_had_every_commit(state: Any, *, rules: Rules) -> Truth:
     """Whatever a leader can still commit, each leader of a later epoch has had."""
     everyone = each_broker(state, rules)
+    # `committable` says of each offset whether all whom the leader waits for have fetched past it, or still can.
     return all_of(
         implies(possible, leaders_had(state, ahead.epoch + 1, offset, _id_of(ahead.log[offset])))
         for leader, ahead in everyone

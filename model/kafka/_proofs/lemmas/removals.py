@@ -15,6 +15,7 @@ from tidegauge.model.language import Truth, all_of, any_of, implies, lemma, wher
 def removed_replicas_fetch_no_more(state: State, *, rules: Rules) -> Truth:
     """A removed replica and its delayed fetches are of earlier epochs, and it leaves those when it deletes its log."""
     quorum = state.quorum
+    # A removed replica is in `deleting` until it has deleted its log.
     return all_of(
         implies(
             quorum.removed.has(replica),
@@ -32,6 +33,8 @@ def removed_replicas_fetch_no_more(state: State, *, rules: Rules) -> Truth:
 @lemma
 def unread_removals_keep_replicas_out(state: State, *, rules: Rules) -> Truth:
     """Until a replica has read of its removal it is no candidate, and is not elected in that epoch or a later one."""
+    # `removal_epochs` has the replicas whose removal began each epoch. A candidate could be elected without fetching
+    # again, and `leaderships` says of each epoch whether the broker leads it or may still do so.
     return all_of(
         implies(
             state.removal_epochs[epoch].has(replica),

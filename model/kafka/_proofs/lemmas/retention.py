@@ -3,6 +3,9 @@
 A follower that has deleted all its records fetches without an epoch, and the leader compares nothing. That is safe
 because those records were committed. So with retention, the lemmas on matching logs (step 2 of the proof) rest on those
 about commits (step 5). `state.visible[offset]` is the record first committed at an offset.
+
+A broker's `own` has its variables, and `responses` the fetch response in flight, if the variant delays them. Its
+`stored` records leave out those that such a response will truncate. A leftover is a cached epoch without records.
 """
 
 from __future__ import annotations
@@ -23,12 +26,13 @@ def epoch_cache_indexes_what_is_left(state: State, *, rules: Rules) -> Truth:
 
 
 def _is_indexed(broker: Broker, epoch: Epoch) -> Truth:
+    """Return whether the cache has the start of the epoch that a scan of the undeleted records would find."""
     own, log = broker.own, broker.own.log
     has = listed(lambda offset: log.has(offset) & (log[offset].epoch == epoch), log.offsets)
-    scanned = first(((here & (own.log_start <= at), at) for at, here in numbered(has)), otherwise=none)
+    scanned = first(((here & (own.log_start <= index), index) for index, here in numbered(has)), otherwise=none)
     expected = where(broker.leads & (broker.epoch == epoch), maximum(own.epoch_start, own.log_start), scanned)
     # An entry without records is that of a former leader, or of the last record of a log that has expired.
-    was_last = any_of(here & (own.log_start == at + 1) for at, here in numbered(has))
+    was_last = any_of(here & (own.log_start == index + 1) for index, here in numbered(has))
     may_stay = all_of(~broker.leads, was_last, own.log_start == log.length) | broker.may_keep_empty(epoch)
     start = own.epoch_cache[epoch]
     return any_of(start == expected, all_of(may_stay, scanned == none, start == log.length))
@@ -88,6 +92,7 @@ def records_follow_leftover_epochs(state: State, *, rules: Rules) -> Truth:
 
 
 def install(model: Model) -> None:
+    # `replace` takes the name of a lemma of the main proof. With no replacement, it removes that lemma.
     model.replace("EpochCacheIndexesTheLog", epoch_cache_indexes_what_is_left)
     model.replace("TruncatedFollowersAgree")  # step 5 implies what is needed of it
     model.add(log_starts_cover_deletions, commits_were_produced)

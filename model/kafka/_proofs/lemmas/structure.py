@@ -2,6 +2,9 @@
 
 The proofs of reductions (ways for a search to skip states) assume them. `state.quorum` is the controller's view,
 `state.requests[epoch]` what it announced for an epoch, and `state.visible[offset]` the first record committed there.
+
+A broker's view is the leader and epoch that it has adopted. Its `registration` is the controller's leader epoch when it
+last registered. Only a leader has `positions` (its followers' fetch offsets) and a `proposal` (a pending ISR change).
 """
 
 from __future__ import annotations
@@ -19,6 +22,7 @@ from tidegauge.model.language.marks import PredicateFunction
 
 
 def _replicas(state: State) -> list[ReplicaState]:
+    # `for_each` is a list comprehension that also works when the number of replicas is unknown.
     return for_each(state.replicas.__getitem__, state.replicas)
 
 
@@ -162,5 +166,6 @@ def lemmas_for(variant: Features) -> Iterator[PredicateFunction]:
     if variant.acks != "unobserved":
         yield from (ledger_has_written_records, committed_offsets_are_visible)
     if variant.controller == "kraft":
+        # `led_if_possible` says that a partition with a candidate has a leader. That fails if an election can wait.
         may_pass_over = variant.offline_replicas == "unfenced"
         yield from (leader_is_unfenced, *([] if may_pass_over else [led_if_possible]), requests_stand_for_now)
