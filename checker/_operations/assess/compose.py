@@ -1,7 +1,9 @@
 """Reads Docker Compose files for `inputs.py`: the Kafka nodes, their settings and storage, and the created topics.
 
-Whatever might change a setting and is not understood goes to `inputs.unclear`, which keeps `--require` from passing.
-The rules follow compose-go (read, and run as `docker compose config`) and the start scripts of Kafka's images (read).
+Whatever might change a setting and is not understood goes to `inputs.unclear`, which keeps `--require` from passing,
+while `inputs.note` only informs. A `Tree` is a YAML node with `text`, `items` or `pairs`; an absent key gives a false
+tree. The rules follow compose-go (read, and run as `docker compose config`) and the start scripts of Kafka's images
+(read).
 """
 
 from __future__ import annotations
@@ -362,6 +364,7 @@ def _is_likely_node(service: _Service) -> bool:
 
 
 def _is_node(service: _Service) -> bool:
+    """Whether the service starts Kafka. The image does not decide that, since it is also used to run Kafka's tools."""
     command = service.command()
     is_known = service.kafka_image()[0] is not None
     is_configured = env.has_node_keys(service.variables) and _is_likely_node(service)
@@ -439,6 +442,7 @@ def _check_app(
     image = service.image_name()
     where = service.layers[0].where
     start = service.command()
+    # A PASSIVE image, such as a UI, never writes to users' topics. A CLIENT takes settings under Kafka's names.
     kind = applications.classify_image(image)
     is_kafka_image = service.kafka_image()[0] is not None
     service_text = _searchable_text(service)
@@ -461,6 +465,7 @@ def _check_app(
     if is_tool and kind is ImageKind.UNKNOWN and not (is_kafka_image or start):
         inputs.unclear(where, "what this service runs is not known, and may change topics or settings")
     runs_own_code = not start or unknown or re.search(START_SCRIPT, start)
+    # Here the variables reach a shell or Kafka's tools, where a value with several words could add options.
     if is_kafka_image or not runs_own_code:
         for variable in service.variables.values():
             if not is_one_value(variable.name, variable.text):

@@ -97,6 +97,7 @@ class Decider:
         self._failed_attempts: set[object] = set()
 
     def decide(self, spec: Spec) -> Answer:
+        # A spec's `protocol_source` is its rules and bounds, so specs that differ only in name share an answer.
         if spec.protocol_source not in self._answers:
             self._answers[spec.protocol_source] = self._find_covering_answer(spec) or self._run_within_limits(
                 spec, self._try_all_methods
@@ -168,6 +169,7 @@ class Decider:
         clock = self._options.clock(self._observer)
         runs = self._candidate_runs()
         replicas = spec.bounds.replicas
+        # Staging translates the model's Python into steps. `excerpt` saves time by translating only those to be tried.
         with clock.phase("staging"):
             if self._needs_traces:  # a trace file has the content hash of every step
                 protocol = spec.full_protocol()
@@ -195,12 +197,15 @@ class Decider:
         """Try the cheapest method first. One record is enough for most losses, but says nothing about safety."""
         if answer := self._try_replay_or_proof(spec):
             return answer
+        # Fewer than three replicas have few states, so search them at once.
         is_small = spec.bounds.replicas < USUAL_REPLICATION
         if is_small and (answer := self._run_full_check(spec, SEARCH)):
             return answer
         answer = None if self.stopped else self._run_full_check(spec.changed(ONE_RECORD))
         if answer and answer.trace:
             return answer
+        # If a large model is undecided with one record, more records will not help. Where no proof can succeed, a small
+        # model would only get the same search again.
         is_hopeless = not answer and spec.bounds.replicas > USUAL_REPLICATION
         would_repeat = is_small and _is_unprovable(spec)
         return None if self.stopped or is_hopeless or would_repeat else self._run_full_check(spec)

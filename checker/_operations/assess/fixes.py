@@ -171,6 +171,7 @@ def _describe_default_change(
     """Say how to change the brokers' defaults. Editing the files may not be enough: a dynamic setting overrides
     them, and with ELR Kafka makes min ISR dynamic when it first starts.
     """
+    # A broker may know a topic's setting under other names, of which the first has priority.
     node_configs = {node_names(name)[0]: value for name, value in configs.items()}
     is_strimzi = any(node.syntax is Syntax.STRIMZI for node in scope.nodes)
     is_dynamic = not is_strimzi and (scope.has_dynamic or not scope.nodes)

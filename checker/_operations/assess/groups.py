@@ -188,6 +188,7 @@ class _Resolver:
     ) -> None:
         if factor and settings.replicas > LARGEST_BOUND:
             raise UsageError(f"the replication factor is above {LARGEST_BOUND:,}", where=factor.where)
+        # A factor from --set has no `where`, and `brokers` is 0 if the files may not list them all.
         if factor and factor.where and not is_running and 0 < self._inputs.brokers < settings.replicas:
             raise UsageError(
                 f"Kafka cannot place {settings.replicas} replicas on the {self._inputs.brokers} "
@@ -321,6 +322,8 @@ def _resolve_topic_setting(
         if any(setting and _parse_value(setting) != _DEFAULTS[name] for setting in nodes.everywhere):
             notes.add(f"The nodes' value of {name} is not in effect: kafka-topics does not show it.")
         return None
+    # A value that some broker has may be inherited, so the nodes must agree. Otherwise, unless it is evidently the
+    # topic's own, no node may enable unclean elections against it.
     if any(setting and _parse_value(setting) == _parse_value(topic_value) for setting in nodes.brokers):
         _require_agreement(nodes.everywhere if is_election else nodes.brokers)
     elif is_election and (name in topic.is_own or not nodes.brokers):
@@ -336,6 +339,7 @@ def _resolve_inherited(inputs: Inputs, name: str) -> Setting | None:
 
 
 def _resolve_at_nodes(inputs: Inputs, name: str) -> _NodeValues:
+    # A fragment is a file that names no node or client, so its values apply wherever a node's own file is silent.
     cluster, fragment_values = (
         {key: setting for key in node_names(name) if (setting := _find_stated_value(sections, key))}
         for sections in (inputs.cluster, inputs.fragments)

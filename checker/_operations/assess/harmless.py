@@ -103,6 +103,7 @@ def are_safe_jvm_options(text: str) -> bool:
 
 def check_setting(inputs: Inputs, name: str, text: str, where: SourceLocation, is_of_node: bool = True) -> None:
     """Check a setting that is not modelled. A client may have unknown settings, since its program defines them."""
+    # The callers deal with modelled settings and their misspellings.
     if match_setting_name(name, (*NODE_SETTINGS, *NON_NODE_SETTINGS)):
         return
     is_known = (
@@ -138,6 +139,7 @@ def compare_client(inputs: Inputs, name: str, text: str, where: SourceLocation) 
     is_isr = re.search(r"(?i)(?:in.?sync.?replicas|min.?isr)$", name)
     key = MIN_ISR if is_isr else DEFAULT_REPLICATION
     harmless_values = {node.values[key].text for node in inputs.static if key in node.values} or {"1"}
+    # A replication factor of -1 asks for the brokers' default.
     if re.search(r"(?i)(?:factor|(?:topic|sink).?replicas)$", name):
         harmless_values.add("-1")
     elif not is_isr:

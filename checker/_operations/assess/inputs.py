@@ -88,6 +88,7 @@ def read_inputs(files: Sequence[Path]) -> Inputs:
         text = decode_text(content, str(file), fallback="latin-1")
         # Other formats may quote the tools, or have a key `Topic`.
         is_output = _TOOL_OUTPUT.match(next(_relevant_lines(text, ""), ("",))[0])
+        # None means that the text looks like no other format than properties.
         file_format = None if is_output else other_format(text[:SIZE_LIMIT], str(file))
         if (file_format is None or file_format.name == UNKNOWN) and _TOOL_OUTPUT.search(text):
             _read_tool_output(inputs, text, str(file))
@@ -101,6 +102,7 @@ def read_inputs(files: Sequence[Path]) -> Inputs:
         if file.resolve() not in project.env_files:
             variables.read_env_file(inputs, text, str(file))
     strimzi.read_resources(inputs, resources)
+    # 0 means unknown: a running cluster that kafka-configs describes may have more brokers than the files define.
     inputs.brokers = 0 if inputs.nodes else inputs.brokers + project.count_brokers(len(inputs.static))
     for client_setting in inputs._of_clients:
         compare_client(inputs, *client_setting)
@@ -239,6 +241,7 @@ def _read_tool_output(inputs: Inputs, text: str, file: str) -> None:
         elif match := _FEATURE.fullmatch(line):
             inputs.features.append({match[1]: Setting(match[1], match[2], where)})
         elif section is not None and (match := _ENTRY.fullmatch(line)):
+            # The groups are the setting's name, its value, and its synonyms, which show where the value comes from.
             if topic or broker or section is next(reversed(inputs.cluster), None):  # not a group's or a logger's
                 is_default = not is_dynamic and not re.search("(?:DYNAMIC|STATIC)_", match[3])
                 _record_setting(inputs, section, Setting(match[1], match[2], where), is_default)
@@ -263,6 +266,7 @@ def _relevant_lines(text: str, file: str) -> Iterator[tuple[str, SourceLocation]
 
 
 def _read_topic_line(inputs: Inputs, match: re.Match[str], where: SourceLocation) -> None:
+    """Record a topic's heading, whose groups are its name, partition count, replication factor and settings."""
     topic = inputs.topics.setdefault(match[1], Topic())
     factor = Setting(REPLICATION, match[3], where)
     topic.factors.setdefault(factor.integer(), factor)

@@ -55,6 +55,7 @@ class Mount:
 
 def parse_mount(key: str, entry: Tree, volumes: Tree) -> Mount:
     """Parse an entry under `key`, which is a service's volumes, tmpfs, configs or secrets."""
+    # The long syntax is a mapping, and the short syntax is SOURCE:TARGET[:MODE].
     if entry.pairs is not None:
         kind, source, target = (entry[field_name].text or "" for field_name in ("type", "source", "target"))
     else:
@@ -126,6 +127,7 @@ def is_file(where: SourceLocation, name: str) -> bool:
 
 def find_log_mounts(mounts: Sequence[Mount], logs: Sequence[str], where: SourceLocation) -> Iterator[Mount]:
     """Yield the innermost mount above each log directory, and any within it. Of two on one target, the later counts."""
+    # With no mount above it, a path is in the container's own file system, which counts as a volume without a name.
     container = Mount("volume", "", "/", where), Mount("tmpfs", "", "/dev", where)
     by_target = {PurePosixPath(mount.target): mount for mount in (*container, *mounts)}
     for log in (PurePosixPath("/", path) for path in logs):

@@ -56,6 +56,7 @@ def collect_candidate_steps(runs: Iterable[Run], replicas: int) -> set[str]:
 def replayed(protocol: Protocol, replicas: int, runs: Iterable[Run]) -> Trace | None:
     """Return a counterexample of the first invariant that is false at the end of a run, without needless steps."""
     replayer = Replayer(protocol)
+    # The names get the mark too, so that a step such as `!crash(...)` can be looked up as it is written.
     actions = {_REQUIRED_MARK + step.action for step in protocol.steps}
     usable_runs = [
         run for run in runs if all(text.partition("(")[0] in actions for text in run if text[0] == _REQUIRED_MARK)

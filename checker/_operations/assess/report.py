@@ -98,6 +98,7 @@ def _summary_lines(assessment: Assessment, trace_files: Stored, width: int) -> I
 
 
 def _list_stored_losses(assessment: Assessment, trace_files: Stored) -> list[tuple[Cell, Path]]:
+    # Losses as released are listed first, because the report offers to print the first one.
     cells = (cell for result in worst_first(assessment) for cell in (*result._released, *result.all_cells))
     return [(cell, path) for cell in cells if (path := _find_trace_file(cell.answer, trace_files))]
 
@@ -179,6 +180,7 @@ def _group_heading(result: GroupResult) -> str:
 def _input_notes(assessment: Assessment) -> Iterator[str]:
     groups_by_note: dict[str, list[int]] = {}
     for result in assessment.groups:
+        # Warnings about the advised fixes are printed elsewhere. The other notes concern the input.
         for note in result.group.notes - collect_fix_warnings(result, assessment.release):
             groups_by_note.setdefault(note, []).append(result.number)
     for note in sorted(groups_by_note):
@@ -208,6 +210,7 @@ def _list_group_facts(assessment: Assessment, result: GroupResult) -> list[tuple
 
 
 def _bug_texts(assessment: Assessment) -> Iterator[str]:
+    """Describe the bugs that `assess` models, which are those in `TRIGGERS`."""
     for bug in (bug for bug in bugs_of(assessment.release) if bug in TRIGGERS):
         yield f"{bug.name}{' (with ELR)' if bug.needs_elr else ''}: {bug.summary}."
 

@@ -37,6 +37,7 @@ def build_advice_plan(assessment: Assessment) -> list[PlanStep]:
     failure. Among equals, changes of settings come first.
     """
     ranked_steps = sorted((*_rank_changes(assessment), *_rank_precautions(assessment)), key=lambda pair: pair[0])
+    # These are phrases from a broker's log that together show a truncation of committed records.
     follower, watermark, truncation = LOG_SIGNS
     watch = (
         f'Watch the logs for "{truncation}" below the "{watermark}" in that partition\'s last "{follower}" line. '
@@ -91,6 +92,7 @@ def _rank_precautions(assessment: Assessment) -> Iterator[tuple[int, PlanStep]]:
     has_elr = any(result.group.settings.elr for result in assessment.groups) or ELR in _settings_to_change(assessment)
     for bug in assessment.release.bugs:
         if bug.mitigation and (has_elr or not bug.needs_elr):
+            # The risky operation counts as one failure, and `_faults` counts the others that the loss needs.
             yield 1 + bug._faults, PlanStep("avoid", f"{bug.mitigation[0].upper()}{bug.mitigation[1:]}.", (bug.name,))
 
 

@@ -61,6 +61,7 @@ def bug_texts(assessment: Assessment) -> Iterator[str]:
     """
     groups: dict[tuple[str, str], list[int]] = {}
     for result in assessment.groups:
+        # `TRIGGERS` has the bugs that `assess` models.
         for bug_result in (candidate for candidate in result.bugs if candidate.bug in TRIGGERS):
             groups.setdefault((_describe_protection(result, bug_result), bug_result.bug.name), []).append(result.number)
     names: dict[str, list[str]] = {}
@@ -77,6 +78,7 @@ def bug_texts(assessment: Assessment) -> Iterator[str]:
 
 
 def _describe_protection(result: GroupResult, bug_result: BugResult) -> str:
+    """Return the heading to list a bug under. `_protection` says which settings were shown to avoid the bug."""
     scenarios = ", ".join(add_scenario_bounds(cell.scenario.name, cell) for cell in bug_result.cells)
     if bug_result._protection == "stricter-settings" and (fix := bug_result.cells[0].fix):
         cost = "; ".join(costs(result.group.settings, fix.changes).values())

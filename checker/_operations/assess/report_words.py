@@ -77,6 +77,7 @@ def assumptions(release: Release, cell: Cell, answer: Answer | None = None) -> d
     answer = answer or cell.answer
     if answer.verdict is not Verdict.HOLDS:
         return None
+    # Features are the switches that select the model's rules. Only with ELR does a restart do more than leave the ISR.
     features = answer.spec.all_features()
     has_elr = features["restart"] != "leaves-isr"
     return {

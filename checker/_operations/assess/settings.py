@@ -146,11 +146,13 @@ def scenario_spec(
     }
     if settings.acks != "all" and bounds.replicas > 1:  # a single replica is the whole ISR
         overrides[ACKS] = "1"
+    # Flushing helps only against a failure that loses unflushed records and keeps the disk.
     if settings.flushes and scenario.losses and not (scenario.wipes_disk or settings.ephemeral):
         overrides[FLUSH] = "1"
         if scenario.crashes > 1:  # what a process crash leaves unflushed matters only to a later power loss
             overrides["page_cache"] = "survives"
             more_epochs += bounds.replicas == 1  # each of its two restarts takes two epochs
+    # Start from the release's rules with its bugs fixed. `split_settings` translates Kafka's settings into features.
     base = release.variant(fixed=True, elr=settings.elr).changed(_PROMPT_FETCHES)
     features, _ = split_settings(overrides, {}, base)
     size = replace(bounds, epochs=EPOCHS + more_epochs)
@@ -170,6 +172,7 @@ def _choose_bounds(settings: Durability, scenario: Scenario) -> Bounds:
     if _STOP in scenario._operations and settings.ephemeral:  # no broker finds its log again
         crashes = max(crashes, replicas)
     losses = crashes if settings.ephemeral else scenario.losses
+    # `RECORDS` bounds both the length of a log and the records written in all.
     return Bounds(replicas, RECORDS, RECORDS, EPOCHS, crashes, min_isr, losses)
 
 
@@ -200,6 +203,7 @@ def combined_scenario(settings: Durability, scenario: Scenario, scenarios: Itera
             return False
         if settings.elr and _CHANGE_MIN_ISR in other._operations:
             return False  # it clears the last known leader, on which the proof of `Durability` in reassignments rests
+        # Failures that lose records are merged only with each other, and where ELR should survive them.
         if not scenario.losses:
             return not bounds.losses and bool(other.crashes or other._operations)
         return bool(other.losses) and settings.elr and not settings.flushes and other.crashes < settings.min_isr

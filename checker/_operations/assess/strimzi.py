@@ -71,6 +71,7 @@ def collect_resources(inputs: Inputs, documents: Sequence[Tree]) -> list[Tree]:
         if kind in (*_KINDS, "Topic", "KafkaCluster") and not is_strimzi:
             message = f"this {kind} resource is not Strimzi's, and assess does not read it"
             raise add_example_commands(UsageError(message, where=resource["apiVersion"].where, instead=ASK_CLUSTER))
+        # `match_setting_name` also recognises a misspelt name.
         if is_strimzi and kind not in _KINDS and match_setting_name(kind, _KINDS):
             instead = f"Check its spelling: assess reads {', '.join(_KINDS)}"
             raise UsageError(
@@ -184,6 +185,7 @@ def _read_kafka(inputs: Inputs, resource: Tree, pools: Sequence[Tree]) -> None:
     if spec["metadataVersion"] and not any(_parse_versions(spec["metadataVersion"])):
         inputs.unclear(spec["metadataVersion"].where, "this metadata version, which decides on ELR, is not known")
     counts = [pool["spec"]["replicas"].text or "" for pool in pools if _has_brokers(pool) and _has_nodes(pool)]
+    # Without pools of brokers, the Kafka resource itself declares the storage.
     if not counts:
         _read_storage(inputs, spec["storage"], has_brokers=True)
     elif all(re.fullmatch(r"[0-9]{1,9}", count) for count in counts):

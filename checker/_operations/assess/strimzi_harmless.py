@@ -125,6 +125,7 @@ def check_resource(inputs: Inputs, resource: Tree, kafkas: Sequence[Tree], pools
         pool_names = {pool["metadata"]["name"].text for pool in pools}
         for pool in (entry for entry in status["kafkaNodePools"].sequence() if entry["name"].text not in pool_names):
             inputs.unclear(pool.where, "this node pool was not given, so its storage is not known")
+    # A status shows that the operator has seen the resource.
     elif not status.pairs and not _is_watched(resource, kafkas):
         inputs.unclear(metadata.where, "by its label strimzi.io/cluster or its namespace, the operator may ignore this")
 
@@ -243,6 +244,7 @@ def _find_unapplied_signs(resource: Tree) -> Iterator[Tree]:
 
 
 def _is_watched(resource: Tree, kafkas: Sequence[Tree]) -> bool:
+    """Whether the resource has a given cluster's label and namespace. An unstated namespace matches any."""
     metadata = resource["metadata"]
     is_topic = resource["kind"].text == "KafkaTopic"
     label = metadata["labels"]["strimzi.io/cluster"].text

@@ -145,6 +145,7 @@ def to_properties(inputs: Inputs, variables: Mapping[str, Setting], image: Image
         setting = replace(variables[name], name=key)
         is_cfg = name.startswith(_BITNAMI_PREFIX)
         where = setting.where or SourceLocation("", 0)
+        # The image drops a variable with the other prefix. That matters for `NODE_SETTINGS`, which the model uses.
         if is_cfg != is_bitnami and not (is_bitnami and key in _BITNAMI_ALIASES):
             if key in NODE_SETTINGS and image is None:
                 reason = f"whether {key} is set depends on the image: KAFKA_ and KAFKA_CFG_ variables are mixed"

@@ -119,6 +119,7 @@ class _Builder:
         self._file = file
         self._as_kubectl = as_kubectl
         self._anchors: dict[str, tuple[Tree, int]] = {}
+        # The depth of each unfinished collection's deepest child. Anchors keep theirs, since an alias nests it again.
         self._depths = [0]
         self._count = 0
 

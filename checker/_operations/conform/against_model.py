@@ -112,7 +112,7 @@ class Model:
     def __init__(self, spec: Spec) -> None:
         self.name = spec.name
         self.has_assumption = spec.all_features().get("assumption", "none") != "none"
-        if self.has_assumption:  # without the guards, a step outside the assumption is no gap
+        if self.has_assumption:  # only record a breach: a forbidden step would look like a gap
             spec = spec.changed(features={"assumption": "watched"})
         source = spec.protocol_source
         if not isinstance(source, KafkaSource) or not (
@@ -156,6 +156,7 @@ class Model:
         """How many events can be compared, the most records or leader epochs in these, and why the rest cannot."""
         records = 0
         size = 0
+        # The model needs epoch 0, and one more to remove a fourth broker at the start.
         initial_epochs = extra_epochs(replicas) + 1
         for length, step in enumerate(run.steps):
             kind = step.event.event

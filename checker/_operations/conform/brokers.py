@@ -39,7 +39,7 @@ VARIANT: Final = "kraft/kafka-4"
 
 #: States of the model, each a hidden step after the one before.
 Path: TypeAlias = "tuple[State, ...]"
-#: A move after which Kafka's brokers match no state of the model, and their state.
+#: A move after which Kafka matches no state of the model: the node before it, its name, and Kafka's answer.
 Parting: TypeAlias = "tuple[Node, str, Any]"
 
 
@@ -175,6 +175,7 @@ class Replication:
             "states",
             len(mismatches) + graph.moves,
             tuple(sorted(differences, key=lambda difference: len(difference.before))),
+            # A difference cuts the exploration short, so the count of unreached states would mean nothing.
             () if mismatches else self._count_model_only_states({node.state for node in graph.edges}),
         )
 
@@ -255,6 +256,7 @@ def _list_model_outcomes(node: Node, move: Move) -> list[State]:
     """The model's possible results of the move. Kafka's broker may do nothing in two cases where the model's acts: it
     or its leader has learned that the partition has no leader; or it follows and still has to forget an epoch."""
     may_stand_still = False
+    # A "replay" command makes a broker apply a record of the controller, which it must never skip.
     if move.command is not None and move.command["do"] != "replay":
         broker = node.real[move.command["broker"]]
         cache = broker["epoch_cache"]

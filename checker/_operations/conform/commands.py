@@ -56,6 +56,7 @@ def _name_command_for_step(step: Step) -> str:
             return f"shrink {broker}"
         case "leader_replays_partition":
             return f"replay {broker}"
+        # The last argument is the leader epoch.
         case "become_leader" | "follow":
             return f"replay {broker} {step.arguments[-1]}"
         case "fetch_unanswered":
@@ -75,6 +76,7 @@ def _list_commands(
         elif leader != NOBODY:
             yield f"fetch {name}", {"do": "fetch", "broker": broker, "answered": True}
             yield f"fetch {name} in vain", {"do": "fetch", "broker": broker, "answered": False}
+        # A broker may learn of any newer election. The model's `requests` has the leader and ISR of each epoch.
         for epoch in range(real[broker]["leader_epoch"] + 1, likeness.value(state, "next_epoch")):
             elected = likeness.value(state, "requests", str(epoch), "leader")
             isr = likeness.members(state, "requests", str(epoch), "isr")

@@ -26,7 +26,11 @@ def compare(ask: Ask) -> Comparison:
 
 
 class Controller(Elections):
-    """Explores the real controller breadth-first, under one election rule and one min.insync.replicas."""
+    """Explores the real controller under one election rule and one min.insync.replicas.
+
+    The inherited `explore` gives Kafka each of the `events`, a kind with its brokers, in every partition state reached,
+    and compares the result with `answers`. `program` names the Java program.
+    """
 
     program: ClassVar[str] = "Controllers"
 

@@ -214,6 +214,7 @@ class _Model:
             orders = [self._apply_in_order(state, ACTIONS[kind], order) for order in permutations(brokers)]
             after = [reached for order in orders for reached in order]
         else:
+            # Choose the broker that the model's action takes first. The preferred leader is the first replica.
             actors = {"alter": (partition.leader,), "prefer": REPLICAS[:1], "elect-by-hand": REPLICAS}.get(
                 kind, brokers
             )

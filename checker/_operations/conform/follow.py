@@ -105,9 +105,10 @@ class _Actions:
         if action not in self._compiled:
             part = replace(self._protocol, steps=tuple(self.steps[action]))
             native = compile_native(part, self._packing, None, user_cache())
+            # `EXPAND` makes the machine code callable. Keeping `native` keeps that code in memory.
             self._compiled[action] = EXPAND(native.expand), native
         count = self._compiled[action][0](state.to_bytes(self._size, "little"), self._successor_buffer, self._numbers)
-        if count < 0:  # the evaluator raises the model's error
+        if count < 0:  # step -count - 1 failed; the evaluator raises its error
             words = [
                 state >> word_index * WORD_BITS & (1 << WORD_BITS) - 1 for word_index in range(self._packing.words)
             ]
@@ -138,6 +139,7 @@ class Follower:
             )
         paths = list(self._cells)
         self._initial = [self._pack_values(dict(zip(paths, state, strict=True)))[1] for state in protocol.initial]
+        # A variable that this model lacks gets an empty mask, so only the value that the model assumes can match.
         for path, value in CONSTANTS.items():
             self._cells.setdefault(path, (0, 0, value, False))
         self._successor_cache: dict[tuple[Event, ...] | None, dict[_State, list[_State]]] = defaultdict(dict)
@@ -165,6 +167,7 @@ class Follower:
                 # The last ones have taken most steps, such as a fetch whose offset will count later.
                 if not (matches := target.matching(reached)[::-1]):
                     return Stuck(target.observation, self._find_nearest_state(reached, target), is_proved=True)
+                # Prefer states that keep the spec's assumption, its conditions on how the cluster is operated.
                 matches = sorted(matches, key=self._read_broken_clause)[:_MAX_CARRIED_STATES]
             for move in target.observation.last_moves:
                 matches = [
@@ -293,6 +296,7 @@ class Follower:
                     if cell := self._cells.get(path):
                         changing |= cell[1]
                         if path in before[index]:
+                            # As `_Target.moving` lists them: the cell's mask, its new bits, and whether it is ordered.
                             moving.append((cell[1], packed[index][1] & cell[1], cell[3]))
             if changes:
                 mask, value = _merge_packed(packed)

@@ -45,6 +45,7 @@ def kafka_jars(version: str) -> Path:
     folder = cache / "kafka" / version
     if not folder.is_dir():
         _fetch(version, folder)
+    # An untested version has no known digest, and passes.
     if TESTED.get(version, digest(folder)) != digest(folder):
         raise MissingError(f"the jars in {folder} are not those that were tested", instead="Remove that folder")
     return folder

@@ -113,6 +113,7 @@ def _start_jvm(command: Sequence[str], workspace: Workspace, errors: IO[str]) ->
         command,
         cwd=workspace.folder,
         env=jvm_environment(),
+        # The temporary folder is not removed while a process holds this descriptor open.
         pass_fds=[workspace.lease],
         stdin=pipe,
         stdout=pipe,

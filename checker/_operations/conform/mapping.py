@@ -124,6 +124,7 @@ class _Reader:
         self.previous_state: Mapping[str, Any] = {"controller": None, "brokers": [{}] * replicas, "acknowledged": None}
         #: The controller; each broker's log, status and pending expansion; the acknowledgements.
         self.parts: list[Values] = [{}] * (3 * replicas + 2)
+        # A new ISR expansion is demanded for one observation only, so the next one must be read afresh.
         self.has_new_expansion = False
 
     def read(self, state: Mapping[str, Any], event: Event) -> list[Values]:
@@ -202,6 +203,7 @@ class _Reader:
         a valid one, and must have none while the current leader has none."""
         replica = state["brokers"][number]["replica"] or {}
         controller = state["controller"]
+        # Only a leader's view has an ISR, and only a request at the current partition epoch can succeed.
         if "isr" not in replica or replica["partition_epoch"] != controller["partition_epoch"]:
             return {}
         old_replica = self.previous_state["brokers"][number].get("replica") or {}

@@ -75,6 +75,7 @@ _ENDS_A_FETCH: Final = ("fetch-request", "fetch-wakeup", "fetch-response", "fetc
 
 @cache
 def _move(actions: str, *arguments: int) -> Move:
+    """Return these actions as alternatives with the same arguments. Adding two moves makes the second a fallback."""
     return tuple((action, arguments) for action in actions.split())
 
 
@@ -182,6 +183,7 @@ class Moves:
                 yield from (retry, retry)  # the first may only undo a refusal
                 yield self._guess_for_outage(kind, number, broker_id)
             case "restart":
+                # A nonzero `value` says that the broker restarts without its failed directory.
                 if old_broker["failed_directory"] and step.event.value and self.is_clean.get(broker_id):
                     yield _move("drop_directory", broker_id)
                 yield _move("register register_cleanly register_uncleanly", broker_id)
@@ -267,6 +269,7 @@ class Moves:
         while records and records[0][0] <= new_view["partition_epoch"]:
             del records[0]
             yield _move(f"{'leader_learns_isr' if is_response else ''} leader_replays_partition", leader)
+        # The leader dropped its ISR request without seeing a new partition epoch.
         if (
             old_view.get("proposal")
             and not new_view["proposal"]
@@ -281,6 +284,7 @@ class Moves:
         if is_current and new_view["proposal"] and not old_view.get("proposal"):
             changed = set(new_view["proposal"]) ^ set(new_view["isr"])
             if len(changed) > 1:
+                # The model encodes a set of replicas as a bit mask.
                 request = _move("propose_shrink_of_several", leader, sum(1 << follower for follower in changed))
             else:
                 request = _move(

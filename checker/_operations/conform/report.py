@@ -74,7 +74,7 @@ def _format_difference_count(comparison: Comparison) -> str:
 
 
 def _describe_model_only_states(comparison: Comparison) -> str:
-    """What the model allows and Kafka never does."""
+    """Describe `beyond`: the model's states that Kafka never reaches, by the step that it would already have taken."""
     if not comparison.beyond:
         return ""
     pending_steps = listed([f"{step} is pending in {count:,}" for step, count in comparison.beyond if step])

@@ -184,6 +184,8 @@ def _describe_differences(outcome: Outcome) -> Iterator[dict[str, str]]:
     assert outcome.stuck is not None
     kafka = outcome.stuck.observation.compared
     model = outcome.stuck.nearest
+    # Values are keyed by path, such as ("quorum", "isr", "A") for the controller's ISR, so this counts the replicas.
+    # With a fourth replica, the model spends one epoch on removing it.
     epoch_offset = extra_epochs(sum(path[:2] == ("quorum", "isr") for path in kafka))
     for variable in outcome.differences:
         name = _VARIABLES.get(variable[-1], variable[-1].replace("_", " "))
@@ -210,6 +212,7 @@ def _value_text(variable: tuple[str, ...], paths: list[tuple[str, ...]], values:
             return "running" if values[variable] else "down"
         case "elr_off":
             return "disabled" if values[variable] else "enabled"
+        # A set has no value of its own, but a flag for each member.
         case _ if variable not in values:
             return f"{{{', '.join(path[-1] for path in paths if values[path])}}}"
         case _ if values[variable] == NOBODY:

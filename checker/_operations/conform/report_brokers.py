@@ -31,6 +31,7 @@ def _build_table(version: str, difference: Difference) -> Iterator[Line]:
     """What changed on either side; a sign marks where they differ."""
     heads = ("", "", "before", "the model", f"Kafka {version}")
     rows: list[list[Piece]] = [[faint(head) for head in heads]]
+    # The model may allow several results, of which the first is closest to Kafka's.
     sides = (difference.question["at"], difference.model[0], difference.kafka)
     for number, brokers in enumerate(zip(*sides, strict=True)):
         name = NAMES[number]

@@ -227,6 +227,7 @@ def _broker_facts(broker: Mapping[str, Any]) -> Iterator[str]:
     if replica is None:
         yield "no online replica"
         return
+    # Only a leader's view has an ISR.
     if "isr" in replica:
         yield f"leads epoch {replica['leader_epoch']}"
         proposal = (

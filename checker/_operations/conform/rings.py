@@ -60,6 +60,7 @@ def ask_again(version: str, differences: Sequence[Difference], patch: Path | Non
     jars = kafka_jars(version)
     remaining_differences = list[Difference]()
     for program in dict.fromkeys(map(_get_program_name, differences)):
+        # `PROGRAM` runs whole brokers, which must repeat all earlier moves. Any other question stands alone.
         replay_differences = _replay_on_brokers if program == PROGRAM else _replay_questions
         with running(program, jars, patch) as ask:
             remaining_differences += replay_differences(

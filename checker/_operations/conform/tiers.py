@@ -44,6 +44,7 @@ def compare(ask: Ask) -> tuple[Comparison, ...]:
         for entries in caches
         for start in range(LOG_SIZE + 1)
     ]
+    # A cache lists (epoch, start offset). A log's last epoch may be empty, but a segment's must have a record.
     lineage_tests = [
         {"program": PROGRAM, "ask": "lineage", "cache": entries, "offset": log_end, "segment": segment, "end": end}
         for entries in nonempty_caches

@@ -24,6 +24,7 @@ LOG_SIZE: Final = 4
 _FIELDS: Final = ("offset", "epoch", "leader_epoch", "end_epoch", "end_offset")
 
 
+# The actions call the model's own rules. A position is validated only if it and the leader both have an epoch.
 @action
 def assignment(state: Any) -> None:
     consumers.await_validation(state, consumers.with_both_epochs, is_assigned=True)

@@ -64,6 +64,7 @@ def disk_spec(diagnosis: Diagnosis) -> str:
         )
     if max(partition.ranks.epochs, default=0) > registration.leader_epoch:
         raise _refusal(diagnosis, "a log is ahead of the metadata", "Add the controllers' directories")
+    # A span is a range of records, and its `holders` are the brokers that still have them.
     if any(not span.holders for span in diagnosis.spans) or all(
         replica.is_absent for replica in partition.replicas.values()
     ):
@@ -98,6 +99,7 @@ def _choose_variant(rules: Rules) -> tuple[str, Variant]:
 
 
 def _choose_bounds(initial: Initial, rules: Rules) -> Bounds:
+    # Fencing the brokers that the controller still believes alive can take one leader epoch each.
     fencing_epochs = 0 if initial.leader is None else len(initial.replicas) - len(initial.fenced)
     return Bounds(
         replicas=len(initial.replicas),
@@ -116,6 +118,7 @@ def _build_initial_state(
 ) -> Initial:
     offsets = _choose_record_boundaries(diagnosis, partition)
     logs = {broker: partition.blocks(broker, Ranks(offsets, ())) for broker in partition.replicas}
+    # `loaded_epochs` is the epoch cache as a broker would have it after loading the log.
     caches = {
         broker: _round_epoch_starts(loaded_epochs(replica), offsets) for broker, replica in partition.replicas.items()
     }
