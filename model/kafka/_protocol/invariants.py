@@ -56,10 +56,10 @@ def agreement(state: State) -> Truth:
     """No two replicas hold different records below both high watermarks."""
 
     def agree(one: Replica, other: Replica) -> Truth:
-        own, peer = state.replicas[one], state.replicas[other]
+        broker, peer = state.replicas[one], state.replicas[other]
         return all_of(
-            implies((at < own.high_watermark) & (at < peer.high_watermark), agree_at(state, one, other, at))
-            for at in own.log.offsets
+            implies((at < broker.high_watermark) & (at < peer.high_watermark), agree_at(state, one, other, at))
+            for at in broker.log.offsets
         )
 
     return all_pairs(state.replicas, agree)
@@ -92,11 +92,11 @@ def no_divergence_below_high_watermark(state: State) -> Truth:
 
 
 def _do_not_diverge(state: State, one: Replica, other: Replica) -> Truth:
-    own, peer = state.replicas[one], state.replicas[other]
-    same_epoch, ends = own.leader_epoch == peer.leader_epoch, (own.high_watermark, peer.high_watermark)
-    settled = own.leader_epoch.is_some & same_epoch & ~own.truncating & ~peer.truncating
+    broker, peer = state.replicas[one], state.replicas[other]
+    same_epoch, ends = broker.leader_epoch == peer.leader_epoch, (broker.high_watermark, peer.high_watermark)
+    settled = broker.leader_epoch.is_some & same_epoch & ~broker.truncating & ~peer.truncating
     # `listed` and `numbered` are `map` and `enumerate` for logs whose size may be unknown.
-    agree = numbered(listed(partial(agree_at, state, one, other), own.log.offsets))
+    agree = numbered(listed(partial(agree_at, state, one, other), broker.log.offsets))
     return all_of(implies(settled, implies((offset < ends[0]) & (offset < ends[1]), same)) for offset, same in agree)
 
 

@@ -81,11 +81,11 @@ def serves_at(state: State, replica: Replica, offset: Number, end: Number, serve
 
 
 def are_equal(state: State, one: Replica, other: Replica) -> Truth:
-    own, peer = state.replicas[one], state.replicas[other]
+    broker, peer = state.replicas[one], state.replicas[other]
     if features.excuses_deleted:
         # Replicas delete independently, so their logs are compared only as far as `agree_at` demands.
-        same_ends = (own.log.length == peer.log.length) & (own.high_watermark == peer.high_watermark)
+        same_ends = (broker.log.length == peer.log.length) & (broker.high_watermark == peer.high_watermark)
         return same_ends & all_of(
-            implies(offset < own.log.length, agree_at(state, one, other, offset)) for offset in own.log.offsets
+            implies(offset < broker.log.length, agree_at(state, one, other, offset)) for offset in broker.log.offsets
         )
-    return (own.log == peer.log) & (own.high_watermark == peer.high_watermark)
+    return (broker.log == peer.log) & (broker.high_watermark == peer.high_watermark)

@@ -48,11 +48,11 @@ def _agrees_with(state: State, leader: Replica, isr: SetValue, brokers: Brokers)
 def no_divergence_below_high_watermark(state: State) -> Truth:
     # Two replicas that have truncated for the same epoch hold the same records below both high watermarks.
     def do_not_diverge(one: Replica, other: Replica) -> Truth:
-        own, peer = state.replicas[one], state.replicas[other]
-        settled = own.leader_epoch.is_some & ~own.truncating & peer.leader_epoch.is_some & ~peer.truncating
-        agree = numbered(listed(partial(agree_at, state, one, other), own.log.offsets))
-        end = minimum(own.high_watermark, peer.high_watermark)
-        same_epoch = own.leader_epoch == peer.leader_epoch
+        broker, peer = state.replicas[one], state.replicas[other]
+        settled = broker.leader_epoch.is_some & ~broker.truncating & peer.leader_epoch.is_some & ~peer.truncating
+        agree = numbered(listed(partial(agree_at, state, one, other), broker.log.offsets))
+        end = minimum(broker.high_watermark, peer.high_watermark)
+        same_epoch = broker.leader_epoch == peer.leader_epoch
         return implies(settled & same_epoch, all_of(implies(offset < end, same) for offset, same in agree))
 
     return all_pairs(state.replicas, do_not_diverge)
