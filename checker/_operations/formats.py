@@ -78,6 +78,7 @@ class Format:
 def other_format(text: str, file: str) -> Format | None:
     """Return the format, or None for the properties of a Kafka node or client and for text that shows no format."""
     # Other formats need not have valid \u escapes.
+    # Parse any text as properties. An entry's `start` is the raw beginning of its line, with the indentation.
     entries = list(parse_entries(text.replace("\\u", "\\U"), file))
     name, line = next(_find_format_signs(text, entries), ("", 0))
     if name not in (YAML, JSON):

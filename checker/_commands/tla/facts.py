@@ -37,7 +37,10 @@ def build_domain_test(domain: Scalar, item: Term) -> Term:
 
 
 def list_read_conditions(read: Term) -> tuple[Term, ...]:
-    """Return the conditions under which TLA+ defines a read of a map (ENTRY) or of a sequence (ELEMENT)."""
+    """Return the conditions under which TLA+ defines a read of a map (ENTRY) or of a sequence (ELEMENT).
+
+    Where they fail, the model reads the domain's lowest value.
+    """
     if read.op is Op.ENTRY:
         return split_conjuncts(build_domain_test(read.args[0].domain.key, read.args[1]))
     if read.op is Op.ELEMENT:

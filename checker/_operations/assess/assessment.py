@@ -286,7 +286,7 @@ class _GroupAssessor:
             is_likely_safe = settings.replicas == 1 or (settings.acks == "all" and not settings.unclean)
             combined = combined_scenario(settings, scenario, self.scenarios) if is_likely_safe else None
             return spec_for(self.release, settings, combined) if combined else None
-        # `EXPANSIONS` let a follower join the ISR unawaited, which should not matter if a write needs all replicas.
+        # The `EXPANSIONS` bugs admit a lagging follower to the ISR, which should not matter if min ISR is all replicas.
         if bug in EXPANSIONS and settings.min_isr == settings.replicas:
             bug_features = {name: rule for expansion_bug in EXPANSIONS for name, rule in expansion_bug.features.items()}
             return scenario_spec(self.release, settings, scenario, bug_features, "with the bugs of ISR expansions")

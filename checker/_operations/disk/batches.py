@@ -140,6 +140,7 @@ def scan_past_damage(tail: Tail, offset: int) -> Iterator[Batch]:
                 cursor = magic - _MAGIC_AT
                 batch = Batch._make(HEADER.unpack_from(window, cursor))
                 is_near = 0 <= batch.base_offset - offset < 2**31  # as in any one segment
+                # Any byte may be 2, so also demand a plausible offset and a record count that matches the offsets.
                 is_valid = is_near and batch.is_original and not _check_header(batch, end - window_start - cursor)
                 if is_valid:
                     yield batch

@@ -67,6 +67,7 @@ def command(
     require_writable(report.parent if report else None, json_file)
     require_writable(spec.parent if spec else None, None)
     if report:
+        # An existing folder is replaced only if it is empty, or has the `SIGN` of an earlier report.
         require_replaceable(report, SIGN)
     checksum = crc32c() if verify else None
     question = Question(

@@ -242,6 +242,7 @@ def _apply_to_broker(cluster: Cluster, entry: Entry, fields: Mapping[str, Any]) 
     registration = cluster.brokers.get(broker)
     match entry.record.kind:
         case Kind.REGISTER_BROKER:
+            # A broker that registers again as fenced has not yet served in its new epoch.
             active_epoch = registration.active_epoch if registration and fields["fenced"] else epoch
             cluster.brokers[broker] = BrokerRegistration(
                 epoch, fields["fenced"], fields.get("log_dirs") or (), active_epoch
@@ -261,5 +262,6 @@ def _apply_to_broker(cluster: Cluster, entry: Entry, fields: Mapping[str, Any]) 
             event = "fenced" if registration.is_fenced else "unfenced"
         case _:
             return
+    # A record from a snapshot has no time, and describes a state rather than an event.
     if entry.timestamp != NO_TIME:
         cluster.broker_history.append(BrokerChange(entry.offset, entry.timestamp, broker, event))

@@ -58,6 +58,8 @@ def _list_versions(
     ]
     if max(replica.high_watermark or 0 for replica in partition.replicas.values()) < end <= committed_end:
         candidate_sets = [versions]  # acknowledged, after the last checkpoint
+    # A sole candidate is certain if a committer still has the records or their epoch (-1 is unknown), or if no replica
+    # knows of a newer epoch there.
     is_identified = any(
         replica.holds(start, end) or epoch_at(replica.epoch_cache, start) >= 0 for replica in committers
     )
@@ -116,6 +118,7 @@ def is_superseded(partition: Partition, broker: int, *, presumably: bool = False
     replica = partition.replicas[broker]
     for peer in partition.replicas.values():
         divergence = partition.parting(broker, peer.broker)
+        # `vouched` is the stored high watermark, capped at the log's end.
         committed_end = peer.log.end if presumably and peer.high_watermark is None else peer.vouched
         if (
             divergence

@@ -91,6 +91,7 @@ def _explore_start_orders(stopped_state: Situation, rules: Rules) -> dict[tuple[
     """
     startable = {replica for replica, clean in enumerate(stopped_state.clean) if clean is not None}
     final_outcomes: dict[tuple[frozenset[int], int], set[Outcome]] = {}
+    # Each node has a set of outcomes, since the controller may fence the stopped brokers in any order.
     frontier = {(frozenset[int](), all_fenced(stopped_state, rules))}
     while frontier:
         next_frontier = set()

@@ -80,6 +80,7 @@ def copies_for(found: Diagnosis) -> list[Copy]:
     if not sound_brokers or len(replicas) < len(found.history[-1].registration.replicas):
         return []
     source = min(sound_brokers, key=lambda broker: (stakes[broker], broker))
+    # A start says who leads once some brokers are up. `alternatives` has those for other values of unknown settings.
     starts = [*found.starts, *(start for _, other_starts in found.alternatives for start in other_starts)]
     is_predicted = all(judgement.kind is not kinds.NOT_JUDGED for judgement in found.judgements)
     electable = [election.leader for election in found.leaders(starts)] if is_predicted else replicas
@@ -101,6 +102,7 @@ def with_moves_finished(diagnosis: Diagnosis) -> tuple[Diagnosis, list[Copy]]:
     """Return the diagnosis once moves between a broker's disks are finished, and all copies that the repair needs.
     A move's destination, the future log, gets the same content as the current log will have.
     """
+    # `_finished` is set only if an unfinished move would lose records.
     move_copies, after_moves = diagnosis._finished or ((), diagnosis)
     copies = {copy.to_broker: copy for copy in copies_for(after_moves)}
     return after_moves, [

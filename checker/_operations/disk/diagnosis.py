@@ -70,6 +70,7 @@ def _examine_cluster(inventory: Inventory, question: Question, observer: Observe
     def add_node_facts(plan: Plan) -> Plan:
         return replace(
             plan,
+            # The voters are the controllers, so these nodes have both roles.
             combined=tuple(node for node in cluster.voters if node in cluster.brokers),
             not_given=tuple(sorted(cluster.brokers.keys() - brokers)),
             unfenced=tuple(

@@ -27,6 +27,7 @@ class Parting:
 
 def parting(one: Log, other: Log, cleanup: Cleanup = DELETE_ONLY) -> Parting | None:
     """Compare two logs where both have records, and return None if they agree there. Raises `OSError`."""
+    # Equal digests mean equal batch headers, which saves reading the logs again.
     if one.digest is not None and one.digest == other.digest:
         return None
     first_difference: Parting | None = None
@@ -70,6 +71,7 @@ def divergence(one: Replica, other: Replica, cleanup: Cleanup) -> Parting | None
         other_epoch = epoch_at(other_epochs, offset)
         epochs_differ = epoch != other_epoch and min(epoch, other_epoch) >= 0  # -1 means unknown
         mismatch_start = (mismatch_start or Parting(offset, (epoch, other_epoch), clash)) if epochs_differ else None
+        # `highest_epoch` is an upper bound on a log's epoch at that offset, even if the record is gone.
         if (epoch_bound := other.highest_epoch(offset)) < epoch:
             return mismatch_start or Parting(offset, (epoch, epoch_bound), clash)
         if (epoch_bound := one.highest_epoch(offset)) < other_epoch:

@@ -103,6 +103,7 @@ def elected_uncleanly(found: Situation, rules: Rules, outcome: Outcome) -> Outco
     quorum = outcome.quorum
     if quorum.leader != NO_LEADER or not quorum.unfenced:
         return outcome
+    # Kafka takes the first unfenced replica of the assignment. `False` is `clean`, which only a registration uses.
     return Outcome(
         _take_step(_model_for(found, rules), quorum, "elect_by_hand", min(quorum.unfenced), False), How.UNCLEAN
     )
@@ -179,6 +180,7 @@ _cached_model = cache(_Model)
 
 def _model_for(situation: Situation, rules: Rules) -> _Model:
     replicas = len(situation.clean)
+    # Min ISR affects elections only through the ELR, so without ELR one model serves all values.
     return _cached_model(replicas, rules.elr, min(rules.min_isr, replicas) if rules.elr else 1)
 
 

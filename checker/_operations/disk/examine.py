@@ -113,6 +113,7 @@ class Examiner:
         else:
             cleaned_offset = self._inventory.cleaned(name)
             compacted = cleaned_offset > 0 if settings.compacted is None else settings.compacted
+            # If compaction was on earlier and no checkpoint says how far it got, it may explain any gap.
             cleanup = Cleanup(
                 compacted or (settings.was_compacted and not cleaned_offset), settings.tiered, cleaned_offset
             )
@@ -134,6 +135,7 @@ class Examiner:
     ) -> Diagnosis:
         acknowledged = self._question.acknowledged.get(diagnosis.name, ())
         end = max([committed_end(partition, acknowledged), *(replica.high_watermark or 0 for replica in replaced_logs)])
+        # A span is one version of a range of records, with the brokers that hold it.
         spans = (
             tuple(spans_with_deleted_logs(partition, replaced_logs, end))
             if replaced_logs
@@ -218,6 +220,7 @@ class Examiner:
             yield leftover
         elif len(diagnosis.leading) == len(registration.replicas) and not diagnosis.leaders(diagnosis.starts):
             yield inconclusive("No replica can be elected without an unclean election")
+        # A majority of the controllers has the metadata below `confirmed`. `problems` with it are reported elsewhere.
         confirmed_assignments = [
             change.registration.replicas for change in diagnosis.history if change.offset < self._cluster.confirmed
         ]
@@ -340,6 +343,7 @@ def _find_records_behind_damage(partition: Partition, replaced_logs: Sequence[Re
 def _find_records_only_in_tail(tail: Tail, start: int, replicas: Collection[Replica]) -> Iterator[Judgement]:
     unique_ranges = (
         (batch.base_offset, batch.end_offset)
+        # A segment's name starts with its base offset, in 20 digits.
         for batch in scan_past_damage(tail, max(int(tail.file.name[:20]), start))
         if not any(
             replica.holds(batch.base_offset, batch.end_offset)

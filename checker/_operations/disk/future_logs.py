@@ -49,9 +49,11 @@ class Move(NamedTuple):
 def compare_move(current: Replica, future: Replica, cleanup: Cleanup) -> Move:
     """Compare the two logs. The current log's high watermark also covers the records they share. Raises `OSError`."""
     old_log = _with_unused_broker_id(current)
+    # Treat the two logs as the replicas of a nameless partition.
     log_pair = compared("", 0, [old_log, future], cleanup)
     spans = spans_of(log_pair, max(current.high_watermark or 0, future.high_watermark or 0))
     lost_ranges = ranges_of(span for span in spans if span.holders == {old_log.broker})
+    # A log is worse if the other has committed a later epoch since they diverged, or else if it lacks more.
     current_cost, future_cost = (
         (is_superseded(log_pair, broker), size(lacking(spans, broker))) for broker in (old_log.broker, future.broker)
     )

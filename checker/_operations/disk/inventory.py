@@ -228,6 +228,7 @@ class Inventory:
         if broker is None:
             located.not_given.append(node)
             return
+        # The controller drops a failed directory from the broker's registration, while the partition still names it.
         has_failed = (
             bool(broker.registered) and directory_id not in broker.registered and directory_id not in _ANY_DIRECTORY
         )
@@ -245,6 +246,7 @@ class Inventory:
         elif has_failed and not broker.new:
             located.offline.append(node)
         elif assigned_dirs or broker.is_complete:
+            # The folder is really gone, so Kafka will create an empty replica. Choose its likeliest directory.
             checkpointed_dirs = [log_dir for log_dir in broker.directories if name in log_dir.high_watermarks]
             directory = (assigned_dirs or checkpointed_dirs or broker.new or broker.directories)[0]
             located.replicas.append(
@@ -297,6 +299,7 @@ def _build_broker(
         if not (directory.partitions and (directory.high_watermarks or directory.recovery_points))
     )
     new_dirs = tuple(directory for directory in unused if directory.identity.directory not in registered | assigned_ids)
+    # A shutdown counts as clean only if every directory has a marker with the broker's registered epoch.
     epochs = {directory.clean_stop.broker_epoch if directory.clean_stop else None for directory in directories}
     is_clean = registration is not None and epochs == {registration.epoch} and not missing
     return Broker(directories, registered, missing, new_dirs, is_clean)
@@ -345,6 +348,7 @@ def _load_metadata(
         return None, [inconclusive(f"The metadata log in {log.folder} cannot be read: {error}")]
     cluster.confirmed = metadata_log.confirmed_end(log, logs)
     cluster.voters = voters
+    # A tail is the invalid rest of a file. In the last segment, that is normal after a crash.
     damaged.update(tail.file for tail in tails if tail.file not in log.segments[-1:])
     problems = [
         replace(inconclusive(f"The metadata file {file} is damaged"), files=(file,)) for file in sorted(damaged)

@@ -116,6 +116,7 @@ def _judge_missing_offsets(partition: Partition, replica: Replica, start: int, c
         is_compacted = log.thinned and (is_shared or (log.thinned > end and not partition.cleanup.cleaned))
         if end > start and not is_compacted:
             yield Judgement(kinds.POSSIBLE_HOLE, brokers, (_segment_at(replica, first_offset),), (first_offset, end))
+    # The recovery point is the offset up to which the broker had flushed.
     if (replica.recovery_point or 0) > max(log.end, committed):
         flushed = offsets_text(log.end, replica.recovery_point or 0)
         yield inconclusive(f"Broker {replica.broker} has lost the flushed {flushed}, which may have been committed")
@@ -130,6 +131,7 @@ def _judge_epoch_cache(replica: Replica) -> Iterator[Judgement]:
     log = replica.log
     cache = replica.epoch_cache
     first_offset = max(replica.start, cache[0][1] if cache else 0)
+    # Both lists have (epoch, start offset). Test each epoch at both ends, or with gaps only where a record is certain.
     for (epoch, start), (_, end) in pairwise((*log.epochs, (-1, log.end))):
         for offset in (start,) if log.has_gaps else (max(start, first_offset), end - 1):
             if first_offset <= offset < end and (cached_epoch := epoch_at(cache, offset)) != epoch:

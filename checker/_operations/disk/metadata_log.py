@@ -167,6 +167,7 @@ def voters_of(logs: Sequence[MetadataLog]) -> tuple[int, ...]:
 def common_end(log: MetadataLog, other: MetadataLog) -> int:
     """Return the offset up to which two copies are known to be equal."""
     ends = dict(other.epoch_ends)
+    # Two Raft logs that have a record of the same epoch at one offset are equal up to there.
     return max((min(end, ends[epoch]) for epoch, end in log.epoch_ends if epoch in ends), default=0)
 
 
@@ -175,6 +176,7 @@ def confirmed_end(log: MetadataLog, others: Sequence[MetadataLog]) -> int:
     voters = voters_of([log, *others])
     ends = sorted({copy.node: common_end(log, copy) for copy in (*others, log) if copy.node in voters}.values())
     majority = len(voters) // 2 + 1
+    # A snapshot has only committed records, and its name starts with its end offset.
     in_snapshot = int(log.snapshot.name[:20]) if log.snapshot else 0
     return max(in_snapshot, ends[-majority] if len(ends) >= majority else 0)
 

@@ -95,6 +95,7 @@ class Partition:
         )
         partings = (self.parting(broker, candidate) for candidate in (peer, *agreeing_brokers))
         divergence_offsets = [parting.offset for parting in partings if parting]
+        # Records of an epoch that the peer cannot have had are not among those that it deleted.
         epoch_bound = self.replicas[peer].highest_epoch(start - 1)
         newer_starts = [offset for epoch, offset in self.replicas[broker].epoch_cache if epoch > epoch_bound]
         return min([start, *divergence_offsets, *newer_starts])
@@ -118,6 +119,7 @@ class Partition:
         ends.
         """
         replicas = self.replicas.values()
+        # `loaded_epochs` is the epoch cache as the broker will have it after recovery.
         starts = [entry for replica in replicas for entry in (*replica.epochs, *loaded_epochs(replica))]
         ends = [offset for replica in replicas for offset in (replica.start, replica.log.end, replica.vouched)]
         watermarks = [replica.high_watermark or 0 for replica in replicas]

@@ -30,6 +30,7 @@ def timeline_of(diagnosis: Diagnosis, partition: Partition, leaders: tuple[int, 
     """Return frame 0 with the logs on disk, and a further frame for the election of each of `leaders`."""
     drawer = _Drawer(diagnosis, partition)
     elections = [election for election in diagnosis.leading if election.leader in leaders]
+    # The empty arguments of `Frame` and `Timeline` are parts that only a counterexample has.
     frames = (
         Frame(0, "", ON_DISK, tuple(map(drawer.draw_on_disk, partition.replicas)), ()),
         *(
@@ -65,6 +66,7 @@ class _Drawer:
         return tuple(offset for offset in self._ranks.offsets if offset >= first_offset)
 
     def _position(self, offset: int) -> int:
+        """Return the number of blocks that begin below the offset."""
         return sum(start < offset for start in self.offsets)
 
     def draw_on_disk(self, broker: int) -> DrawnLane:

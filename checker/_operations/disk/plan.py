@@ -67,6 +67,7 @@ class _Choice(NamedTuple):
 def plan_for(partitions: Sequence[Diagnosis], brokers: Iterable[int] = (), copies: Sequence[Copy] = ()) -> Plan:
     """Return the plan once the `copies` are made, with further `brokers` last. It is empty if any order will do."""
     affected = [diagnosis for diagnosis in partitions if diagnosis.weight is not Weight.REMARK]
+    # By partition, whose log each broker will start with: its own, unless a copy replaces it.
     log_sources = {
         diagnosis.name: {election.leader: election.leader for election in diagnosis.leading} for diagnosis in affected
     }
@@ -185,6 +186,7 @@ def _list_losses(diagnosis: Diagnosis, leaders: Mapping[int, Leading], *, is_com
             span for span in diagnosis.spans if any(start <= span.start < end for start, end in lost_ranges)
         )
         spans = (span for span in spans_in_range if span.is_committed == is_committed and not span.holders >= logs)
+        # A log that an unfinished move between disks will delete is no holder, but its backup has the records.
         moves = (judgement for judgement in diagnosis.judgements if judgement.kind is kinds.FUTURE_LOG)
         moving_brokers = (
             move.brokers[0]
@@ -220,6 +222,7 @@ def _find_followers_to_rebuild(
     for broker in partition.replicas.keys() - leaders.keys():
         source_broker = log_source[broker]
         elections = (election for election in leaders.values() if election.leader != source_broker)
+        # `cuts` has the offset to which each follower truncates, which may lie past the point of divergence.
         stays_diverged = any(
             election.cuts[source_broker] > partition.same_until(source_broker, election.leader)
             for election in elections
@@ -248,6 +251,7 @@ def _best_order(cases: Counter[_Case]) -> list[int]:
     cases_by_broker: dict[int, list[_Case]] = {}
     for case in cases:
         for broker, clean in zip(case.replicas, case.situation.clean, strict=True):
+            # None marks a replica whose directory was not given, and which the plan does not start.
             if clean is not None:
                 cases_by_broker.setdefault(broker, []).append(case)
 

@@ -112,6 +112,7 @@ class Replica:
         if not self.log.has_gaps:
             return self.log.epochs
         entries = (*self.log.epochs, *(entry for entry in self.epoch_cache if entry[1] < self.log.end))
+        # Keep the lowest start offset of each epoch.
         return tuple(sorted(dict(sorted(entries, reverse=True)).items()))
 
     def highest_epoch(self, offset: int) -> int:
@@ -180,6 +181,7 @@ def absent_replica(name: str, directory: LogDirectory, *, with_checkpoints: bool
     log = Log((), 0, 0, (), None, None, is_cut=False, has_gaps=False, digest=0)
     node = directory.identity.node
     path = directory.path
+    # It has no epoch cache, topic id or checkpointed offsets, and the last argument is `is_absent`.
     replica = Replica(node, path / name, path, log, (), None, None, None, None, directory.clean_stop, (), True)
     if not with_checkpoints:
         return replica
@@ -254,6 +256,7 @@ class _LogScanner:
     def read_segment(self, base: int, file: Path, checksum: Checksum | None) -> Tail | None:
         """Add a segment, and return whatever follows its last valid batch."""
         tails: list[Tail] = []
+        # A gap after damage is a certain hole, and a gap after a .swap file is the work of compaction.
         is_gap_explained = self.after_damage or self.after_swap
         if self.cleanup.compacted and not is_gap_explained and base > max(self.end, self.cleanup.cleaned):
             self.suspect.append((self.end, base))
@@ -331,4 +334,5 @@ def _recover_epoch_cache(cached: Epochs, recovered: Epochs, log_start: int, log_
             entries.pop()
         entries.append((epoch, start))
     entries_in_log = [(epoch, max(start, log_start)) for epoch, start in entries if start < log_end]
+    # Of several epochs that start at one offset, keep the last.
     return tuple(entry for entry, next_entry in pairwise([*entries_in_log, (-1, -1)]) if next_entry[1] != entry[1])

@@ -124,6 +124,7 @@ def _partition_lines(diagnosis: Diagnosis, if_leads: int | None, width: int) -> 
     if diagnosis.partition:
         leaders = () if if_leads is None else (if_leads,)
         timeline = timeline_of(diagnosis, diagnosis.partition, leaders)
+        # Frame 0 draws the logs as they are on disk, and a further frame draws them after that broker's election.
         lanes = Lanes(timeline, width, full=True)
         for frame in timeline.frames:
             if frame.number:

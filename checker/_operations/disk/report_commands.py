@@ -159,6 +159,7 @@ class Commands:
         source, target, temp = map(self._quote_path, (copy.source, copy.target, temp_folder))
         require_absent = (f"test ! -e {target} &&",) if copy.is_new else ()
         trim_torn_tail: Command = ()
+        # The source ends in an incomplete batch, which the copy must not have.
         if copy.torn:
             segment, valid_size = copy.torn
             trim_torn_tail = (f"truncate -s {valid_size}", f"{self._quote_path(temp_folder / segment)} &&")
@@ -178,6 +179,7 @@ class Commands:
         return Instruction(text, [*commands, *(_start_command(f"controller-{node}") for node in plan.combined)])
 
     def _describe_broker_starts(self, plan: Plan) -> Iterator[Instruction]:
+        """Yield one instruction for each run of starts, up to a step that names partitions for an unclean election."""
         brokers: list[int] = []
         for step in plan.steps:
             brokers.append(step.broker)

@@ -125,6 +125,7 @@ def _diagnosis_document(diagnosis: Diagnosis, plan: Plan) -> dict[str, Any]:
         "starts": _starts_document(diagnosis.starts),
         "advice": list(advice(diagnosis, plan)),
         "rules": asdict(diagnosis.rules) if diagnosis.rules else None,
+        # The elections under other possible values of unknown settings.
         "alternatives": [
             {"rules": asdict(rules), "starts": _starts_document(starts)} for rules, starts in diagnosis.alternatives
         ],

@@ -68,6 +68,7 @@ def cause_of(found: Diagnosis) -> Cause:
     """
     worst = min(found.judgements, key=lambda judgement: kinds.KINDS.index(judgement.kind), default=None)
     losing_elections = [election for election in found.leaders(found.starts) if election.loses]
+    # `LASTING` is the damage that replication does not repair.
     damage = "".join(f" {judgement.text}" for judgement in found.judgements if judgement.kind in kinds.LASTING)
     # a move between disks is unfinished, and this has the diagnosis after finishing it
     if found._finished:
@@ -152,6 +153,7 @@ def sections(findings: Findings, full: bool) -> Iterator[Section]:
     yield from _plan_sections(findings, commands, full)
     remarks = [(diagnosis.name, judgement) for diagnosis in findings.partitions for judgement in diagnosis.judgements]
     remarks += [("", judgement) for judgement in findings.judgements]
+    # Earlier unclean elections come first, so that abridging the list does not hide them.
     remarks.sort(key=lambda entry: entry[1].kind is not kinds.PAST_ELECTION)
     if notes := dict.fromkeys(
         (name, judgement.text) for name, judgement in remarks if judgement.kind.weight is Weight.REMARK

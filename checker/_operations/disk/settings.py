@@ -105,9 +105,10 @@ def topic_settings(cluster: Cluster, topic: str, files: Sequence[StaticConfig], 
         return not controllers and any(setting is None or setting.level is Level.STATIC for setting in settings)
 
     elr = cluster.features.get(ELR_FEATURE, 0) > 0
-    # the controller caps min ISR at its replicas
+    # The controller caps every partition's min ISR at the number of replicas of partition 0.
     first_partition = cluster.changes(topic, 0)
     factor = max(len(first_partition[-1].registration.replicas), 1) if first_partition else 1
+    # Any of the `voters` may become the active controller. Without a controller's file, the brokers' are a guess.
     settings = resolve_at_nodes(UNCLEAN_ELECTION, cluster.voters, controllers or files)
     unclean_values = sorted((setting is not None and setting.boolean() for setting in settings), reverse=True)
     if is_unknown(settings):

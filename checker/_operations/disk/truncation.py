@@ -130,6 +130,7 @@ def _build_replica_state(epoch_starts: MapValue, offsets: Range, log_end: int, h
 
 
 def _build_epoch_cache(entries: Epochs, epochs: Range, offsets: Range) -> MapValue:
+    """Return the entries as the model's map from epoch to start offset, made of constants instead of variables."""
     starts = dict(entries)
     values = (ex.constant(starts[epoch] * _RANK_SPACING if epoch in starts else _NO_OFFSET) for epoch in epochs.codes())
     return MapValue(Map(epochs, Option(offsets)), Computed(tuple(values)), 0)

@@ -100,6 +100,7 @@ def run(
         plan = replace(plan, settings=replace(plan.settings, _patch=patch))
     elif patched:
         raise UsageError("--patched needs --classes", instead="Add --classes DIR")
+    # `OBSERVERS` has the properties whose violation a Kafka client can see.
     if plan._violates and plan._violates not in OBSERVERS:
         warn(f"lab cannot observe {plan._violates}, and will only compare the steps.")
     with live_progress(quiet) as observer:
@@ -117,6 +118,7 @@ def _load_plan(name: str, model_options: Known, version: str, controls: dict[str
     try:
         path = trace_path(name)
     except UsageError as error:
+        # The name may be a misspelt scenario.
         if is_slip(name, SCENARIOS):
             error.instead = nearest(name, SCENARIOS)
         raise

@@ -200,6 +200,7 @@ class RunningCluster:
         if not self._nodes._is_running(broker):
             return False
         try:
+            # Any response will do, even an error. A current epoch of -1 skips the broker's check of it.
             self.epoch_end(broker, -1, 0)
         except ConnectionError:
             return False
@@ -216,6 +217,7 @@ class RunningCluster:
         """Fetch the whole log as a consumer would. Return None if the broker does not serve the partition."""
         port = self._nodes.ports[broker]
         fetched = wire.fetch_as_consumer(port, self._log_start(broker)) if self._is_serving(broker) else None
+        # The pair has the records by offset, and the high watermark.
         if fetched and max(fetched[0], default=-1) >= fetched[1]:
             # Partition.readRecords takes the high watermark before the records, and it may advance in between.
             fetched = wire.fetch_as_consumer(port, self._log_start(broker))
@@ -273,6 +275,7 @@ class RunningCluster:
         values = self._settings.values
         producer_id = self._producer_ids.get(value, -1)
         port = self._nodes.ports[leader]
+        # A compacted topic refuses records without a key.
         return wire.Write(port, value, values[ACKS], _producer_id=producer_id, _has_key=CLEANUP in values)
 
     def _accepts_writes(self) -> bool:

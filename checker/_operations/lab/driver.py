@@ -34,7 +34,11 @@ _ISR_RESPONSE_LOGGED: Final = re.compile("ISR updated to|Failed to alter partiti
 
 
 class Driver(RunningCluster):
-    """Forces faults through the relay."""
+    """Forces faults through the relay.
+
+    Of the inherited methods, `_wait` raises if its condition stays false, whereas `poll` gives up sooner and returns
+    None. `partition()` is the controller's view, and `marks` has the end of the metadata log after each step.
+    """
 
     def __init__(self, settings: Settings, nodes: Nodes, relay: Relay) -> None:
         super().__init__(settings, nodes)
@@ -99,6 +103,7 @@ class Driver(RunningCluster):
 
     def _launch(self, broker: int) -> None:
         link = self._relay.links[broker]
+        # Have the relay ignore late heartbeats of the old process.
         if link.heartbeat:
             link.ended_epoch = link.heartbeat.broker_epoch
         link.kept = False
@@ -125,6 +130,7 @@ class Driver(RunningCluster):
 
     def fence(self, broker: int) -> None:
         link = self._relay.links[broker]
+        # Only a heartbeat tells the controller of the failed directory, so let those pass before the session ends.
         if link.kept and broker in self._failed_disks:
             link.heartbeats_pass = True
             self._wait(
@@ -273,6 +279,8 @@ class Driver(RunningCluster):
             if exchange is None or exchange.response is None:
                 return False
             code, divergence = wire.fetch_outcome(exchange.response, exchange.version)
+            # `divergence` is the offset to truncate to, or -1. Any other response is delivered, and the next fetch
+            # tried.
             if code in (0, error) and (diverges or divergence < self._log_end(follower)):
                 self._fetch_responses[follower, leader] = exchange
                 return True

@@ -109,6 +109,7 @@ def automatic_elections(states: Sequence[ModelState], steps: Sequence[Step], is_
                 why = f"With {UNCLEAN}=true, Kafka elects a leader in step {number}, and the trace does not"
                 raise UsageError("this trace cannot be forced on a cluster", why=why)
             continue
+        # Kafka goes straight from the old leader to the new one, without the model's leaderless epoch.
         if states[number - 1]["quorum"]["leader"] is not None:
             skipped_epochs.add(quorum["leader_epoch"])
         early[number] = steps[next_change - 1][1]["replica"]
@@ -121,6 +122,7 @@ def automatic_elections(states: Sequence[ModelState], steps: Sequence[Step], is_
     for state in fitted_states:
         for part in (state["quorum"], *state["replicas"].values()):
             part["leader_epoch"] = to_kafka_epoch(part["leader_epoch"])
+        # `unread` has, by leader epoch, the metadata records that the leader has yet to read.
         if "unread" in state:
             remaining_records = {
                 epoch: records for epoch, records in state["unread"].items() if int(epoch) not in skipped_epochs

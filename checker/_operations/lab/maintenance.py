@@ -59,6 +59,7 @@ def operations(position: Position, settings: Settings) -> Operations | None:
                 raise CannotForce("lab fails only one directory of a broker")
             return [partial(Driver._fail_directory, broker=position.broker("replica"))]
         case "drop_directory":
+            # That control replaces the failed disk instead of dropping it.
             is_replaced = FAILED_DIRECTORY in position.controls
             return [
                 partial(Driver._remove_failed_directory, broker=position.broker("replica"), is_replaced=is_replaced)
@@ -96,6 +97,7 @@ def is_cancelled(position: Position) -> bool:
 
 
 def _plan_cancellation(position: Position) -> Operations:
+    # `NAMES` has a letter for each broker that lab can start.
     if len(position.before["replicas"]) == len(NAMES):
         raise CannotForce("it needs a further broker to keep the reassignment from completing")
     if position.before["quorum"]["adding"] != [position.given["replica"]]:

@@ -24,6 +24,7 @@ _SENDS: Final = ("send_fetch", "send_diverging_fetch")
 def operations(position: Position) -> Operations | None:
     """Return the calls that force the step, or None if the step is not about a single message."""
     fetch_operations = _plan_fetch(position)
+    # Some models have separate steps for AlterPartition requests and responses. Only those are planned here.
     return (
         _plan_isr_change(position)
         if fetch_operations is None and metadata.has_isr_messages(position.before)
@@ -44,6 +45,10 @@ def plan_before_step(position: Position) -> Iterator[partial[None]]:
 
 
 def _tell_of_follower(position: Position) -> Iterator[partial[None]]:
+    """Let the leader read that the follower is unfenced, or it would not ask to add it to the ISR.
+
+    That is done only if the leader `is_current`, so that it learns nothing that the model's leader has yet to read.
+    """
     if metadata.is_current(position.before, position.given["leader"]) and position.given[
         "follower"
     ] in fitting.find_active_replicas(position.before):
@@ -62,6 +67,7 @@ def _restart_lag_timers(position: Position) -> Iterator[partial[None]]:
         is_idle = all(follower[key] == replica[key] for key in ("log", "leader_epoch")) and not _awaits_response(
             follower
         )
+        # `positions` has each follower's fetch offset, as the leader last saw it.
         if name not in (leader, *next_shrink) and is_idle and replica["positions"][name] == len(replica["log"]):
             yield partial(Driver.fetch, follower=broker_id(name), leader=broker_id(leader))
 
@@ -166,6 +172,7 @@ def _plan_metadata_read(position: Position) -> Operations:
     A leader sends one AlterPartition request at a time, so a request that the record makes invalid gets its refusal
     first.
     """
+    # The pair has the leader's name, and the step up to which it reads the metadata log.
     delivery = metadata.find_metadata_read(position.states[: position.number + 1], position.steps[: position.number])
     assert delivery is not None
     leader = position.broker("leader")

@@ -35,12 +35,14 @@ def has_read_partition(state: ModelState, leader: str | None) -> bool:
     if leader is None or leader != state["quorum"]["leader"]:
         return False
     replica = state["replicas"][leader]
+    # `known_record` is a record that the leader has not read, but knows from an AlterPartition response.
     if (
         replica["leader_epoch"] != state["quorum"]["leader_epoch"]
         or replica.get("known_record")
         or not replica.get("up", True)
     ):
         return False
+    # The unread records form a queue, whose first entry has no ISR if it is empty.
     return not state["unread"][str(replica["leader_epoch"])]["0"]["isr"]
 
 
@@ -69,6 +71,7 @@ def find_metadata_read(states: Sequence[ModelState], steps: Sequence[Step]) -> t
             return leader, _find_last_step(steps[:response_step], "controller_alters_isr", leader)
         case "leader_reads_min_insync":
             return leader, last_step
+        # The model's leader may take a lower min ISR within this very step, and the real one must then read it too.
         case "set_min_insync" if leader:
             before, after = (state["replicas"][leader]["min_insync"] for state in states[-2:])
             return (leader, last_step) if after < before else None

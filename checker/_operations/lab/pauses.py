@@ -80,7 +80,10 @@ def with_pauses(plan: Plan) -> Plan:
 
 
 class Pauser(RunningCluster):
-    """A paused broker's session must not expire, so on an overloaded machine the run ends with `LabError`."""
+    """Runs the phases. A paused broker's session must not expire, so an overloaded computer causes `LabError`.
+
+    The inherited `_wait` polls a condition, `_read` fetches as a consumer, and `log` reads a broker's segments.
+    """
 
     def __init__(self, settings: Settings, nodes: Nodes) -> None:
         super().__init__(settings, nodes)
@@ -93,6 +96,7 @@ class Pauser(RunningCluster):
         self._b = b
         self._c = c
         self.create([a, b, c])
+        # Put c first in the assignment, so that the preferred election in `elect_c` chooses it.
         self.prefer(c)
         self._in_session = {a, b, c}
 
@@ -167,6 +171,7 @@ class Pauser(RunningCluster):
 
     def _await_leadership(self, broker: int) -> None:
         def leads() -> bool:
+            # OffsetsForLeaderEpoch gives the name of an error until the broker leads the current epoch.
             return not isinstance(self.epoch_end(broker, self.partition().leader_epoch, 0), str)
 
         self._wait(f"{name_of(broker)} to lead", leads)

@@ -91,6 +91,7 @@ def plan_for(stored: StoredTrace, version: str, controls: Mapping[str, str]) -> 
     source = _kraft_source(stored)
     violated_property = trace.predicate.name if trace.is_counterexample and not trace.is_of_witness else None
     if violated_property and source.rules.isr_messages == "separate":
+        # Reorder the steps so that none postpones what Kafka does at once.
         trace, note = rescheduled(trace)
         if note:
             notes.append(note)
@@ -189,6 +190,7 @@ def _plan_step_in_context(trace: _Trace, number: int) -> Iterator[Operation]:
     elif action != "elect_by_hand" or trace.early_elections is None:
         yield from _plan_step(position, trace.settings)
     yield from messages.plan_after_step(position)
+    # With the control metadata=on-time, no broker ever lags behind the controller.
     if METADATA in position.controls:
         yield partial(Driver._deliver_all_metadata)
     for value, step in trace.retries.items():
@@ -283,6 +285,7 @@ def _plan_setup(start: ModelState, replaced: str | None, min_isr: int) -> Iterat
     followers = [broker for broker in assigned if broker != leader]
 
     def catch_up(follower: int) -> list[Operation]:
+        # A fetch brings one record, and one more tells the leader of the follower's log end.
         return [partial(Driver.fetch, follower=follower, leader=leader)] * (len(log) + 1)
 
     yield partial(Driver.boot, replicas=[leader, *followers])
@@ -383,6 +386,7 @@ def _plan_leader_step(action: str, arguments: Mapping[str, Any], history: Sequen
         case "leader_reads_min_insync":  # `messages.plan_after_step` delivers the metadata
             return []
         case "become_leader":
+            # The leader reads only up to its election, since the model has separate steps for its later records.
             step = metadata.list_steps_in_epoch(arguments["epoch"], history)[0]
             return [partial(Driver.deliver_metadata, broker=leader, step=step)]
         case "leader_replays_partition":

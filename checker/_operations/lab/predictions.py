@@ -90,6 +90,7 @@ def epoch_answers(state: ModelState) -> Iterator[tuple[str, int, int, EpochAnswe
     current_epoch = quorum["leader_epoch"]
     replica_state = state["replicas"][leader]
     log_end = len(replica_state["log"])
+    # This runs the model's epoch cache functions. A leader that has yet to learn of its election first adds its epoch.
     model = EpochCaches(epochs=current_epoch + 2, log_size=log_end + 1)
     cache = [[int(epoch), start] for epoch, start in replica_state["epoch_cache"].items() if start is not None]
     if replica_state["leader_epoch"] != current_epoch:

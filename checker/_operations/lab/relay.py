@@ -160,6 +160,7 @@ class Relay:
         sender_match = _SENDER.fullmatch(client_id)
         sender = int(sender_match[1]) if sender_match else CONTROLLER
         link = self.links.get(sender)
+        # Only brokers have links, so requests of clients and of the controller pass freely.
         if link is None:
             return _round_trip(server, frame)
         if key == HEARTBEAT:
@@ -213,6 +214,7 @@ def _forward_heartbeat(link: Link, request: Decoder, frame: bytes, server: socke
     if broker_epoch <= link.ended_epoch:
         return None
     link.heartbeat = Heartbeat(frame, broker_epoch, offset, bool(wants_fence))
+    # A heartbeat that asks to be fenced cannot unfence the broker, so it always passes.
     if not (link.heartbeats_pass or wants_fence or (wants_shutdown and link._may_stop)):
         return None
     response = _round_trip(server, frame)

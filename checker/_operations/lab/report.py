@@ -96,6 +96,7 @@ def lab_lines(result: LabResult, keep: Path | None, width: int) -> Iterator[Line
     ]
     if result._is_scenario:  # nothing is predicted
         entries = [entry[::2] if isinstance(entry, list) else entry for entry in entries]
+    # Align all table rows (the lists) together, then put them back between the headings.
     rows = iter(grid([entry for entry in entries if isinstance(entry, list)], margin="      "))
     yield from (next(rows) if isinstance(entry, list) else entry for entry in entries)
     yield BLANK

@@ -149,6 +149,7 @@ def open_cluster(plan: Plan, keep: Path | None) -> Iterator[RunningCluster]:
         brokers = [*plan.brokers, *filter(None, [plan.settings._spare])]
         nodes = stack.enter_context(contextlib.closing(Nodes(plan.settings, brokers, space, keep or space.folder)))
         nodes.folder.mkdir(parents=True, exist_ok=True)
+        # On leaving, raise if a patched node has logged that its classes do not fit Kafka's.
         stack.callback(nodes._require_linked)
         driver: RunningCluster
         if plan.settings._has_relay:
@@ -219,7 +220,7 @@ def _force_move(plan: Plan, move: Move, driver: RunningCluster, on_trace: bool) 
         operation(driver)
     if predicted and on_trace and plan.settings._has_relay:  # no operation of `Driver` waits for acknowledgements
         driver.poll(lambda: set(predicted.acknowledged) <= set(driver.acknowledged()))
-    # end the step
+    # End the step, and note what a consumer can read from each broker, from which a violation is judged.
     driver.mark()
     driver._read_everywhere()
     observed = _observe(plan, driver)

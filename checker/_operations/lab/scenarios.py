@@ -57,6 +57,7 @@ def _script_disabled_elr(is_switched: bool) -> Iterator[Move]:
     yield _step("m0 is written to A", partial(Pauser.commit, leader=A, value="m0"))
     yield _step("C stops cleanly", partial(Pauser.stop_cleanly, broker=C))
     yield _step("m1 is written to A", partial(Pauser.commit, leader=A, value="m1"))
+    # With `kept=1`, B keeps m0 and loses m1.
     yield _step("B loses power", partial(Pauser.crash, broker=B, kept=1), partial(Pauser.await_fencing, broker=B))
     yield _step("A stops cleanly", partial(Pauser.stop_cleanly, broker=A))
     if is_switched:

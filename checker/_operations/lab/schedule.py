@@ -96,6 +96,7 @@ def _find_lagging_followers(state: ModelState, shrink: Mapping[str, Any]) -> lis
     """The followers that are to stay, though the leader has not seen them at its log end."""
     leader_state = state["replicas"][shrink["leader"]]
     staying = (name for name in leader_state["isr"] if name not in (shrink["leader"], *leaving(shrink)))
+    # `positions` has each follower's fetch offset, as the leader last saw it.
     return [name for name in staying if leader_state["positions"][name] != len(leader_state["log"])]
 
 
@@ -163,6 +164,8 @@ class _Search:
             arguments = self.parse_step(expansion)[1]
             if (arguments["leader"], arguments["follower"]) not in run.fenced:
                 return [expansion]
+            # The leader still takes the follower for fenced. It asks only if lab lets it read the metadata first, which
+            # is possible if that shows it nothing else that the model has (`is_current`).
             before = run.json_states[-2]
             can_read_metadata = metadata.is_current(before, arguments["leader"])
             if (

@@ -154,6 +154,7 @@ class Settings:
             values |= {"log.dir.failure.timeout.ms": NEVER}
         if not self._announces_stops:
             values |= {"controlled.shutdown.enable": "false"}
+        # A simulated power loss reads the recovery point from its checkpoint, so that must be written promptly.
         if FLUSH in self.values:
             values |= {"log.flush.offset.checkpoint.interval.ms": 500, "log.initial.task.delay.ms": 500}
         return "".join(f"{name}={value}\n" for name, value in values.items())

@@ -82,6 +82,7 @@ def _require_success(result: Any, what: str) -> None:
 
 
 def create_topic(port: int, replicas: Sequence[int], configs: Mapping[str, str]) -> None:
+    # With an explicit assignment, the partition count and the replication factor must be -1.
     topic = (TOPIC, -1, -1, [(0, list(replicas))], list(configs.items()))
     request = admin.CreateTopicsRequest[4](topics=[topic], timeout_ms=NEVER)
     _require_success(_call(port, request, admin.CreateTopicsResponse).topics[0], "create the topic")
@@ -152,6 +153,7 @@ def consume(port: int) -> tuple[str, ...] | None:
 
 def fetch_as_consumer(port: int, offset: int) -> tuple[dict[int, str], int] | None:
     """The values by offset and the high watermark, or None for an error. From version 11 on, followers respond too."""
+    # The partition, current leader epoch, fetch offset, log start offset and size limit, with -1 for none.
     topics = [(TOPIC, [(0, -1, offset, -1, _MEGABYTE)])]
     request = consumer.FetchRequest[11](replica_id=-1, max_bytes=_MEGABYTE, topics=topics)
     partition = _call(port, request, consumer.FetchResponse).responses[0].partitions[0]
@@ -188,6 +190,7 @@ class Write:
 
     def __init__(self, port: int, value: str, acks: str, *, _producer_id: int = -1, _has_key: bool = False) -> None:
         initial = min(_producer_id, 0)  # an idempotent producer's first epoch and sequence number, or -1 for none
+        # The batch has format 2 and no compression.
         batch = MemoryRecordsBuilder(
             2, 0, _MEGABYTE, producer_id=_producer_id, producer_epoch=initial, base_sequence=initial
         )
