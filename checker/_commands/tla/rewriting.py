@@ -104,8 +104,10 @@ class Rewriter:
             return t.TRUE
         return t.FALSE if facts.holds(negate_condition(simplified)) else simplified
 
+    # Each case is an algebraic identity. For example, the ENTRY of a PUT, [f EXCEPT ![k] = v][b], becomes
+    # IF b = k THEN v ELSE f[b]. `t.choose` builds an IF and `t.both` an AND. HAS is `b in a`, MAPPED constructs a
+    # function, and a term's `level` is 0 if it contains no binder.
     def _apply_identities(self, term: Term, facts: Facts) -> Term:
-        """Apply an algebraic identity at the root. `t.choose` builds an IF, `t.both` an AND, and HAS is `b in a`."""
         op = term.op
         a, b, c, *_ = (*term.args, term, term, term)  # the operands, padded to three
         match op:
@@ -141,12 +143,10 @@ class Rewriter:
                 part = t.field(a, term.value)
                 if part.op is not Op.FIELD or part.args[0] is not a:
                     return self.simplify(part, facts)
-            # [f EXCEPT ![k] = v][b] is IF b = k THEN v ELSE f[b].
             case Op.ENTRY if a.op is Op.PUT:
                 return self.simplify(
                     t.choose(t.equal(b, a.args[1]), a.args[2], rebuild_term(term, a.args[0], b)), facts
                 )
-            # [x \in S |-> e][b] is e with b for x, if b is in S. A `level` of 0 says that b contains no binder.
             case Op.ENTRY if a.op is Op.MAPPED and not b.level and all(map(facts.holds, list_read_conditions(term))):
                 return self.simplify(t.substitute(a.args[1], {a.value: b}), facts)
             case Op.HAS if a.op in (Op.UNION, Op.MINUS):
