@@ -8,6 +8,10 @@ hold, is dropped, until no step breaks any. What is left holds in every reachabl
 The claims of a proof are the candidates and the normal form of sequences, which says that unused slots hold the lowest
 value. A step that assigns a value outside a variable's domain is a model error and has no successor. Whether that can
 happen is proved separately.
+
+`arbitrary(cells)` encodes any state as a SAT circuit, and its `holds` gives the literal of a condition. What is encoded
+within `scratch()` is discarded afterwards. A `StepPool` runs the solver for each step, and a `StepCache` in front of
+the pool skips what earlier runs have proved.
 """
 
 from __future__ import annotations
@@ -186,6 +190,7 @@ def with_consequences(
     with any_state.scratch(), SatSolver(any_state, budget) as solver:
         solver.assume(any_state.holds(given.invariant))
         implied = [claim for claim in candidates if solver.prove_each(any_state.holds(claim.expr)) == Proved()]
+    # `invariant` stays as it is, since it already implies the added claims.
     return replace(given, proved=(*given.proved, *implied), issuer=_ISSUER)
 
 
@@ -274,6 +279,7 @@ def orbit_representatives(protocol: Protocol, group: Group) -> tuple[Step, ...]:
     swaps = group.transpositions()
 
     def is_first(step: Step) -> bool:
+        # A step has no image if the permuted step was left out of the protocol as never enabled.
         images = (protocol.permuted_step(step, swap) for swap in swaps)
         return all(image is None or image.number >= step.number for image in images)
 
@@ -303,9 +309,12 @@ def _drop_until_inductive(
         observer.done(checked_count, len(order), f"steps of round {round_number}")
         if observer.interrupted():
             raise KeyboardInterrupt
+        # The result is about the first of these steps, and idle workers look ahead at the others. It maps the index of
+        # each broken claim to a counterexample, or to None if the solver gave up.
         failures = pool.check(order[checked_count:], surviving)
         step = protocol.steps[order[checked_count]]
         hypothesis = [already_proved, *(claims[index].expr for index in surviving)]
+        # This special index says that the step may leave a domain. It then has no successor, so no claim is dropped.
         if DOMAINS in failures:
             out_of_domain = out_of_domain or _confirm_failure(protocol, step, hypothesis, None, failures[DOMAINS])
         if broken_indices := [index for index in surviving if index in failures]:

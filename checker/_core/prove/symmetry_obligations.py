@@ -6,6 +6,9 @@ truth in both. Each action and each such predicate is one question to the solver
 plain Python, by the `harms_…` methods of `Renaming`, before it is believed.
 
 `equivariance.py` runs these obligations with z3, and `sat_equivariance.py` with CaDiCaL.
+
+A symbolic state turns conditions, guards and updates into terms of the solver, and its `terms` combines them. Neither
+decides anything. An `Obligation` records a part's kind and name, how many states or steps it has, and the result.
 """
 
 from __future__ import annotations
@@ -64,6 +67,7 @@ class Trial:
             yield self._check_action(
                 action.name, tuple(step for step in self._protocol.steps if step.action == action.name)
             )
+        # Liveness properties (`progress`) are recorded as invariants.
         properties = (*self._protocol.invariants, *self._protocol.progress)
         for kind, predicates in ((Kind.INVARIANT, properties), (Kind.WITNESS, self._protocol.witnesses)):
             for predicate in predicates:
@@ -133,6 +137,7 @@ class Trial:
         Only cells that either step writes are compared, since the permuted state has the renamed value of every other
         cell. Values outside a domain are compared too, so that a model error is an error in every renamed state.
         """
+        # `moved` gives the cell to which the permutation moves a value: that of `epoch[A]` goes to `epoch[B]`.
         expected = {self._renaming.moved[cell]: value for cell, value in self._state.updates(step).items()}
         actual = self._permuted_state.updates(permuted_step)
         for cell in sorted({*expected, *actual}):
