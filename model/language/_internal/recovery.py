@@ -68,10 +68,11 @@ class Recovery(LivenessProperty):
     spare: tuple[tuple[str, int], ...] = ()
     # The names of the fault-free actions that are not Kafka's.
     custom: tuple[str, ...] = ()
-    # What a recovery assumes by using certain actions of Kafka's.
+    # Pairs of the name of one of Kafka's actions and what a recovery assumes by using that action.
     caveats: tuple[tuple[str, str], ...] = ()
 
     def expressions(self) -> Iterator[Expr]:
+        """Yield the expressions that define the property, for the protocol's content hash."""
         yield self.has_room
         for clause in self.clauses:
             yield from (clause.goal, clause.qualifies, clause.at_bound)
@@ -81,6 +82,7 @@ class Recovery(LivenessProperty):
 class _StagedProtocol(Protocol):
     """Stands in for the language's `Protocol`, which cannot be imported because its module imports this one."""
 
+    # `progress` lists a protocol's liveness properties.
     @property
     def progress(self) -> tuple[LivenessProperty, ...]: ...
 

@@ -13,6 +13,10 @@ In a nested container, `key_placeholder` gives each outer level its own variable
 
 A quantifier or a loop over a fixed number of members is unrolled. If it ranges up to an unknown bound, it becomes a
 binder: a formula with a bound variable. What cannot be translated exactly is refused with a `ModelError`.
+
+A term has an operation `op`, operands `args`, a `domain`, and a `value` such as a constant, a field's name or a
+binder's variable. `_is_crowd` marks the domain of parameterized replicas. A fixed key is a `Key` with its integer
+`code`, and `choose_tree` is an if-then-else on whole trees.
 """
 
 from __future__ import annotations
@@ -56,6 +60,7 @@ def limit_formula(limit: Any) -> Formula:
 
 @lru_cache(maxsize=1_000)
 def _translate_limit(term: Term) -> Formula:
+    # A limit reads only bounds, so an empty state is enough.
     formula: Formula = Lowering({})(term)
     return formula
 
@@ -110,6 +115,7 @@ def make_set(element: Scalar, is_member: Formula) -> Tree:
     """Return the set of the numbers, or parameterized replicas, that make a formula true in the place of `HOLE`."""
     if not element._is_crowd:
         return {HOLE: is_member}
+    # Replicas are counted, as in `len(isr)`, so their sets carry a formula for their size.
     index = f.fresh_variable(REPLICAS_BOUND)
     low, high = domain_limits(element)
     counted_condition = _simplify_in_range(f.substitute(is_member, HOLE, index), index, low, high)
@@ -256,11 +262,11 @@ class Lowering:
                 return f.node(f.BOUND, INT, (), term.value)
             case Op.VARIABLE:
                 return bindings[term]
-            case Op.SO_FAR:
+            case Op.SO_FAR:  # the result of a loop's earlier turns; the argument is the loop's variable
                 return bindings[(term.args[0],)]
             case Op.STATE:
                 return self.state[term.value]
-            case Op.NEXT:
+            case Op.NEXT:  # a state variable after the step
                 return self.after[term.value]
             case Op.EQUAL:
                 _require_sets_in_domain(term)
@@ -269,7 +275,7 @@ class Lowering:
                 return f.TRUE  # `0 <= i`, for an index whose range starts at 0
             case Op.MULTIPLY:
                 return _lower_product(*args)
-            case Op.ENTRY | Op.ELEMENT:
+            case Op.ENTRY | Op.ELEMENT:  # `map[key]` or `sequence[offset]`
                 return self._look_up(term.args[0].domain, *args)
             case Op.SIZE if HOLE in args[0]:
                 if LENGTH not in args[0]:
@@ -371,16 +377,16 @@ class Lowering:
             return f.bind(f.ALL, index, low, high, f.implies(is_member, body))
         if op is Op.ANY:
             return f.negate(f.bind(f.ALL, index, low, high, f.implies(is_member, f.negate(body))))
-        if op is Op.MAPPED:
+        if op is Op.MAPPED:  # the map `{i: body for i in keys}`
             return {HOLE: substitute_in_tree(body, index, key_placeholder(body))}
-        if op is Op.FILTER:
+        if op is Op.FILTER:  # the set `{i for i in members if body}`
             is_kept = f.and_(f.within(index, low, high), is_member, body)
             return make_set(element, f.substitute(is_kept, index, HOLE))
         if op is Op.FIRST:
             first_index = f.bind(f.LEAST, index, low, high, body)  # below `low` if there is none
             value = substitute_in_tree(self(term.args[2], body_bindings), index, first_index)
             return choose_tree(f.at_most(low, first_index), value, self(term.args[3], bindings))
-        # LARGEST or SMALLEST
+        # What is left is `LARGEST` or `SMALLEST`: the body at the index that `BEST` picks for the highest score.
         score = body if op is Op.LARGEST else f.negative(body)
         return f.substitute(body, index, f.bind(f.BEST, index, low, high, score))
 
@@ -483,15 +489,15 @@ def _lower_container(term: Term, args: list[Tree]) -> Tree:
     """Translate an operation that builds a container, or reads a field of a record."""
     domain = term.domain
     match term.op:
-        case Op.LOWEST | Op.SEQUENCE:
+        case Op.LOWEST | Op.SEQUENCE:  # `LOWEST` has no arguments, and `SEQUENCE` has its elements
             return reduce(_append_element, args, lowest_value(domain))
         case Op.RECORD:
             return dict(zip(domain.fields, args, strict=True))
         case Op.FIELD:
             return args[0][term.value]
-        case Op.WITH:
+        case Op.WITH:  # a record with a new value for one field
             return {**args[0], term.value: args[1]}
-        case Op.PUT:
+        case Op.PUT:  # a map with a new value for one key
             return _with_entry(domain, *args)
         case Op.SET:
             return _conditional_set(domain, [(item, f.TRUE) for item in args])
@@ -499,9 +505,9 @@ def _lower_container(term: Term, args: list[Tree]) -> Tree:
             return {key: f.constant(key.code >= 0, BOOL) for key in set_keys(domain.element)}
         case Op.APPEND:
             return _append_element(*args)
-        case Op.TAKE:
+        case Op.TAKE:  # `sequence[:count]`, which changes only the length
             return {**args[0], LENGTH: _SIMPLE_OPERATIONS[Op.MINIMUM](args[0][LENGTH], args[1])}
-        case Op.DROP:
+        case Op.DROP:  # `sequence[count:]`, whose slot i is the old slot i + count
             sequence, count = args
             old_index = f.add(key_placeholder(sequence[HOLE]), count)
             slots = choose_tree(
