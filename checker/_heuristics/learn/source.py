@@ -1,8 +1,9 @@
-"""Prints learned lemmas as plain Python, which users can paste into their project to skip the learning next time.
+"""Prints learned lemmas as source, which users can paste into their project to skip the learning next time.
 
 `_decide/methods/learning.py` asks for this after a proof. A learned clause names particular members of a scalarset (a
 set of interchangeable values, such as the replicas), and the source quantifies over them. For example, a clause about
-`hw[A]` becomes `all(... state.hw[replica1] ... for replica1 in state.hw)`.
+`hw[A]` becomes `all(... state.hw[replica1] ... for replica1 in state.hw)`. The source is plain Python if the user's
+file is, and otherwise in the explicit dialect.
 """
 
 from __future__ import annotations
@@ -13,6 +14,7 @@ from collections.abc import Iterable
 from dataclasses import replace
 from functools import reduce
 from itertools import combinations, count
+from pathlib import Path
 from typing import Any, Final
 
 from tidegauge.checker._base.observer import Clock
@@ -31,7 +33,7 @@ from tidegauge.model.errors import ModelError
 from tidegauge.model.language._internal.messages import COPIES, Messages
 from tidegauge.model.language._internal.typed import DICT_FLAG
 from tidegauge.model.language._plain.compiling import compiled
-from tidegauge.model.language._plain.files import PLAIN
+from tidegauge.model.language._plain.files import PLAIN, is_plain
 from tidegauge.model.language.domains import BOOL, INT, Field, Key, Map, Option, Record, Scalarset, Set, Slot
 from tidegauge.model.language.expr import Expr, Op, add, cells_read, choose, constant, negate
 from tidegauge.model.language.gaps import lowest
@@ -50,7 +52,9 @@ _OPERATORS: Final = {
     Op.SUBTRACT: "-",
     Op.MULTIPLY: "*",
 }
+_EXPLICIT_OPERATORS: Final = _OPERATORS | {Op.AND: "&", Op.OR: "|"}
 _NEGATED_OPERATORS: Final = {Op.EQUAL: "!=", Op.LESS: ">="}
+_IMPORTS: Final = ("Scalarset", "all_of", "implies", "lemma", "none", "where")
 
 
 def suggestion(
@@ -72,14 +76,17 @@ def suggestion(
         return None
     names_in_use = {predicate.name for predicate in (*protocol.lemmas, *protocol.properties, *protocol.witnesses)}
     names = (f"lemma_{number}" for number in count(1) if f"Lemma{number}" not in names_in_use)
-    classes = _find_individual_classes(spec, protocol)
+    files = spec.code if spec.user_invariants is None else [spec.user_invariants.path]
+    writer = _LemmaWriter if any(map(_is_plain_file, files)) else _ExplicitLemmaWriter
+    classes = _find_individual_classes(spec, protocol) if writer is _LemmaWriter else {}
     namespace = dict[str, Any](classes)
     goals = protocol.selecting(spec.invariants).invariants
     try:
-        bodies = {next(names): _LemmaWriter(protocol, classes).format_clause(clause) for clause in learned.new_clauses}
+        bodies = {next(names): writer(protocol, classes).format_clause(clause) for clause in learned.new_clauses}
         source = "\n\n".join(f"@lemma\ndef {name}(state):\n    return {body}" for name, body in bodies.items())
-        imports = "Scalarset, lemma" if "Scalarset(" in source else "lemma"
-        source = f"from {PLAIN} import {imports}\n\n{source}"
+        used_names = {node.id for node in ast.walk(ast.parse(source)) if isinstance(node, ast.Name)}
+        imports = ", ".join(name for name in _IMPORTS if name in used_names)
+        source = f"from {writer.module} import {imports}\n\n{source}"
         exec(compiled(ast.parse(source), "<string>", namespace), namespace)
         pasted_lemmas = adding(replace(protocol, lemma_sources=()), [namespace[name] for name in bodies]).lemmas
         if proof is None or not _proof_carries_over(protocol, proof, zip(learned.lemmas, pasted_lemmas, strict=False)):
@@ -94,15 +101,19 @@ def suggestion(
     if any(f" in {name}\n" in source for name in classes):
         instruction = f"Paste it above protocol(…), and pass lemmas=[{', '.join(bodies)}]:"
     elif spec.user_invariants is not None:
-        instruction = f"Add it to {spec.user_invariants.path.name}, all of which must be plain Python:"
+        instruction = f"Add it to {spec.user_invariants.path.name}:"
     text = f"With this source, induction alone succeeds at the bounds where these lemmas were learned. {instruction}"
     proves_goals = proof.in_domains and {*proof.names} >= {goal.name for goal in goals}
     return Suggestion(text, source, True) if proves_goals else None
 
 
+def _is_plain_file(path: Path) -> bool:
+    return is_plain(ast.parse(source_text(str(path))))
+
+
 def _find_individual_classes(spec: Spec, protocol: Protocol) -> dict[str, Scalarset]:
     """Return the scalarsets that a protocol of the user's own declares as classes, so that lemmas can name them."""
-    if type(spec.protocol_source) is not UserSource:
+    if type(spec.protocol_source) is not UserSource or not _is_plain_file(spec.protocol_source.path):
         return {}
     text = source_text(str(spec.protocol_source.path))
     return {domain.name: domain for domain in protocol.scalarsets if f"\nclass {domain.name}(" in text}
@@ -125,7 +136,9 @@ def _proof_carries_over(
 
 
 class _LemmaWriter:
-    """Writes one clause as source, and invents a quantified variable for each scalarset member that it meets."""
+    """Writes one clause as plain Python, and invents a quantified variable for each scalarset member in it."""
+
+    module = PLAIN
 
     def __init__(self, protocol: Protocol, class_names: Iterable[str]) -> None:
         self._protocol = protocol
@@ -235,6 +248,84 @@ class _LemmaWriter:
             text = f"len({text})" if isinstance(domain, Set) else f"sum({text}.values())"
         if length_tests:  # Python cannot read an unused slot, which holds the lowest value
             return f"({text} if {' and '.join(length_tests)} else {self._format_constant(lowest(cell.domain))})"
+        return text
+
+
+class _ExplicitLemmaWriter(_LemmaWriter):
+    """Writes a clause for a file in the explicit dialect, whose meaning an import of plain Python would change."""
+
+    module = "tidegauge.model.language"
+
+    def format_clause(self, clause: Expr) -> str:
+        """Write `a | b | c` as `implies(~a & ~b, c)`, for all distinct values of the quantified variables."""
+        *other_disjuncts, conclusion = clause.args if clause.op is Op.OR else [clause]
+        premises = [self._format_expr(negate(disjunct)) for disjunct in other_disjuncts]
+        lines = [self._format_expr(conclusion)]
+        pairs = combinations(self._variables.items(), 2)
+        inequalities = [f"({a} != {b})" for (member_a, a), (member_b, b) in pairs if member_a.sort == member_b.sort]
+        premises = [*inequalities, *premises]
+        if premises:
+            lines = "implies(\n    {},\n    {},\n)".format("\n    & ".join(premises), *lines).splitlines()
+        if loops := [
+            f"for {name} in {self._iterable_by_sort[member.sort]}" for member, name in self._variables.items()
+        ]:
+            lines = ["all_of(", *(f"    {line}" for line in (*lines, *loops)), ")"]
+        return "\n    ".join(lines)
+
+    def _format_expr(self, expr: Expr) -> str:
+        if not expr.args:
+            return self._format_constant(expr) if expr.is_constant else self._format_stored_cell(expr.value)
+        if expr.op is Op.NOT and expr.args[0].op not in _NEGATED_OPERATORS:
+            return f"~{self._format_expr(expr.args[0])}"
+        if expr.op is Op.IF:
+            return f"where({', '.join(map(self._format_expr, expr.args))})"
+        expr, operators = (expr.args[0], _NEGATED_OPERATORS) if expr.op is Op.NOT else (expr, _EXPLICIT_OPERATORS)
+        left, right = expr.args[:2]
+        is_option = left.op is Op.READ and isinstance(self._protocol.cells[left.value].domain, Option)
+        # An optional variable stores `none` as its lowest value, so `x == low` and `x < low + 1` both test for it.
+        if is_option and expr.op in _NEGATED_OPERATORS and right is constant(left.low + (expr.op is Op.LESS)):
+            return f"({self._format_expr(left)} {operators[Op.EQUAL]} none)"
+        return f"({f' {operators[expr.op]} '.join(map(self._format_expr, expr.args))})"
+
+    def _format_constant(self, expr: Expr) -> str:
+        text = super()._format_constant(expr)
+        if text == "None":
+            return "none"
+        return repr(text) if expr.sort == DICT_FLAG.sort else text
+
+    def _format_stored_cell(self, number: int) -> str:
+        """Write the access to one scalar of the state, such as `state.log[replica1][0].epoch`, by following its
+        path.
+        """
+        path = self._protocol.cells[number].path
+        text = "state"
+        domain: Any = Record(**self._protocol.variables)
+        keys = [
+            self._format_constant(constant(part.code, part.domain.sort)) for part in path.parts if isinstance(part, Key)
+        ]
+        for part in path.parts:
+            if isinstance(domain, Messages) and isinstance(part, Field) and path.names[-1] == COPIES:
+                # This scalar counts messages in flight, which source code can read only through `count`.
+                kind = domain._kinds[part.name]
+                fields = map("=".join, zip(kind.address, keys, strict=False))
+                count_call = f"{text}.{part.name}.count({', '.join(fields)})"
+                return f"where({count_call} > {keys[-1]}, 1, 0)" if kind.per_pair else count_call
+            if isinstance(part, Key):
+                if "[" not in text and isinstance(part.domain, Scalarset):
+                    # Let the quantifier range over this container, which works for any number of replicas.
+                    self._iterable_by_sort[part.domain.sort] = f"{text}.members()" if isinstance(domain, Set) else text
+                if isinstance(domain, Set):
+                    return f"{text}.has({keys.pop(0)})"
+                text = f"{text}[{keys.pop(0)}]"
+                domain = domain.value
+            elif isinstance(part, Slot):
+                text = f"{text}[{part.index}]"
+                domain = domain.slot
+            elif isinstance(part, Field):
+                text = f"{text}.{part.name}"
+                domain = domain.fields[part.name]
+            else:
+                text += ".length"
         return text
 
 

@@ -67,7 +67,7 @@ def test_a_proof_vouches_only_for_source_that_says_what_it_proved(monkeypatch):
         patched.delattr("tidegauge.checker._heuristics.learn.source.extend_with_learned_lemmas")
         assert suggestion(spec, protocol, found, given, *rest, proof).verified
     monkeypatch.setattr(
-        "tidegauge.checker._heuristics.learn.source._LemmaWriter.format_clause", lambda *_: "state.x.is_empty"
+        "tidegauge.checker._heuristics.learn.source._ExplicitLemmaWriter.format_clause", lambda *_: "state.x.is_empty"
     )
     assert suggestion(spec, protocol, found, given, *rest, proof) is None
 
@@ -77,10 +77,8 @@ def test_pasted_source_proves_a_kafka_design(tmp_path):
     folder = shutil.copytree(ROOT / "tests/data/learning/uploads", tmp_path / "uploads")
     found = suggested(load_spec(folder / "uploads.toml"))
     assert "claims.py" in found.text
-    assert "plain Python" in found.text  # the file is in the explicit dialect, so it must be converted
-    claims = folder / "claims.py"
-    converted = claims.read_text().replace("all_of(", "all(").replace("[offset].is_some", "[offset] is not None")
-    claims.write_text(converted + found.declaration)
+    with (folder / "claims.py").open("a") as claims:
+        claims.write(found.declaration)
     _, unproved, certificate = induction(load_spec(folder / "uploads.toml"))
     assert (unproved, certificate.in_domains) == ([], True)
 
@@ -88,7 +86,7 @@ def test_pasted_source_proves_a_kafka_design(tmp_path):
 PLAIN_RELAY = """\
 from typing import Annotated
 from tidegauge.model.plain import *
-from tidegauge.model.plain import FullDict, Individual, Struct
+from tidegauge.model.plain import BoundedList, FullDict, Individual, Messages, Struct
 class Node(Individual, count=3): ...
 class State(Struct):
     x: {}
@@ -110,6 +108,10 @@ relay = protocol("relay", variables=State, actions=[begin, end], invariants=[in_
         ("set[Node]", "s.x.add(n)", "len(s.x) == 3"),
         ("dict[Node, bool]", "s.x[n] = True", "s.x.get(n)"),
         ("dict[Node, Annotated[int, Range(0, 2)]]", "s.x[n] = 2", "s.x.get(n, 0) > 1"),
+        ("Node | None", "s.x = n", "s.x == n"),
+        ("dict[Node, Annotated[str, Enum('E', ('none', 'where'))]]", "s.x[n] = 'none'", "s.x.get(n) == 'none'"),
+        ("Annotated[BoundedList[Node], Range(0, 1)]", "require(not s.x); s.x.append(n)", "n in s.x"),
+        ("object = Messages(go=Record(sender=Node))", "s.x.go.send(sender=n)", "s.x.go.any(sender=n)"),
     ],
 )
 def test_source_pasted_into_a_plain_protocol_proves_it(mark, tmp_path):
@@ -123,4 +125,19 @@ def test_source_pasted_into_a_plain_protocol_proves_it(mark, tmp_path):
     argument = lemmas.text[lemmas.text.index("lemmas=") : -1]
     text = text.replace("relay =", f"{lemmas.declaration}\nrelay =").replace("[in_order]", f"[in_order], {argument}")
     (tmp_path / "after.py").write_text(text)
+    assert induction(load_spec(tmp_path / "after.toml"))[1] == []
+
+
+@pytest.mark.parametrize("module", ["language", "plain"])
+def test_source_is_in_the_dialect_of_the_file_of_own_invariants(module, tmp_path):
+    text = PLAIN_RELAY.format("dict[Node, bool]; clock: FullDict[Node, bool]", "s.x[n] = True", "s.x.get(n)")
+    (tmp_path / "relay.py").write_text(text)
+    for name in ("before", "after"):
+        spec_text = 'title = "Relay"\nprotocol = "relay.py:relay"\ninvariants = ["InOrder"]'
+        (tmp_path / f"{name}.toml").write_text(f'{spec_text}\nown_invariants = "{name}.py"')
+    claims = f"from tidegauge.model.{module} import lemma\n@lemma\ndef same(s): return s.begun == s.begun\n"
+    (tmp_path / "before.py").write_text(claims)
+    lemmas = suggested(load_spec(tmp_path / "before.toml"))
+    assert lemmas.declaration.startswith(f"from tidegauge.model.{module} import")
+    (tmp_path / "after.py").write_text(claims + lemmas.declaration)
     assert induction(load_spec(tmp_path / "after.toml"))[1] == []
