@@ -77,8 +77,6 @@ def random_value(domain, rng):
             return {element.to_json(each) for each in element.codes() if rng.random() < 0.5}
         case Sequence(element):
             return [random_value(element, rng) for _ in range(rng.randint(0, SIZE))]
-    if domain.sort == "DictFlag":
-        return rng.random() < 0.5
     return domain.to_json(rng.choice(domain.codes()) if domain.size < 10 else 0)
 
 
@@ -93,8 +91,6 @@ def codes(domain, value):
             return frozenset(map(element.code_of, value))
         case Sequence(element):
             return tuple(map(element.code_of, value))
-    if domain.sort == "DictFlag" and value is not None:
-        return int(value)
     return domain.code_of(value)
 
 

@@ -29,6 +29,7 @@ from typing import Any, Final
 from tidegauge.checker._core.trace import Trace
 from tidegauge.model.language._internal.messages import Kind, Messages
 from tidegauge.model.language._internal.subsets import Subsets
+from tidegauge.model.language._internal.typed import DICT_FLAG
 from tidegauge.model.language.domains import Domain, Map, Option, Range, Record, Scalar, Sequence, Set, leaves
 from tidegauge.model.language.protocol import Protocol, State, Step
 
@@ -162,6 +163,8 @@ class _Writer:
                 return NONE if code == domain.none else _encode_some(self._encode_scalar(inner, code))
             case Option(inner) if code == domain.none:
                 return _encode_integer(code) if isinstance(inner, Range) else _choose_name_for_none(inner)
+            case Option(inner) if inner == DICT_FLAG:  # none is a string here, and all values must have one type
+                return inner.show(code)
             case Option(inner):
                 return self._encode_scalar(inner, code)
             case Subsets(element):
@@ -191,6 +194,8 @@ class _Writer:
                 return f"Seq({self._format_type(element)})"
             case Option(inner) if self.mbt:
                 return self._format_option_type(inner)
+            case Scalar() if domain == DICT_FLAG:
+                return "Bool"
             case Scalar():
                 return {"bool": "Bool", "int": "Int"}.get(domain.sort, "Str")
 

@@ -210,7 +210,7 @@ class _LemmaWriter:
             return self._variables.setdefault(expr, f"{stem}{number}")
         if expr.value < 0:
             return "None"
-        return repr(bool(expr.value) if domain == DICT_FLAG else domain.to_json(expr.value))
+        return repr(domain.to_json(expr.value))
 
     def _format_cell(self, number: int, is_counted: bool = False) -> str:
         """Write the access to one scalar of the state, such as `state.log[replica1][0].epoch`, by following its path.

@@ -175,6 +175,8 @@ class Messages(Record):
                 raise ModelError(f"{cls.__name__}.{name} is not a kind of message", instead=instead)
         if hints:
             cls.__record__ = Messages(**{name: get_args(hint)[0] for name, hint in hints.items()})
+            for name, kind in cls.__record__._kinds.items():  # `Net.vote` annotates a parameter in this form too
+                setattr(cls, name, kind)
 
     if not TYPE_CHECKING:
 

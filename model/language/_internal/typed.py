@@ -37,8 +37,22 @@ from tidegauge.model.language.domains import Bool, Enum, Map, Option, Range, Rec
 _T = TypeVar("_T")
 _V = TypeVar("_V")
 _DOMAINS: Final = (Scalar, Map, Record, Sequence, Set)
-#: How a `dict[K, bool]` stores its values. An absent key is stored as none, for which a Boolean has no third code.
-DICT_FLAG: Final = Enum("DictFlag", ("False", "True"))
+
+
+class _DictFlag(Enum):
+    """How a `dict[K, bool]` stores its values. An absent key is stored as none, for which a Boolean has no third code.
+
+    Stored traces and a user's `describe` get real Booleans, since the string "False" would count as true.
+    """
+
+    def to_json(self, code: int) -> bool:
+        return bool(code)
+
+    def code_of(self, value: object) -> int:
+        return super().code_of(str(value))
+
+
+DICT_FLAG: Final = _DictFlag("DictFlag", ("False", "True"))
 
 
 class _IndividualMeta(type):

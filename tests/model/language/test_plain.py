@@ -7,6 +7,7 @@ from plain_programs import HEAD, compare, loaded, program, variables
 
 from tidegauge.model.errors import ModelError, ModelFault
 from tidegauge.model.language import Messages, action, evaluate, invariant, protocol, successors
+from tidegauge.model.language.show import from_json, to_json
 from tidegauge.model.plain import Bool, Dict, Map, Option, Range, Record, Sequence, Set
 
 
@@ -305,3 +306,13 @@ def test_sets_of_numbers_and_dicts_of_flags_mean_what_python_means(body, has_sym
         return variables(size) | {"acks": Dict(Range(0, size - 1), Bool())}
 
     assert compare(program(body), tmp_path, states=40, variables=with_flags) == has_symbolic_form
+
+
+def test_a_dict_of_flags_has_real_booleans_in_a_stored_state(tmp_path):
+    path = tmp_path / "program.py"
+    path.write_text(program("s.acks[0] = False\ns.acks[1] = True"))
+    flags = protocol("p", variables={"acks": Dict(Range(0, 2), Bool())}, actions=[action(loaded(path)["act"])])
+    ((_, state),) = successors(flags, flags.initial[0])
+    stored_state = to_json(flags, state)
+    assert list(stored_state["acks"].values()) == [False, True, None]
+    assert from_json(flags, stored_state) == state

@@ -52,6 +52,10 @@ def test_the_annotation_alone_declares_a_network_even_if_it_is_postponed():
     assert hash_design(edits) == hash_design({OPTIONS: ""})
 
 
+def test_a_parameter_can_name_its_kind_through_the_network():
+    assert hash_design({"m: Ask": "m: Net.ask"}) == hash_design({})
+
+
 def test_a_received_message_can_be_sent_again():
     by_field = "ask.send(sender=m.sender, receiver=m.receiver, term=m.term)"
     assert hash_design({"ask.discard(m)": "ask.send(m)"}) == hash_design({"ask.discard(m)": by_field})
