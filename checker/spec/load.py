@@ -55,6 +55,7 @@ from tidegauge.checker.spec.toml_file import (
 )
 from tidegauge.checker.spec.user_invariants import OWN_INVARIANTS, UserInvariants, user_invariants, user_invariants_of
 from tidegauge.checker.spec.user_protocol import PROTOCOL, named_source, user_source, user_source_of
+from tidegauge.model._sources import source_text
 from tidegauge.model.errors import SpecError, TraceError, UsageError
 from tidegauge.model.language._internal.recovery import RECOVERABILITY
 from tidegauge.model.language.protocol import NO_DEADLOCK
@@ -170,20 +171,22 @@ def _validate_restricts(root_table: Table, source: ProtocolSource, vocabulary: V
 
 
 def _drop_unfitting_assumptions(document: Document, source: ProtocolSource) -> Document:
-    """Drop a shipped spec's `durable` and `reliable` if they name something that the user's copy of its file lacks.
+    """Drop the names in a shipped spec's `durable` that the user's copy of its file lacks.
 
-    Such a copy may be from an earlier release, and must still load. Any other copy is held to the inherited lists.
+    The list itself stays, so a renamed variable must be declared again. The exception is a copy of the flush example
+    of 0.7.0, which had no list. It lacks both `on_disk` and the lemma about it, and keeps its exit code.
     """
-    inherited = {
-        key: document.data[key] for key in (DURABLE, RELIABLE) if key in document.data and document._is_shipped(key)
-    }
-    if document._is_shipped(PROTOCOL):
+    inherited = [key for key in (DURABLE, RELIABLE) if key in document.data and document._is_shipped(key)]
+    if not inherited or document._is_shipped(PROTOCOL):
         return document
-    try:
-        _validate_assumptions(Table(document, (), inherited), source)
-    except SpecError:
-        return replace(document, data={key: value for key, value in document.data.items() if key not in inherited})
-    return document
+    if edits := traits_of(source).edits():
+        variables = edits.fault_model().broker_variables()
+        if DURABLE not in inherited or set(document.data[DURABLE]) <= set(variables):
+            return document
+        if "replicas.on_disk" in variables or any("beliefs_are_true" in source_text(file) for file in source.code):
+            durable = [name for name in document.data[DURABLE] if name in variables]
+            return replace(document, data={**document.data, DURABLE: durable})
+    return replace(document, data={key: value for key, value in document.data.items() if key not in inherited})
 
 
 def _validate_assumptions(root_table: Table, source: ProtocolSource) -> None:

@@ -73,6 +73,13 @@ def test_a_spec_with_a_copy_of_the_file_inherits_the_shipped_list_if_it_has_thos
     assert ("durable" in spec.document.data) == (release == SINCE)
 
 
+@pytest.mark.parametrize(("renamed", "remaining"), [("flushed", "on_disk"), ("on_disk", "flushed")])
+def test_a_renamed_variable_does_not_switch_the_list_off(renamed, remaining):
+    written(FILE, released_file(SINCE).decode().replace(renamed, "synced"))
+    spec = load_spec(written("mine.toml", f'extends = "{NAME}"\nprotocol = "{FILE}"\n'))
+    assert spec.document.data["durable"] == [f"replicas.{remaining}"]
+
+
 def test_a_spec_without_a_file_of_its_own_inherits_the_list():
     spec = load_spec(written("mine.toml", f'extends = "{NAME}"\n'))
     assert spec.document.data["durable"] == ["replicas.flushed", "replicas.on_disk"]
