@@ -64,6 +64,27 @@ def test_the_line_and_the_bound(condition, line, monkeypatch):
     assert found == ({"Low": (f"c.py:{line}", "top")} if line else {})
 
 
+@pytest.mark.parametrize(
+    ("lines", "low", "is_threshold"),
+    [
+        (["require(state.n >= 0)"], "0", False),
+        (["require(state.n >= 0)"], "2 - top", True),
+        (["require(state.n >= top - 2)"], "0", True),
+        (["require(state.n >= top - 2); require(state.n >= 0)"], "0", True),
+        (["state.n += 2 - top", "require(state.n >= 0)"], "0", True),
+        (["require(setattr(state, 'n', state.n + (2 - top)) is None)", "require(state.n >= 0)"], "0", True),
+    ],
+)
+def test_only_the_sign_of_a_stored_field_is_skipped_past_the_budget(lines, low, is_threshold, monkeypatch):
+    project("True")
+    text = Path("c.py").read_text().replace("n=Range(0", f"n=Range({low}")
+    Path("c.py").write_text(text.replace("def up(state):", "\n        ".join(["def up(state):", *lines])))
+    monkeypatch.setattr(thresholds, "_WORK_BUDGET", 0)
+    announcements = []
+    assert bool(out_of_reach(load_spec("c.toml"), announce=lambda: announcements.append(True))) == is_threshold
+    assert bool(announcements) == is_threshold
+
+
 def test_the_verdict_comes_first_and_ctrl_c_keeps_the_count(monkeypatch):
     def interrupt(*_):
         raise KeyboardInterrupt

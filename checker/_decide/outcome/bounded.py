@@ -106,7 +106,7 @@ def _find_unreached_thresholds(check: BoundedCheck) -> dict[str, Exercise]:
         return {}
     if any(check.verdict(prop).verdict is Verdict.HOLDS for prop in check.properties):
         try:
-            with check.clock.phase("staging"):
+            with check.clock.phase("testing thresholds"):
                 return out_of_reach(check.spec, check.limiting_bounds, check.announce)
         except KeyboardInterrupt as interruption:
             check.limit = interruption

@@ -17,6 +17,7 @@ from typing import Final, TypeAlias
 
 from tidegauge.checker._base.text import listed
 from tidegauge.checker._core.results.outcome import Exercise
+from tidegauge.checker._decide.outcome.sign_tests import is_sign_test
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec.protocol_source import sized_for_proofs
@@ -57,6 +58,8 @@ def out_of_reach(
     # A margin of 0 means that both results are in reach.
     constant_margins = {comparison: distance for comparison, distance in margins.items() if distance}
     if constant_margins and bound_names and (is_kafka or _is_past_budget(spec)):
+        if not is_kafka and _has_only_sign_tests(spec, constant_margins):
+            return {}
         announce()
 
     @cache
@@ -122,6 +125,12 @@ def _lower_partners(bounds: list[str], partners: Mapping[str, str], used: Mappin
 def _is_past_budget(spec: Spec) -> bool:
     protocol = spec.window().full_protocol()
     return len(protocol.steps) * len(protocol.cells) > _WORK_BUDGET
+
+
+@sized_for_proofs()
+def _has_only_sign_tests(spec: Spec, comparisons: Collection[_Comparison]) -> bool:
+    uses = spec.window().full_protocol()._margins
+    return all(is_sign_test(site, uses[owner][site], spec.code) for owner, site in comparisons)
 
 
 def _describe_threshold(site: Site, to_raise: list[str]) -> Exercise:

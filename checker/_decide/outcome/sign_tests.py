@@ -1,0 +1,38 @@
+"""Recognises a guard such as `require(node.term >= 0)`, which no bound can make false.
+
+Staging cannot show that alone, since it folds `term + (2 - terms)` into `term` while `terms` is 2. So the source must
+also show that the field is read as it is stored, and that no range starts at a computed or negative number.
+"""
+
+from __future__ import annotations
+
+import ast
+import re
+from collections.abc import Iterable
+from pathlib import Path
+from typing import Final
+
+from tidegauge.model._sources import source_text
+from tidegauge.model.language._margins import Site, Uses
+from tidegauge.model.language.expr import Op
+
+_SIGN_TEST: Final = re.compile(r"require\([\w.]+\.\w+ >= 0\)")
+_ALIAS: Final = re.compile(r"\w+ = state[.\[][\w.\[\]]+")
+_GUARD: Final = re.compile(r"require\((?!.*([\w\])]\(|:=)).*\)")  # without a call, which could assign
+_MAY_BE_NEGATIVE: Final = re.compile(r"""\bRange\s*(\((?!\d+,)|as\b)|= Range\b(?!\()|Literal\[(?!["'])""")
+
+
+def is_sign_test(site: Site, uses: Uses, files: Iterable[Path]) -> bool:
+    """Whether an action compares a stored field with a literal 0, after nothing but aliases and simple guards."""
+    (file, line, _instruction), *callers = site[1]
+    if callers or any(_MAY_BE_NEGATIVE.search(source_text(path)) for path in files):
+        return False
+    for function in ast.walk(ast.parse(source_text(file))):
+        if isinstance(function, ast.FunctionDef):
+            body = function.body[1:] if ast.get_docstring(function) else function.body
+            statements = [ast.unparse(statement) for statement in body if statement.lineno <= line]
+            on_line = [statement for statement in body if line in (statement.lineno, statement.end_lineno)]
+            if len(on_line) == 1 and function.lineno < line and _SIGN_TEST.fullmatch(statements[-1]):
+                is_stored = all(field.op is Op.READ and field.low >= 0 for field, *_ in uses)
+                return is_stored and all(_ALIAS.fullmatch(text) or _GUARD.fullmatch(text) for text in statements)
+    return False
