@@ -7,6 +7,8 @@ the ISR has changed. If an edit lets a request outlive that change, this unedite
 The originals are frozen, so `test_shortcuts.py` proves once where this can happen. Their steps keep twelve of the
 thirteen rules in every state, and so in every state of a copy. The rule on ISR requests is broken only by the actions
 in `Original.forgets_requests`. For those, `_decide/methods/findings/shortcuts.py` checks each copy.
+
+That rule protects only a request that `stands`. So a copy's controller must also go on refusing every other request.
 """
 
 from __future__ import annotations
@@ -18,7 +20,7 @@ from tidegauge.checker._kafka.machine.cells import assignments_of, cells_of, is_
 from tidegauge.checker._kafka.machine.changed_assumptions import RULES, isr_requests_stay_in_flight, keeps_isr_requests
 from tidegauge.checker._kafka.machine.original import MachinePair
 from tidegauge.checker.spec._internal.edits import Shortcut
-from tidegauge.model.language import Truth, all_of, implies, invariant, lemma, protocol
+from tidegauge.model.language import Truth, all_of, any_of, implies, invariant, lemma, protocol
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language._internal.step_invariants import StepInvariant, substitute_cells
 
@@ -56,12 +58,18 @@ def refused_isr_requests_are_outdated(state: Any) -> Truth:
     return all_of(implies(broker.isr_response == "ineligible", ~broker.proposal.stands) for broker in brokers)
 
 
+def accepts_only_standing_requests(state: Any, after: Any) -> Truth:
+    """The ISR changes only while a request stands. Leaders forget outdated requests, and never send any."""
+    has_request = any_of(state.replicas[replica].proposal.stands for replica in state.replicas)
+    return has_request | (state.quorum.isr == after.quorum.isr)
+
+
 #: By action, what its shortcut needs beyond Kafka's lemmas.
 _FURTHER_LEMMAS: Final = {"leader_gives_up_request": lemma(refused_isr_requests_are_outdated)}
 
 
 def list_shortcuts(pair: MachinePair) -> Iterator[Shortcut]:
-    """Yield a shortcut for each action in which the original forgets an ISR request.
+    """Yield a shortcut for each action in which the original forgets an ISR request, and for the one that accepts it.
 
     `isr_requests_stay_in_flight` would not do as the rule here. It takes any step after which no request stands for
     a new partition epoch. In a reachable state only one request stands, so to drop it would always pass.
@@ -69,8 +77,9 @@ def list_shortcuts(pair: MachinePair) -> Iterator[Shortcut]:
     variable, harm = RULES[isr_requests_stay_in_flight]
     rule = invariant(keeps_isr_requests)
     exemption = invariant(outdates_isr_requests)
-    staged = protocol("rule", variables=pair.copy.variables, actions=[], invariants=[rule])
-    violation = cast("StepInvariant", staged.invariants[0]).violations()
+    acceptance = invariant(accepts_only_standing_requests)
+    staged = protocol("rules", variables=pair.copy.variables, actions=[], invariants=[rule, acceptance])
+    violation, accepts_outdated = (cast("StepInvariant", claim).violations() for claim in staged.invariants)
     flags = cells_of(pair.copy, "replicas.proposal.stands")
     all_standing = {flag.number: ex.TRUE for flag in flags}
     for action in pair.base.forgets_requests:
@@ -81,3 +90,7 @@ def list_shortcuts(pair: MachinePair) -> Iterator[Shortcut]:
                 keeps_partition_epoch = substitute_cells(stands_afterwards, all_standing)
                 breaches.append((step, ex.conjunction((violation(step), keeps_partition_epoch))))
         yield Shortcut(action, variable, harm, breaches, rule, exemption, _LEMMAS, _FURTHER_LEMMAS.get(action))
+    if pair.base.forgets_requests:
+        action = "controller_alters_isr"
+        breaches = [(step, accepts_outdated(step)) for step in pair.copy.steps if step.action == action]
+        yield Shortcut(action, variable, "accept an outdated ISR request", breaches, acceptance, acceptance, (), None)

@@ -204,6 +204,32 @@ def test_the_unedited_machine_with_messages_needs_no_declaration(spec):
 
 @pytest.mark.slow
 @pytest.mark.thorough
+@pytest.mark.parametrize(
+    ("name", "action"),
+    [
+        ("outdated-request-accepted", "controller_alters_isr"),
+        ("request-names-fenced-broker", "leader_replays_partition"),
+        ("request-from-stale-view", "leader_replays_partition"),
+        ("messages-request-before-replay", "leader_replays_partition"),
+        ("messages-other-change-keeps-requests", "leader_replays_partition"),
+        ("messages-busy-controller-refuses", "leader_gives_up_request"),
+    ],
+)
+def test_the_gate_names_the_shortcut_that_an_edit_makes_unsafe(name, action):
+    project(name, redesign(f"shortcut-{name}"), f"strictness = 2\n{TINY}")
+    findings, _ = run_strict_gate()
+    assert action in [finding["name"] for finding in findings if "shortcut" in finding["text"]]
+
+
+@pytest.mark.slow
+@pytest.mark.thorough
+def test_a_leader_may_ask_to_add_a_fenced_broker():
+    project("", (", follower not in state.quorum.fenced)", ")"), "strictness = 2\nprogress = []")
+    assert list_kinds() == [[], []]
+
+
+@pytest.mark.slow
+@pytest.mark.thorough
 def test_a_refusal_that_leaves_the_request_standing_is_found_with_late_messages():
     project("messages", ("    new_partition_epoch(state)  # the fix for overtaken-request\n", ""), TINY)
     findings, _ = run_strict_gate()
@@ -248,7 +274,7 @@ def test_an_open_shortcut_fails_only_a_new_project(tmp_path, monkeypatch):
 def test_a_step_that_begins_a_partition_epoch_may_forget_its_request():
     forgets = '    reset(own, "proposal")\n'
     spec = load_spec(project("", (forgets, f"{forgets}    change_isr(state, state.quorum.isr)\n"), TINY))
-    (shortcut,) = traits_of(spec.protocol_source).edits().list_shortcuts()
+    shortcut, _ = traits_of(spec.protocol_source).edits().list_shortcuts()
     assert {states for _, states in shortcut.breaches} == {ex.FALSE}
 
 
