@@ -56,7 +56,7 @@ from tidegauge.checker.spec.toml_file import (
 from tidegauge.checker.spec.user_invariants import OWN_INVARIANTS, UserInvariants, user_invariants, user_invariants_of
 from tidegauge.checker.spec.user_protocol import PROTOCOL, named_source, user_source, user_source_of
 from tidegauge.model._sources import source_text
-from tidegauge.model.errors import SpecError, TraceError, UsageError
+from tidegauge.model.errors import TraceError, UsageError
 from tidegauge.model.language._internal.recovery import RECOVERABILITY
 from tidegauge.model.language.protocol import NO_DEADLOCK
 
