@@ -62,7 +62,7 @@ def refused_isr_requests_are_outdated(state: Any) -> Truth:
 def accepts_only_standing_requests(state: Any, after: Any) -> Truth:
     """The ISR changes only while a request stands. Leaders forget outdated requests, and never send any."""
     has_request = any_of(state.replicas[replica].proposal.stands for replica in state.replicas)
-    return has_request | (state.quorum.isr == after.quorum.isr)
+    return any_of(has_request, state.quorum.isr == after.quorum.isr)
 
 
 #: By action, what its shortcut needs beyond Kafka's lemmas.

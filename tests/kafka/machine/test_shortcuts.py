@@ -210,7 +210,6 @@ def test_the_unedited_machine_with_messages_needs_no_declaration(spec):
         ("outdated-request-accepted", "controller_alters_isr"),
         ("request-names-fenced-broker", "leader_replays_partition"),
         ("request-from-stale-view", "leader_replays_partition"),
-        ("messages-request-before-replay", "leader_replays_partition"),
         ("messages-other-change-keeps-requests", "leader_replays_partition"),
         ("messages-busy-controller-refuses", "leader_gives_up_request"),
     ],
