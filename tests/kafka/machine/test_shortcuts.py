@@ -212,6 +212,7 @@ def test_the_unedited_machine_with_messages_needs_no_declaration(spec):
         ("request-from-stale-view", "leader_replays_partition"),
         ("messages-other-change-keeps-requests", "leader_replays_partition"),
         ("messages-busy-controller-refuses", "leader_gives_up_request"),
+        ("messages-request-before-replay", "leader_replays_partition"),
     ],
 )
 def test_the_gate_names_the_shortcut_that_an_edit_makes_unsafe(name, action):
