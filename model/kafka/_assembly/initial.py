@@ -30,6 +30,7 @@ def _find_problems(initial: Initial, variant: Features, bounds: Bounds) -> Itera
         yield _error("", what, "Say what each replica has")
     yield from _controller_problems(initial, variant, bounds)
     yield from _record_problems(initial, bounds)
+    # Replicas are numbered here, and `individual_name` gives the names A, B, … that a spec uses.
     for number, replica in enumerate(initial.replicas):
         yield from _replica_problems(individual_name(number), replica, initial.leader_epoch, variant, bounds)
 
@@ -62,6 +63,7 @@ def _record_problems(initial: Initial, bounds: Bounds) -> Iterator[UsageError]:
             if record_id >= bounds.records:
                 what = f"there is a record m{record_id}, and the bounds have {bounds.records} records"
                 yield _error(key, what, f"Records count from m0: set records = {record_id + 1} or more")
+            # `initial.offsets` has one offset for each record in any log, and all copies must be there.
             if initial.offsets[record_id] != offset:
                 yield _error(key, f"m{record_id} is at two offsets", "Give each record a name of its own")
     for record_id in initial.committed:

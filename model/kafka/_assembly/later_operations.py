@@ -1,4 +1,8 @@
-"""Operations and fixes that came after `operations`, so that its features and steps keep their places."""
+"""Operations and fixes that came after `operations`, so that its features and steps keep their places.
+
+An example is switching the ELR off. Steps are numbered in the order of installation, and stored checkpoints depend on
+those numbers. `model.rules[SELECTED]` has the spec's choice of features, which decides which actions are added.
+"""
 
 from __future__ import annotations
 

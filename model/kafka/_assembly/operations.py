@@ -35,6 +35,7 @@ def install(model: Model) -> None:
     features = model.rules[SELECTED]
     state.declare_messages(model, features)
     state.declare_operations(model, features)
+    # `with_keywords` lets an action accept the keyword arguments that users' code for earlier releases passes.
     model.add(
         *(
             with_keywords(action, features)
@@ -48,8 +49,10 @@ def install(model: Model) -> None:
     if features.min_insync_change == "any" and model._rule("producer.admits") is is_enough:
         model._override("producer.admits", always)  # that has the controller's value, which may be above the leader's
     if features.response_records == "several":
+        # A response with several records is applied by running the action for one record inside another step.
         model.provide(_receive_record=model._as_part("receive_record"))
     if features.consumer_metadata == "misses-reassignment":
+        # The consumer's metadata misses every epoch that a reassignment begins, so these actions must mark theirs.
         for name in sorted(part_names & {"cancel_reassignment", "complete_reassignment", "remove_replica_and_elect"}):
             model.after(name, note_reassignment)
     custom_rules.fit_to_messages(model)

@@ -31,6 +31,7 @@ FEATURES: Final = (*REPLICATION, *ledger.FEATURES)
 
 
 def install(model: Model) -> None:
+    # `Selected` adds derived flags to the spec's choices. Actions read it as the global `features`.
     features = model.rules[SELECTED] = Selected(model.features, model.bounds.losses)
     state.declare_partition(model, features)
     state.declare_replicas(model, features)
@@ -38,9 +39,11 @@ def install(model: Model) -> None:
     _add_actions(model, features)
     custom_rules.install(model)
     model.add(*of_controller(features))
+    # The ledger is the history of acknowledged and committed records, which the invariants read.
     ledger.install(model)
     model.add(*of_brokers(features), *checks(features), *invariants.invariants(features))
     if features.uses_epoch_caches and features.acks != "unobserved":
+        # These two invariants are added only if a spec selects them.
         model._on_request = {invariant.name: [invariant] for invariant in (invariants.durability, invariants.agreement)}
     model.add(*liveness.quiet_invariants(features), liveness.quiet_with_a_record, liveness.no_epoch_left)
     model.add(*liveness.liveness_properties(features))
@@ -50,6 +53,7 @@ def install(model: Model) -> None:
 
 def _provide_rules(model: Model, features: Selected) -> None:
     """Register the selected rules. A dotted name, such as `membership.store`, is a field of a bundle of rules."""
+    # For each feature whose choices are functions, look up the shipped function or load the user's.
     chosen = features.chosen = {
         feature.name: model.chosen(feature)
         for feature in REPLICATION
@@ -57,6 +61,8 @@ def _provide_rules(model: Model, features: Selected) -> None:
         and (getattr(features, feature.name) in feature.custom.rules or is_user_rule(getattr(features, feature.name)))
     }
     chosen |= asdict(model.bounds)
+    # `SHIPPED_RULES` has the functions marked `@rule`. Of these, `asks` (whether a follower must truncate) applies only
+    # with epoch caches.
     shipped = {name: shipped_rule(name, features) for name in SHIPPED_RULES}
 
     def parts_of(bundle: str) -> dict[str, Any]:
@@ -75,11 +81,13 @@ def _provide_rules(model: Model, features: Selected) -> None:
         model.provide(truncation_policy=load_policy(features.truncation), asks=shipped["asks"])
         model.provide(positions=chosen["positions"], epoch_cache=chosen["epoch_cache"])
     else:
+        # The published TLA+ models read other replicas' logs directly, and keep no fetch offsets or epoch caches.
         model.provide(truncation=TRUNCATION[features.truncation], positions=OBSERVED, epoch_cache=EPOCH_CACHES["none"])
 
 
 def _add_actions(model: Model, features: Selected) -> None:
     def add(*shipped: ActionFunction) -> None:
+        # `with_keywords` lets an action accept the keyword arguments that users' code for earlier releases passes.
         model.add(*(with_keywords(shipped_action, features) for shipped_action in shipped))
 
     def add_chosen(name: str) -> None:

@@ -32,6 +32,7 @@ def with_consumer(lanes: Drawer) -> Drawer:
 
 def _draw_consumer_lane(state: Snapshot) -> Lane:
     consumer = state.consumer
+    # `read` has the record that the consumer got at each offset, without an id where it skipped the offset.
     records = list(consumer.position.read.values())[: max(0, consumer.position.offset)]
     cells = (
         CellText(record.id, record.epoch, f"e{record.epoch}") if record.id else CellText("skip") for record in records

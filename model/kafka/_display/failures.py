@@ -2,6 +2,9 @@
 
 Each function gets the states before and after a step, and the action's arguments, of which `kept` is the length of the
 surviving log. `describe_*` returns a sentence, and `draw_*` the arrows and notes of a sequence diagram.
+
+`why_it_matters` adds that a replica had counted the lost records as committed. `election_text` says who now leads, and
+`decision_note` is a note with the controller's resulting epoch, leader and ISR.
 """
 
 from __future__ import annotations

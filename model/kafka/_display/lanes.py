@@ -20,6 +20,8 @@ from tidegauge.model.language.show import Snapshot
 
 def lanes(state: Snapshot, custom: Collection[str] = ()) -> tuple[Lane, ...]:
     """The controller first, then the replicas. `custom` has a user's variables, such as `quorum.paused`."""
+    # A user's variables are removed here, so that their names are not mistaken for Kafka's. They are listed as extra
+    # facts, like any other variable that is not among the core ones in the `*_ORDER` lists.
     shipped_state = shipped(state, custom)
     extra_facts = _list_extra_facts(state.quorum, CONTROLLER_ORDER, custom, "quorum.") + _list_extra_facts(
         state, GLOBAL_ORDER, custom

@@ -2,6 +2,9 @@
 
 Each function gets the states before and after a step, and the action's arguments. `describe_*` returns a sentence, and
 `draw_*` the arrows and notes of a sequence diagram.
+
+A leader's `proposal.isr` is the ISR that it has asked for, and is empty without a request. Its `isr_response` is
+"pending" until the controller has answered, and its `positions` are the followers' last fetch offsets.
 """
 
 from __future__ import annotations

@@ -22,6 +22,7 @@ def mistake(safe: Protocol, step: Step, before: State, after: State | None, actu
     """
     arguments = arguments_of(safe, step)
     place = safe.action_named[step.action].place
+    # Only Kafka's own actions between a follower and a leader are explained, as a user's may mean anything.
     if not (place and place.is_ours and {"follower", "leader"} <= arguments.keys()):
         return "", ""
     follower = arguments["follower"]
@@ -51,6 +52,7 @@ def mistake(safe: Protocol, step: Step, before: State, after: State | None, actu
 
 
 def _explain_refused_request(safe: Protocol, step: Step, before: State, follower: str, leader: str) -> tuple[str, str]:
+    # What the safe protocol can do instead between the same two brokers shows why it refuses.
     enabled_steps = {
         safe_step.action: (safe_step, next_state)
         for safe_step, next_state in successors(safe, before)
@@ -59,6 +61,7 @@ def _explain_refused_request(safe: Protocol, step: Step, before: State, follower
     if diverging := enabled_steps.get("fetch_diverging") or enabled_steps.get("send_diverging_fetch"):
         return "overlooks that the logs diverge", sentence(safe, diverging[0], before, diverging[1])
     follower_epoch, leader_epoch = (snapshot(safe, before).replicas[name].leader_epoch for name in (follower, leader))
+    # Blame the leader epochs only if they differ and no request at all gets through.
     if follower_epoch == leader_epoch or any(action.startswith(_REQUESTS) for action in enabled_steps):
         return "", ""
     fault = f"is served although {follower} is in leader epoch {follower_epoch} and {leader} in {leader_epoch}"

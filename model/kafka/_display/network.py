@@ -66,6 +66,7 @@ def _list_epoch_messages(state: Snapshot, name: str) -> Iterator[InFlight]:
     that it was deposed.
     """
     replica = state.replicas[name]
+    # Only the KRaft controller has `fenced`. A broker accepts no epoch from before its `registration`.
     kind = "metadata log" if hasattr(state.quorum, "fenced") else "LeaderAndIsr"
     first_epoch = max(
         0 if replica.leader_epoch is None else replica.leader_epoch + 1, getattr(replica, "registration", None) or 0
@@ -118,10 +119,12 @@ def _list_separate_isr_messages(state: Snapshot, name: str) -> Iterator[InFlight
         has_copy = request in [
             late_copy.message for late_copy in _list_late_copies(state)
         ]  # the state has room for one only
+        # Without a prefix, the test matches no step.
         retries = _match_step("retry_alter_partition", leader=name) if has_copy else _match_step()
         yield InFlight(request, lambda _a, _g, after: after.replicas[name].isr_response != "pending", retries)
     if getattr(replica, "known_record", False):
         yield _metadata(name, f"ISR {set_text(replica.isr)}", _match_step("leader_replays_", leader=name))
+    # `unread` has each epoch's ISR changes that its leader has yet to apply, and only the oldest can arrive next.
     for epoch, records in state.unread.items():
         if state.requests[epoch].leader == name and int(epoch) >= (replica.leader_epoch or 0):
             for slot, record in enumerate(entry for entry in records.values() if entry.isr):

@@ -2,6 +2,9 @@
 
 Each function gets the states before and after a step, and the action's arguments. `describe_*` returns a sentence, and
 `draw_*` the arrows and notes of a sequence diagram. A state's `quorum` is the controller's view of the partition.
+
+`decision_note` is a note at the controller that ends with the resulting epoch, leader and ISR. `election_text` says who
+now leads and by which rule, and `why_it_matters` adds that a replica had counted the lost records as committed.
 """
 
 from __future__ import annotations

@@ -22,11 +22,13 @@ from tidegauge.model.language._internal.conditional import unguarded
 from tidegauge.model.language._internal.draft import draft_of
 from tidegauge.model.language.shapes import leaves_of
 
+# The rules (replaceable functions) that run when a broker adopts an epoch, each as a bundle and its field.
 _ADOPTING: Final = (("brokers", "adopted"), ("positions", "start_epoch"))
 
 
 def announce_epoch_zero(state: State, leader: Replica) -> None:
     """The leader was elected and adopted epoch 0, and then the others did."""
+    # The draft is the record of the state being built, and its `mechanisms` has the model's rules and handlers.
     if not _is_observed(draft_of("epoch 0").mechanisms):
         return
     with unguarded(state):
@@ -52,9 +54,11 @@ def _adopt_epoch_zero(
     positions: Positions | None = None,
 ) -> None:
     own = state.replicas[replica]
+    # The union makes a copy, which outlasts the reset below.
     epoch, isr = own.leader_epoch, own.isr.union(own.isr)
     own.leader_epoch, own.leader, own.isr = none, none, set()  # as handlers before the step see it
     leads = bool(replica == leader)
+    # `as_step_of` runs users' handlers before and after an action. Variants name a follower's action differently.
     with ExitStack() as step:
         for action in ("become_leader",) if leads else ("become_follower", "adopt_leader", "follow"):
             step.enter_context(as_step_of(action, state, *(() if leads else (replica,)), leader, epoch))
@@ -92,6 +96,7 @@ def announce_history(state: State, committed: Collection[int]) -> None:
 
 def _announce_logs(state: State, committed: Collection[int], recall: Callable[..., None]) -> None:
     """Who wrote a record is not known: the first replica that has it stands for its leader."""
+    # These two maps serve only to list all offsets and all record ids.
     for offset in state.visible:
         for record_id in state.acknowledged:
             logs = ((replica, state.replicas[replica].log) for replica in state.replicas)

@@ -243,6 +243,7 @@ def read_policy(path: Path) -> dict[str, Any]:
     if not FUNCTIONS.keys() & namespace.keys():
         instead = f"Define at least cut({', '.join(FUNCTIONS['cut'])})"
         raise ModelError(f"the file defines none of {', '.join(FUNCTIONS)}", where=_locate_file(path), instead=instead)
+    # A policy in plain Python is translated for the model, so the translation is compared with Python on samples.
     if not is_plain(tree):
         return namespace
     user_functions = {name: namespace[name] for name in FUNCTIONS if is_custom(namespace.get(name))}
@@ -280,6 +281,7 @@ def rephrase(fault: ModelFault, name: str) -> ModelFault:
 
 
 def _cut_outside(fault: ModelFault, replica: str, where: SourceLocation | None) -> ModelFault:
+    # An offset beyond the log end is encoded as a negative length, so that the range check catches it. This decodes it.
     beyond = Policy._mirrored(fault.value)
     if beyond < 0:
         offset, instead = f"{fault.value}", "Check for UNDEFINED first"

@@ -88,9 +88,12 @@ def for_the_model(function: Function) -> Function:
         if not drafts:  # the command `disk` calls the policy with constants
             with being_staged(draft := Draft([])):
                 result = apply(cache, *arguments)
+            # A clash is an error that the draft has recorded. With no step to report it later, it is raised here.
             for clash in draft.clashes.get(NO_CELL, ()):
                 raise ModelError(f"the truncation policy {clash.what}", where=clash._place)
             return result
+        # A sparse map acts like a dict that lacks the keys whose value is none. The fingerprint shows whether the
+        # policy has added a guard, and `Impossible` is raised for a guard that is always false.
         cache = copy(cache)
         old_effects = fingerprint_effects()
         cache._domain = replace(cache._domain, _is_sparse=True)
@@ -110,6 +113,7 @@ def for_the_model(function: Function) -> Function:
 
 def compare_with_python(name: str, function: Function) -> None:
     """Raises `ModelError` unless staging gives what CPython does, on seeded inputs."""
+    # The inputs are read from a made-up state: each epoch's start, and then the four numbers below.
     cache = _build_symbolic_cache([ex.read(index, INT, UNDEFINED, _LOG_SIZE) for index in range(_EPOCHS)])
     ranges = (0, _LOG_SIZE), (0, _LOG_SIZE), (UNDEFINED, _EPOCHS - 1), (UNDEFINED, _LOG_SIZE)
     log_end, watermark, epoch, end = (
@@ -121,6 +125,7 @@ def compare_with_python(name: str, function: Function) -> None:
         staged = for_the_model(function)(*inputs)
     if not isinstance(staged, Cut | EpochEnd | Number | int):
         return  # the model says what to return
+    # Samples on which the model itself would report an error are not compared.
     fails = ex.disjunction(clash.occurs for clashes in draft.clashes.values() for clash in clashes)
     with located(function), _suspend_staging(function.__globals__):
         for state in (sample for sample in _generate_samples() if not evaluate(fails, sample)):

@@ -47,6 +47,8 @@ def end_steps_with(model: Model, note: Callable[[State, Before], None]) -> None:
         def step(state: State, *parameters: Any, **rules: Any) -> Any:
             before = _before(state)
             result = action.function(state, *parameters, **rules)
+            # `is_same` compares expressions, so a step that cannot change these sets gets no further update. With
+            # symbolic bounds, as in proofs for all sizes, that shortcut is not taken.
             if is_symbolic(state.next_epoch) or not _is_unchanged(state, before):
                 note(state, before)
             return result

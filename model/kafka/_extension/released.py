@@ -135,6 +135,7 @@ def as_imported(action: ActionFunction, controller: str) -> ActionFunction:
         overrides = _find_plain_choices(name, features) | (
             {} if controller in ("", features.controller) else {"controller": controller}
         )
+        # `passing` overrides rules for the duration of the call. The entry `SELECTED` has the variant's features.
         with passing({SELECTED: features.changed(overrides)} if overrides else {}):
             return action.function(*arguments, **parameters)
 
@@ -149,6 +150,7 @@ def takes(*keywords: str) -> Callable[[Function], Function]:
         parameters = inspect.signature(function).parameters
 
         def passes(*arguments: Any, **rules: Any) -> Any:
+            # The draft is the record of the step being built, and its `mechanisms` has the model's rules by name.
             draft = draft_of(function.__name__)
             for name in rules.keys() - {*parameters, *keywords} - draft.mechanisms.keys():
                 what, where = f"{function.__name__} takes no rule {name!r}", in_user_code(sys._getframe(1))
@@ -181,6 +183,7 @@ def requesting(function: Function, wrapper: Function, *rules: str) -> Function:
     """Make `wrapper` stand for `function`, and request these rules too."""
     signature = inspect.signature(function)
     rule_parameters = {name: inspect.Parameter(name, inspect.Parameter.KEYWORD_ONLY) for name in rules}
+    # The function's own parameters keep both their positions and their definitions.
     parameters = {**signature.parameters, **rule_parameters, **signature.parameters}
     vars(wrapper)["__signature__"] = signature.replace(parameters=list(parameters.values()))
     return functools.update_wrapper(wrapper, function, updated=())

@@ -38,6 +38,7 @@ class Wiring:
         """Arguments go by position, so a parameter that is named after another one gets the wrong value."""
         if not is_custom(function) or not (code := getattr(inspect.unwrap(function), "__code__", None)):
             return
+        # An unused parameter does no harm, so find those that the function or its closures read.
         read_names = set(code.co_cellvars)
         passed = [name.lstrip("_") for name in passed]
         for instruction in (
@@ -74,6 +75,7 @@ class Choice(str):
 
     def _note(self, other: object) -> None:
         feature = self._feature
+        # Two frames up, past `__eq__` or `__ne__`, is the code that compares. Only users' lines get a warning.
         caller = sys._getframe(2)
         if type(other) not in (str, bool, int, float, list, tuple, set, type(None)) or other in feature.choices:
             return

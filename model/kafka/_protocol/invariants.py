@@ -56,10 +56,10 @@ def agreement(state: State) -> Truth:
     """No two replicas hold different records below both high watermarks."""
 
     def agree(one: Replica, other: Replica) -> Truth:
-        broker, peer = state.replicas[one], state.replicas[other]
+        left, right = state.replicas[one], state.replicas[other]
         return all_of(
-            implies((at < broker.high_watermark) & (at < peer.high_watermark), agree_at(state, one, other, at))
-            for at in broker.log.offsets
+            implies((at < left.high_watermark) & (at < right.high_watermark), agree_at(state, one, other, at))
+            for at in left.log.offsets
         )
 
     return all_pairs(state.replicas, agree)
@@ -92,12 +92,12 @@ def no_divergence_below_high_watermark(state: State) -> Truth:
 
 
 def _do_not_diverge(state: State, one: Replica, other: Replica) -> Truth:
-    broker, peer = state.replicas[one], state.replicas[other]
-    same_epoch, ends = broker.leader_epoch == peer.leader_epoch, (broker.high_watermark, peer.high_watermark)
-    settled = broker.leader_epoch.is_some & same_epoch & ~broker.truncating & ~peer.truncating
+    left, right = state.replicas[one], state.replicas[other]
+    same_epoch, ends = left.leader_epoch == right.leader_epoch, (left.high_watermark, right.high_watermark)
+    settled = left.leader_epoch.is_some & same_epoch & ~left.truncating & ~right.truncating
     # `listed` and `numbered` are `map` and `enumerate` for logs whose size may be unknown.
-    agree = numbered(listed(partial(agree_at, state, one, other), broker.log.offsets))
-    return all_of(implies(settled, implies((offset < ends[0]) & (offset < ends[1]), same)) for offset, same in agree)
+    agree = numbered(listed(partial(agree_at, state, one, other), left.log.offsets))
+    return all_of(implies(settled, implies((offset < ends[0]) & (offset < ends[1]), each)) for offset, each in agree)
 
 
 # What consumers see, and what an epoch says of a record

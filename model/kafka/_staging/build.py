@@ -70,6 +70,7 @@ def fitting(
 
     Unlike `kafka`, this leaves it to the caller to report that fallback. `keep` names features that must not change.
     """
+    # Only a model without users' files is cached. `AS_IN_0_4` asks for an older model, to resume a checkpoint.
     if variant.is_shipped and not mechanisms and not settings and not AS_IN_0_4.get():
         return staged_once(variant, bounds, initial)
 
@@ -78,6 +79,7 @@ def fitting(
         staged = stage(assembled())
         require_no_bypass(rules, keep, assembled, staged)
         if mechanisms or any(map(is_user_rule, asdict(rules).values())):  # a policy sees only its own broker
+            # The property Recoverability must tell the user's steps from Kafka's, so it gets each step's unedited twin.
             recoverable = partial(
                 staged._on_request[RECOVERABILITY], twins=partial(_pair_with_shipped_steps, staged, rules, bounds)
             )
@@ -116,7 +118,9 @@ def assemble(
     model.provide(lanes=partial(lanes, custom=model._custom_variables))
     for module in MODULES:
         module.install(model)
+    # Every variable that is declared after this point is a user's.
     model.rules[SHIPPED_VARIABLES] = model.state()
+    # `wiring` collects warnings, such as for parameters in the wrong order or comparisons with a misspelt choice.
     wiring = model.rules[SELECTED].wiring = model._wiring
     for name, passed in FUNCTIONS.items():
         wiring.check_order(getattr(model.rules.get("truncation_policy"), name, None), "the model", passed)
@@ -150,6 +154,7 @@ def stage(model: Model, *, _only: Container[str] | None = None) -> Protocol:
     # If custom code moves a high watermark, its actions are changed to record the commits, and staged again.
     staged = _stage_protocol(model) if record_own_commits(model, staged) else staged
     bounds = model.bounds  # staging skips the rest of an action that the bounds rule out
+    # Refuse a user's rule that was never called, unless small bounds may be the reason.
     if bounds.replicas >= max(2, bounds.min_insync) and bounds.epochs > 1:
         model.usage.check(excused=() if bounds.crashes else ("recovery", "checkpoint"))
     return staged
@@ -180,6 +185,7 @@ def _stage_protocol(model: Model, only: Container[str] | None = None) -> Protoco
         draws_state=model.rules["lanes"],
         _only=only,
     )
+    # An optional action is not reported if it is never enabled.
     actions = (
         replace(action, possible=False) if action.name in model.optional else action for action in staged.actions
     )
@@ -188,6 +194,7 @@ def _stage_protocol(model: Model, only: Container[str] | None = None) -> Protoco
     recoverable = partial(
         with_recoverability, min_insync=model.bounds.min_insync, host=staged, added=model._custom_variables
     )
+    # This invariant needs only some of the lemmas, which also hold with Kafka's known bugs.
     shortcuts = {
         "NoDivergenceBelowHighWatermark": tuple(stage for lemma, stage in sources if rules_out_divergence(lemma))
     }

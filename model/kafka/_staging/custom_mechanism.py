@@ -134,6 +134,7 @@ def _register_features(declared: Any, all_features: dict[str, Feature], where: S
         instead = 'Write FEATURES = [Feature("name", ["default", "other"], needs=["controller=kraft"])]'
         raise ModelError("FEATURES is not a list of features with named choices", where=where, instead=instead)
     for feature in declared:
+        # A user's file may be older than a `HIDEABLE` shipped feature, and so may take its name, but only once.
         hides = feature.name in HIDEABLE and all_features[feature.name] is SHIPPED_FEATURES[feature.name]
         if (
             (feature.name in all_features and not hides)

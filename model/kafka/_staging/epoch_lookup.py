@@ -34,6 +34,7 @@ def _lookup(protocol: Protocol, rules: Mapping[str, Any], before: Snapshot, foll
 
     The policy is run on a symbolic state, and the resulting expressions are evaluated on the values in `before`.
     """
+    # A cell is one scalar of the state. In this draft each is an unknown, and `view` presents them as variables.
     draft = Draft([cell.read() for cell in protocol.cells])
     draft.mechanisms = rules
     policy = rules["truncation_policy"]
@@ -48,6 +49,7 @@ def _lookup(protocol: Protocol, rules: Mapping[str, Any], before: Snapshot, foll
             f"replicas[{name}].epoch_cache[{epoch}]": start
             for epoch, start in before.replicas[name].epoch_cache.items()
         }
+    # The policy reads no other cell, so any value will do for those.
     codes = tuple(
         cell.domain.code_of(inputs[str(cell.path)]) if str(cell.path) in inputs else cell.domain.low
         for cell in protocol.cells

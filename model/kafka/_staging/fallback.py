@@ -123,6 +123,7 @@ def require_no_bypass(
         model = assembled()
         choice = getattr(variant, name)
         causes = misses_late_fetches(model) if name == "fetch_requests" else misses_isr_messages(model, staged)
+        # Code that also extends the action of the late message was written with messages in mind.
         if not extensions_of(model, [_LATE[name]]) and (bypass := next(causes, None)):
             cause, call = bypass
             needing = " and ".join(_list_forbidden_changes(variant, variant.changed({name: MERGED[name]}), keep))
@@ -146,6 +147,7 @@ def misses_isr_messages(model: Model, staged: Protocol) -> Iterator[tuple[str, s
     the controller's custom checks could read."""
     actions = (part for part in model.parts if isinstance(part, ActionFunction))
     shipped = {name_of(part) for part in actions if not _is_custom(part.function)}
+    # If a shrink takes a leader epoch, the model has no `controller_alters_isr`, so only the requests are tested.
     changes = _ISR_CHANGES if model.features.isr_shrink != "leader-epoch" else _ISR_CHANGES[:2]
     for name in (name for name in changes if name not in shipped):
         if not (name.startswith("propose") and model.rules[SELECTED].has_custom_requests):
@@ -157,6 +159,7 @@ def misses_isr_messages(model: Model, staged: Protocol) -> Iterator[tuple[str, s
     for step in staged.steps:
         for update in (update for update in step.updates if update.place and not update.place.is_ours):
             match staged.cells[update.cell].path.names:
+                # Release 0.3.0 kept the messages in this case, and what it stored must get the same model.
                 case ("replicas", *_) if AS_IN_0_3.get():
                     pass
                 case ("quorum", "isr", *_) | ("replicas", _, "isr" | "proposal", *_):
@@ -168,6 +171,7 @@ def misses_isr_messages(model: Model, staged: Protocol) -> Iterator[tuple[str, s
 def _skips_partition_epoch(staged: Protocol, step: Step) -> bool:
     """Custom code may also assign the ISR through a shipped function, such as `store_isr`."""
     assigned = {staged.cells[update.cell].path.names[:2] for update in step.updates}
+    # A new partition epoch invalidates the late copies of requests, so it shows as an assignment to them.
     return ("quorum", "isr") in assigned and ("quorum", "late_copies") not in assigned
 
 

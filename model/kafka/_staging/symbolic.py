@@ -51,12 +51,15 @@ def symbolic_kafka(
     for name, least in unknown.items():
         object.__setattr__(sizes, name, bound(name, least))  # `Bounds` itself accepts only numbers
     model = assemble(variant, sizes, None, mechanisms, settings)
+    # A user's election rule is analysed on the same model with concrete bounds.
     model._with_numbers = partial(assemble, variant, bounds, None, mechanisms, settings)
     for finish in model.deferred:
         finish()
     if model.has_custom_updates:
+        # A user's code may move a high watermark, and the invariants must hear of those commits.
         record_own_commits(model)
     functions = [*marked(model, Role.INVARIANT), *marked(model, Role.WITNESS), *marked(model, Role.LEMMA)]
+    # Some invariants, with their lemmas, are not among the parts but wait in `_on_request` until a spec selects them.
     requested = {*requested} - {function.name for function in functions}
     return Form(
         model.state(),

@@ -31,6 +31,7 @@ _IMPORTED_FROM: Final = {
 
 
 def _find_public_module(function: Any, feature: str) -> str:
+    # A user's file must not import from a private package, so this gives the released module that has the function.
     name: str = function.__module__
     if function is is_enough:
         return "tidegauge.model.kafka.core.state"
@@ -46,6 +47,7 @@ def rule_of(variant: Variant, feature: str) -> Any:
     if is_user_rule(choice):
         return load_rule(kind, choice)
     shipped = kind.rules[choice]
+    # `as_imported` gives the action as users import it, with its rules as keywords. "" stands for either controller.
     return as_imported(shipped, "") if isinstance(shipped, ActionFunction) else shipped
 
 

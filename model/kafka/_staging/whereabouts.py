@@ -20,6 +20,8 @@ from tidegauge.model.language.domains import Scalar
 
 def whereabouts(protocol: Protocol, records: Scalar, rules: Mapping[str, Any]) -> dict[str, Whereabouts]:
     """Return the expressions by record name. Without deletion there is no `is_stored`, and every entry counts."""
+    # A cell is one scalar of the state. In this draft each is an unknown, and `view` presents them as variables, so the
+    # model's functions return expressions that can be evaluated on any state.
     draft = Draft([cell.read() for cell in protocol.cells])
     draft.mechanisms = rules
     is_stored = rules.get("is_stored")
@@ -35,6 +37,7 @@ def whereabouts(protocol: Protocol, records: Scalar, rules: Mapping[str, Any]) -
         )
 
     def locate_record(record: Number) -> Whereabouts:
+        # `any_of` with one argument turns a plain bool into an expression.
         return Whereabouts(
             any_of(features.acks != "unobserved" and state.acknowledged[record].is_some).expr,
             any_of(stores(replica, record, is_committed=True) for replica in state.replicas).expr,

@@ -297,8 +297,8 @@ def no_duplicate_message(state: State) -> Truth:
     """No log has a message twice below its high watermark, counting the records that retention has deleted."""
 
     def differ(own: ReplicaState, earlier: int, later: int) -> Truth:
-        message, later_message = (_batch_at(state, own, offset).message for offset in (earlier, later))
-        return implies((later < own.high_watermark) & message.is_some, message != later_message)
+        one, other = (_batch_at(state, own, offset).message for offset in (earlier, later))
+        return implies((later < own.high_watermark) & one.is_some, one != other)
 
     return all_of(
         differ(state.replicas[replica], earlier, offset)

@@ -59,9 +59,7 @@ from tidegauge.model.language.marks import Function
 
 def is_half(half: int, state: State, replica: Replica, offset: Number | int) -> Truth:
     log = state.replicas[replica].log
-    return any_of(
-        (offset == index) & log.has(index) & (state.batched_records[log[index].id] == half) for index in log.offsets
-    )
+    return any_of((offset == at) & log.has(at) & (state.batched_records[log[at].id] == half) for at in log.offsets)
 
 
 def is_inside_batch(state: State, replica: Replica, offset: Number | int) -> Truth:
@@ -123,15 +121,15 @@ def fetch_batch(state: State, follower: Replica, leader: Replica, *, single: Sin
 def fetch_both_halves(
     state: State, follower: Replica, leader: Replica, single: Single, rest: Callable[[], Response]
 ) -> None:
-    broker = state.replicas[follower]
-    second = broker.log.length + 1
+    own = state.replicas[follower]
+    second = own.log.length + 1
     # Only the first record is a fetch that the leader sees. `Unfinished` holds back users' handlers until both records
     # are in the log. They then hear of the two appends in order, and of the response last.
     with Unfinished() as fetch:
         run_handler(single.fetch, state, follower, leader, _is_part=True)
     response = rest()
-    broker.log.append(response.entries[0].record)
-    broker.high_watermark = maximum(broker.high_watermark, minimum(response.high_watermark, broker.log.length))
+    own.log.append(response.entries[0].record)
+    own.high_watermark = maximum(own.high_watermark, minimum(response.high_watermark, own.log.length))
     fetch.finish("append")
     hook("append", state, follower, second)
     fetch.finish()
@@ -176,17 +174,17 @@ def restart_with(
     epoch_cache: EpochCache,
     advance_start: AdvanceStart,
 ) -> None:
-    broker = state.replicas[follower]
-    second = broker.log.length
+    own = state.replicas[follower]
+    second = own.log.length
     # The ordinary fetch supplies the guards and the leader's part. Its append is undone, as the log is replaced.
     with Unfinished() as fetch:
         run_handler(single.fetch, state, follower, leader, _is_part=True)
     fetch.cancel("append")
     source = batch()
-    begin_at(broker, source.log, second + 1)
-    epoch_cache.appended(broker, source.log[second].epoch, second - 1)
-    advance_start(broker, maximum(second - 1, source.log_start))
-    broker.high_watermark = maximum(broker.log_start, minimum(source.high_watermark, second + 1))
+    begin_at(own, source.log, second + 1)
+    epoch_cache.appended(own, source.log[second].epoch, second - 1)
+    advance_start(own, maximum(second - 1, source.log_start))
+    own.high_watermark = maximum(own.log_start, minimum(source.high_watermark, second + 1))
     announce_restart(state, follower)
     fetch.finish()
 

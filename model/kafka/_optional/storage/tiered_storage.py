@@ -309,7 +309,7 @@ def tiered_offsets_are_in_log(state: State) -> Truth:
     """No log starts beyond its end, and no remote segment ends beyond what its leader has copied."""
     copies = [state.remote_epochs[epoch] for epoch in state.remote_epochs]
     return all_of(
-        *(state.replicas[each].log_start <= state.replicas[each].log.length for each in state.replicas),
+        *(state.replicas[name].log_start <= state.replicas[name].log.length for name in state.replicas),
         *(copied.ends[first] <= copied.log.length for copied in copies for first in copied.ends),
     )
 

@@ -126,11 +126,11 @@ def same_epoch_means_same_prefix(state: State, *, rules: Rules) -> Truth:
     """Two logs that have records of one epoch are equal up to the earlier of these records."""
     return all_of(
         implies(
-            entry.exists & any_of(later.exists & (later.epoch == entry.epoch) for later in right.log[offset:]),
-            all_of(left.log[earlier].matches(right.log[earlier]) for earlier in left.own.log.offsets[: offset + 1]),
+            entry.exists & any_of(later.exists & (later.epoch == entry.epoch) for later in peer.log[offset:]),
+            all_of(broker.log[earlier].matches(peer.log[earlier]) for earlier in broker.own.log.offsets[: offset + 1]),
         )
-        for one, left, other, right in pairs(state, rules)
-        for offset, entry in numbered(left.log)
+        for one, broker, other, peer in pairs(state, rules)
+        for offset, entry in numbered(broker.log)
     )
 
 
@@ -159,11 +159,11 @@ def truncated_followers_agree(state: State, *, rules: Rules) -> Truth:
     """Replicas that have truncated for the same epoch agree wherever both have a record, even if its leader is gone."""
     return all_of(
         implies(
-            all_of(left.epoch.is_some, ~left.own.truncating, right.has_truncated_for(left.epoch)),
-            implies(entry.exists & right.log[offset].exists, entry.matches(right.log[offset])),
+            all_of(broker.epoch.is_some, ~broker.own.truncating, peer.has_truncated_for(broker.epoch)),
+            implies(entry.exists & peer.log[offset].exists, entry.matches(peer.log[offset])),
         )
-        for one, left, other, right in pairs(state, rules)
-        for offset, entry in numbered(left.log)
+        for one, broker, other, peer in pairs(state, rules)
+        for offset, entry in numbered(broker.log)
     )
 
 
@@ -181,7 +181,7 @@ def logs_hold_produced_records(state: State, *, rules: Rules) -> Truth:
 def records_keep_their_epoch(state: State, *, rules: Rules) -> Truth:
     """All copies of a record have the same epoch."""
     return all_of(
-        implies(entry.exists & right.log[offset].is_record(entry.id), entry.matches(right.log[offset]))
-        for one, left, other, right in pairs(state, rules)
-        for offset, entry in numbered(left.log)
+        implies(entry.exists & peer.log[offset].is_record(entry.id), entry.matches(peer.log[offset]))
+        for one, broker, other, peer in pairs(state, rules)
+        for offset, entry in numbered(broker.log)
     )

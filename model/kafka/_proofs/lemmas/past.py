@@ -55,7 +55,7 @@ def past_logs_split_at_their_start(state: Any) -> Truth:
             is_of_epoch = where(past.start <= at, entry.epoch == epoch, entry.epoch < epoch)
             return all_of(past.start.is_some, entry.id < state.next_record, is_of_epoch)
 
-        entries = (implies(past.log.has(at), is_in_place(at)) for at in past.log.offsets)
+        entries = (implies(past.log.has(offset), is_in_place(offset)) for offset in past.log.offsets)
         return all_of(past.start <= past.log.length, past.committed <= past.log.length, entries)
 
     return all_of(is_split(epoch, past_of(state, epoch)) for epoch in state.requests)
@@ -102,7 +102,7 @@ def truncated_brokers_follow_past_logs(state: Any, *, rules: Rules) -> Truth:
     """A broker that has truncated has a prefix of the log of its epoch's leader, even if that leader is gone."""
 
     def follows(own: Any, end: Any, past: Past) -> Truth:
-        is_prefix = (implies(own.log.has(at), _agree_at(own.log, past.log, at)) for at in own.log.offsets)
+        is_prefix = (implies(own.log.has(index), _agree_at(own.log, past.log, index)) for index in own.log.offsets)
         return all_of(end == own.log.length, own.high_watermark <= past.committed, is_prefix)
 
     return all_of(

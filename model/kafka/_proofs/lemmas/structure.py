@@ -109,7 +109,7 @@ def roles_are_separate(state: State) -> Truth:
     def claims(replica: Replica) -> Iterator[Truth]:
         broker, leads = state.replicas[replica], presumes_leadership(state, replica)
         yield ~(leads & broker.truncating)
-        yield leads | all_of(broker.epoch_start == 0, (broker.positions[each].is_none for each in state.replicas))
+        yield leads | all_of(broker.epoch_start == 0, (broker.positions[name].is_none for name in state.replicas))
         if features.isr_change == "in-flight":
             yield leads | broker.proposal.isr.is_empty
 
@@ -123,11 +123,11 @@ def records_have_one_offset(state: State) -> Truth:
     return all_of(
         (implies(log.has(offset), log[offset].id < state.next_record) for log in logs for offset in log.offsets),
         (
-            implies(one.has(low) & other.has(high), one[low].id != other[high].id)
-            for one in logs
+            implies(log.has(low) & other.has(high), log[low].id != other[high].id)
+            for log in logs
             for other in logs
-            for low in one.offsets
-            for high in one.offsets[low + 1 :]
+            for low in log.offsets
+            for high in log.offsets[low + 1 :]
         ),
     )
 
