@@ -1,6 +1,6 @@
 """One producer that retries, and the sequence numbers by which leaders recognise its retries (KIP-98, KIP-360).
 
-It sends the messages p0, p1, ... as batches of one, or of two with `_batched`. Each append is a new record, so a
+It sends the messages p0, p1, ... as batches of one, or of two with `batched`. Each append is a new record, so a
 duplicate is two records with one message. A message that has been sent may arrive at any replica that considers itself
 leader, at any time and any number of times, with its latest sequence number. That covers lost requests, lost responses
 and retriable errors.

@@ -302,7 +302,7 @@ def install(model: Model) -> None:
         model.before("delete_records", deletes_whole_batches)
     model.add(write_batch, commit_batch, commit_gap, offsets_increase, batch_committed)
     model.add(batches_in_old_epoch, *structural(batched_records_were_written))
-    if model.features.fetch_answers != "may-be-late":  # otherwise `_delayed` has the fetches
+    if model.features.fetch_answers != "may-be-late":  # otherwise `delayed` has the fetches
         model.before(fetch, fetches_one)
         model.add(*fetching, late(*fetching)(fetches_in_old_epoch))
     model.optional.add("commit_gap")
