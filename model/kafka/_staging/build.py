@@ -185,7 +185,6 @@ def _stage_protocol(model: Model, only: Container[str] | None = None) -> Protoco
         draws_state=model.rules["lanes"],
         _only=only,
     )
-    # An optional action is not reported if it is never enabled.
     actions = (
         replace(action, possible=False) if action.name in model.optional else action for action in staged.actions
     )
