@@ -121,7 +121,7 @@ format: $(INSTALLED) ## format the code and apply lint fixes
 accept: $(INSTALLED) ## update snapshots and example output; review the diff
 	$(BIN)/python -m pytest -m "not slow and not thorough" --snapshot-update --snapshot-no-cleanup $(ARGS)
 
-docs: $(INSTALLED) ## regenerate the manual's tables and the index of counterexamples
+docs: $(INSTALLED) ## regenerate the manual's tables, its pages of commands and names, and the index of counterexamples
 	$(BIN)/python tests/support/doc_tables.py
 
 bench: $(INSTALLED) ## search rates and time to verdict, beside a peer and, with BESIDE=DIR, another checkout

@@ -12,9 +12,11 @@ LARGEST_BOUND: Final = 1_000
 
 @dataclass(frozen=True, slots=True)
 class Bounds:
-    """How large: all are counts. `epochs` is the number of leader epochs (0, 1, …), `records` how many records
-    producers may write, `log_size` how many of them one log can hold, `crashes` how often a broker may go down,
-    `losses` how often one may lose records with that, `min_insync` is min.insync.replicas."""
+    """The size of a Kafka model.
+
+    `records` is how many records producers may write, and `log_size` how many one log can hold. `epochs` counts the
+    leader epochs, including epoch 0. `crashes` limits the crashes of all brokers together, and `losses` the crashes
+    that lose records. `min_insync` is min.insync.replicas."""
 
     replicas: int = 3
     log_size: int = 2

@@ -69,7 +69,10 @@ def next_start(cache: MapValue, epoch: Number | int) -> Any:
 
 
 def end_offset_for(cache: MapValue, log_end: Number | int, epoch: Number | int) -> EpochEnd:
-    """Since KAFKA-7415 (2.1): an epoch older than the cache is answered with the start of the first one."""
+    """Return the largest cached epoch up to `epoch`, and the offset at which it ends, as an `EpochEnd`.
+
+    An epoch older than the cache ends where the cache starts, as in Kafka since 2.1 (KAFKA-7415). For an epoch that is
+    undefined or newer than the cache, both fields are `UNDEFINED`."""
     older = EpochEnd(epoch, next_start(cache, UNDEFINED))
     return _answer(cache, log_end, epoch, older)
 

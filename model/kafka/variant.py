@@ -30,7 +30,8 @@ def _with_features(cls: Class) -> Class:
 @dataclass(frozen=True, slots=True)
 @_with_features
 class Variant(Features):
-    """Its fields are the features that a spec's `[features]` and `--set` may change."""
+    """A version of Kafka's protocol, given by one rule for each feature. Its fields are the features that a spec's
+    `[features]` and `--set` may change."""
 
     if TYPE_CHECKING:
 

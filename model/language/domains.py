@@ -121,7 +121,7 @@ def _require_unreserved_name(name: str) -> None:
 
 @dataclass(frozen=True, slots=True)
 class Bool(Scalar):
-    """False and true."""
+    """The domain of a flag, which starts as false."""
 
     low: int = field(default=0, init=False)
     high: int = field(default=1, init=False)
@@ -312,7 +312,7 @@ class Map:
 
 @dataclass(frozen=True, slots=True)
 class Set:
-    """A subset of a scalar domain."""
+    """The domain of sets of `element`, which must be a scalar domain such as a `Range`. A set starts empty."""
 
     element: Scalar
 

@@ -130,7 +130,7 @@ def _choose(test: ex.Expr, in_order: bool, value: ex.Expr, other: ex.Expr) -> ex
 @strict
 @or_symbolic
 def first(cases: Iterable[tuple[Any, Value]], *, otherwise: Value) -> Value:
-    """The value of the first case whose condition holds, else `otherwise`."""
+    """Return the value of the first `(condition, value)` pair whose condition holds, or else `otherwise`."""
     case_list = list(cases)
     no_earlier_match = ex.TRUE
     for case, (condition, _) in enumerate(case_list):

@@ -28,7 +28,8 @@ from tidegauge.model.language.shapes import leaves_of
 # With unknown bounds there are no leaves, and `@or_symbolic` switches to another implementation.
 @or_symbolic
 def reset(record: Any, *fields: str) -> None:
-    """Give these fields of a record, or these variables of the state, their lowest values: false, none, empty."""
+    """Set the named fields of a record, or of the state, to their lowest values: false, none, empty or the start of a
+    range. For example, `reset(own, "isr")` empties a broker's ISR."""
     for name in fields:
         domain, offset = record._field(name)
         if not isinstance(domain, Scalar):

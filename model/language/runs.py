@@ -58,15 +58,24 @@ class Claim(NoCondition):
 
 
 def leads_to(premise: Any, goal: Any, *, undisturbed: bool = False) -> Claim:
-    """Whenever the premise holds, the goal holds in the same state or later."""
+    """Return the claim that whenever the premise holds, the goal holds in the same state or later.
+
+    With `undisturbed`, the claim applies only once failures stop: to runs that eventually take only fair steps.
+    """
     return Claim(Course.LEADS_TO, as_truth(goal).formula, as_truth(premise).formula, undisturbed)
 
 
 def always_eventually(goal: Any, *, undisturbed: bool = False) -> Claim:
-    """The goal holds again and again; if a run ends, it holds there."""
+    """Return the claim that the goal holds infinitely often, or in the last state of a run that ends.
+
+    With `undisturbed`, the claim applies only once failures stop: to runs that eventually take only fair steps.
+    """
     return Claim(Course.ALWAYS_EVENTUALLY, as_truth(goal).formula, undisturbed=undisturbed)
 
 
 def eventually_always(goal: Any, *, undisturbed: bool = False) -> Claim:
-    """The goal holds from some moment on for ever."""
+    """Return the claim that the goal eventually holds and then stays true.
+
+    With `undisturbed`, the claim applies only once failures stop: to runs that eventually take only fair steps.
+    """
     return Claim(Course.EVENTUALLY_ALWAYS, as_truth(goal).formula, undisturbed=undisturbed)

@@ -6,6 +6,7 @@ from dataclasses import fields
 from functools import cache, partial
 
 from command_line import tidegauge
+from doc_references import describe_commands, describe_names
 from pages import with_sources
 from source_tree import ROOT
 
@@ -21,6 +22,8 @@ from tidegauge.model.kafka import NAMED_VARIANTS, Variant, kafka
 from tidegauge.model.kafka.releases import RE_ELECTION, RELEASES
 
 PAGES = (
+    "docs/commands.md",
+    "docs/names.md",
     "docs/kafka-model.md",
     "docs/features.md",
     "docs/losses.md",
@@ -373,6 +376,7 @@ MAKERS = (
 
 def regenerated(name):
     makers = {maker.__name__: maker for maker in MAKERS}
+    makers |= {"commands": describe_commands, "names": describe_names}
     makers |= {name.replace("-", "_"): partial(loss, bug) for name, bug in BUGS.items()}
     text = BLOCK.sub(lambda block: f"{block[1]}{makers[block[2]]()}\n", (ROOT / name).read_text(encoding="utf-8"))
     return with_sources(text)

@@ -44,8 +44,10 @@ def structural(*lemmas: PredicateFunction) -> list[PredicateFunction]:
 
 
 class Model:
-    """Variables, rules, hook handlers, actions and properties. A rule is any value that an action or property requests
-    as a keyword-only parameter. Every method raises `ModelError` for a name or value that does not fit."""
+    """The Kafka model under construction, which a mechanism's `install(model)` extends.
+
+    It holds variables, rules, hook handlers, actions and properties. A rule is any value that an action or property
+    requests as a keyword-only parameter. Every method raises `ModelError` for a name or value that does not fit."""
 
     def __init__(self, features: Features, bounds: Bounds, initial: Initial | None = None) -> None:
         self.features = features

@@ -38,8 +38,10 @@ def user_file(choice: str) -> str:
 
 @dataclass(frozen=True, slots=True)
 class Feature:
-    """The first of `choices` is the default. Any other requires one of the `feature=choice` pairs in `needs`, and one
-    of those that `choice_needs` lists for it. With `custom`, a spec may name a rule in a file instead."""
+    """A switch between several rules, which a spec sets under `[features]`.
+
+    The first of `choices` is the default. Any other choice requires one of the `feature=choice` pairs in `needs`, and
+    one of the pairs that `choice_needs` lists for it. With `custom`, a spec may name a rule in a file instead."""
 
     name: str
     choices: Sequence[str]

@@ -11,8 +11,10 @@ from dataclasses import dataclass
 
 @dataclass(frozen=True, slots=True)
 class InitialReplica:
-    """`log` has the record and its epoch at each offset, `epoch_cache` epochs with their start offsets. A replica that
-    is `up` has just started, and has yet to hear who leads. `clean`: it was stopped in good order."""
+    """One replica of an `Initial` state.
+
+    `log` has a `(record, epoch)` pair for each offset, and `epoch_cache` has `(epoch, start offset)` pairs. A replica
+    that is `up` has just started, and does not know the leader yet. `clean` says that its shutdown was clean."""
 
     log: tuple[tuple[int, int], ...] = ()
     high_watermark: int = 0
@@ -23,9 +25,11 @@ class InitialReplica:
 
 @dataclass(frozen=True, slots=True)
 class Initial:
-    """`leader_epoch` is the last that the controller gave, with this `leader` or none. Replicas are numbered from 0;
-    `eligible` and `last_leader` are those of KIP-966; `removed` are no longer assigned, `adding` in
-    place of another that is to be removed. `committed` records were acknowledged, and could be read."""
+    """A state from which the Kafka model starts. Replicas are numbered from 0.
+
+    `leader_epoch` and `leader` are the controller's. `eligible` is the ELR, and `last_leader` the last known leader
+    (KIP-966). `removed` lists the replicas that are no longer assigned, and `adding` those that a reassignment is
+    adding. `committed` lists the records that were acknowledged and could be read."""
 
     replicas: tuple[InitialReplica, ...]
     leader_epoch: int = 0

@@ -84,8 +84,8 @@ class Commitment:
 
 @dataclass(frozen=True, slots=True)
 class Positions:
-    """`start_epoch` is called when a replica becomes leader of an epoch, `fetched` for each fetch it serves, `learned`
-    when the leader hears of another ISR."""
+    """The rules by which a leader tracks its followers' offsets. `start_epoch` is called when a replica becomes leader,
+    `fetched` for each fetch that it serves, and `learned` when it learns of a new ISR."""
 
     start_epoch: Callable[[ReplicaState], None]
     fetched: Callable[[State, Replica, Replica], None]
@@ -94,7 +94,8 @@ class Positions:
 
 @dataclass(frozen=True, slots=True)
 class EpochCache:
-    """`elected` is called when a replica becomes leader of an epoch, `appended` when a record is in the log."""
+    """The rules that maintain an epoch cache. `elected` is called when a replica becomes leader of an epoch, and
+    `appended` after a record is added to its log."""
 
     elected: Callable[[ReplicaState, Epoch], None]
     appended: Callable[[ReplicaState, Epoch, Offset], None]
@@ -102,8 +103,11 @@ class EpochCache:
 
 @dataclass(frozen=True, slots=True)
 class Producer:
-    """`admits`: the leader takes a new record. `appended` and `committed` write the ledger: a record is in the leader's
-    log at an offset; the high watermark passes it, with enough replicas in sync or not."""
+    """The rules for accepting and acknowledging writes.
+
+    `admits` decides whether the leader accepts a new record. `appended` is called once the record is in the leader's
+    log. `committed` is called when the high watermark passes the record, and is told whether enough replicas are in
+    sync. Either of these two may record the acknowledgement."""
 
     admits: Callable[[State, SetValue, int], Truth | bool]
     appended: Callable[[State, Number, Offset], None]

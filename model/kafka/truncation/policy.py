@@ -22,14 +22,16 @@ from tidegauge.model.user_code import definition, line_in
 
 @dataclass(frozen=True, slots=True)
 class Cut:
-    """Where a follower cuts its log. Not `finished` means: cut, then ask again."""
+    """A policy's decision: the follower truncates its log to `offset`. If `finished` is false, the follower then asks
+    the leader again."""
 
     offset: Any  # a number, of the explicit dialect or of plain Python
     finished: Any
 
 
 def either_cut(condition: Truth | bool, then: Cut, otherwise: Cut) -> Cut:
-    """`where` for cuts."""
+    """Return the `Cut` `then` where the condition holds, and `otherwise` elsewhere. A policy in the explicit dialect
+    uses this instead of `if`."""
     return Cut(where(condition, then.offset, otherwise.offset), where(condition, then.finished, otherwise.finished))
 
 

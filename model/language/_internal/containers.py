@@ -62,7 +62,7 @@ Element = TypeVar("Element")
 
 
 class RecordValue(Composite):
-    """Named parts, read and assigned as attributes."""
+    """A value of a `Record` domain, whose fields are read and assigned as attributes."""
 
     __slots__ = ()
     _domain: Record
@@ -111,7 +111,7 @@ class _LiveEntries(list[Any]):
 
 
 class MapValue(Composite):
-    """One value for each key; iterating gives the keys."""
+    """A value of a `Map` domain, which has one entry for each key. Iterating over it gives the keys."""
 
     __slots__ = ()
     _domain: Map
@@ -454,7 +454,8 @@ def _view_part(domain: Domain, source: Source, base: int) -> Value:
 
 @strict
 def copy_of(value: Value) -> Value:
-    """The value as it is now. A record, map, set or sequence read from the state changes when it is changed there."""
+    """Return a read-only snapshot of a record, map, set or sequence. Without it, a local variable that refers to such a
+    part of the state sees later changes to its contents."""
     if type(value) is dict:
         return {name: copy_of(part) for name, part in value.items()}
     if type(value) in (list, tuple, _LiveEntries):

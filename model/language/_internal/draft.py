@@ -265,7 +265,7 @@ Scalar._members = _iterate_members
 
 
 def require(*conditions: Any) -> None:
-    """Every condition must hold for the step to be enabled."""
+    """Guard an action: the step is possible only in states where every condition holds."""
     if not drafts:
         raise ModelError("require() works only inside an action that is being staged", where=here())
     for condition in conditions:

@@ -34,11 +34,10 @@ MOST_SUBSETS = 4_096
 
 
 class SetValue(Composite):
-    """A subset. `has` asks, `add` and `remove` change the state, `including` and `without` compute another set.
+    """A subset. `has` asks, `add` and `remove` change the state, `including` and `without` compute another set."""
 
-    The flags are stored in `_source`, from the position `_base` on. The source is the state, whose flags `_assign`
-    overwrites, or a read-only `Computed`.
-    """
+    # The flags are stored in `_source`, from the position `_base` on. The source is the state, whose flags `_assign`
+    # overwrites, or a read-only `Computed`.
 
     __slots__ = ("_is_updated",)  # set on what `|=` gives, which Python then assigns to where it came from
     _domain: Set
@@ -274,12 +273,14 @@ def _is_never_in(value: Expr, domain: Scalar) -> bool:
 @strict
 @or_symbolic
 def empty_set(element: Scalar) -> SetValue:
+    """Return the empty set over the scalar domain `element`."""
     return SetValue(Set(element), Computed((ex.FALSE,) * element.size), 0)
 
 
 @strict
 @or_symbolic
 def full_set(element: Scalar) -> SetValue:
+    """Return the set of all values of the scalar domain `element`."""
     return SetValue(Set(element), Computed((ex.TRUE,) * element.size), 0)
 
 

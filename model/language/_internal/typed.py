@@ -58,7 +58,7 @@ class Individual(metaclass=_IndividualMeta):
 
 
 class FullDict(dict[_T, _V]):
-    """A dict that always has every key. A `dict` starts empty."""
+    """The type of a dict that always has every key, as in `FullDict[Node, bool]`. An ordinary `dict` starts empty."""
 
 
 class BoundedList(list[_T]):

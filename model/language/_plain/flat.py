@@ -30,7 +30,8 @@ def parameter() -> Any: ...
 @overload
 def parameter(default: _T, /) -> _T: ...
 def parameter(*_: Any, **__: Any) -> Any:
-    """Declare a bound or a switch of a flat file, whose value the checker supplies."""
+    """Declare a bound or a switch at the top level of a file, as in `replicas = parameter(3)`. The argument is the
+    default, which a spec may override."""
     # The loader removes every valid declaration from the file, so a call that runs is misplaced.
     raise ModelError("parameter() is not supported here, or tidegauge did not load the file", instead=_USAGE_ADVICE)
 
