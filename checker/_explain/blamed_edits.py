@@ -2,114 +2,154 @@
 
 The user has edited a copy of a shipped protocol, the original. A deviation is a difference between a step of the trace
 and what the original would do. It is blamed if the original would refuse the step, or if the original's effect would
-make the rest of the trace harmless. In a trace that ends stuck, a line that disables recovery is blamed as well.
+make the rest of the trace harmless. In a trace that ends stuck, a line that disables recovery is blamed as well,
+with the steps that wrote what the line reads. No guess is made among a blamed step's lines: all its edits are quoted.
 """
 
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
-from typing import Final, NamedTuple
+from typing import NamedTuple
 
 from tidegauge.checker._base.text import listed
 from tidegauge.checker._core.trace.blockage import Obstacle
-from tidegauge.checker._core.trace.kafka_comparison import quote_edited_lines
-from tidegauge.checker._core.trace.reason import describe_deciding_values
-from tidegauge.checker._core.trace.source_names import SourceNames
+from tidegauge.checker._core.trace.execution import Execution
+from tidegauge.checker._core.trace.reason import explain_guard_as_written, find_deciding_cells, unmet_requirement
 from tidegauge.checker._core.trace.trace import Trace
 from tidegauge.checker._explain.departure import replay_remaining_steps
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec._internal.edits import Deviation, Edits
 from tidegauge.model.errors import ModelFault, TidegaugeError, UndecidedTraceError
-from tidegauge.model.language.evaluate import evaluate, step_text
-from tidegauge.model.language.expr import Expr
-from tidegauge.model.language.protocol import State, Step
-
-_MOST_VALUES: Final = 8
+from tidegauge.model.language.evaluate import enabled, evaluate, step_text
+from tidegauge.model.language.protocol import Step
 
 
 class BlamedEdit(NamedTuple):
-    """A step with the lines by which it does harm. `steps` has its number, and then earlier ones with those lines.
+    """A blamed step, by its number, with the places of the edits that it runs. `texts` are a sentence and a diff.
 
-    `verb` says what the lines do to the step. `texts` are a sentence and a diff, and `values` those of the guard.
+    Both are empty if another step has quoted those edits. `effect` says what they do, as in `allows step 4`.
     """
 
-    lines: tuple[str, ...]
-    steps: tuple[int, ...]
-    texts: tuple[str, ...]
-    values: tuple[str, ...] = ()
-    verb: str = "allows"
-    disables: str = ""  # an action that recovery needs
+    step: int
+    places: Sequence[str]
+    texts: Sequence[str]
+    effect: str
 
 
 def find_blamed_edits(trace: Trace) -> list[BlamedEdit]:
-    """Return the edits to blame, the last step first. In code that is no edited copy, blame only what blocks
-    recovery.
-    """
-    edits_by_lines: dict[tuple[str, ...], BlamedEdit] = {}
+    """Return the steps to blame, the main one first. Outside an edited copy, blame only what blocks recovery."""
     with suppress(TidegaugeError):  # the file may have changed since
         edits = traits_of(trace._spec._resized(dict(trace.bounds)).protocol_source).edits() if trace._spec else None
-        # `_attempted` is the trace, followed by an attempt to recover if it ends stuck (`_stall`).
-        for edit in _blame_steps(
-            trace._with_recovery_attempt, trace._obstacle if trace._stall else Obstacle(""), edits
-        ):
-            latest_edit = edits_by_lines.setdefault(edit.lines, edit)
-            edits_by_lines[edit.lines] = latest_edit._replace(
-                steps=tuple(dict.fromkeys((*latest_edit.steps, *edit.steps)))
-            )
-    return [*edits_by_lines.values()]
+        obstacle = trace._obstacle if trace._stall else Obstacle("")
+        return [*_blame_steps(trace, obstacle, edits)]
+    return []
 
 
 def _blame_steps(trace: Trace, obstacle: Obstacle, edits: Edits | None) -> Iterator[BlamedEdit]:
     """Yield the line that disables recovery, if there is one, and then the edits of each blamed step."""
+    quoted: set[object] = set()
+    trace_length = len(trace.steps)
+    trace = trace._with_recovery_attempt
     if obstacle.place and obstacle.disabled:
+        step = obstacle.disabled
         texts = [f"Stuck at {obstacle.text}"]
-        values: tuple[str, ...] = ()
-        if edits:
-            step = obstacle.disabled
-            unmet = [condition.expr for condition in step.guard if not evaluate(condition.expr, trace.states[-1])]
-            # The step names its action, so the header of a new one would only lengthen the report.
-            lines = (line for line in edits.diff(obstacle.place) if not line.startswith(f"+ def {step.action}("))
-            texts = [f"Stuck at {step_text(trace.protocol, step)}.{obstacle.remarks}", *lines]
-            values = (*_describe_guard_values(trace, step, trace.states[-1], unmet),)
-        yield BlamedEdit(
-            (obstacle.place.portable,), (len(trace.states),), (*texts,), values, disables=obstacle.disabled.action
-        )
+        if edits and not enabled(step, trace.states[-1]):
+            sentence, diff = _describe_disabled_step(trace, step, edits, quoted)
+            texts = [sentence + obstacle.remarks, *(diff or edits.diff(obstacle.place))]
+        yield BlamedEdit(len(trace.states), [obstacle.place.portable], texts, f"disables {step.action}")
     if edits is None:
         return
     deviations = [*edits.find_deviations(trace.steps, trace.states)]
-    needed = [
-        deviation
-        for deviation in deviations
-        if trace.steps[deviation.number - 1] == obstacle.changed or _is_needed(trace, deviation)
-    ]
-    if (
-        not (needed or obstacle.place)
-        and trace._stall
-        and (lacking := listed(edits.removed_actions_enabled_in(trace.states[-1])))
-    ):
-        text = f"The design lacks {lacking}, with which the original could go on."
-        yield BlamedEdit(
-            (edits.responsible_edit("actions", None).portable,), (len(trace.steps),), (text,), disables=lacking
-        )
-        return
-    # If no single deviation or line explains the harm, report all deviations.
-    blamed = needed if needed or obstacle.place else deviations
-    for number in sorted({deviation.number for deviation in blamed}, reverse=True):
-        yield _describe_step(trace, [deviation for deviation in blamed if deviation.number == number], edits)
+    futile = [deviation for deviation in deviations if trace.steps[deviation.number - 1] == obstacle.changed]
+    blamed = [deviation for deviation in deviations if deviation in futile or _is_needed(trace, deviation)]
+    if not (blamed or obstacle.place):
+        if trace._stall and (lacking := listed(edits.removed_actions_enabled_in(trace.states[-1]))):
+            text = f"The design lacks {lacking}, with which the original could go on."
+            place = edits.responsible_edit("actions", None)
+            yield BlamedEdit(len(trace.steps), [place.portable], [text], f"disables {lacking}")
+            return
+        blamed = deviations  # no single one explains the harm
+    # A line that several steps run is quoted with the values of the first of them in this order.
+    numbers = [deviation.number for deviation in futile[-1:]]
+    numbers += [deviation.number for deviation in reversed(blamed) if deviation.number <= trace_length]
+    writers: dict[int, str] = {}
+    if obstacle.disabled:
+        writers = _find_writers(trace, obstacle.disabled)
+    if obstacle.place:
+        numbers = [*writers, *numbers]
+    if trace._stall:  # a new step that ignores a message is not needed for the stall, and may still be what is wrong
+        blamed = [deviation for deviation in deviations if deviation in blamed or deviation.is_refused]
+    other_numbers = [deviation.number for deviation in reversed(blamed)]
+    if blamed:
+        other_numbers += writers
+    for number in dict.fromkeys(numbers + other_numbers):
+        step_deviations = [deviation for deviation in blamed if deviation.number == number]
+        edit = _describe_step(trace, number, step_deviations, writers.get(number, ""), edits, quoted)
+        if edit.texts or number in numbers:
+            yield edit
 
 
-def _describe_step(trace: Trace, deviations: list[Deviation], edits: Edits) -> BlamedEdit:
-    """Describe the deviations of one step. What the step changes is left to its row in the trace."""
-    number = deviations[0].number
+def _describe_disabled_step(trace: Trace, step: Step, edits: Edits, quoted: set[object]) -> tuple[str, list[str]]:
+    """Return a sentence, and the edits that the step runs. The false condition is in just one of the two."""
+    state = trace.states[-1]
+    sentence = f"Stuck at {step_text(trace.protocol, step)}."
+    execution = Execution(trace.protocol, step, state)
+    place, _ = execution.false_argument or (None, 0)
+    if place and edits.is_edited(place):
+        condition = explain_guard_as_written(trace.protocol, step, state).condition
+        name = "the condition" if f"require({condition})" in place.source() else f"`{condition}`"
+        execution.lines[place].insert(0, (name, "false"))
+    else:
+        sentence += f" {unmet_requirement(trace.protocol, step, state)}."
+    _, diff = edits.quote(execution.lines, quoted, is_disabled=True)
+    return sentence, diff
+
+
+def _find_writers(trace: Trace, disabled: Step) -> dict[int, str]:
+    """Find the last step that changed what a disabled step's false conditions read. Return its number with a remark.
+
+    A later step may have been meant to change those variables again, so the last such step is added.
+    """
+    state = trace.states[-1]
+    false_conditions = (condition.expr for condition in disabled.guard if not evaluate(condition.expr, state))
+    cells = {cell for condition in false_conditions for cell in find_deciding_cells(condition, state)}
+    writers: dict[int, str] = {}
+    for number in range(len(trace.steps), 0, -1):
+        if any(trace.states[number - 1][cell] != state[cell] for cell in cells):
+            return {number: "It is the last step that changed what the false condition reads.", **writers}
+        if not writers and any(update.cell in cells for update in trace.steps[number - 1].updates):
+            writers[number] = "It can assign what the false condition reads, but changed none of it."
+    return writers
+
+
+def _describe_step(
+    trace: Trace, number: int, deviations: list[Deviation], remark: str, edits: Edits, quoted: set[object]
+) -> BlamedEdit:
+    """Quote the edits that one step runs, unless they are `quoted` already."""
     step = trace.steps[number - 1]
-    sentences = (f"Step {number} is {step_text(trace.protocol, step)}.", *(deviation.text for deviation in deviations))
-    details = [detail for deviation in deviations for detail in deviation.details if _is_needed(trace, detail)]
-    lines, diff = quote_edited_lines(edits, deviations, details)
-    guards = [guard for deviation in deviations for guard in deviation.guards]
-    values = _describe_guard_values(trace, step, trace.states[number - 1], guards)
-    texts = (" ".join(filter(None, dict.fromkeys(sentences))), *diff)
-    return BlamedEdit((*lines,), (number,), texts, (*values,), "allows" if guards else "changes")
+    is_first = not quoted
+    lines = Execution(trace.protocol, step, trace.states[number - 1]).lines
+    for deviation in deviations:
+        lines.update(deviation.original_values)
+    places, diff = edits.quote(lines, quoted)
+    # An edit may also be outside the step's functions: in a constant, the initial state or the network's declaration.
+    functions = set(filter(None, map(edits.owner_of, lines)))
+    for place in (deviation.place for deviation in deviations):
+        is_covered = quoted and edits.is_edited(place) and edits.owner_of(place) in functions
+        if not is_covered and place not in quoted:
+            quoted.add(place)
+            places.append(place.portable)
+            diff += edits.diff(place)
+    opening = f"Step {number} is {step_text(trace.protocol, step)}"
+    if places and not is_first:  # the heading has the places of the first step
+        opening += f", at {listed(places)}"
+    sentences = dict.fromkeys([f"{opening}.", remark, *(deviation.text for deviation in deviations)])
+    texts = []
+    if places or remark:
+        texts = [" ".join(filter(None, sentences)), *diff]
+    verb = "allows" if any(deviation.is_refused for deviation in deviations) else "changes"
+    return BlamedEdit(number, places, texts, f"{verb} step {number}")
 
 
 def _is_needed(trace: Trace, deviation: Deviation) -> bool:
@@ -120,12 +160,3 @@ def _is_needed(trace: Trace, deviation: Deviation) -> bool:
             or not replay_remaining_steps(trace, deviation.number, deviation.original_successor)[1]
         )
     return True
-
-
-def _describe_guard_values(trace: Trace, step: Step, state: State, guards: Sequence[Expr]) -> Iterator[str]:
-    """Yield a line with the values that decide these guards before the step, if there are any."""
-    values = describe_deciding_values(trace.protocol, state, guards, SourceNames(trace.protocol, step, state, guards))
-    if len(values) > _MOST_VALUES:
-        values[_MOST_VALUES:] = [f"and {len(values) - _MOST_VALUES} more"]
-    if values:
-        yield f"where {', '.join(values)}"

@@ -24,7 +24,7 @@ from tidegauge.checker._core.trace.reason import (
     unmet_requirement,
 )
 from tidegauge.checker._core.trace.trace import Trace
-from tidegauge.checker._explain.blamed_edits import find_blamed_edits
+from tidegauge.checker._explain.blamed_edits import BlamedEdit, find_blamed_edits
 from tidegauge.checker._explain.departure import Departure, find_departures
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.model.errors import ModelError
@@ -37,7 +37,6 @@ from tidegauge.model.language.show import differences, sentence, show_state, sna
 #: Values that have not changed since the initial state are listed only while the list stays this short.
 _SHORT_LIST_LENGTH: Final = 6
 _LONGEST_FAULT: Final = 70
-_MAX_DESCRIBED_STEPS: Final = 3
 
 
 @dataclass(frozen=True, slots=True)
@@ -103,7 +102,7 @@ class Cause:
 
     @property
     def paragraphs(self) -> tuple[str, ...]:
-        """Those that begin with `- ` or `+ ` are lines of a diff."""
+        """Those that begin with `- `, `+ ` or two spaces are lines of a diff."""
         return self.sentences if self.steps else (" ".join(self.sentences),)
 
     @property
@@ -194,21 +193,26 @@ def _blame_edits(trace: Trace) -> Cause | None:
     if not (edits := find_blamed_edits(trace)):
         return None
     main_edit = edits[0]
-    described_edits = edits[:_MAX_DESCRIBED_STEPS]
-    steps = sorted({number for edit in edits for number in edit.steps})
-    numbers = [edit.steps[0] for edit in described_edits]
-    texts = [*main_edit.texts, *main_edit.values, *(text for edit in described_edits[1:] for text in edit.texts)]
-    if other_steps := [str(number) for number in steps if number not in numbers]:
-        texts.append(
-            f"The trace also needs the edits in step{'s' if len(other_steps) > 1 else ''} {listed(other_steps)}."
-        )
-    fault = f"depends on the edit at {listed(main_edit.lines)}"
-    effect = f"disables {main_edit.disables}" if main_edit.disables else f"{main_edit.verb} step {numbers[0]}"
-    title = f"the edit at {listed(main_edit.lines)} {effect}"
-    if len(described_edits) > 1:
-        earlier_steps = listed([f"step {edit.steps[0]} ({', '.join(edit.lines)})" for edit in described_edits[1:]])
-        title += f", after {earlier_steps}"
-    return Cause(numbers[0], fault, tuple(texts), (), is_in_words=True, title=title, steps=tuple(steps))
+    texts = [text for edit in edits for text in edit.texts]
+    if not all(edit.texts for edit in edits):
+        texts.append("The other marked steps run edits that are quoted above.")
+    subject = f"the edit at {listed(main_edit.places)}"
+    return Cause(
+        main_edit.step,
+        f"depends on {subject}",
+        tuple(texts),
+        (),
+        is_in_words=True,
+        title=f"{subject} {main_edit.effect}{_name_earlier_steps(edits[1:])}",
+        # An unedited step that only wrote what a false condition reads is named, but not marked.
+        steps=tuple(sorted(edit.step for edit in edits if edit.places or not edit.texts)),
+    )
+
+
+def _name_earlier_steps(edits: Sequence[BlamedEdit]) -> str:
+    """Name the other steps whose edits are quoted, since the bug may as well be in one of them."""
+    steps = listed([f"step {edit.step}" for edit in edits if edit.places])
+    return steps and f", after {steps}"
 
 
 def _blame_departure(trace: Trace, departure: Departure, *, is_sure: bool) -> Cause:

@@ -44,7 +44,7 @@ def tell_with_cause(
 
 
 def is_diff_line(text: str) -> bool:
-    return text.startswith(("- ", "+ "))
+    return text.startswith(("- ", "+ ", "  "))
 
 
 def wrap_cause_paragraph(text: str, width: int) -> list[Line]:
@@ -54,7 +54,7 @@ def wrap_cause_paragraph(text: str, width: int) -> list[Line]:
             f"    {text.removesuffix(text[2:].lstrip())}",
             text[2:].lstrip(),
             width,
-            Style.BAD if text[0] == "-" else Style.GOOD,
+            {"-": Style.BAD, "+": Style.GOOD}.get(text[0], Style.PLAIN),
         )
     return wrapped(text, width, margin="  ")
 

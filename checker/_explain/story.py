@@ -240,7 +240,8 @@ class _TracePrinter:
         yield from self._format_labelled("property", [trace.predicate.summary])
         yield from self._format_labelled("fails for", [reason.bindings_text])
         yield from self._format_labelled("failing", [reason.condition, reason.where])
-        yield from self._format_labelled("false", [reason.comparison])
+        if not reason._is_quoted:
+            yield from self._format_labelled("false", [reason.comparison])
         yield from self._format_labelled("missing", reason.missing)
         width = max((len(reading.path) for reading in reason.readings), default=0)
         yield from self._format_labelled(

@@ -212,9 +212,9 @@ def sentence(protocol: Protocol, step: Step, before: State, after: State) -> str
 
     Without a `describe` callback, or if that fails, the description is the action's name and arguments.
     """
-    description = _describe_action(protocol, step, before, after)
+    description, effects = _describe_action(protocol, step, before, after)
     if not networks(protocol.variables):
-        return description
+        return description + effects
     messages = traffic(protocol, step, before, after)
     if messages.fault:
         return f"The network {messages.fault}s {_format_messages(messages.received)}."
@@ -230,18 +230,18 @@ def sentence(protocol: Protocol, step: Step, before: State, after: State) -> str
     parts["the network loses"] = evicted
     text = "; ".join(f"{verb} {_format_messages(group)}" for verb, group in parts.items() if group)
     if not text:
-        return description
+        return description + effects
     if description.endswith("."):
-        return f"{description} {text.capitalize()[0]}{text[1:]}."
-    return f"{description} {text}"
+        return f"{description} {text.capitalize()[0]}{text[1:]}.{effects}"
+    return f"{description} {text}{effects}"
 
 
 def _format_messages(messages: list[Letter]) -> str:
     return ", ".join(message_text(message.kind, shown_message(message.kind, message.codes)) for message in messages)
 
 
-def _describe_action(protocol: Protocol, step: Step, before: State, after: State) -> str:
-    """Describe a step without its messages.
+def _describe_action(protocol: Protocol, step: Step, before: State, after: State) -> tuple[str, str]:
+    """Describe a step without its messages. Return the text that goes before them, and the text that goes after.
 
     If a user has edited a shipped action, the shipped sentence may no longer be true. It is then worded for the state
     that `_edited_step` supplies, if any, and followed by what the edit does differently.
@@ -254,14 +254,14 @@ def _describe_action(protocol: Protocol, step: Step, before: State, after: State
         arguments = without_keys(action, protocol.arguments(step))
         call = f"{step.action}({', '.join(f'{name}={text}' for name, text in arguments.items())})"
         if not edit:
-            return call
+            return call, ""
         subject = "The controller" if actor == "Controller" else actor
         name = call.removesuffix("()")
-        return (f"{subject} runs {name}." if subject else f"{name} happens.") + edit_remarks
+        return (f"{subject} runs {name}." if subject else f"{name} happens."), edit_remarks
     try:
-        return _run_callback(protocol, step, before, original_after, "describe", telling.text) + edit_remarks
+        return _run_callback(protocol, step, before, original_after, "describe", telling.text), edit_remarks
     except ModelError as error:
-        return f"{step_text(protocol, step)} ({telling.remark(error)}){edit_remarks}"
+        return f"{step_text(protocol, step)} ({telling.remark(error)})", edit_remarks
 
 
 def _callback_arguments(protocol: Protocol, step: Step, before: State) -> dict[str, Any]:
@@ -300,7 +300,7 @@ def drawn_step(protocol: Protocol, step: Step, before: State, after: State) -> t
             )
         except ModelError as error:
             remark = f" ({telling.remark(error)})" if original_after == after else ""
-    return (Note(participants, f"{_describe_action(protocol, step, before, after)}{remark}"),)
+    return (Note(participants, "".join(_describe_action(protocol, step, before, after)) + remark),)
 
 
 def want_tellable(protocol: Protocol) -> None:

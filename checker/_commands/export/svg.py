@@ -339,7 +339,7 @@ def _explain_violation(timeline: Timeline) -> Iterator[str]:
     if reason.bindings:
         yield f"Fails for {reason.bindings_text}."
     if reason.comparison:
-        yield f"False condition: {reason.comparison}."
+        yield f"False condition: {reason.condition if reason._is_quoted else reason.comparison}."
     yield from reason.missing
     yield ", ".join(f"{reading.path} = {reading.value}" for reading in reason.readings)
 

@@ -13,7 +13,7 @@ from __future__ import annotations
 
 import sys
 from collections import defaultdict
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Collection, Iterator
 from dataclasses import fields, is_dataclass
 from functools import cache
 from pathlib import Path
@@ -21,11 +21,10 @@ from traceback import walk_stack
 from types import FrameType
 from typing import Any
 
+from tidegauge.checker._core.trace.execution import stage_again
 from tidegauge.checker._core.trace.reason import find_enclosing_path
-from tidegauge.checker._core.trace.source_names import stage_again
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.choice import traits_of
-from tidegauge.checker.spec._internal.edits import Deviation, Edits
 from tidegauge.checker.spec.protocol_source import prints_aside, sized_for_proofs
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language import SetValue
@@ -147,23 +146,6 @@ class CallRecorder:
                 fields_text = ", ".join(f"{name}={self._format_value(part)}" for name, part in parts.items())
                 return f"{type(value).__name__}({fields_text})"
         return str(value) if isinstance(value, int) else ""
-
-
-def quote_edited_lines(
-    edits: Edits, deviations: Sequence[Deviation], details: Sequence[Deviation]
-) -> tuple[list[str], list[str]]:
-    """Return the edited lines by which a step departs from the shipped state machine, and their diff.
-
-    Each deviation names one such line. For a new action, `details` has a deviation for each line that matters, and
-    those lines are quoted instead.
-    """
-    places = [deviation.place for deviation in details or deviations]
-    if details:
-        diff = edits.quote(places)
-    else:
-        hunks = dict.fromkeys(tuple(edits.diff(place)) for place in places)  # several lines may be in one
-        diff = [text for hunk in hunks for text in hunk]
-    return [*dict.fromkeys(place.portable for place in places)], diff
 
 
 class Beside:

@@ -2,7 +2,8 @@
 
 Take "every replica in the ISR has every committed offset". Its `Reason` has the bindings of the quantified variables
 (`replica = B, offset = 0`), the source of the part that fails, the false comparison in that part
-(`replicas[B].log.length > 0, which would be 0 > 0`), and the values that it reads.
+(`replicas[B].log.length > 0, which would be 0 > 0`), and the values that it reads. The author of a plain
+Python file never wrote such a formula, so there the comparison is quoted from the source by `quote_false_condition`.
 
 A `Formula` keeps the structure in which a condition was written. Its `expr` is the simplified expression over cells,
 the integers that encode a state. The formula is walked from the top, into the first false part of a conjunction, the
@@ -16,14 +17,16 @@ import ast
 import re
 from collections.abc import Iterable, Iterator
 from contextlib import suppress
-from dataclasses import dataclass, replace
+from dataclasses import astuple, dataclass, replace
 from functools import lru_cache
+from itertools import starmap
 from typing import Final, assert_never
 
-from tidegauge.checker._core.trace.source_names import SourceNames, resolve_conditionals
+from tidegauge.checker._core.trace.execution import Execution, describe_value
 from tidegauge.model._sources import source_text
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language._internal.step_invariants import StepInvariant
+from tidegauge.model.language._plain.files import is_plain
 from tidegauge.model.language.domains import Record, shown_outside
 from tidegauge.model.language.evaluate import Memo, evaluate, step_text
 from tidegauge.model.language.expr import Expr, Op, cells_read, constant, walk
@@ -62,6 +65,11 @@ class Reason:
     missing: tuple[str, ...] = ()
 
     @property
+    def _is_quoted(self) -> bool:
+        """Whether `comparison` quotes the source with its values, so that a report need not repeat either."""
+        return self.comparison.startswith("`")
+
+    @property
     def bindings_text(self) -> str:
         """The bindings as text, such as `replica = B, offset = 1`. One that an inner loop repeats is shown once."""
         return ", ".join(dict.fromkeys(f"{binding.name} = {binding.shown}" for binding in self.bindings))
@@ -94,40 +102,45 @@ def obstacle(protocol: Protocol, step: Step, state: State) -> Reason:
 
 
 def explain_guard_as_written(protocol: Protocol, step: Step, state: State) -> Reason:
-    """Like `obstacle`, but for a user's edited state machine, use the local names of its file.
+    """Like `obstacle`, but for a plain file, quote only the false argument of `require`, with the file's local names.
 
-    Finding those names takes some milliseconds.
+    Finding those takes some milliseconds.
     """
     reason = obstacle(protocol, step, state)
-    condition = _first_false_condition(step, state)
-    if not (protocol._edited_step and condition.place):
+    if not reason._is_quoted:
         return reason
-    names = SourceNames(protocol, step, state, [condition.expr])
-    values = ", ".join(describe_deciding_values(protocol, state, [condition.expr], names))
-    return replace(
-        reason,
-        comparison=f"`{_extract_require_argument(quote_expression(condition.place), names.argument_index)}` is false: {values}",
-    )
+    execution = Execution(protocol, step, state)
+    if not execution.false_argument:
+        return reason
+    place, position = execution.false_argument
+    source = _extract_require_argument(quote_expression(place), position)
+    # The call may span several lines. Of their values, keep those whose names, up to any bracket, are in the condition.
+    last_line = max((node.end_lineno or 0 for node in _expressions_at(source_text(place.file), place.line)), default=0)
+    values = [
+        (name, value)
+        for line in range(place.line, last_line + 1)
+        for name, value in execution.lines.get(replace(place, line=line), ())
+        if value and re.split(r"[\[…,]", name)[0] in source
+    ]
+    return replace(reason, condition=source, comparison=quote_false_condition(source, reason, values))
+
+
+def quote_false_condition(source: str, reason: Reason, values: Iterable[tuple[str, str]] = ()) -> str:
+    """Quote a false invariant, guard or condition of a scenario, as in "`own.up` is false: own.up is False".
+
+    `values` has the names and values that the source reads. Without them, the reason's variables are listed.
+    """
+    phrases = dict.fromkeys(starmap(describe_value, values or map(astuple, reason.readings)))
+    return f"`{source}` is false: {', '.join(phrases)}".removesuffix(": ")
 
 
 def _extract_require_argument(call: str, number: int) -> str:
     """Return one condition of a call of `require`, or all the text if it is no such call."""
     with suppress(SyntaxError):
         match ast.parse(call, mode="eval").body:
-            case ast.Call(ast.Name("require"), arguments) if "*" not in call:
-                return ast.unparse(arguments[number % len(arguments)])
+            case ast.Call(ast.Name("require"), arguments) if not re.search(r"(\(|, )\*", call):
+                return ast.unparse(arguments[number])
     return call
-
-
-def describe_deciding_values(
-    protocol: Protocol, state: State, conditions: Iterable[Expr], names: SourceNames
-) -> list[str]:
-    """Return the locals and the variables that decide these conditions, each with its value."""
-    shown_values = dict(show_state(protocol, state))
-    return [
-        *names.number_phrases,
-        *(names.describe_value(path, shown_values[path]) for path in deciding_paths(protocol, state, conditions)),
-    ]
 
 
 def deciding_paths(protocol: Protocol, state: State, conditions: Iterable[Expr]) -> list[str]:
@@ -141,14 +154,26 @@ def _explain_formula(protocol: Protocol, formula: Formula, start: SourceLocation
     """Why the formula that was written at `start` is false."""
     bindings, premises, scope, part = descend_to_false_part(formula, state)
     place = _choose_quoted_line(scope, part, start)
-    return Reason(
+    reason = Reason(
         bindings=bindings,
         where=place.portable if place else "",
         text=place.source() if place else "",
         condition=quote_expression(place) if place else "",
-        comparison=_describe_comparison(protocol, part.expr, state),
+        comparison="",
         readings=_list_values_read(protocol, [*premises, scope], state),
     )
+    # A query, or one of Kafka's properties, is in no plain file itself, but may be about the protocol of one.
+    places = [place, *(action.place for action in protocol.actions[:1])]
+    if not any(_is_plain_source(source_text(location.file)) for location in places if location):
+        return replace(reason, comparison=_describe_comparison(protocol, part.expr, state))
+    return replace(reason, comparison=reason.condition and quote_false_condition(reason.condition, reason))
+
+
+@lru_cache(maxsize=16)
+def _is_plain_source(text: str) -> bool:
+    with suppress(ValueError, SyntaxError):  # a query is in a spec's file
+        return is_plain(ast.parse(text))
+    return False
 
 
 def _explain_deadlock(protocol: Protocol, state: State) -> Iterator[str]:
@@ -160,8 +185,11 @@ def _explain_deadlock(protocol: Protocol, state: State) -> Iterator[str]:
             nearest_steps[step.action] = false_count, step
     for _, step in nearest_steps.values():
         condition = _first_false_condition(step, state)
+        reason = explain_guard_as_written(protocol, step, state)
         requirement = quote_expression(condition.place) if condition.place else "a condition that has no line"
-        if comparison := _describe_comparison(protocol, condition.expr, state):
+        if reason._is_quoted or not (condition.place or reason.comparison):
+            requirement = unmet_requirement(protocol, step, state)
+        elif comparison := _describe_comparison(protocol, condition.expr, state):
             requirement += f"; false condition: {comparison}"
         yield f"{step_text(protocol, step)}: {requirement}"
 
@@ -170,9 +198,12 @@ def unmet_requirement(protocol: Protocol, step: Step, state: State) -> str:
     """A sentence on why a step is disabled: its first false condition, with its line and its false comparison."""
     condition = _first_false_condition(step, state)
     message_kinds = protocol.action_named[step.action]._messages.values()
+    reason = explain_guard_as_written(protocol, step, state)
     # The language adds the condition that a message is there, so that has no line.
-    if condition.place is None and any(kind.per_pair for kind in message_kinds):
+    if condition.place is None and any(kind.per_pair or not reason.comparison for kind in message_kinds):
         return "No such message is in flight"
+    if condition.place and reason._is_quoted:
+        return f"At {condition.place.portable}, {reason.comparison}"
     comparison = _describe_comparison(protocol, condition.expr, state)
     parts = []
     if condition.place:
@@ -332,7 +363,7 @@ def _describe_comparison(protocol: Protocol, expr: Expr, state: State) -> str:
     relation = _RELATIONS.get((expr.op, expected))
     if relation is None:
         return ""
-    left, right = (resolve_conditionals(side, state) for side in expr.args)
+    left, right = (_resolve_conditionals(side, state) for side in expr.args)
     if left.op is right.op is Op.CONSTANT:
         return ""
     if relation in _MIRRORED_RELATIONS and left.op is Op.CONSTANT:  # what varies is what a reader looks for
@@ -340,6 +371,14 @@ def _describe_comparison(protocol: Protocol, expr: Expr, state: State) -> str:
         relation = _MIRRORED_RELATIONS[relation]
     text = f"{_format_operand(protocol, left, right)} {relation} {_format_operand(protocol, right, left)}"
     return f"{text}, which would be {_format_operand_value(protocol, left, state)} {relation} {_format_operand_value(protocol, right, state, left)}"
+
+
+def _resolve_conditionals(expr: Expr, state: State) -> Expr:
+    """Resolve the conditionals at the top of an expression to the branches that this state takes."""
+    while expr.op is Op.IF:
+        condition, then, otherwise = expr.args
+        expr = then if evaluate(condition, state) else otherwise
+    return expr
 
 
 def _find_blamed_part(expr: Expr, state: State) -> tuple[Expr, bool]:

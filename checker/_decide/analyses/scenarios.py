@@ -20,7 +20,7 @@ from tidegauge.checker._core.results.outcome import InvariantOutcome, Outcome, S
 from tidegauge.checker._core.trace import WALK, replay
 from tidegauge.checker._core.trace.compact import parse_step
 from tidegauge.checker._core.trace.last_step import holds_on_arrival
-from tidegauge.checker._core.trace.reason import reason_for, unmet_requirement
+from tidegauge.checker._core.trace.reason import quote_false_condition, reason_for, unmet_requirement
 from tidegauge.checker.options import QUICK
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.keys import SCENARIOS
@@ -99,11 +99,9 @@ def _run_scenario(spec: Spec, name: str, table: Table) -> ScenarioResult:
         with blaming(table.place("then")):
             condition = Predicate("then", stage_for_state(final_state, spec, condition_text, "then"), None, "")
         if not evaluate(condition.expr, final_state):
-            values = ", ".join(
-                f"{reading.path}={reading.value}" for reading in reason_for(protocol, condition, final_state).readings
-            )
-            failure = f"`{join_condition_lines(condition_text)}` is false at the end."
-            return build_result(states, f"{failure} Values: {values}." if values else failure, "then")
+            reason = reason_for(protocol, condition, final_state)
+            failure = quote_false_condition(join_condition_lines(condition_text), reason)
+            return build_result(states, f"At the end, {failure}.", "then")
         for index, refused_step in enumerate(refused_steps):
             if enabled(refused_step, final_state):
                 return build_result(

@@ -20,6 +20,7 @@ from itertools import pairwise
 from pathlib import Path
 from typing import NamedTuple
 
+from tidegauge.checker._core.trace.execution import describe_value
 from tidegauge.checker._kafka.machine.renaming import find_renamed_locals, to_comparable_text
 from tidegauge.checker._kafka.machine.stamps import original_of
 from tidegauge.model.errors import SourceLocation
@@ -29,6 +30,8 @@ from tidegauge.model.language.protocol import Step
 MACHINE_FUNCTION = "replication"
 #: By an action's prefix, the methods of `Messages` that add it. A call of `lossy` adds `lose_fetch`, for example.
 _METHODS_BY_FAULT = {"lose": ("lossy", "per_pair"), "duplicate": ("duplicating",)}
+#: The most values that are listed below a line.
+_MAX_VALUES = 8
 
 
 class _Statement(NamedTuple):
@@ -123,6 +126,39 @@ class _StatementReader(NamedTuple):
             largest_number=max(numbers, default=0),
             column=node.col_offset,
         )
+
+
+def _find_skipped(body: Sequence[_Statement], lines: Collection[SourceLocation]) -> set[_Statement]:
+    """Return the statements of a function that do not run, if these lines are seen to run.
+
+    A line such as `count = 0` or `else:` is never seen. It has run if a later line of its block or its body has.
+    """
+    skipped = set()
+    depth = 0  # the column of the next statement below that runs
+    for statement in reversed(body):
+        is_before_in_block = statement.column == depth and statement.text != "else"
+        if statement.column < depth or is_before_in_block or any(map(statement.covers, lines)):
+            depth = statement.column
+        else:
+            skipped.add(statement)
+    return skipped
+
+
+def _describe_new_values(
+    locations: Sequence[SourceLocation],
+    lines: Mapping[SourceLocation, Sequence[tuple[str, str]]],
+    listed: set[tuple[str, str]],
+) -> str:
+    """Describe the values that are read at these locations and that are not `listed` yet, and add them to that set."""
+    phrases = []
+    for line in locations:
+        for name, value in lines.get(line, ()):
+            if value and (name, value) not in listed:
+                listed.add((name, value))
+                phrases.append(describe_value(name, value))
+    if len(phrases) > _MAX_VALUES:
+        phrases[_MAX_VALUES:] = [f"and {len(phrases) - _MAX_VALUES} more"]
+    return ", ".join(phrases)
 
 
 class SourceDiff:
@@ -274,42 +310,75 @@ class SourceDiff:
                 margin = min(statement.column for statement in old + new)
                 yield from (f"- {statement.format_source(margin)}" for statement in old)
                 yield from (f"+ {statement.format_source(margin)}" for statement in new)
-                if not old:  # if the last new line is an `if`, the old lines that it now encloses are part of the edit
-                    enclosed = (
-                        statement
-                        for statement in self._owned_by(edit.owner)
-                        if new[-1] in self._enclosing_headers(statement)
-                    )
-                    yield from (f"+ {statement.format_source(margin)}" for statement in enclosed)
                 return
 
-    def line_in_action(self, action: str, location: SourceLocation | None) -> SourceLocation | None:
-        """Return this line if it is in the action's own function, or else the only line there that leads to it."""
-        if location is None or (inner := self._statement_at.get(location)) is None:
-            return None
-        if inner.owner == action:
-            return inner.locations[0]
-        callers = [
-            statement for statement in self._owned_by(action) if inner.owner in self._add_all_uses(statement.used_names)
-        ]
-        return callers[0].locations[0] if len(callers) == 1 else None
+    def quote(
+        self, lines: Mapping[SourceLocation, Sequence[tuple[str, str]]], quoted: set[object], is_disabled: bool = False
+    ) -> tuple[list[str], list[str]]:
+        """Return the places and the diff of the edits in the functions that a step runs, in the order of their calls.
 
-    def quote(self, places: Collection[SourceLocation]) -> list[str]:
-        """Return these lines of one function, with the guards above them and the headers of the blocks around both."""
-        _, *body = self._owned_by(self._statement_at[next(iter(places))].owner)  # without its `def`
-        quoted_statements: list[_Statement] = []  # from the last one up
-        depth = 0  # a statement to the left of this column is the header of a chosen one
-        for statement in reversed(body):
-            is_guard_above = quoted_statements and "require" in statement.used_names
-            if statement.column < depth or statement.locations[0] in places or is_guard_above:
-                quoted_statements.append(statement)
-                depth = statement.column
-                if re.match(
-                    r" *el(se|if)\b", statement.format_source(0)
-                ):  # it needs its `if`, which is in the same column
-                    depth += 1
-        by_lines = {statement.lines: statement for statement in quoted_statements}  # statements may share a line
-        return [f"+ {statement.format_source(body[0].column)}" for statement in reversed(by_lines.values())]
+        `lines` has the lines that the step runs, with the values that they read. Statements in `quoted` are left out,
+        and the others are added to that set. A line that the step skips is marked, since a wrong `if` shows only in
+        what it skips. If the step `is_disabled`, such lines are left out.
+        """
+        places: list[str] = []
+        diff: list[str] = []
+        listed_values: set[tuple[str, str]] = set()
+        owners = [*dict.fromkeys(filter(None, map(self.owner_of, lines)))]
+        for owner in owners:
+            header, *body = self._owned_by(owner)
+            skipped = _find_skipped(body, lines)
+            omitted: Collection[_Statement] = ()
+            if is_disabled:
+                omitted = skipped
+            changes = [
+                (sign, statement)
+                for sign, statement in self._list_changes([header, *body], omitted)
+                if statement not in quoted
+            ]
+            edited_lines = [self._edits[statement.locations[0]].lines[0] for sign, statement in changes if sign != " "]
+            if not edited_lines:
+                continue
+            first_line = SourceLocation(header.file, min(edited_lines))
+            places.append(f"{first_line.portable}-{max(edited_lines)}".removesuffix(f"-{first_line.line}"))
+            if owner != owners[0]:
+                diff.append(f"In {owner}:")
+            margin = min(statement.column for _, statement in changes)
+            quoted_lines: list[SourceLocation] = []
+            for (sign, statement), (next_sign, _) in pairwise([*changes, (" ", header)]):
+                quoted.add(statement)
+                diff.append(f"{sign} {statement.format_source(margin)}")
+                if statement in skipped:
+                    diff[-1] += "  # skipped"
+                quoted_lines = statement.locations + quoted_lines
+                if sign + next_sign == "-+":  # keep a line beside its replacement, and list the values below both
+                    continue
+                if values := _describe_new_values(quoted_lines, lines, listed_values):
+                    diff.append(f"{' ' * (statement.column - margin)}      where {values}")
+        return places, diff
+
+    def _list_changes(
+        self, function: Sequence[_Statement], omitted: Collection[_Statement]
+    ) -> Iterator[tuple[str, _Statement]]:
+        """Yield a function's deleted and new statements, with the signs `-` and `+`.
+
+        An unedited statement has a space as its sign. It is listed if it encloses an edit, or if an edit encloses it.
+        """
+        added = {statement for _, new in self._hunks.values() for statement in new if statement in function[1:]}
+        headers = {header for statement in added for header in self._enclosing_headers(statement)} - {function[0]}
+        for statement in function:
+            if statement in omitted:
+                continue
+            old, new = self._hunks.get(statement, ([], []))
+            deletions = [("-", old_statement) for old_statement in old if not old_statement.text.startswith("Function")]
+            if [statement] == new[:1]:
+                yield from deletions
+            if statement in added:
+                yield "+", statement
+            elif statement in headers or added.intersection(self._enclosing_headers(statement)):
+                yield " ", statement
+            if not new:  # lines that nothing replaces are filed under the statement before them
+                yield from deletions
 
     def involves_edit(self, calls: Sequence[tuple[str, int, int]]) -> bool:
         """Whether a line of this call stack is edited, or reads what an edit defines, through any other names.

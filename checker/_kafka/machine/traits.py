@@ -15,6 +15,7 @@ from dataclasses import replace
 from functools import lru_cache
 from typing import Any, cast
 
+from tidegauge.checker._core.trace.execution import Execution
 from tidegauge.checker._core.trace.reason import quote_expression
 from tidegauge.checker._kafka.machine.changed_assumptions import PROTECTED_VARIABLES, find_changed_assumptions
 from tidegauge.checker._kafka.machine.fault_model import FaultModel
@@ -156,6 +157,7 @@ class MachineEdits:
         # These parts of the interface are only passed on.
         self.as_written = source.as_written
         self.is_edited = self._source_diff.is_edited
+        self.owner_of = self._source_diff.owner_of
         self.diff = self._source_diff.diff
         self.quote = self._source_diff.quote
         # Stored advice from the original: its plans of recovery, what its proof needed, and runs that refute its
@@ -344,17 +346,10 @@ class MachineEdits:
                     yield Deviation(number, place, reverted_state)
             elif differing_cells:  # a new step is one edit as a whole
                 reverted_state = (*unedited, *after[len(unedited) :])
-                guards = tuple(condition.expr for condition in step.guard)
-                details = tuple(self._line_deviations(number, step, before, after))
-                yield Deviation(number, self.responsible_edit(step.action, None), reverted_state, "", guards, details)
+                yield Deviation(number, self.responsible_edit(step.action, None), reverted_state, is_refused=True)
 
     def _guard_deviations(self, number: int, step: Step, original_step: Step, before: State) -> Iterator[Deviation]:
         """Yield a deviation for each condition of the original's guard that is false before the step."""
-        added_conditions = [
-            condition.expr
-            for condition in step.guard
-            if all(condition.expr is not other.expr for other in original_step.guard)
-        ]
         for condition in original_step.guard:
             if evaluate(condition.expr, before):
                 continue
@@ -363,14 +358,9 @@ class MachineEdits:
             # Quote the condition, unless the diff of the edit shows its line anyway.
             if condition.place and condition.place.source().partition("  #")[0] not in " ".join(self.diff(place)):
                 text = f"The original refuses this step by `{quote_expression(condition.place)}`."
-            yield Deviation(number, place, before, text, (condition.expr, *added_conditions))
-
-    def _line_deviations(self, number: int, step: Step, before: State, after: State) -> Iterator[Deviation]:
-        """Yield a deviation for each line by which a new step changes the state."""
-        changes = (update for update in step.updates if before[update.cell] != after[update.cell])
-        lines = {update.cell: self._source_diff.line_in_action(step.action, update.place) for update in changes}
-        for place, reverted_state in _revert_each_line(lines, before, after):
-            yield Deviation(number, place, reverted_state)
+            original_state = tuple(before[cell] for cell in self._pair.shared_cells)
+            values = Execution(self._pair.original, original_step, original_state).lines
+            yield Deviation(number, place, before, text, is_refused=True, original_values=values)
 
     def removed_actions_enabled_in(self, state: State) -> list[str]:
         """Return the actions that the copy has removed, and that the original could take in this state."""

@@ -65,16 +65,16 @@ class Deviation(NamedTuple):
     """A step of a trace at which the copy behaves differently from the original.
 
     In the original, step `number` would lead to `original_successor`, which is the state before the step if the step is
-    disabled there. `guards` are the conditions in which the two differ. A new action has an entry in `details` for each
-    line that changes the state.
+    disabled there. `is_refused` says that the original's guard is false, or that the original lacks the action.
     """
 
     number: int
     place: SourceLocation
     original_successor: State | None  # None if the initial state differs
     text: str = ""
-    guards: tuple[Expr, ...] = ()
-    details: tuple[Deviation, ...] = ()
+    is_refused: bool = False
+    #: The values that the original's false guard reads, by its line. The copy may no longer read them.
+    original_values: Mapping[SourceLocation, list[tuple[str, str]]] = {}
 
 
 class Assumptions(Interface):
@@ -211,11 +211,19 @@ class Edits(Interface):
 
     def is_edited(self, location: SourceLocation) -> bool: ...
 
+    def owner_of(self, location: SourceLocation) -> str:
+        """Return the name of the function or class that has this line of the copy, or that the line defines."""
+
     def diff(self, location: SourceLocation) -> Iterator[str]:
         """Yield the edit at a line of the copy, as lines that begin with `-` or `+`."""
 
-    def quote(self, places: Collection[SourceLocation]) -> list[str]:
-        """Return these lines of a new action with the conditions above them, as lines that begin with `+`."""
+    def quote(
+        self, lines: Mapping[SourceLocation, Sequence[tuple[str, str]]], quoted: set[object], is_disabled: bool = False
+    ) -> tuple[list[str], list[str]]:
+        """Return the places and the diff of the edits in the functions that run these lines, with each line's values.
+
+        Statements in `quoted` are left out, and the others are added to that set.
+        """
 
     def find_deviations(self, steps: Sequence[Step], states: Sequence[State]) -> Iterator[Deviation]:
         """Yield each edit by which a step of a trace departs from the original."""

@@ -19,6 +19,7 @@ from tidegauge.checker._commands.web.document import view_document
 from tidegauge.checker._commands.web.explorer import Explorer, Walk
 from tidegauge.checker._core.trace import WALK, replay
 from tidegauge.checker._core.trace.compact import parse_step
+from tidegauge.checker._core.trace.execution import Execution
 from tidegauge.checker._core.trace.reason import explain_guard_as_written
 from tidegauge.checker._core.trace.trace_file import StoredTrace, render, reread
 from tidegauge.checker._explain.cause import cause_of
@@ -56,7 +57,9 @@ def traced(edits, names, goal="Durability"):
 
 def lines_of(cause):
     text = Path("mine/machine.py").read_text(encoding="utf-8").splitlines()
-    return [text[int(each) - 1].strip() for each in re.findall(r"machine\.py:(\d+)", cause.heading)]
+    openings = [sentence for sentence in getattr(cause, "sentences", ()) if sentence.startswith("Step ")]
+    ranges = re.findall(r"machine\.py:(\d+)-?(\d*)", " ".join([cause.heading, *openings]))
+    return [line.strip() for first, last in ranges for line in text[int(first) - 1 : int(last or first)]]
 
 
 def diff_of(cause):
@@ -69,7 +72,7 @@ def test_an_edited_guard_keeps_its_sentence_and_shows_its_values_and_diff():
     assert "advance_high_watermark" not in trace.sentences()[3]
     assert (cause.step, cause.steps, lines_of(cause)) == (4, (4,), [ANY[1]])
     assert diff_of(cause) == [f"- {ANY[0]}", f"+ {ANY[1]}"]
-    values = cause.sentences[-1].removeprefix("where ").split(", ")
+    values = cause.sentences[-1].strip().removeprefix("where ").split(", ")
     assert {"offset is 0", "own.positions[B] is 1", "own.positions[C] is None"} <= set(values)
 
 
@@ -86,7 +89,9 @@ def test_a_guard_that_only_blocks_steps_is_not_blamed_for_an_effect():
     trace = traced(edits, steps, "")
     edits = traits_of(trace._spec.protocol_source).edits()
     (found,) = edits.causes(trace.steps, trace.states)
-    assert [*edits.diff(found.place)] == ["+ if own.up:", f"+     {discards}"]
+    assert [*edits.diff(found.place)] == ["+ if own.up:"]
+    _, diff = edits.quote(Execution(trace.protocol, trace.steps[-1], trace.states[-2]).lines, set())
+    assert diff[-2:] == ["+ if own.up:", f"      {discards}  # skipped"]
 
 
 def test_a_disabled_step_is_explained_by_its_false_condition_in_the_names_of_the_file():
@@ -96,7 +101,7 @@ def test_a_disabled_step_is_explained_by_its_false_condition_in_the_names_of_the
         for each in ("write(leader=B)", "advance_high_watermark(leader=A)")
     ]
     assert reasons[0] == "`own.leader == leader` is false: own.leader is A"
-    assert reasons[1].startswith("`offset < len(own.log)` is false: offset is 0, own.log is []")
+    assert reasons[1].startswith("`offset < len(own.log)` is false: offset is 0, len(own.log) is 0")
 
 
 def test_a_trace_and_its_picture_begin_with_the_leader():
@@ -128,7 +133,7 @@ def test_an_edited_effect_is_listed_beside_the_guard_of_its_step():
     steps = ("fence(replica=B)", "fence(replica=C)", "leader_replays_partition(leader=A)", LOSS[0])
     edits = (guard, "require(own.leader == leader, not", *acknowledges)
     cause = cause_of(traced(edits, (*steps, "lose_power(replica=A, kept=0)")))
-    assert len(lines_of(cause)) == 2
+    assert diff_of(cause)[0].startswith(f"- {guard}")
     assert diff_of(cause)[-2:] == ["+ if len(own.isr) < min_insync:", "+     state.acknowledged[0] = 0"]
 
 
@@ -140,11 +145,11 @@ def test_the_edit_that_sets_a_new_variable_is_listed_if_a_guard_needs_it():
     assert lines_of(cause) == [hasty[1], "source.heard = True"]
 
 
-def test_of_two_new_variables_that_a_step_sets_only_the_needed_one_is_named():
+def test_every_edited_line_of_a_helper_is_quoted():
     sets = after(NOTES, "source.seen = True", "source.heard = True")
     hasty = (COMMITS, f"require(own.heard or {COMMITS.removeprefix('require(')}")
     trace = traced((*field("Broker", "seen: bool", "heard: bool"), *sets, *hasty), (*LOSS[:2], *LOSS[3:]))
-    assert lines_of(cause_of(trace)) == [hasty[1], "source.heard = True"]
+    assert lines_of(cause_of(trace)) == [hasty[1], "source.seen = True", "source.heard = True"]
 
 
 def test_a_stall_is_not_blamed_on_harmless_edits():
@@ -180,25 +185,49 @@ def test_edits_that_are_all_needed_are_all_listed():
     assert (cause.steps, lines_of(cause)) == ((2, 3), [ANY[1], notes[1]])
 
 
-def test_a_new_action_is_quoted_by_its_needed_lines_and_their_conditions():
+def test_a_new_action_is_quoted_whole_with_its_skipped_lines_marked():
     body = ("require(own.up)", "own.seen = True", "if own.leader == replica:", "    own.truncating = False", "else:")
     drops = action("drop(replica: Replica)", *body, "    truncate(own, 0)")
     fetches = (*LOSS[1:3], "fetch_record(follower=C, leader=A)", "fetch_nothing(follower=C, leader=A)")
     steps = (LOSS[0], *fetches, LOSS[3], "drop(replica=C)", *LOSS[4:])
     cause = cause_of(traced((*field("Broker", "seen: bool"), *drops), steps))
-    assert (cause.step, lines_of(cause)) == (7, ["truncate(own, 0)"])
-    assert diff_of(cause) == ["+ require(own.up)", "+ if own.leader == replica:", "+ else:", "+     truncate(own, 0)"]
+    assert cause.step == 7
+    assert [line[2:].removesuffix("  # skipped") for line in diff_of(cause)[1:]] == [*body, "    truncate(own, 0)"]
+    assert [line for line in diff_of(cause) if "skipped" in line] == ["+     own.truncating = False  # skipped"]
 
 
-def test_the_last_three_needed_steps_are_named_once_and_fit_the_screen():
+def test_a_line_that_two_marked_steps_run_is_quoted_once():
+    notes = (NOTES, NOTES.replace("len(own.log)", "len(source.log)"))
+    steps = (*LOSS[:2], "fetch_record(follower=C, leader=A)", LOSS[3], *LOSS[4:])
+    drops = ("    append(own, source.log[offset].id, source.log[offset].epoch)\n", "")
+    cause = cause_of(traced((*notes, *drops), steps))
+    assert cause.steps == (2, 3)
+    assert diff_of(cause) == [f"- {drops[0].strip()}", f"- {notes[0]}", f"+ {notes[1]}"]
+
+
+def test_a_deleted_guard_has_the_values_that_it_would_have_read():
+    cause = cause_of(traced((f"    {COMMITS}\n", ""), LOSS))
+    assert diff_of(cause) == [f"- {COMMITS}"]
+    assert "own.positions[C] is None" in cause.sentences[-1]
+
+
+def test_a_stall_has_its_false_condition_and_then_the_step_that_made_it_false():
+    parks = action("park(replica: Replica)", "own.parked = True")
+    edits = (*field("Broker", "parked: bool"), *parks, *after(JOINS, "require(own.up, not own.parked)"))
+    steps = ("park(replica=B)", "park(replica=C)", "park(replica=A)", "fence(replica=C)")
+    text = "\n".join(cause_of(traced(edits, steps, "Recoverability")).sentences)
+    assert text.index("`not own.parked` is false") < text.index("Step 3 ") < text.index("+ own.parked = True")
+
+
+def test_all_needed_steps_are_quoted_and_the_last_comes_first():
     edits = [*field("Broker", "a: bool", "b: bool", "c: bool"), COMMITS, f"require(own.c or {COMMITS[8:]}"]
     for name, guard in (("a", "up"), ("b", "a"), ("c", "b")):
         edits += action(f"set_{name}(replica: Replica)", f"require(own.{guard})", f"own.{name} = True")
     trace = traced(edits, (LOSS[0], *(f"set_{name}(replica=A)" for name in "abc"), *LOSS[3:]))
     cause = cause_of(trace)
-    assert (cause.step, cause.steps, lines_of(cause)[1:]) == (5, (2, 3, 4, 5), ["own.c = True", "own.b = True"])
-    assert re.findall(r"^Step (\d+)", "\n".join(cause.sentences), re.MULTILINE) == ["5", "4", "3"]
-    assert "Cause" in "".join(text_of(counterexample_lines(trace._spec, [trace], 80)).splitlines()[-17:])
+    assert (cause.step, cause.steps) == (5, (2, 3, 4, 5))
+    assert re.findall(r"^Step (\d+)", "\n".join(cause.sentences), re.MULTILINE) == ["5", "4", "3", "2"]
+    assert "+ own.a = True" in text_of(counterexample_lines(trace._spec, [trace], 80))
 
 
 def test_a_picture_has_the_differences_once_and_the_name_of_the_project():
@@ -285,12 +314,11 @@ def test_the_cause_follows_the_trace():
 @pytest.mark.slow
 @pytest.mark.sampled(1)
 @pytest.mark.parametrize("name", ["majority-tails-bug", "witness-fix-stalls", "flush-before-ack-bug"])
-def test_the_last_screen_has_the_cause_and_the_command(name):
+def test_the_report_has_the_cause_and_the_command(name):
     ended = tidegauge("check", str(project("", redesign(name))), "--workers=1")
     lines = ended.out.splitlines()
-    screen = [part for each in lines for part in re.findall(".{1,80}|^$", each)][-24:]
     assert ended.code == 1
-    assert all(any(each in line for line in screen) for each in ("◆ Cause", "machine.py:", "tidegauge export"))
+    assert all(any(each in line for line in lines) for each in ("◆ Cause", "machine.py:", "tidegauge export"))
     saved = json.loads(tidegauge(*lines[-1].split()[1:3], "--format=json", "--output=-").out)
     assert ("shortest" in saved) == ("shorter trace" in ended.unwrapped)
 

@@ -34,7 +34,7 @@ from tidegauge.model.language.sequence_diagram import Note
 MARGIN: Final = 16
 SLIDE_WIDTH: Final = 1200
 SLIDE_HEIGHT: Final = 900
-_DIFF_COLOURS: Final = {"- ": BAD, "+ ": GOOD}
+_DIFF_COLOURS: Final = {"- ": BAD, "+ ": GOOD, "  ": INK}
 
 
 def compact(timeline: Timeline, diagram: Diagram) -> str:

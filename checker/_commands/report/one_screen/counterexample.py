@@ -11,7 +11,6 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from itertools import zip_longest
 from pathlib import Path
-from typing import Final
 
 from tidegauge.checker._base.text import BLANK, Line, Style, cut, line, listed, wrapped
 from tidegauge.checker._commands.export.project import last_counterexample, project_name
@@ -19,7 +18,7 @@ from tidegauge.checker._commands.report.one_screen.steps import step_table
 from tidegauge.checker._core.results.outcome import Outcome
 from tidegauge.checker._core.trace import Trace
 from tidegauge.checker._explain.cause import Cause, cause_of
-from tidegauge.checker._explain.cause_text import is_diff_line, wrap_cause_paragraph
+from tidegauge.checker._explain.cause_text import wrap_cause_paragraph
 from tidegauge.checker._explain.frames import Timeline, describe_log_damage, with_recovery_attempt, without_diagram
 from tidegauge.checker._explain.story import NARROWEST, same_story
 from tidegauge.checker.spec import Spec
@@ -27,9 +26,6 @@ from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec._internal.meaning import gloss
 from tidegauge.checker.spec.wording import explaining, exporting
 from tidegauge.model.language._internal.messages import networks
-
-#: What a terminal of 24 lines has for the cause, beside the scope and the next command.
-_MAX_CAUSE_LINES: Final = 17
 
 
 def failure_lines(spec: Spec, traces: Sequence[Trace], width: int) -> Iterator[Line]:
@@ -69,21 +65,16 @@ def scenario_lines(spec: Spec, outcome: Outcome, stored: Mapping[str, Path], wid
 
 
 def _format_cause(cause: Cause, width: int) -> list[Line]:
-    """The heading and its paragraphs. Steps that do not fit are left to the heading."""
+    """The heading and its paragraphs."""
     texts: Sequence[str]
     if cause.steps:
         texts = cause.paragraphs
     else:
         texts = (" ".join(cause.sentences if cause.is_in_words else cause.texts),)
     lines = wrapped(f"◆ {cause.heading}.", width, Style.WARNING)
-    step_starts = []
-    diff = [*filter(is_diff_line, texts)]
+    diff = [text for text in texts if text.startswith(("- ", "+ "))]
     for text in texts:
-        if text.startswith(("Step ", "Stuck ")):
-            step_starts.append(len(lines))
         lines += wrap_cause_paragraph(_without_common_end(text, diff, width - 4), width)
-    while len(lines) > _MAX_CAUSE_LINES and step_starts[1:]:
-        del lines[step_starts.pop() :]
     return lines
 
 
@@ -134,10 +125,13 @@ def _explain_failure(spec: Spec, trace: Trace, timeline: Timeline, width: int, i
     values = ", ".join(f"{reading.path}={reading.value}" for reading in reason.readings)
     is_shipped = trace.predicate.place and trace.predicate.place.is_ours
     parts = [("Required", trace.predicate.summary)]
-    if reason.where and not is_shipped:
-        parts += [("Failing", f"{reason.condition} in {reason.where}")]
-    if not (lost and is_shipped):
-        parts += [("False", reason.comparison), ("Values", values)]
+    if reason._is_quoted and not is_shipped:
+        parts += [(reason.where, reason.comparison)]
+    else:
+        if reason.where and not is_shipped:
+            parts += [("Failing", f"{reason.condition} in {reason.where}")]
+        if not (lost and is_shipped):
+            parts += [("False", reason.condition if reason._is_quoted else reason.comparison), ("Values", values)]
     for label, text in (*parts, *(("Disabled", step) for step in reason.missing if not trace.is_about_runs)):
         yield from wrapped(text and f"{label}: {text}", width, Style.FAINT, "  ")
 

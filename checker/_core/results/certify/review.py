@@ -16,7 +16,7 @@ from tidegauge.checker._base.text import listed
 from tidegauge.checker._core.prove.places import custom_place
 from tidegauge.checker._core.results.certify.result import InductionCounterexample
 from tidegauge.checker._core.trace import Trace
-from tidegauge.checker._core.trace.kafka_comparison import quote_edited_lines
+from tidegauge.checker._core.trace.execution import Execution
 from tidegauge.checker._core.trace.reason import deciding_paths, reason_for
 from tidegauge.checker.spec._internal.edits import Edits
 from tidegauge.model.language._internal.step_invariants import StepInvariant
@@ -154,16 +154,12 @@ class Review:
             yield from self._format_values(protocol, after, after, paths_read)
 
     def _find_edited_lines(self, example: InductionCounterexample) -> tuple[list[str], list[str]]:
-        """Return the lines by which the step departs from the shipped state machine, and their diff."""
+        """Return the edited lines that the step runs, and their diff."""
         if not (self.edits and example.after):
             return [], []
-        # A cause without a state of the shipped machine only says that the first state is not initial.
-        causes = [
-            cause
-            for cause in self.edits.find_deviations([example.step], [example.before, example.after])
-            if cause.original_successor
-        ]
-        return quote_edited_lines(self.edits, causes, [detail for cause in causes for detail in cause.details])
+        # The report lists the values itself, so only the lines are asked for.
+        lines = Execution(example.protocol, example.step, example.before).lines
+        return self.edits.quote(dict.fromkeys(lines, ()), set())
 
     def _format_values(
         self, protocol: Protocol, old: State, new: State, paths_read: Collection[str] = ()

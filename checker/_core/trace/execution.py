@@ -1,0 +1,163 @@
+"""Finds the lines of a plain Python file that one step runs in one state, and the values that each line reads.
+
+A user writes `own = state.replicas[broker]` and `require(own.leader == broker)`. A report should then say
+`own.leader is None`. But staging, which runs that Python on symbolic values, keeps only formulas over the state. So the
+step is staged again under Python's profiler. The loader has rewritten `own.leader` to `field(own, "leader")`, and
+likewise subscripts and calls, so the profiler sees every read. Staging runs every branch, and a line counts only if the
+state at hand takes its branch.
+"""
+
+from __future__ import annotations
+
+import re
+import sys
+from collections.abc import Callable
+from contextlib import suppress
+from dataclasses import replace
+from types import FrameType
+from typing import Any, Final
+
+from tidegauge.checker.spec.protocol_source import prints_aside
+from tidegauge.model.errors import SourceLocation, TidegaugeError
+from tidegauge.model.language._internal.composites import Composite, load
+from tidegauge.model.language._internal.containers import RecordValue
+from tidegauge.model.language._internal.draft import drafts, require
+from tidegauge.model.language._internal.message_values import KindValue
+from tidegauge.model.language._internal.source_location import is_language, watched_by
+from tidegauge.model.language._internal.trees import show_value, tree_of
+from tidegauge.model.language._internal.updates import step_of
+from tidegauge.model.language._plain.files import RUNTIME
+from tidegauge.model.language._plain.operators import truth
+from tidegauge.model.language._plain.values import Either
+from tidegauge.model.language.evaluate import Memo, evaluate, step_text
+from tidegauge.model.language.protocol import Protocol, State, Step
+from tidegauge.model.language.scalars import Scalarlike, as_truth
+
+_PYTHON_SPELLINGS: Final = {"none": "None", "yes": "True", "no": "False"}
+#: The loader puts calls of these helpers on a function's last line, even if the function returns before that line.
+_MISPLACED_HELPERS: Final = ("run", "returning")
+#: A name that is no attribute, and whose whole value is read: `offset`, but not `own` in `own.log`.
+_BARE_NAME: Final = r"(?<![\w.])\w+\b(?![.\[]| ?=[^=])"
+
+
+def stage_again(protocol: Protocol, step: Step, observe: Callable[[FrameType, str, Any], None]) -> None:
+    """Stage one step, with `observe` as Python's profiler."""
+    stager: Any = protocol._stagers.get(step.action)
+    with suppress(TidegaugeError), prints_aside(), watched_by(observe):
+        if stager:
+            # It is a `partial`, whose first argument says what to stage. Narrow that to this step.
+            stager.func(replace(stager.args[0], only={step_text(protocol, step)}), *stager.args[1:])
+
+
+def describe_value(name: str, value_text: str) -> str:
+    """Return a phrase such as `own.up is True`, for a value as a trace shows it."""
+    if value_text.startswith("{("):  # a set of messages: drop its braces, within which a report never breaks a line
+        return f"{name} has {value_text[1:-1]}"
+    return f"{name} is {_PYTHON_SPELLINGS.get(value_text, value_text)}"
+
+
+class Execution:
+    """What one step does in one state, up to its first false `require`.
+
+    `lines` has the lines that run, in order, each with the values that it reads: `("own.log[0].epoch", "1")`. If the
+    step is disabled, `false_argument` has the line of that `require`, and the position of the false condition in it.
+    """
+
+    def __init__(self, protocol: Protocol, step: Step, state: State) -> None:
+        self.lines: dict[SourceLocation, list[tuple[str, str]]] = {}
+        self.false_argument: tuple[SourceLocation, int] | None = None
+        self._state = state
+        self._memo = Memo()
+        #: The name of each value that was read, by its `id`. The value is stored too, so that the `id` is not reused.
+        self._names: dict[int, tuple[str, object]] = {}
+        #: For each test of messages that is running, whether its slot has a message. Staging tests empty slots too.
+        self._slots_occupied: list[bool] = []
+        # The language adds the condition that the step's message is in flight. Without the message, no line runs.
+        if all(condition.place or evaluate(condition.expr, state) for condition in step.guard):
+            stage_again(protocol, step, self._observe)
+
+    def _observe(self, frame: FrameType, event: str, result: object) -> None:
+        """Follow the calls that the user's code makes to the language. Python's profiler calls this."""
+        code = frame.f_code
+        caller = frame.f_back
+        if code is step_of.__code__:  # the step is staged, and a second run may follow on values that no state has
+            sys.setprofile(None)
+        elif code is KindValue._apply_predicate.__code__:
+            if event == "call":
+                arguments = frame.f_locals
+                self._slots_occupied.append(self._is_true(arguments["self"]._has_message(arguments["keys"], {})))
+            elif event == "return":
+                self._slots_occupied.pop()
+        elif caller and RUNTIME in caller.f_globals and is_language(code.co_filename) and self._is_reached():
+            line = SourceLocation(caller.f_code.co_filename, caller.f_lineno)
+            if event == "call" and code.co_name not in _MISPLACED_HELPERS:
+                self._note_line(line, caller, frame.f_locals)
+            elif event == "return":
+                self._note_result(line, code.co_name, frame.f_locals, result)
+
+    def _is_reached(self) -> bool:
+        return all(self._slots_occupied) and bool(drafts and evaluate(drafts[-1]._scope, self._state, self._memo))
+
+    def _is_true(self, condition: Any) -> bool:
+        return bool(evaluate(as_truth(truth(condition)).expr, self._state, self._memo))
+
+    def _note_line(self, line: SourceLocation, caller: FrameType, arguments: dict[str, Any]) -> None:
+        """Note that a line runs, with the locals and constants that it reads. Stop at a false `require`."""
+        readings = self.lines.setdefault(line, [])
+        for name, value in caller.f_locals.items():
+            if name.isidentifier():  # the loader adds locals such as `<item>`
+                self._names[id(value)] = name, value
+        # A helper that has a `self` stores a value or ends a block, by which time the line may have changed a local.
+        if "self" not in arguments or not readings:
+            for name in re.findall(_BARE_NAME, line.source().partition("#")[0]):
+                value = caller.f_locals.get(name, caller.f_globals.get(name))
+                is_parameter = isinstance(value, Scalarlike) and value.expr.is_constant  # the step's name has those
+                if not (is_parameter or isinstance(value, RecordValue)):
+                    readings.append((name, self._format_value(value)))
+        if arguments.get("function") is require:
+            truths = [*map(self._is_true, arguments["args"])]
+            if not all(truths):
+                self.false_argument = line, truths.index(False)
+                sys.setprofile(None)
+
+    def _note_result(self, line: SourceLocation, helper: str, arguments: dict[str, Any], result: object) -> None:
+        """Note the value of an attribute, a subscript or a call, in place of the value that it is a part of."""
+        match helper, arguments:
+            case "field", {"owner": owner, "name": attribute}:
+                template = f"@.{attribute}"
+            case "__init__", {"owner": owner}:  # the `Target` of an assignment, which is not read
+                template = "@"
+            case "entry", {"owner": owner, "key": key}:
+                template = f"@[{self._format_value(key) or '…'}]"
+            case "call", {"function": function, "args": [owner]} if function is len:
+                template = "len(@)"
+            case "call", {"function": function, "args": [RecordValue() as owner, *other_arguments]}:
+                texts = [self._format_value(argument) or "…" for argument in other_arguments]
+                template = f"{getattr(function, '__name__', '')}({', '.join(['@', *texts])})"
+            case "call", {"function": owner}:
+                template = "@(…)"
+            case _:
+                return
+        if id(owner) not in self._names:  # such as a module, or the result of an operator
+            return
+        owner_name, _ = self._names[id(owner)]
+        name = template.replace("@", owner_name)
+        self._names[id(result)] = name, result
+        readings = self.lines[line]
+        if not callable(result):
+            readings[:] = [reading for reading in readings if reading[0] != owner_name]
+        readings.append((name, self._format_value(result)))
+
+    def _format_value(self, value: Any) -> str:
+        """Return a value in this state as text. The text is empty for a whole record, a function and the like."""
+        if isinstance(value, Either):
+            branch = value.then if self._is_true(value.test) else value.otherwise
+            return "None" if branch is None else self._format_value(branch)
+        if isinstance(value, Scalarlike):
+            return value.domain.show(evaluate(value.expr, self._state, self._memo))
+        if isinstance(value, Composite) and not isinstance(value, RecordValue):
+            codes = (evaluate(leaf, self._state, self._memo) for leaf in load(value))
+            return show_value(tree_of(value._domain, codes, lambda domain, code: domain.show(code)), value._domain)
+        if isinstance(value, int):
+            return str(value)
+        return ""
