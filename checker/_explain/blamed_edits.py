@@ -134,10 +134,8 @@ def _describe_step(
         lines.update(deviation.original_values)
     places, diff = edits.quote(lines, quoted)
     # An edit may also be outside the step's functions: in a constant, the initial state or the network's declaration.
-    functions = set(filter(None, map(edits.owner_of, lines)))
     for place in (deviation.place for deviation in deviations):
-        is_covered = quoted and edits.is_edited(place) and edits.owner_of(place) in functions
-        if not is_covered and place not in quoted:
+        if place not in quoted:
             quoted.add(place)
             places.append(place.portable)
             diff += edits.diff(place)

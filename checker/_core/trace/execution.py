@@ -131,9 +131,6 @@ class Execution:
                 template = f"@[{self._format_value(key) or '…'}]"
             case "call", {"function": function, "args": [owner]} if function is len:
                 template = "len(@)"
-            case "call", {"function": function, "args": [RecordValue() as owner, *other_arguments]}:
-                texts = [self._format_value(argument) or "…" for argument in other_arguments]
-                template = f"{getattr(function, '__name__', '')}({', '.join(['@', *texts])})"
             case "call", {"function": owner}:
                 template = "@(…)"
             case _:

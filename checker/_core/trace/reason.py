@@ -26,7 +26,7 @@ from tidegauge.checker._core.trace.execution import Execution, describe_value
 from tidegauge.model._sources import source_text
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language._internal.step_invariants import StepInvariant
-from tidegauge.model.language._plain.files import is_plain
+from tidegauge.model.language._plain.files import PLAIN
 from tidegauge.model.language.domains import Record, shown_outside
 from tidegauge.model.language.evaluate import Memo, evaluate, step_text
 from tidegauge.model.language.expr import Expr, Op, cells_read, constant, walk
@@ -164,16 +164,9 @@ def _explain_formula(protocol: Protocol, formula: Formula, start: SourceLocation
     )
     # A query, or one of Kafka's properties, is in no plain file itself, but may be about the protocol of one.
     places = [place, *(action.place for action in protocol.actions[:1])]
-    if not any(_is_plain_source(source_text(location.file)) for location in places if location):
+    if not any(f"\nfrom {PLAIN} import" in f"\n{source_text(location.file)}" for location in places if location):
         return replace(reason, comparison=_describe_comparison(protocol, part.expr, state))
     return replace(reason, comparison=reason.condition and quote_false_condition(reason.condition, reason))
-
-
-@lru_cache(maxsize=16)
-def _is_plain_source(text: str) -> bool:
-    with suppress(ValueError, SyntaxError):  # a query is in a spec's file
-        return is_plain(ast.parse(text))
-    return False
 
 
 def _explain_deadlock(protocol: Protocol, state: State) -> Iterator[str]:

@@ -57,7 +57,9 @@ class _Statement(NamedTuple):
         """Return its source on one line and without comments, indented from the column `margin`."""
         lines = (re.sub("(^|  )#.*", "", location.source()) for location in self.locations)
         # Where lines are joined, a call's parentheses have a space or a last comma within them.
-        return " " * (self.column - margin) + " ".join(filter(None, lines)).replace("( ", "(").replace(", )", ")")
+        return " " * (self.column - margin) + " ".join(filter(None, lines)).replace("( ", "(").replace(
+            ", )", ")"
+        ).replace(" )", ")")
 
 
 class _StatementReader(NamedTuple):
@@ -328,19 +330,20 @@ class SourceDiff:
         for owner in owners:
             header, *body = self._owned_by(owner)
             skipped = _find_skipped(body, lines)
-            omitted: Collection[_Statement] = ()
-            if is_disabled:
-                omitted = skipped
             changes = [
                 (sign, statement)
-                for sign, statement in self._list_changes([header, *body], omitted)
+                for sign, statement in self._list_changes([header, *body])
                 if statement not in quoted
+                and not (is_disabled and self._edits.get(statement.locations[0], statement) in skipped)
             ]
-            edited_lines = [self._edits[statement.locations[0]].lines[0] for sign, statement in changes if sign != " "]
+            edited_lines = [
+                self._edits[statement.locations[0]].locations[0] for sign, statement in changes if sign != " "
+            ]
             if not edited_lines:
                 continue
-            first_line = SourceLocation(header.file, min(edited_lines))
-            places.append(f"{first_line.portable}-{max(edited_lines)}".removesuffix(f"-{first_line.line}"))
+            quoted.update(edited_lines, header.locations)
+            first_line = edited_lines[0]
+            places.append(f"{first_line.portable}-{edited_lines[-1].line}".removesuffix(f"-{first_line.line}"))
             if owner != owners[0]:
                 diff.append(f"In {owner}:")
             margin = min(statement.column for _, statement in changes)
@@ -357,9 +360,7 @@ class SourceDiff:
                     diff.append(f"{' ' * (statement.column - margin)}      where {values}")
         return places, diff
 
-    def _list_changes(
-        self, function: Sequence[_Statement], omitted: Collection[_Statement]
-    ) -> Iterator[tuple[str, _Statement]]:
+    def _list_changes(self, function: Sequence[_Statement]) -> Iterator[tuple[str, _Statement]]:
         """Yield a function's deleted and new statements, with the signs `-` and `+`.
 
         An unedited statement has a space as its sign. It is listed if it encloses an edit, or if an edit encloses it.
@@ -367,8 +368,6 @@ class SourceDiff:
         added = {statement for _, new in self._hunks.values() for statement in new if statement in function[1:]}
         headers = {header for statement in added for header in self._enclosing_headers(statement)} - {function[0]}
         for statement in function:
-            if statement in omitted:
-                continue
             old, new = self._hunks.get(statement, ([], []))
             deletions = [("-", old_statement) for old_statement in old if not old_statement.text.startswith("Function")]
             if [statement] == new[:1]:

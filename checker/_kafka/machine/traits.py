@@ -157,7 +157,6 @@ class MachineEdits:
         # These parts of the interface are only passed on.
         self.as_written = source.as_written
         self.is_edited = self._source_diff.is_edited
-        self.owner_of = self._source_diff.owner_of
         self.diff = self._source_diff.diff
         self.quote = self._source_diff.quote
         # Stored advice from the original: its plans of recovery, what its proof needed, and runs that refute its

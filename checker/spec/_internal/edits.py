@@ -211,9 +211,6 @@ class Edits(Interface):
 
     def is_edited(self, location: SourceLocation) -> bool: ...
 
-    def owner_of(self, location: SourceLocation) -> str:
-        """Return the name of the function or class that has this line of the copy, or that the line defines."""
-
     def diff(self, location: SourceLocation) -> Iterator[str]:
         """Yield the edit at a line of the copy, as lines that begin with `-` or `+`."""
 
@@ -222,7 +219,7 @@ class Edits(Interface):
     ) -> tuple[list[str], list[str]]:
         """Return the places and the diff of the edits in the functions that run these lines, with each line's values.
 
-        Statements in `quoted` are left out, and the others are added to that set.
+        Statements in `quoted` are left out, and the others are added to that set with the lines of their edits.
         """
 
     def find_deviations(self, steps: Sequence[Step], states: Sequence[State]) -> Iterator[Deviation]:

@@ -72,7 +72,9 @@ model = protocol("model", variables=State, actions=[vote, count], invariants=[fe
 def protocol(tmp_path_factory):
     folder = tmp_path_factory.mktemp("votes")
     (folder / "model.py").write_text(MODEL, encoding="utf-8")
-    (folder / "model.toml").write_text('title = "Votes"\nprotocol = "model.py:model"\n', encoding="utf-8")
+    (folder / "model.toml").write_text(
+        'title = "Votes"\nprotocol = "model.py:model"\ninvariants = ["Few"]\n', encoding="utf-8"
+    )
     return load_spec(folder / "model.toml").full_protocol()
 
 
