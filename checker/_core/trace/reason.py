@@ -363,7 +363,9 @@ def _describe_comparison(protocol: Protocol, expr: Expr, state: State) -> str:
         left, right = right, left
         relation = _MIRRORED_RELATIONS[relation]
     text = f"{_format_operand(protocol, left, right)} {relation} {_format_operand(protocol, right, left)}"
-    return f"{text}, which would be {_format_operand_value(protocol, left, state)} {relation} {_format_operand_value(protocol, right, state, left)}"
+    left_value = _format_operand_value(protocol, left, state)
+    right_value = _format_operand_value(protocol, right, state, left)
+    return f"{text}, which would be {left_value} {relation} {right_value}"
 
 
 def _resolve_conditionals(expr: Expr, state: State) -> Expr:

@@ -33,7 +33,7 @@ from tidegauge.checker._decide.methods.replayer import StuckRunFinder
 from tidegauge.checker._decide.store import recall, remember
 from tidegauge.checker.options import QUICK
 from tidegauge.checker.spec._internal.choice import traits_of
-from tidegauge.checker.spec._internal.guesses import NO_AUXILIARIES, Auxiliaries
+from tidegauge.checker.spec._internal.guesses import NO_AUXILIARIES, Aids
 from tidegauge.checker.spec.protocol_source import prints_aside
 from tidegauge.model.errors import TraceError
 from tidegauge.model.language._internal.recovery import recovery_of
@@ -151,9 +151,7 @@ def verify_cached_proof(check: RecoveryCheck) -> Iterator[Evidence]:
     from tidegauge.checker._heuristics.recovery.candidate_proof import CandidateProof
 
     if candidate := recall(check.options.kept(), check.protocol_key, CandidateProof):
-        check.set_auxiliaries(
-            recall(check.options.kept(), key_of(check.protocol_key, "aids"), Auxiliaries) or NO_AUXILIARIES
-        )
+        check.set_auxiliaries(recall(check.options.kept(), key_of(check.protocol_key, "aids"), Aids) or NO_AUXILIARIES)
         with suppress(RecoveryNotProved):
             yield _verify_candidate(check, candidate)
 
@@ -176,7 +174,7 @@ def try_earlier_proofs(check: RecoveryCheck) -> Iterator[Evidence]:
 
 
 def require_coverage(check: RecoveryCheck) -> None:
-    """Raise `Unproved` if the extended protocol may lack runs of the spec's own, so that no proof about it could count.
+    """Raise `RecoveryNotProved` if the extended protocol may lack runs of the spec's own, which voids its proofs.
 
     That can happen if the user's code reads the bound on epochs.
     """
@@ -219,7 +217,7 @@ def _load_earlier_proofs(check: RecoveryCheck) -> list[CandidateProof]:
 
 
 def _verify_candidate(check: RecoveryCheck, candidate: CandidateProof) -> Recovers:
-    """Have the trusted checker certify a candidate, and cache the candidate. Raises `Unproved`."""
+    """Have the trusted checker certify a candidate, and cache the candidate. Raises `RecoveryNotProved`."""
     from tidegauge.checker._core.prove.recovery_proof import certify_recovery
     from tidegauge.checker._core.prove.rounds import extend_with_learned_lemmas
     from tidegauge.checker._heuristics.learn.lemmas import restore_lemmas

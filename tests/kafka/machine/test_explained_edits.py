@@ -291,8 +291,8 @@ def test_a_removed_action_is_named_where_recovery_needs_it():
 
 def test_a_deleted_line_is_in_the_diff():
     edits = load_spec(project("", (f"{CRASHES}\n", "pass\n", "    state.next_record += 1\n", ""), SMALL))
-    lines = edits.protocol_source.lines()
-    assert list(lines.diff(lines.behind("write", []))) == ["- state.next_record += 1"]
+    lines = edits.protocol_source.source_diff()
+    assert list(lines.diff(lines.blame_line("write", []))) == ["- state.next_record += 1"]
 
 
 @pytest.mark.parametrize("is_long", [False, True])
