@@ -24,7 +24,7 @@ from tidegauge.checker._core.trace.reason import (
     unmet_requirement,
 )
 from tidegauge.checker._core.trace.trace import Trace
-from tidegauge.checker._explain.blamed_edits import BlamedEdit, find_blamed_edits
+from tidegauge.checker._explain.blamed_edits import find_blamed_edits
 from tidegauge.checker._explain.departure import Departure, find_departures
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.model.errors import ModelError
@@ -197,22 +197,19 @@ def _blame_edits(trace: Trace) -> Cause | None:
     if not all(edit.texts for edit in edits):
         texts.append("The other marked steps run edits that are quoted above.")
     subject = f"the edit at {listed(main_edit.places)}"
+    title = f"{subject} {main_edit.effect}"
+    if earlier_steps := listed([f"step {edit.step}" for edit in edits[1:] if edit.places]):
+        title += f", after {earlier_steps}"
     return Cause(
         main_edit.step,
         f"depends on {subject}",
         tuple(texts),
         (),
         is_in_words=True,
-        title=f"{subject} {main_edit.effect}{_name_earlier_steps(edits[1:])}",
+        title=title,
         # An unedited step that only wrote what a false condition reads is named, but not marked.
         steps=tuple(sorted(edit.step for edit in edits if edit.places or not edit.texts)),
     )
-
-
-def _name_earlier_steps(edits: Sequence[BlamedEdit]) -> str:
-    """Name the other steps whose edits are quoted, since the bug may as well be in one of them."""
-    steps = listed([f"step {edit.step}" for edit in edits if edit.places])
-    return steps and f", after {steps}"
 
 
 def _blame_departure(trace: Trace, departure: Departure, *, is_sure: bool) -> Cause:

@@ -35,7 +35,7 @@ from tidegauge.model.language.scalars import Scalarlike, as_truth
 
 _PYTHON_SPELLINGS: Final = {"none": "None", "yes": "True", "no": "False"}
 #: The loader puts calls of these helpers on a function's last line, even if the function returns before that line.
-_MISPLACED_HELPERS: Final = ("run", "returning")
+_MISPLACED_HELPERS: Final = ("Flow.__init__", "Flow.run", "Flow.returning")
 #: A name that is no attribute, and whose whole value is read: `offset`, but not `own` in `own.log`.
 _BARE_NAME: Final = r"(?<![\w.])\w+\b(?![.\[]| ?=[^=])"
 
@@ -90,13 +90,13 @@ class Execution:
                 self._slots_occupied.pop()
         elif caller and RUNTIME in caller.f_globals and is_language(code.co_filename) and self._is_reached():
             line = SourceLocation(caller.f_code.co_filename, caller.f_lineno)
-            if event == "call" and code.co_name not in _MISPLACED_HELPERS:
+            if event == "call" and code.co_qualname not in _MISPLACED_HELPERS:
                 self._note_line(line, caller, frame.f_locals)
             elif event == "return":
                 self._note_result(line, code.co_name, frame.f_locals, result)
 
     def _is_reached(self) -> bool:
-        return all(self._slots_occupied) and bool(drafts and evaluate(drafts[-1]._scope, self._state, self._memo))
+        return bool(drafts and all(self._slots_occupied) and evaluate(drafts[-1]._scope, self._state, self._memo))
 
     def _is_true(self, condition: Any) -> bool:
         return bool(evaluate(as_truth(truth(condition)).expr, self._state, self._memo))

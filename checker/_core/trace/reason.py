@@ -164,9 +164,29 @@ def _explain_formula(protocol: Protocol, formula: Formula, start: SourceLocation
     )
     # A query, or one of Kafka's properties, is in no plain file itself, but may be about the protocol of one.
     places = [place, *(action.place for action in protocol.actions[:1])]
-    if not any(f"\nfrom {PLAIN} import" in f"\n{source_text(location.file)}" for location in places if location):
+    if not any(f"from {PLAIN} import" in source_text(location.file) for location in places if location):
         return replace(reason, comparison=_describe_comparison(protocol, part.expr, state))
-    return replace(reason, comparison=reason.condition and quote_false_condition(reason.condition, reason))
+    if not (place and reason.condition):
+        return reason
+    source = _name_branching_function(source_text(place.file), place.line) or reason.condition
+    return replace(reason, condition=source, comparison=quote_false_condition(source, reason))
+
+
+@lru_cache(maxsize=256)
+def _name_branching_function(text: str, line: int) -> str:
+    """Return a call of the function around a line, such as `safe(…)`, if the function has several `return`s.
+
+    Staging merges their results on a line whose own expression need not be false, such as a final `return True`.
+    """
+    with suppress(ValueError, SyntaxError):  # the line is in no function, or in a spec's file
+        *_, function = (  # the innermost
+            node
+            for node in ast.walk(ast.parse(text))
+            if isinstance(node, ast.FunctionDef) and node.lineno <= line <= (node.end_lineno or 0)
+        )
+        if ast.dump(function).count("Return(value") > 1:
+            return f"{function.name}(…)"
+    return ""
 
 
 def _explain_deadlock(protocol: Protocol, state: State) -> Iterator[str]:

@@ -99,8 +99,8 @@ def _run_scenario(spec: Spec, name: str, table: Table) -> ScenarioResult:
         with blaming(table.place("then")):
             condition = Predicate("then", stage_for_state(final_state, spec, condition_text, "then"), None, "")
         if not evaluate(condition.expr, final_state):
-            reason = reason_for(protocol, condition, final_state)
-            failure = quote_false_condition(join_condition_lines(condition_text), reason)
+            false_part = reason_for(protocol, condition, final_state)
+            failure = quote_false_condition(join_condition_lines(condition_text), false_part)
             return build_result(states, f"At the end, {failure}.", "then")
         for index, refused_step in enumerate(refused_steps):
             if enabled(refused_step, final_state):

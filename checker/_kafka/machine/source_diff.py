@@ -30,8 +30,6 @@ from tidegauge.model.language.protocol import Step
 MACHINE_FUNCTION = "replication"
 #: By an action's prefix, the methods of `Messages` that add it. A call of `lossy` adds `lose_fetch`, for example.
 _METHODS_BY_FAULT = {"lose": ("lossy", "per_pair"), "duplicate": ("duplicating",)}
-#: The most values that are listed below a line.
-_MAX_VALUES = 8
 
 
 class _Statement(NamedTuple):
@@ -158,8 +156,6 @@ def _describe_new_values(
             if value and (name, value) not in listed:
                 listed.add((name, value))
                 phrases.append(describe_value(name, value))
-    if len(phrases) > _MAX_VALUES:
-        phrases[_MAX_VALUES:] = [f"and {len(phrases) - _MAX_VALUES} more"]
     return ", ".join(phrases)
 
 

@@ -110,8 +110,8 @@ def test_a_missing_message_is_not_shown_as_a_formula(protocol, two_votes):
         enumerate(
             [
                 "state.net.vote.count() + len(state.voters) <= 1",
-                "early(state)",
-                "branch(state)",
+                "early(…)",
+                "branch(…)",
                 "not is_crowded(state)",
             ]
         )

@@ -88,7 +88,7 @@ def test_a_guard_that_only_blocks_steps_is_not_blamed_for_an_effect():
     steps = ("fence(replica=B)", "lose_power(replica=C, kept=0)", "fence(replica=C)", "register_uncleanly(replica=C)")
     trace = traced(edits, steps, "")
     edits = traits_of(trace._spec.protocol_source).edits()
-    (found,) = edits.causes(trace.steps, trace.states)
+    (found,) = edits.find_deviations(trace.steps, trace.states)
     assert [*edits.diff(found.place)] == ["+ if own.up:"]
     _, diff = edits.quote(Execution(trace.protocol, trace.steps[-1], trace.states[-2]).lines, set())
     assert diff[-2:] == ["+ if own.up:", f"      {discards}  # skipped"]
