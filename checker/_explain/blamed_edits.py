@@ -117,9 +117,9 @@ def _find_writers(trace: Trace, disabled: Step) -> dict[int, str]:
     writers: dict[int, str] = {}
     for number in range(len(trace.steps), 0, -1):
         if any(trace.states[number - 1][cell] != state[cell] for cell in cells):
-            return {number: "It is the last step that changed what the false condition reads.", **writers}
+            return {number: "It is the last step that changed what the stuck step tests.", **writers}
         if not writers and any(update.cell in cells for update in trace.steps[number - 1].updates):
-            writers[number] = "It can assign what the false condition reads, but changed none of it."
+            writers[number] = "It can assign what the stuck step tests, but changed none of it."
     return writers
 
 

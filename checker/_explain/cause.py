@@ -198,7 +198,7 @@ def _blame_edits(trace: Trace) -> Cause | None:
         texts.append("The other marked steps run edits that are quoted above.")
     subject = f"the edit at {listed(main_edit.places)}"
     title = f"{subject} {main_edit.effect}"
-    if earlier_steps := listed([f"step {edit.step}" for edit in edits[1:] if edit.places]):
+    if earlier_steps := listed([f"step {edit.step}" for edit in sorted(edits[1:]) if edit.places]):
         title += f", after {earlier_steps}"
     return Cause(
         main_edit.step,
