@@ -8,6 +8,9 @@ fairness).
 The shortest cycle is taken if it is fair. Otherwise the cycle is built in stages: a shortest path to where an
 unsatisfied condition can be satisfied, and so on, and then a shortest path back. A path is a list of edges, by their
 indices.
+
+The graph has arrays of each edge's `sources` and `targets`. The edges from node i have the indices from `starts[i]` up
+to `starts[i + 1]`.
 """
 
 from __future__ import annotations
@@ -55,6 +58,7 @@ class Part:
         end = self._last_node(start, path)
         if path and end == start:
             return path
+        # The way back cannot make the cycle unfair, since a condition that a path satisfies stays satisfied.
         return path + self._path_back(end, start)
 
     def _list_unsatisfied(self, start: int, path: list[int], is_cycle: bool = False) -> list[int]:
@@ -98,6 +102,7 @@ class Part:
 
     def _path_back(self, node: int, start: int) -> list[int]:
         """Return a shortest path back to the start that has at least one edge."""
+        # A search for the start itself would be empty if it began there. So go to a predecessor, and add its edge.
         closing_edges = np.flatnonzero(self.inner.targets == start)
         precedes_start = np.zeros(len(self.nodes), np.bool_)
         precedes_start[self.inner.sources[closing_edges]] = True

@@ -6,6 +6,9 @@ marked in three stages, the cheapest first:
     1. Mark the ancestors of goal states in the search's tree of parents. This usually covers nearly every state.
     2. Compute the edges of the remaining states, and pass over them a few times to mark predecessors.
     3. If that has not converged, search backwards among the states that are still unmarked.
+
+States are numbered in the order of the breadth-first search, and `graph.levels` says where each depth begins.
+`graph.edges(states)` computes the edges from those states, and `Graph.ahead` marks all that some nodes can reach.
 """
 
 from __future__ import annotations
@@ -53,6 +56,8 @@ def _mark_predecessors(graph: StoredGraph, can_reach: Marks) -> bool:
     """
     edges = graph.edges(_list_unmarked(can_reach))
     for pass_number in range(PASSES):
+        # This is one pass in machine code. A new mark counts for the rest of the pass, so it travels far in the pass's
+        # direction. Edges lead both up and down in the numbering, hence the alternation.
         newly_marked = mark_sources(edges, can_reach, graph.loop, backwards=pass_number % 2 == 0)
         if newly_marked == 0:
             return True

@@ -2,6 +2,7 @@
 
 import html
 import json
+import re
 from pathlib import Path
 
 import pytest
@@ -64,7 +65,7 @@ def test_a_right_edit_is_proved(edit, declared):
 def test_a_wrong_edit_is_the_cause(name):
     line = project(*WRONG[name])
     assert (ended := check()).code == 1
-    assert f"edit at machine.py:{line} " in ended.unwrapped
+    assert re.search(rf"edit at machine\.py:{line}\b", ended.unwrapped)
     assert gate() == 1
 
 
@@ -122,7 +123,7 @@ def test_a_counterexample_needs_no_spec_and_serves_every_command():
 def test_a_wrong_new_action_is_the_cause():
     line = project(*new_action("own.log.truncate(0)"), spec=SMALL)
     said = check().unwrapped
-    assert (f"edit at machine.py:{line + 3} " in said, said.count("own.log.truncate(0)")) == (True, 1)
+    assert (f"-{line + 3} allows step" in said, said.count("own.log.truncate(0)")) == (True, 1)
 
 
 @pytest.mark.slow

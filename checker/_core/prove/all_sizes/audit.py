@@ -4,6 +4,9 @@ A proof for all sizes and the TLA+ export both read a symbolic encoding, in whic
 rely on it, `EncodingPair` proves by SAT that it agrees with the bounded encoding that searches use. Small bounds are
 not enough for that comparison: with logs of three records, `length >= 4` never holds, so a mistranslation of the code
 that it guards would go unnoticed. This module therefore repeats the comparison at larger bounds.
+
+Each symbolic action and predicate knows its constants. `largest` is the pair of its largest number and that number's
+source line, and `most_members` is the largest number that it compares with a count of replicas.
 """
 
 from __future__ import annotations
@@ -67,6 +70,7 @@ class LargerBoundsAudit:
         }
         for size in sorted({size for size in sizes.values() if size > self._compared_size}):
             actions = tuple(name for name in sizes if sizes[name] == size)
+            # The bounded encoding was built for these actions only, so all others are left out.
             self._encodings_at(size, actions).require_same_steps(without=sizes.keys() - actions)
 
     def compare_claim(self, symbolic_claim: Predicate) -> None:
@@ -101,6 +105,7 @@ class LargerBoundsAudit:
             message = f"{most_demanding.name} compares a number of replicas with {most_demanding.most_members}"
             raise ModelError(f"{message}, and the limit is {MAX_REPLICAS - 2}", where=most_demanding.place)
         for replicas, min_isr in ((1, 1), (max_replicas, 1), (max_replicas, max_replicas)):
+            # Only the cluster varies here, so logs and epochs are kept tiny to make the comparison cheap.
             bounds = {**TINY_BOUNDS, REPLICAS_BOUND: replicas, MIN_ISR_BOUND: min_isr}
             encodings = EncodingPair(self._system, *self._build_protocol(bounds, [action.name for action in actions]))
             encodings.require_same_steps(without=self.unedited_actions)

@@ -10,6 +10,10 @@ The proofs run in this order:
 The order matters, since each proof is about the search that the earlier reductions leave: a normaliser must preserve
 which steps are late, and a refund must commute with the normalisers. Normalisers and refunds are lists of guarded
 updates (`passes`), which have the same form as steps.
+
+`prove_inductive` finds the largest inductive subset of some lemmas. Its result has their `names` and their conjunction
+(`invariant`). It also says whether values provably stay `in_domains`, and whether sequences stay in `normal_form`, with
+the lowest value in unused slots. A `ReductionResult` means "proved" unless it is given another `Finding`.
 """
 
 from __future__ import annotations
@@ -71,6 +75,7 @@ def _prove_in_order(
     yield from late_results
     skips_late_steps = any(result.is_used for result in late_results)
     # Where late steps are skipped, normalisers and refunds must also preserve what is late.
+    # `timely_steps` adds "is not late" to each guard.
     searched_protocol = replace(protocol, steps=timely_steps(protocol, declared)) if skips_late_steps else protocol
     guards = [step.enabled for step in searched_protocol.steps]
 
@@ -107,6 +112,7 @@ def _prove_late_steps(prover: Prover, declared: Declared, invariant: ex.Expr) ->
         yield _make_result(LATE_STEPS, "late steps", None)
     except NotProved as failure:
         yield _make_result(LATE_STEPS, "late steps", failure)
+    # A renaming is a change of the state that no step notices. Two reordered steps may differ by such a change.
     yield from (_make_result(name, "renaming", failure) for name, failure in proof.renamings.items())
 
 
@@ -120,6 +126,7 @@ def _make_result(name: str, kind: Kind, failure: NotProved | None) -> ReductionR
     """Return the result of a proof that has ended with this failure, or with none."""
     if failure is None:
         return ReductionResult(name, kind)
+    # A failure has no state if the solver gave up.
     finding = Finding.UNKNOWN if failure.state is None else Finding.REFUTED
     return ReductionResult(name, kind, finding, failure.about)
 
