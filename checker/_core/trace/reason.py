@@ -122,7 +122,9 @@ def explain_guard_as_written(protocol: Protocol, step: Step, state: State) -> Re
         for name, value in execution.lines.get(replace(place, line=line), ())
         if value and re.split(r"[\[…,]", name)[0] in source
     ]
-    return replace(reason, condition=source, comparison=quote_false_condition(source, reason, values))
+    return replace(
+        reason, where=place.portable, condition=source, comparison=quote_false_condition(source, reason, values)
+    )
 
 
 def quote_false_condition(source: str, reason: Reason, values: Iterable[tuple[str, str]] = ()) -> str:
@@ -215,8 +217,8 @@ def unmet_requirement(protocol: Protocol, step: Step, state: State) -> str:
     # The language adds the condition that a message is there, so that has no line.
     if condition.place is None and any(kind.per_pair or not reason.comparison for kind in message_kinds):
         return "No such message is in flight"
-    if condition.place and reason._is_quoted:
-        return f"At {condition.place.portable}, {reason.comparison}"
+    if reason._is_quoted:
+        return f"At {reason.where}, {reason.comparison}"
     comparison = _describe_comparison(protocol, condition.expr, state)
     parts = []
     if condition.place:

@@ -55,9 +55,8 @@ class _Statement(NamedTuple):
         """Return its source on one line and without comments, indented from the column `margin`."""
         lines = (re.sub("(^|  )#.*", "", location.source()) for location in self.locations)
         # Where lines are joined, a call's parentheses have a space or a last comma within them.
-        return " " * (self.column - margin) + " ".join(filter(None, lines)).replace("( ", "(").replace(
-            ", )", ")"
-        ).replace(" )", ")")
+        text = re.sub(r"(?<=\() |,? (?=\))", "", " ".join(filter(None, lines)))
+        return " " * (self.column - margin) + text
 
 
 class _StatementReader(NamedTuple):
@@ -324,11 +323,12 @@ class SourceDiff:
         listed_values: set[tuple[str, str]] = set()
         owners = [*dict.fromkeys(filter(None, map(self.owner_of, lines)))]
         for owner in owners:
-            header, *body = self._owned_by(owner)
-            skipped = _find_skipped(body, lines)
+            function = self._owned_by(owner)
+            header = function[0]
+            skipped = _find_skipped(function, lines)
             changes = [
                 (sign, statement)
-                for sign, statement in self._list_changes([header, *body])
+                for sign, statement in self._list_changes(function)
                 if statement not in quoted
                 and not (is_disabled and self._edits.get(statement.locations[0], statement) in skipped)
             ]
@@ -346,6 +346,8 @@ class SourceDiff:
             quoted_lines: list[SourceLocation] = []
             for (sign, statement), (next_sign, _) in pairwise([*changes, (" ", header)]):
                 quoted.add(statement)
+                if statement.locations[0] in quoted_lines:  # statements may share a line, as in `a; b`
+                    continue
                 diff.append(f"{sign} {statement.format_source(margin)}")
                 if statement in skipped:
                     diff[-1] += "  # skipped"
