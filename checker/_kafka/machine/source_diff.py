@@ -324,7 +324,6 @@ class SourceDiff:
         owners = [*dict.fromkeys(filter(None, map(self.owner_of, lines)))]
         for owner in owners:
             function = self._owned_by(owner)
-            header = function[0]
             skipped = _find_skipped(function, lines)
             changes = [
                 (sign, statement)
@@ -337,14 +336,14 @@ class SourceDiff:
             ]
             if not edited_lines:
                 continue
-            quoted.update(edited_lines, header.locations)
+            quoted.update(edited_lines, function[0].locations)
             first_line = edited_lines[0]
             places.append(f"{first_line.portable}-{edited_lines[-1].line}".removesuffix(f"-{first_line.line}"))
             if owner != owners[0]:
                 diff.append(f"In {owner}:")
             margin = min(statement.column for _, statement in changes)
             quoted_lines: list[SourceLocation] = []
-            for (sign, statement), (next_sign, _) in pairwise([*changes, (" ", header)]):
+            for (sign, statement), (next_sign, _) in pairwise([*changes, changes[-1]]):
                 quoted.add(statement)
                 if statement.locations[0] in quoted_lines:  # statements may share a line, as in `a; b`
                     continue
