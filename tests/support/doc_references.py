@@ -16,7 +16,7 @@ from tidegauge.model.language.marks import PredicateFunction
 HELP_WIDTH: Final = 100
 #: The public modules, each with the public names that its `__all__` omits so that `import *` stays as released.
 MODULES: Final = {
-    "tidegauge.model.plain": ("BoundedList", "FullDict", "Individual", "Struct", "parameter"),
+    "tidegauge.model.plain": ("BoundedList", "FullDict", "Individual", "MessageSet", "NotNone", "Struct", "parameter"),
     "tidegauge.model.language": (),
     "tidegauge.model.kafka.argument": (),
     "tidegauge.model.kafka": (),
@@ -24,6 +24,7 @@ MODULES: Final = {
 #: A signature would mislead for these: users do not call them, or their docstring or another page shows how.
 WITHOUT_SIGNATURE: Final = (
     *("BoundedList", "FullDict", "Individual", "Struct", "parameter", "none", "Model", "Protocol", "Variant"),
+    *("MessageSet", "NotNone"),
     *("MapValue", "Member", "Number", "RecordValue", "SequenceValue", "SetValue", "Truth"),
 )
 #: Constants and type aliases cannot have docstrings of their own.

@@ -71,8 +71,7 @@ def out_of_reach(
             # Kafka's replicas only rise by one.
             raised_bounds = {name: sizes[name] + (1 if is_kafka and name == REPLICAS_BOUND else rise) for name in names}
             if measurement := _measure_margins(spec, lowered_bounds | raised_bounds, at):
-                new_margins, _ = measurement
-                return _find_shrunk_margins(constant_margins, new_margins)
+                return _find_shrunk_margins(constant_margins, after=measurement[0])
         return None
 
     thresholds: dict[str, Exercise] = {}
@@ -93,9 +92,8 @@ def out_of_reach(
         if not bound and not is_threshold:
             continue
         to_raise = _add_limiting_bounds(bound, bound_names, partners, used_bounds) if bound else bound_names
-        not_exercised = _describe_threshold(site, to_raise)
         affected_properties = spec.invariants if owner == ACTIONS else [owner]
-        thresholds = dict.fromkeys(affected_properties, not_exercised) | thresholds  # an earlier threshold stays
+        thresholds = dict.fromkeys(affected_properties, _describe_threshold(site, to_raise)) | thresholds
     return thresholds
 
 

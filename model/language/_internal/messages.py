@@ -163,6 +163,8 @@ class Messages(Record):
     __record__: ClassVar[Messages]  # the domain that a subclass declares, under the same name as in a `Struct`
 
     def __init_subclass__(cls) -> None:
+        if "__init__" in vars(cls):  # such a subclass passes its kinds to the constructor itself
+            return
         caller = sys._getframe(1)
         hints: dict[str, object] = inspect.get_annotations(
             cls, globals=caller.f_globals, locals=caller.f_locals, eval_str=True
