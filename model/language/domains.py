@@ -41,6 +41,7 @@ class Scalar:
 
     def __iter__(self) -> Iterator[Any]:
         """Its members, as symbolic constants: `all_of(state.up[node] for node in Node)`."""
+        # With unknown bounds, the caller's frame tells whether one variable can stand for all members.
         return self._members(sys._getframe(1))
 
     def __getitem__(self, value: Json) -> Any:
@@ -120,7 +121,7 @@ def _require_unreserved_name(name: str) -> None:
 
 @dataclass(frozen=True, slots=True)
 class Bool(Scalar):
-    """False and true."""
+    """The domain of a flag, which starts as false."""
 
     low: int = field(default=0, init=False)
     high: int = field(default=1, init=False)
@@ -234,6 +235,7 @@ class Scalarset(_Named):
 
     @property
     def _is_crowd(self) -> bool:
+        # The count is then a symbolic number, whose attribute `_crowd` holds a hashable term for it.
         return hasattr(self.count, "_crowd")
 
     def __hash__(self) -> int:  # any other unknown count refuses to be hashed
@@ -310,7 +312,7 @@ class Map:
 
 @dataclass(frozen=True, slots=True)
 class Set:
-    """A subset of a scalar domain."""
+    """The domain of sets of `element`, which must be a scalar domain such as a `Range`. A set starts empty."""
 
     element: Scalar
 

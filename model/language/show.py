@@ -105,6 +105,8 @@ def _encode_json(domain: Domain, data: object, name: str) -> Iterator[int]:
                 raise ValueError(f"{name} needs exactly the keys {', '.join(kinds)}")
             for kind in kinds.values():
                 path = f"{name}.{kind.name}"
+                # JSON lists the messages, and `packed` puts them into their kind's table, with up to `most` copies in a
+                # slot.
                 items = _require_list(data[kind.name], path, leaf_count(kind.table) * kind.most)
                 yield from kind.packed([tuple(_encode_json(kind.record, message, path)) for message in items], path)
         case Record(fields=fields):
@@ -152,6 +154,7 @@ def differences(protocol: Protocol, before: State, after: State) -> tuple[Change
     """List what changed, in the order of declaration. Sequences and sets are compared whole, and other values by
     scalar.
     """
+    # Variables that the user's file lacks are left out. `beside` abbreviates the messages that both states have.
     row_pairs = zip(_list_state_rows(protocol, before, True), _list_state_rows(protocol, after, True), strict=True)
     return tuple(Change(path, beside(old, new), beside(new, old)) for (path, old), (_, new) in row_pairs if old != new)
 
@@ -160,6 +163,7 @@ def _list_state_rows(protocol: Protocol, state: State, only_declared: bool) -> I
     """Yield a path and a text for each scalar, set, sequence and kind of message in a state."""
 
     def format_scalar(scalar: Scalar, code: int) -> str:
+        # `_shown_as` has better words for values whose stored names would mislead.
         return protocol._shown_as.get((scalar, scalar.show(code)), scalar.show(code))
 
     codes = iter(state)
@@ -212,14 +216,16 @@ def sentence(protocol: Protocol, step: Step, before: State, after: State) -> str
 
     Without a `describe` callback, or if that fails, the description is the action's name and arguments.
     """
-    description = _describe_action(protocol, step, before, after)
+    description, effects = _describe_action(protocol, step, before, after)
     if not networks(protocol.variables):
-        return description
+        return description + effects
+    # `traffic` compares the two states. Its `fault` is "lose" or "duplicate" for a step of the network itself.
     messages = traffic(protocol, step, before, after)
     if messages.fault:
         return f"The network {messages.fault}s {_format_messages(messages.received)}."
     dropped = list((Counter(messages.removed) - Counter([*messages.received, *messages.read])).elements())
-    # A send to a full list of one sender and receiver (`per_pair`) pushes the oldest message out.
+    # A send to a full list of one sender and receiver (`per_pair`) pushes the oldest message out. A message's `region`
+    # identifies its list.
     evicted = [
         message
         for message in dropped
@@ -230,18 +236,18 @@ def sentence(protocol: Protocol, step: Step, before: State, after: State) -> str
     parts["the network loses"] = evicted
     text = "; ".join(f"{verb} {_format_messages(group)}" for verb, group in parts.items() if group)
     if not text:
-        return description
+        return description + effects
     if description.endswith("."):
-        return f"{description} {text.capitalize()[0]}{text[1:]}."
-    return f"{description} {text}"
+        return f"{description} {text.capitalize()[0]}{text[1:]}.{effects}"
+    return f"{description} {text}{effects}"
 
 
 def _format_messages(messages: list[Letter]) -> str:
     return ", ".join(message_text(message.kind, shown_message(message.kind, message.codes)) for message in messages)
 
 
-def _describe_action(protocol: Protocol, step: Step, before: State, after: State) -> str:
-    """Describe a step without its messages.
+def _describe_action(protocol: Protocol, step: Step, before: State, after: State) -> tuple[str, str]:
+    """Describe a step without its messages. Return the text that goes before them, and the text that goes after.
 
     If a user has edited a shipped action, the shipped sentence may no longer be true. It is then worded for the state
     that `_edited_step` supplies, if any, and followed by what the edit does differently.
@@ -251,17 +257,18 @@ def _describe_action(protocol: Protocol, step: Step, before: State, after: State
     edit = explain_edit and explain_edit(step, before, after)
     actor, original_after, edit_remarks = edit or ("", after, "")
     if action.describe is None or original_after is None:
+        # Leave out the arguments that only identify a message, since `sentence` names the whole message.
         arguments = without_keys(action, protocol.arguments(step))
         call = f"{step.action}({', '.join(f'{name}={text}' for name, text in arguments.items())})"
         if not edit:
-            return call
+            return call, ""
         subject = "The controller" if actor == "Controller" else actor
         name = call.removesuffix("()")
-        return (f"{subject} runs {name}." if subject else f"{name} happens.") + edit_remarks
+        return (f"{subject} runs {name}." if subject else f"{name} happens."), edit_remarks
     try:
-        return _run_callback(protocol, step, before, original_after, "describe", telling.text) + edit_remarks
+        return _run_callback(protocol, step, before, original_after, "describe", telling.text), edit_remarks
     except ModelError as error:
-        return f"{step_text(protocol, step)} ({telling.remark(error)}){edit_remarks}"
+        return f"{step_text(protocol, step)} ({telling.remark(error)})", edit_remarks
 
 
 def _callback_arguments(protocol: Protocol, step: Step, before: State) -> dict[str, Any]:
@@ -300,7 +307,7 @@ def drawn_step(protocol: Protocol, step: Step, before: State, after: State) -> t
             )
         except ModelError as error:
             remark = f" ({telling.remark(error)})" if original_after == after else ""
-    return (Note(participants, f"{_describe_action(protocol, step, before, after)}{remark}"),)
+    return (Note(participants, "".join(_describe_action(protocol, step, before, after)) + remark),)
 
 
 def want_tellable(protocol: Protocol) -> None:
@@ -311,6 +318,7 @@ def want_tellable(protocol: Protocol) -> None:
     state = protocol.initial[0]
     if protocol.draws_state is not None:
         telling.want_callable("draws_state", protocol.draws_state, ("state",))
+        # `rehearse` ignores the failures that may be due to this particular state.
         telling.rehearse(lambda: drawn_as_declared(protocol, state))
     snapshots = (snapshot(protocol, state), snapshot(protocol, state))
     first_steps = {step.action: step for step in reversed(protocol.steps)}

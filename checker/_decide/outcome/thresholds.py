@@ -17,6 +17,7 @@ from typing import Final, TypeAlias
 
 from tidegauge.checker._base.text import listed
 from tidegauge.checker._core.results.outcome import Exercise
+from tidegauge.checker._decide.outcome.sign_tests import is_sign_test
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec.protocol_source import sized_for_proofs
@@ -57,6 +58,8 @@ def out_of_reach(
     # A margin of 0 means that both results are in reach.
     constant_margins = {comparison: distance for comparison, distance in margins.items() if distance}
     if constant_margins and bound_names and (is_kafka or _is_past_budget(spec)):
+        if not is_kafka and _has_only_sign_tests(spec, constant_margins):
+            return {}
         announce()
 
     @cache
@@ -68,8 +71,7 @@ def out_of_reach(
             # Kafka's replicas only rise by one.
             raised_bounds = {name: sizes[name] + (1 if is_kafka and name == REPLICAS_BOUND else rise) for name in names}
             if measurement := _measure_margins(spec, lowered_bounds | raised_bounds, at):
-                new_margins, _ = measurement
-                return _find_shrunk_margins(constant_margins, new_margins)
+                return _find_shrunk_margins(constant_margins, after=measurement[0])
         return None
 
     thresholds: dict[str, Exercise] = {}
@@ -90,9 +92,8 @@ def out_of_reach(
         if not bound and not is_threshold:
             continue
         to_raise = _add_limiting_bounds(bound, bound_names, partners, used_bounds) if bound else bound_names
-        not_exercised = _describe_threshold(site, to_raise)
         affected_properties = spec.invariants if owner == ACTIONS else [owner]
-        thresholds = dict.fromkeys(affected_properties, not_exercised) | thresholds  # an earlier threshold stays
+        thresholds = dict.fromkeys(affected_properties, _describe_threshold(site, to_raise)) | thresholds
     return thresholds
 
 
@@ -122,6 +123,12 @@ def _lower_partners(bounds: list[str], partners: Mapping[str, str], used: Mappin
 def _is_past_budget(spec: Spec) -> bool:
     protocol = spec.window().full_protocol()
     return len(protocol.steps) * len(protocol.cells) > _WORK_BUDGET
+
+
+@sized_for_proofs()
+def _has_only_sign_tests(spec: Spec, comparisons: Collection[_Comparison]) -> bool:
+    uses = spec.window().full_protocol()._margins
+    return all(is_sign_test(site, uses[owner][site], spec.code) for owner, site in comparisons)
 
 
 def _describe_threshold(site: Site, to_raise: list[str]) -> Exercise:

@@ -1,16 +1,20 @@
-"""Prints learned lemmas as Python source, which users can paste into their project to skip the learning next time.
+"""Prints learned lemmas as source, which users can paste into their project to skip the learning next time.
 
 `_decide/methods/learning.py` asks for this after a proof. A learned clause names particular members of a scalarset (a
 set of interchangeable values, such as the replicas), and the source quantifies over them. For example, a clause about
-`hw[A]` becomes `all_of(... state.hw[replica1] ... for replica1 in state.hw)`.
+`hw[A]` becomes `all(... state.hw[replica1] ... for replica1 in state.hw)`. The source is plain Python if the user's
+file is, and otherwise in the explicit dialect.
 """
 
 from __future__ import annotations
 
+import ast
 import re
 from collections.abc import Iterable
 from dataclasses import replace
+from functools import reduce
 from itertools import combinations, count
+from pathlib import Path
 from typing import Any, Final
 
 from tidegauge.checker._base.observer import Clock
@@ -23,11 +27,16 @@ from tidegauge.checker._core.prove.symbolic import arbitrary
 from tidegauge.checker._heuristics.learn.lemmas import LearnedLemmas
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import Spec
-from tidegauge.model import language
+from tidegauge.checker.spec.user_protocol import UserSource
+from tidegauge.model._sources import source_text
 from tidegauge.model.errors import ModelError
 from tidegauge.model.language._internal.messages import COPIES, Messages
-from tidegauge.model.language.domains import BOOL, Field, Key, Option, Record, Scalarset, Set, Slot
-from tidegauge.model.language.expr import Expr, Op, constant, negate
+from tidegauge.model.language._internal.typed import DICT_FLAG
+from tidegauge.model.language._plain.compiling import compiled
+from tidegauge.model.language._plain.files import PLAIN, is_plain
+from tidegauge.model.language.domains import BOOL, INT, Field, Key, Map, Option, Record, Scalarset, Set, Slot
+from tidegauge.model.language.expr import Expr, Op, add, cells_read, choose, constant, negate
+from tidegauge.model.language.gaps import lowest
 from tidegauge.model.language.protocol import Predicate, Protocol
 from tidegauge.model.language.show import show_expr
 from tidegauge.model.language.staging import adding
@@ -35,14 +44,15 @@ from tidegauge.model.language.staging import adding
 _MAX_LEMMAS: Final = 10
 _MAX_LEMMA_LENGTH: Final = 1_000  # in characters
 _OPERATORS: Final = {
-    Op.AND: "&",
-    Op.OR: "|",
+    Op.AND: "and",
+    Op.OR: "or",
     Op.EQUAL: "==",
     Op.LESS: "<",
     Op.ADD: "+",
     Op.SUBTRACT: "-",
     Op.MULTIPLY: "*",
 }
+_EXPLICIT_OPERATORS: Final = _OPERATORS | {Op.AND: "&", Op.OR: "|"}
 _NEGATED_OPERATORS: Final = {Op.EQUAL: "!=", Op.LESS: ">="}
 _IMPORTS: Final = ("Scalarset", "all_of", "implies", "lemma", "none", "where")
 
@@ -66,14 +76,18 @@ def suggestion(
         return None
     names_in_use = {predicate.name for predicate in (*protocol.lemmas, *protocol.properties, *protocol.witnesses)}
     names = (f"lemma_{number}" for number in count(1) if f"Lemma{number}" not in names_in_use)
-    bodies = {next(names): _LemmaWriter(protocol).format_clause(clause) for clause in learned.new_clauses}
-    source = "\n\n".join(f"@lemma\ndef {name}(state):\n    return {body}" for name, body in bodies.items())
-    imports = ", ".join(name for name in _IMPORTS if re.search(rf"\b{name}\b", source))
-    source = f"from {language.__name__} import {imports}\n\n{source}"
-    namespace = dict[str, Any]()
+    files = spec.code if spec.user_invariants is None else [spec.user_invariants.path]
+    writer = _LemmaWriter if any(map(_is_plain_file, files)) else _ExplicitLemmaWriter
+    classes = _find_individual_classes(spec, protocol) if writer is _LemmaWriter else {}
+    namespace = dict[str, Any](classes)
     goals = protocol.selecting(spec.invariants).invariants
     try:
-        exec(source, namespace)
+        bodies = {next(names): writer(protocol, classes).format_clause(clause) for clause in learned.new_clauses}
+        source = "\n\n".join(f"@lemma\ndef {name}(state):\n    return {body}" for name, body in bodies.items())
+        used_names = {node.id for node in ast.walk(ast.parse(source)) if isinstance(node, ast.Name)}
+        imports = ", ".join(name for name in _IMPORTS if name in used_names)
+        source = f"from {writer.module} import {imports}\n\n{source}"
+        exec(compiled(ast.parse(source), "<string>", namespace), namespace)
         pasted_lemmas = adding(replace(protocol, lemma_sources=()), [namespace[name] for name in bodies]).lemmas
         if proof is None or not _proof_carries_over(protocol, proof, zip(learned.lemmas, pasted_lemmas, strict=False)):
             dropped_lemmas = [lemma for lemma in protocol.lemmas if lemma.name not in failed_proof.names]
@@ -84,11 +98,25 @@ def suggestion(
     except (ModelError, SyntaxError):
         return None
     instruction = 'Save it as lemmas.py, and write own_invariants = "lemmas.py" in the spec:'
-    if spec.user_invariants is not None:
+    if any(f" in {name}\n" in source for name in classes):
+        instruction = f"Paste it above protocol(…), and pass lemmas=[{', '.join(bodies)}]:"
+    elif spec.user_invariants is not None:
         instruction = f"Add it to {spec.user_invariants.path.name}:"
     text = f"With this source, induction alone succeeds at the bounds where these lemmas were learned. {instruction}"
     proves_goals = proof.in_domains and {*proof.names} >= {goal.name for goal in goals}
     return Suggestion(text, source, True) if proves_goals else None
+
+
+def _is_plain_file(path: Path) -> bool:
+    return is_plain(ast.parse(source_text(str(path))))
+
+
+def _find_individual_classes(spec: Spec, protocol: Protocol) -> dict[str, Scalarset]:
+    """Return the scalarsets that a protocol of the user's own declares as classes, so that lemmas can name them."""
+    if type(spec.protocol_source) is not UserSource or not _is_plain_file(spec.protocol_source.path):
+        return {}
+    text = source_text(str(spec.protocol_source.path))
+    return {domain.name: domain for domain in protocol.scalarsets if f"\nclass {domain.name}(" in text}
 
 
 def _proof_carries_over(
@@ -108,15 +136,125 @@ def _proof_carries_over(
 
 
 class _LemmaWriter:
-    """Writes one clause as source, and invents a quantified variable for each scalarset member that it meets."""
+    """Writes one clause as plain Python, and invents a quantified variable for each scalarset member in it."""
 
-    def __init__(self, protocol: Protocol) -> None:
+    module = PLAIN
+
+    def __init__(self, protocol: Protocol, class_names: Iterable[str]) -> None:
         self._protocol = protocol
         self._domain_by_sort = {domain.sort: domain for domain in protocol.named_domains}
         self._variables: dict[Expr, str] = {}
         self._iterable_by_sort = {
             domain.sort: f"Scalarset({domain.name!r}, {domain.count})" for domain in protocol.scalarsets
-        }
+        } | {name: name for name in class_names}
+        for name, domain in protocol.variables.items():  # a loop over such a variable works for any number of members
+            if isinstance(domain, Map) and isinstance(domain.key, Scalarset) and not domain._is_sparse:
+                self._iterable_by_sort[domain.key.sort] = f"state.{name}"
+
+    def format_clause(self, clause: Expr) -> str:
+        """Write `a or b or c` as `all(c for … if not a if not b)`, for all distinct values of the variables."""
+        *other_disjuncts, conclusion = clause.args if clause.op is Op.OR else [clause]
+        premises = [self._format_expr(negate(disjunct)) for disjunct in other_disjuncts]
+        conclusion_text = _tidy_condition(self._format_expr(conclusion))
+        if not self._variables:
+            return _tidy_condition(self._format_expr(clause))
+        pairs = combinations(self._variables.items(), 2)
+        inequalities = [f"({a} != {b})" for (member_a, a), (member_b, b) in pairs if member_a.sort == member_b.sort]
+        loops = [f"for {name} in {self._iterable_by_sort[member.sort]}" for member, name in self._variables.items()]
+        filters = [f"if {_tidy_condition(premise)}" for premise in inequalities + premises]
+        return "\n        ".join(["all(", conclusion_text, *loops, *filters]) + "\n    )"
+
+    def _format_expr(self, expr: Expr) -> str:
+        if expr.is_constant:
+            return self._format_constant(expr)
+        if expr.op is Op.READ:
+            text = self._format_cell(expr.value)
+            if expr.sort == INT and self._is_option(expr):  # the clause computes with the code of none
+                return f"({expr.low} if {text} is None else {text})"
+            return text
+        if expr.op is Op.ADD and self._is_member_count(expr):
+            return self._format_cell(min(cells_read(expr)), is_counted=True)
+        if expr.op is Op.NOT and expr.args[0].op not in _NEGATED_OPERATORS:
+            return f"(not {self._format_expr(expr.args[0])})"
+        if expr.op is Op.IF:
+            return "({1} if {0} else {2})".format(*map(self._format_expr, expr.args))
+        expr, operators = (expr.args[0], _NEGATED_OPERATORS) if expr.op is Op.NOT else (expr, _OPERATORS)
+        left, right = expr.args[:2]
+        # An optional variable stores `none` as its lowest value, so `x == low` and `x < low + 1` both test for it.
+        if (
+            self._is_option(left)
+            and expr.op in _NEGATED_OPERATORS
+            and right is constant(left.low + (expr.op is Op.LESS))
+        ):
+            relation = "is" if operators is _OPERATORS else "is not"
+            return f"({self._format_cell(left.value)} {relation} None)"
+        return f"({f' {operators[expr.op]} '.join(map(self._format_expr, expr.args))})"
+
+    def _is_option(self, expr: Expr) -> bool:
+        return expr.op is Op.READ and isinstance(self._protocol.cells[expr.value].domain, Option)
+
+    def _is_member_count(self, expr: Expr) -> bool:
+        """Return whether a sum counts all members of one set, or all true entries of one map."""
+        cells = self._protocol.cells
+        *container, key = cells[min(cells_read(expr))].path.parts
+        flags = [cell.read() for cell in cells if [*cell.path.parts[:-1]] == container]
+        summands = (choose(flag, constant(1), constant(0)) for flag in flags)
+        return isinstance(key, Key) and flags[0].sort == BOOL and expr is reduce(add, summands)
+
+    def _format_constant(self, expr: Expr) -> str:
+        if (domain := self._domain_by_sort.get(expr.sort)) is None:
+            return repr(bool(expr.value) if expr.sort == BOOL else int(expr.value))
+        if expr.value >= 0 and isinstance(domain, Scalarset):
+            stem = re.sub(r"\W", "_", expr.sort.lower())
+            number = len(self._variables) + 1
+            return self._variables.setdefault(expr, f"{stem}{number}")
+        if expr.value < 0:
+            return "None"
+        return repr(domain.to_json(expr.value))
+
+    def _format_cell(self, number: int, is_counted: bool = False) -> str:
+        """Write the access to one scalar of the state, such as `state.log[replica1][0].epoch`, by following its path.
+
+        If the scalar `is_counted`, it is a flag in a set or a map, and the result counts that container's true flags.
+        """
+        cell = self._protocol.cells[number]
+        parts = cell.path.parts[:-1] if is_counted else cell.path.parts
+        text = "state"
+        domain: Any = Record(**self._protocol.variables)
+        keys = [self._format_constant(constant(part.code, part.domain.sort)) for part in parts if isinstance(part, Key)]
+        length_tests = []
+        for part in parts:
+            if isinstance(domain, Messages) and isinstance(part, Field) and cell.path.names[-1] == COPIES:
+                # This scalar counts messages in flight, which source code can read only through `count`.
+                kind = domain._kinds[part.name]
+                fields = map("=".join, zip(kind.address, keys, strict=False))
+                count_call = f"{text}.{part.name}.count({', '.join(fields)})"
+                return f"int({count_call} > {keys[-1]})" if kind.per_pair else count_call
+            if isinstance(domain, Set):
+                text = f"({keys.pop(0)} in {text})"
+            elif isinstance(part, Key):
+                text += (".get({})" if domain._is_sparse else "[{}]").format(keys.pop(0))
+                domain = domain.value
+            elif isinstance(part, Slot):
+                length_tests.append(f"len({text}) > {part.index}")
+                text = f"{text}[{part.index}]"
+                domain = domain.slot
+            elif isinstance(part, Field):
+                text = f"{text}.{part.name}"
+                domain = domain.fields[part.name]
+            else:
+                text = f"len({text})"
+        if is_counted:
+            text = f"len({text})" if isinstance(domain, Set) else f"sum({text}.values())"
+        if length_tests:  # Python cannot read an unused slot, which holds the lowest value
+            return f"({text} if {' and '.join(length_tests)} else {self._format_constant(lowest(cell.domain))})"
+        return text
+
+
+class _ExplicitLemmaWriter(_LemmaWriter):
+    """Writes a clause for a file in the explicit dialect, whose meaning an import of plain Python would change."""
+
+    module = "tidegauge.model.language"
 
     def format_clause(self, clause: Expr) -> str:
         """Write `a | b | c` as `implies(~a & ~b, c)`, for all distinct values of the quantified variables."""
@@ -136,12 +274,12 @@ class _LemmaWriter:
 
     def _format_expr(self, expr: Expr) -> str:
         if not expr.args:
-            return self._format_constant(expr) if expr.is_constant else self._format_cell(expr.value)
+            return self._format_constant(expr) if expr.is_constant else self._format_stored_cell(expr.value)
         if expr.op is Op.NOT and expr.args[0].op not in _NEGATED_OPERATORS:
             return f"~{self._format_expr(expr.args[0])}"
         if expr.op is Op.IF:
             return f"where({', '.join(map(self._format_expr, expr.args))})"
-        expr, operators = (expr.args[0], _NEGATED_OPERATORS) if expr.op is Op.NOT else (expr, _OPERATORS)
+        expr, operators = (expr.args[0], _NEGATED_OPERATORS) if expr.op is Op.NOT else (expr, _EXPLICIT_OPERATORS)
         left, right = expr.args[:2]
         is_option = left.op is Op.READ and isinstance(self._protocol.cells[left.value].domain, Option)
         # An optional variable stores `none` as its lowest value, so `x == low` and `x < low + 1` both test for it.
@@ -150,15 +288,12 @@ class _LemmaWriter:
         return f"({f' {operators[expr.op]} '.join(map(self._format_expr, expr.args))})"
 
     def _format_constant(self, expr: Expr) -> str:
-        if (domain := self._domain_by_sort.get(expr.sort)) is None:
-            return repr(bool(expr.value) if expr.sort == BOOL else int(expr.value))
-        if expr.value >= 0 and isinstance(domain, Scalarset):
-            stem = re.sub(r"\W", "_", expr.sort.lower())
-            number = len(self._variables) + 1
-            return self._variables.setdefault(expr, f"{stem}{number}")
-        return "none" if expr.value < 0 else repr(domain.to_json(expr.value))
+        text = super()._format_constant(expr)
+        if text == "None":
+            return "none"
+        return repr(text) if expr.sort == DICT_FLAG.sort else text
 
-    def _format_cell(self, number: int) -> str:
+    def _format_stored_cell(self, number: int) -> str:
         """Write the access to one scalar of the state, such as `state.log[replica1][0].epoch`, by following its
         path.
         """
@@ -192,3 +327,9 @@ class _LemmaWriter:
             else:
                 text += ".length"
         return text
+
+
+def _tidy_condition(condition: str) -> str:
+    """Drop needless parentheses, and write `not x in s` as `x not in s`."""
+    node = ast.parse(condition, mode="eval").body
+    return condition if isinstance(node, ast.IfExp) else re.sub(r"\bnot (\w+) in ", r"\1 not in ", ast.unparse(node))

@@ -26,8 +26,8 @@ from tidegauge.model.language.protocol import State
 
 #: In each batch, an action draws how rarely it is taken, where 0 means never. Ordinary actions differ too, which lets
 #: followers lag or brokers stay fenced.
-_DISTURBANCE_RARITIES: Final = (0, 8)
-_ORDINARY_RARITIES: Final = (1, 1, 1, 1, 8)
+_DISTURBANCE_RARITIES: Final = (0, 0, 8, 16)
+_ORDINARY_RARITIES: Final = (1, 1, 2, 8)
 #: The chance after each pass that all starts are dropped. Otherwise harmless starts would crowd out the new ones.
 _RESTART_PROBABILITY: Final = 0.25
 _BATCHES_PER_PASS: Final = 40

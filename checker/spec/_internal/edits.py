@@ -39,14 +39,19 @@ class ChangedAssumption(NamedTuple):
 
 
 class Shortcut(NamedTuple):
-    """An action that keeps a rule in the original only because some states are unreachable there."""
+    """An action that keeps a rule in the original only because some states are unreachable there.
+
+    The rules keep an edit from hiding a loss. For example, no step may take back an ISR request that is in flight. The
+    original forgets a request once it must be outdated, but an edit elsewhere could keep it valid for longer. A spec
+    can accept such a breach by listing it under its key `restricts`.
+    """
 
     action: str
     variable: str
     what: str  # completes "lets the action …"
     #: Each of the action's steps in the copy, with the states from which it breaks the rule.
     breaches: Sequence[tuple[Step, Expr]]
-    #: The rule as an unstaged invariant of a step, for a proof for all sizes.
+    #: The rule as a Python function of the states before and after a step, for a proof for all sizes.
     rule: PredicateFunction
     #: A step need not keep the rule if it satisfies this from every state, reachable or not.
     exemption: PredicateFunction
@@ -65,16 +70,16 @@ class Deviation(NamedTuple):
     """A step of a trace at which the copy behaves differently from the original.
 
     In the original, step `number` would lead to `original_successor`, which is the state before the step if the step is
-    disabled there. `guards` are the conditions in which the two differ. A new action has an entry in `details` for each
-    line that changes the state.
+    disabled there. `is_refused` says that the original's guard is false, or that the original lacks the action.
     """
 
     number: int
     place: SourceLocation
     original_successor: State | None  # None if the initial state differs
     text: str = ""
-    guards: tuple[Expr, ...] = ()
-    details: tuple[Deviation, ...] = ()
+    is_refused: bool = False
+    #: The values that the original's false guard reads, by its line. The copy may no longer read them.
+    original_values: Mapping[SourceLocation, list[tuple[str, str]]] = {}
 
 
 class Assumptions(Interface):
@@ -217,8 +222,13 @@ class Edits(Interface):
     def diff(self, location: SourceLocation) -> Iterator[str]:
         """Yield the edit at a line of the copy, as lines that begin with `-` or `+`."""
 
-    def quote(self, places: Collection[SourceLocation]) -> list[str]:
-        """Return these lines of a new action with the conditions above them, as lines that begin with `+`."""
+    def quote(
+        self, lines: Mapping[SourceLocation, Sequence[tuple[str, str]]], quoted: set[object], is_disabled: bool = False
+    ) -> tuple[list[str], list[str]]:
+        """Return the places and the diff of the edits in the functions that run these lines, with each line's values.
+
+        Statements in `quoted` are left out, and the others are added to that set with the lines of their edits.
+        """
 
     def find_deviations(self, steps: Sequence[Step], states: Sequence[State]) -> Iterator[Deviation]:
         """Yield each edit by which a step of a trace departs from the original."""

@@ -29,7 +29,7 @@ class Before(NamedTuple):
 
 
 def _before(state: State) -> Before:
-    down = state.recovering.filter(lambda each: ~state.replicas[each].up)
+    down = state.recovering.filter(lambda replica: ~state.replicas[replica].up)
     removed = copy_of(state.quorum.removed) if features.has_removals else None
     return Before(copy_of(state.quorum.isr), copy_of(state.recovering), down, removed)
 
@@ -47,6 +47,8 @@ def end_steps_with(model: Model, note: Callable[[State, Before], None]) -> None:
         def step(state: State, *parameters: Any, **rules: Any) -> Any:
             before = _before(state)
             result = action.function(state, *parameters, **rules)
+            # `is_same` compares expressions, so a step that cannot change these sets gets no further update. With
+            # symbolic bounds, as in proofs for all sizes, that shortcut is not taken.
             if is_symbolic(state.next_epoch) or not _is_unchanged(state, before):
                 note(state, before)
             return result

@@ -21,7 +21,7 @@ from typing import Any
 from tidegauge.model.errors import ModelError, nearest
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language._internal import pairs
-from tidegauge.model.language._internal.clashes import Clash, Effect, Misuse
+from tidegauge.model.language._internal.clashes import NO_CELL, Clash, Effect, Misuse, Raised
 from tidegauge.model.language._internal.composites import Composite, Value, load
 from tidegauge.model.language._internal.conditional import only_if
 from tidegauge.model.language._internal.containers import RECORD_VALUE_CLASSES, RecordValue, copy_of
@@ -36,13 +36,13 @@ from tidegauge.model.language._internal.messages import (
 )
 from tidegauge.model.language._internal.methods import StrictMethods
 from tidegauge.model.language._internal.source_location import here
-from tidegauge.model.language.domains import Domain, Map, Record, Scalar, Scalarset
+from tidegauge.model.language.domains import INT, Domain, Map, Record, Scalar, Scalarset
 from tidegauge.model.language.formula import Binding
 from tidegauge.model.language.gaps import lowest
 from tidegauge.model.language.lacking import lacks
 from tidegauge.model.language.marks import ActionFunction
 from tidegauge.model.language.quantifiers import all_of, any_of, count, implies, maximum
-from tidegauge.model.language.scalars import Number, Truth, as_truth, lift_key, none
+from tidegauge.model.language.scalars import Number, Truth, as_truth, lift_key, none, number
 from tidegauge.model.language.shapes import leaves_of
 
 Fields = Mapping[str, Value]
@@ -77,6 +77,9 @@ class MessageValue:
         return ~(self == other)
 
 
+# A `Kind` describes the table. Its `keys` index the slots, and its `address` is those keys that are fields of a
+# message. The messages form a set or, if the kind has a `bound`, a bag of up to that many equal messages. `lacks` makes
+# an operator that raises an error with advice, and a `Misuse` is an error's text with its advice.
 class KindValue(StrictMethods):
     """The messages of one kind: `state.net.vote`. Keywords select those with these values of fields."""
 
@@ -88,14 +91,27 @@ class KindValue(StrictMethods):
         self._kind = kind
         self._net = net
 
-    def send(self, /, **fields: Value) -> None:
+    def send(self, message: Any = ..., /, **fields: Value) -> None:
         """Add a message. A set that has it is unchanged. It is a model error if its key has another payload, or if a
         bag is full. Under `per_pair` it is always added, and a full pair loses its oldest."""
         kind = self._kind
+        if message is not ...:
+            if fields:
+                raise ModelError("send() got both a message and fields", where=here(), instead="Give only one of them")
+            fields = _unpack_message(message, kind)
         _require_known_fields(kind, fields)
         if missing := [name for name in kind.record.fields if name not in fields]:
             raise ModelError(f"{kind.name} lacks {', '.join(missing)}", where=here(), instead="Give each field a value")
-        self._add(tuple(fields[name] for name in kind.address), {name: fields[name] for name in kind.payload})
+        keys = tuple(fields[name] for name in kind.address)
+        payload = {name: fields[name] for name in kind.payload}
+        draft = draft_of("a message")
+        if draft.is_symbolic or not draft.checks_sent_keys:  # with unknown bounds, `_put` always checks them
+            self._add(keys, payload)
+            return
+        keys_are_valid = all_of([self._check_key(name, fields[name]) for name in kind.address])
+        if keys_are_valid.expr is not ex.FALSE:
+            with only_if(keys_are_valid):
+                self._add(keys, payload)
 
     def broadcast(self, receivers: Value = None, /, **fields: Value) -> None:
         """Send to each member of a set: by default to every `receiver`, even the sender."""
@@ -133,6 +149,7 @@ class KindValue(StrictMethods):
                 & (min_copies == 1 or self._slot(keys).copies >= min_copies)
             )
 
+        # A slot with k copies is counted k times: for having at least 1, at least 2, and so on.
         return reduce(
             lambda a, b: a + b, (self._count(fields, has_copies(n + 1)) for n in range(self._kind.bound or 1))
         )
@@ -152,7 +169,7 @@ class KindValue(StrictMethods):
             self._forbid_none_field(keys, new_slot, name)
             instead = f"Move {name} from the payload of {kind.name} into its key, or discard the old message first"
             if not kind.lacking_ends:
-                instead = f'To keep both, write .per_pair(2, "{kind.name}") after Messages(…)'
+                instead = f'To keep both, write .per_pair(2, "{kind.name}") after Messages(…) or Net()'
             advice = Misuse(f"sends a message with another {name} under the occupied key", instead)
             self._fail_if(
                 keys, is_occupied(kind, old_slot) & (getattr(old_slot, name) != getattr(new_slot, name)), advice
@@ -162,6 +179,7 @@ class KindValue(StrictMethods):
             self._fail_if(keys, old_slot.copies >= kind.bound, Misuse(f"sends copy {kind.bound + 1} of", instead))
 
     def _forbid_none_field(self, keys: Keys, new_slot: Value, name: str) -> None:
+        """Report none in a field that names an individual. Empty slots hold none there, so no range check would."""
         advice = Misuse(f"sends none as the {name} of", "Require that it is not none, or declare an Option")
         self._fail_if(keys, ~_has_all_individuals(getattr(new_slot, name), self._kind.payload[name]), advice)
 
@@ -169,6 +187,7 @@ class KindValue(StrictMethods):
         return type(self)(self._kind, copy(self._net))
 
     def _slot(self, keys: Keys) -> Value:
+        """Return the part of the table at these keys, which is the whole table for no keys."""
         return reduce(lambda table, key: table[key], keys, self._net._table(self._kind.name))
 
     def _read_message(self, keys: Keys) -> MessageValue:
@@ -194,6 +213,7 @@ class KindValue(StrictMethods):
         draft = draft_of("a test of messages")
 
         def effects() -> object:
+            # With unknown bounds (`is_symbolic`), nothing is compared: the run with known bounds makes this test.
             return draft.is_symbolic or (*draft.cells, len(draft.guard), draft.is_ruled_out)
 
         effects_before = effects()
@@ -205,6 +225,18 @@ class KindValue(StrictMethods):
                 raise ModelError("a test of messages cannot assign, send or require", where=here(), instead=instead)
 
     # The methods that work on single cells
+
+    def _check_key(self, name: str, value: Value) -> Value:
+        """Return the condition that a key field is in its domain, and make the step a model error elsewhere."""
+        domain = self._kind.keys[name]
+        key = lift_key(value, domain)
+        if domain.covers(key.low, key.high):
+            return True
+        is_valid = (number(key) >= domain.low) & (number(key) <= domain.high) if key.sort == INT else value != none
+        instead = "Widen the field's domain. For a value x that may be None, write require(x is not None) first"
+        problem = Raised(f"sends {self._kind.name} with its field {name} outside {domain}", instead)
+        draft_of("a message").forbid(NO_CELL, Clash((~is_valid).expr, 1, problem, _effect=Effect.STOPS))
+        return is_valid
 
     def _select_keys(self, fields: Fields, domains: Mapping[str, Scalar]) -> Iterator[tuple[Keys, Truth]]:
         """Yield each combination of keys that may match the fields, with the condition that it does."""
@@ -220,6 +252,7 @@ class KindValue(StrictMethods):
         parts = []
         for keys, keys_match in self._select_keys(fields, self._kind.keys):
             formula = (implies(keys_match, body(keys)) if is_all else keys_match & body(keys)).formula
+            # The bindings let a report say for which keys the condition fails.
             parts.append(Truth(replace(formula, bindings=tuple(map(Binding, self._kind.address, map(repr, keys))))))
         return all_of(parts) if is_all else any_of(parts)
 
@@ -232,7 +265,7 @@ class KindValue(StrictMethods):
             description = f"the field {name} of {self._kind.name}"
             instead = "Rule that out above this line. For a value x that may be None, write require(x is not None)"
             draft_of("a message").reliances.append(
-                Reliance(lift_key(key, domain), domain, description, here(), instead)
+                Reliance(lift_key(key, domain), domain, description, here(), instead, is_sent_key=True)
             )
         slot = self._slot(keys)
         load(slot)  # it is overwritten on purpose
@@ -258,6 +291,7 @@ class KindValue(StrictMethods):
     def _fail_if(self, keys: Keys, condition: Truth, what: Misuse) -> None:
         """Make the step a model error in the states where the condition holds."""
         slot = self._slot(keys)
+        # The error occurs where the condition is true (1), and `STOPS` keeps a later `require` from hiding it.
         slot._source.forbid(slot._base, Clash(condition.expr, 1, what, _effect=Effect.STOPS))
 
 
@@ -284,6 +318,7 @@ class PairsValue(KindValue):
         conditions = []
         for index, slot_is_equal in enumerate(is_equal):
             is_oldest = slot_is_equal & ~any_of(is_equal[:index])
+            # The last key is the message's position in the list.
             conditions.append((has_stayed & (message._keys[-1] == index)) | (~has_stayed & is_oldest))
         return conditions
 
@@ -303,6 +338,7 @@ class PairsValue(KindValue):
     def _append(self, pair: Keys, payload: Fields) -> Value:
         """Add a message, and return a slot that has it."""
         old_slots = self._load_slots(pair)
+        # The last slot serves as scratch space. `_store` then rewrites the whole list from the old slots.
         last_keys = self._list_slot_keys(pair)[-1]
         self._put(last_keys, payload)  # an assignment converts and checks the fields
         new_slot = copy_of(self._slot(last_keys))
@@ -335,6 +371,7 @@ class MessagesValue(RecordValue):
     _domain: Messages
 
     def __getattr__(self, name: str) -> Value:
+        # This raises an error if there is no such kind.
         self._table(name)
         kind = self._domain._kinds[name]
         return PairsValue(kind, self) if kind.per_pair else KindValue(kind, self)
@@ -348,6 +385,7 @@ class MessagesValue(RecordValue):
         return super().__getattr__(name)
 
 
+# Make the state use this class for each variable that is declared as `Messages`.
 RECORD_VALUE_CLASSES[Messages] = MessagesValue
 
 
@@ -394,6 +432,18 @@ def _fields_of(message: object, kind: Kind) -> Fields:
     if not isinstance(message, MessageValue) or message._kind.origin is not kind.origin:
         raise ModelError(f"this is not a message of the kind {kind.name}", where=here(), instead="Give fields by name")
     return message._fields
+
+
+def _unpack_message(message: object, kind: Kind) -> dict[str, Value]:
+    """Return the fields to send for a received message, or for `Vote(…)`, which evaluates to a dict.
+
+    A type checker demands a fixed sender or receiver in `Vote(…)` too, although the state does not store it.
+    """
+    fields = dict(message if isinstance(message, dict) else _fields_of(message, kind))
+    for role, fixed_name in kind.ends.items():
+        if isinstance(fields.get(role), str) and fields[role] == fixed_name:
+            del fields[role]
+    return fields
 
 
 def read_message_argument(state: Value, kind: Kind, keys: Keys, is_required: bool) -> MessageValue:

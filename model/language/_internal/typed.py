@@ -16,9 +16,20 @@ from __future__ import annotations
 import inspect
 import sys
 import typing
-from collections.abc import Collection, Iterator
-from types import NoneType, UnionType
-from typing import TYPE_CHECKING, Annotated, Any, ClassVar, Final, TypeVar, dataclass_transform, get_args, get_origin
+from collections.abc import Callable, Collection, Iterator
+from types import EllipsisType, NoneType, UnionType
+from typing import (
+    TYPE_CHECKING,
+    Annotated,
+    Any,
+    ClassVar,
+    Final,
+    Generic,
+    TypeVar,
+    dataclass_transform,
+    get_args,
+    get_origin,
+)
 
 from tidegauge.model.errors import ModelError, nearest
 from tidegauge.model.language.domains import Bool, Enum, Map, Option, Range, Record, Scalar, Scalarset, Sequence, Set
@@ -26,17 +37,29 @@ from tidegauge.model.language.domains import Bool, Enum, Map, Option, Range, Rec
 _T = TypeVar("_T")
 _V = TypeVar("_V")
 _DOMAINS: Final = (Scalar, Map, Record, Sequence, Set)
-_SUGGESTED_ANNOTATIONS: Final = {
-    int: "Annotated[int, Range(0, 3)]",
-    list: "Annotated[BoundedList[Entry], Range(0, 3)]",
-    str: 'Annotated[str, Enum("Phase", ("idle", "busy"))]',
-}
+
+
+class _DictFlag(Enum):
+    """How a `dict[K, bool]` stores its values. An absent key is stored as none, for which a Boolean has no third code.
+
+    Stored traces and a user's `describe` get real Booleans, since the string "False" would count as true.
+    """
+
+    def to_json(self, code: int) -> bool:
+        return bool(code)
+
+    def code_of(self, value: object) -> int:
+        return super().code_of(str(value))
+
+
+DICT_FLAG: Final = _DictFlag("DictFlag", ("False", "True"))
 
 
 class _IndividualMeta(type):
     """Makes the `class` statement of a subclass of `Individual` produce a `Scalarset` in place of a class."""
 
     def __new__(cls, name: str, bases: tuple[type, ...], body: dict[str, Any], count: Any = None) -> Any:
+        # `Individual` itself has no bases. Annotations hide under keys such as `__annotations__`, and count as fields.
         if bases and (count is None or any(key[0] != "_" or "annotat" in key for key in body)):
             raise ModelError(
                 f"{name} needs a count, and has no fields", instead=f"Write class {name}(Individual, count=3)"
@@ -57,7 +80,7 @@ class Individual(metaclass=_IndividualMeta):
 
 
 class FullDict(dict[_T, _V]):
-    """A dict that always has every key. A `dict` starts empty."""
+    """The type of a dict that always has every key, as in `FullDict[Node, bool]`. An ordinary `dict` starts empty."""
 
 
 class BoundedList(list[_T]):
@@ -69,6 +92,43 @@ class BoundedList(list[_T]):
         def is_full(self) -> bool: ...
 
         def truncate(self, length: int, /) -> None: ...
+
+
+class NotNone(Generic[_T]):
+    """A field `receiver: NotNone[Node]` holds a `Node`, but a type checker lets you give it a `Node | None`.
+
+    No type checker knows that `require(x is not None)` rules out `None`, so this leaves that test to tidegauge.
+    """
+
+    if TYPE_CHECKING:
+
+        def __get__(self, instance: object, owner: object) -> _T: ...
+
+        def __set__(self, instance: object, value: _T | None) -> None: ...
+
+
+class MessageSet(Generic[_T]):
+    """The messages of one kind, as a field of a subclass of `Messages`. Keywords name the fields of a message."""
+
+    if TYPE_CHECKING:  # `KindValue` implements these methods
+
+        def send(self, message: _T | EllipsisType = ..., /, **fields: object) -> None:
+            """Add a message, which is given whole or field by field."""
+
+        def broadcast(self, receivers: Collection[object] | EllipsisType = ..., /, **fields: object) -> None:
+            """Send to each member of a set: by default to every `receiver`, even the sender."""
+
+        def discard(self, message: _T | EllipsisType = ..., /, **fields: object) -> None:
+            """Remove the message that the action was given, or the messages with these fields."""
+
+        def any(self, holds: Callable[[_T], object] | EllipsisType = ..., /, **fields: object) -> bool:
+            """Return whether some message with these fields satisfies `holds`."""
+
+        def all(self, holds: Callable[[_T], object], /, **fields: object) -> bool:
+            """Return whether every message with these fields satisfies `holds`."""
+
+        def count(self, holds: Callable[[_T], object] | EllipsisType = ..., /, **fields: object) -> int:
+            """Return how many messages with these fields satisfy `holds`."""
 
 
 @dataclass_transform(kw_only_default=True)
@@ -88,6 +148,8 @@ class Struct:
         hints = inspect.get_annotations(cls, globals=caller.f_globals, locals=caller.f_locals, eval_str=True)
         for name, hint in hints.items():
             try:
+                # A field may be assigned a domain, which overrides its annotation. `Bool()` lets an unassigned field
+                # pass.
                 if not isinstance(vars(cls).get(name, Bool()), _DOMAINS):
                     raise ModelError("a field has no default", instead="Assign it in the function initial")
                 fields[name] = domain_of(vars(cls).get(name, hint))
@@ -105,6 +167,14 @@ class Struct:
             return fields
 
 
+_SUGGESTED_ANNOTATIONS: Final = {
+    int: "Annotated[int, Range(0, 3)]",
+    list: "Annotated[BoundedList[Entry], Range(0, 3)]",
+    str: 'Annotated[str, Enum("Phase", ("idle", "busy"))]',
+    MessageSet: "this field in a class Net(Messages), and give the state a field net: Net",
+}
+
+
 def is_struct(value: object) -> bool:
     return isinstance(value, type) and "__record__" in vars(value)
 
@@ -112,6 +182,15 @@ def is_struct(value: object) -> bool:
 def as_domain(value: Any) -> Any:
     """Convert a type, and leave anything else as it is."""
     return domain_of(value) if value is bool or is_struct(value) or get_origin(value) else value
+
+
+def make_sparse_map(key: Scalar, value: Scalar) -> Map:
+    """Return the domain of a dict that may lack keys."""
+    return Map(key, Option(DICT_FLAG if isinstance(value, Bool) else value), _is_sparse=True)
+
+
+def is_dict_of_flags(domain: Map) -> bool:
+    return domain._is_sparse and domain.value == Option(DICT_FLAG)
 
 
 def domain_of(hint: Any) -> Any:
@@ -134,14 +213,20 @@ def domain_of(hint: Any) -> Any:
             return name
         case [first_type, second_type] if origin in (typing.Union, UnionType) and NoneType in (first_type, second_type):
             return Option(domain_of(second_type if first_type is NoneType else first_type))
+        case [value] if origin is NotNone:
+            return domain_of(value)
         case [element] if origin is set:
+            if is_struct(element) or get_origin(element) is tuple:
+                instead = "For pairs (a, b), write FullDict[A, set[B]], with pairs[a].add(b) and `b in pairs[a]`"
+                raise ModelError("a set cannot hold a tuple or a Struct", instead=instead)
             return Set(domain_of(element))
         case [key, value] if origin is FullDict:
             return Map(domain_of(key), domain_of(value))
         case [key, value] if origin is dict:
-            if not isinstance(value_domain := domain_of(value), Range | Enum | Scalarset):
-                raise ModelError("a dict that may lack keys holds only numbers and names", instead="Write FullDict")
-            return Map(domain_of(key), Option(value_domain), _is_sparse=True)
+            if not isinstance(value_domain := domain_of(value), Bool | Range | Enum | Scalarset):
+                problem = "a dict that may lack keys holds only Booleans, numbers and names"
+                raise ModelError(problem, instead="Write FullDict")
+            return make_sparse_map(domain_of(key), value_domain)
     python_type = (get_origin(base) or base) if origin is Annotated else origin or hint
     python_type = {BoundedList: list, typing.Literal: str}.get(python_type, python_type)
     suggestion = _SUGGESTED_ANNOTATIONS.get(

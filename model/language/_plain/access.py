@@ -22,6 +22,7 @@ from tidegauge.model.language._internal.containers import MapValue, RecordValue,
 from tidegauge.model.language._internal.draft import drafts
 from tidegauge.model.language._internal.sets import SetValue
 from tidegauge.model.language._internal.sizeless import is_symbolic
+from tidegauge.model.language._internal.typed import DICT_FLAG, is_dict_of_flags
 from tidegauge.model.language._plain.files import VALUE_CLASSES
 from tidegauge.model.language._plain.functions import first_item
 from tidegauge.model.language._plain.items import (
@@ -29,6 +30,7 @@ from tidegauge.model.language._plain.items import (
     Items,
     Keys,
     entries_of,
+    fixed,
     items_of,
     reverse_items,
     start_iteration,
@@ -66,7 +68,7 @@ from tidegauge.model.language._symbolic import terms as t
 from tidegauge.model.language._symbolic.scalars import term_of, wrap
 from tidegauge.model.language.domains import INT
 from tidegauge.model.language.quantifiers import maximum
-from tidegauge.model.language.scalars import Choice, Member, Scalarlike, none
+from tidegauge.model.language.scalars import Choice, Member, Scalarlike, Truth, none
 
 _NO_KEY: Final = "uses a key that is not there", "Test it with `in` first, or write .get(key, default)"
 _NO_INDEX: Final = "uses an index that is out of range", "Compare it with len(...) first"
@@ -98,9 +100,12 @@ def refuse_change() -> NoReturn:
 
 
 def field(owner: Any, name: str) -> Any:
+    # `unwrap_optional` makes it a model error where a value is None, and returns what the value is elsewhere.
     return getattr(owner, name) if isinstance(owner, RecordValue) else _read_field(unwrap_optional(owner), name)
 
 
+# After an `if`, a name may hold an `Either`: one of two objects, depending on the state. `@in_each_case` runs the
+# function on each under its condition, and merges the results.
 @in_each_case
 def _read_field(owner: Any, name: str) -> Any:
     for kind, methods in _METHODS.items():
@@ -113,9 +118,12 @@ def _read_field(owner: Any, name: str) -> Any:
     if isinstance(owner, MapValue | SequenceValue | SetValue) and name not in dir(owner):
         supported = {attribute for attribute in dir(owner) if not attribute.startswith("_")} - _UNSUPPORTED.keys()
         refuse(f".{name} is not supported on values of the state", advice_on(name) or nearest(name, supported))
+    # `Opaque` values are this package's own, such as `Items`, a collection whose members depend on the state. Their
+    # attributes must not leak into the model.
     if isinstance(owner, Opaque):
         owner._refuse()
     value = getattr(owner, name)
+    # A `Choice` is a number whose none means -1. In tidegauge's own dataclasses, it is read as that number.
     return value + 0 if isinstance(value, Choice) and type(owner) in VALUE_CLASSES else value
 
 
@@ -132,6 +140,8 @@ def _read_entry(owner: Any, key: Any) -> Any:
             return owner[_check_key(owner, key)]
         fail_if(negated(contains(key, owner)), *_NO_KEY)
         value = owner.get(unwrap_optional(key), none)
+        if is_dict_of_flags(owner._domain):
+            return value == "True"
         return value + 0 if owner._domain.value.sort == INT else value  # type: ignore[union-attr]  # an option
     if isinstance(owner, SequenceValue):
         return owner[_resolve_index(owner, key)]
@@ -158,6 +168,7 @@ def _check_key(table: MapValue, key: Any) -> Any:
 
 def _resolve_index(items: SequenceValue[Any], index: Any) -> Any:
     """Return an index counted from the start. It is a model error where the index is out of range."""
+    # Adding 0 through `binary` also converts a bool, and reports None as an error.
     index = binary("Add", index, 0)
     if is_possible(index < 0):
         index = merge_branches(index < 0, index + items.length, index)
@@ -170,6 +181,7 @@ def _resolve_slice_limit(items: SequenceValue[Any], limit: Any, default: Any) ->
     """Return a limit of a slice as a count from the start."""
     is_missing, number = split_none(limit)
     number = binary("Add", merge_branches(is_missing, default, number), 0)
+    # This changes no result. It lets a report say that the bounds keep the sequence too short for the limit.
     note_threshold(number, "<", items.length)
     return merge_branches(number < 0, maximum(number + items.length, 0), number) if is_possible(number < 0) else number
 
@@ -180,10 +192,13 @@ def _read_slice(owner: Any, limits: slice) -> Any:
     if isinstance(owner, Items) or limits.step is not None:
         refuse("this slice is not supported on values of the state", "Write reversed(...), or a comprehension")
     sliced = copy_of(owner)
+    # Cut the end off first, so that both limits count from the original start.
     for op, limit, default in ((t.Op.TAKE, limits.stop, owner.length), (t.Op.DROP, limits.start, 0)):
         if limit is not None:
             count = _resolve_slice_limit(owner, limit, default)
             cut = sliced.take if op is t.Op.TAKE else sliced.drop
+            # With unknown bounds (`is_symbolic`), `take` and `drop` refuse a count that might be negative. This count
+            # is not, so its term is built directly.
             sliced = wrap(sliced._changed(op, term_of(count))) if is_symbolic(sliced) else cut(count)
     return sliced
 
@@ -199,6 +214,7 @@ class Target:
         self.is_field = is_field
 
     def __setitem__(self, key: Any, value: Any) -> None:
+        # Storing copies the value, so an `Either` of containers can be merged into one container first.
         _store(self.owner, self.is_field, key, collapse_for_reading(value))
 
     def __delitem__(self, key: Any) -> None:
@@ -209,10 +225,13 @@ def _prepare_change(owner: Any) -> Any:
     """Return a container that is about to change, and refuse one that is not part of the state."""
     if not is_reference(owner):
         refuse_change()
+    # The record of the action (its draft) would refuse a second assignment without a read, which Python allows.
     drafts[-1].allow_overwriting()
     return owner
 
 
+# An `Either` that arrives here is None where its test holds. Unless the rest is a scalar, each case is stored by
+# itself. `convert_for_storing` turns None into the domain's code for it, and keeps a number from passing for None.
 @in_each_case
 def _store(owner: Any, is_field: bool, key: Any, value: Any) -> None:
     if isinstance(value, Either) and not isinstance(value.otherwise, Scalarlike | int):
@@ -224,9 +243,18 @@ def _store(owner: Any, is_field: bool, key: Any, value: Any) -> None:
     elif isinstance(_prepare_change(owner), MapValue):
         if owner._domain._is_sparse:
             fail_if(is_none(value), "stores None in a Dict", "Remove the key with del or pop")
+        if is_dict_of_flags(owner._domain):
+            value = _encode_flag(unwrap_optional(value))
         owner[_check_key(owner, key)] = convert_for_storing(value, owner._domain.value)
     else:
         owner[key] = value  # this raises an error that explains why it is not allowed
+
+
+def _encode_flag(value: Any) -> Any:
+    if not isinstance(value, Truth | bool):
+        refuse("this dict holds only True and False", "Write bool(...)")
+    stored_false, stored_true = fixed(DICT_FLAG)
+    return merge_branches(value, stored_true, stored_false)
 
 
 @in_each_case
@@ -251,6 +279,8 @@ def _apply_in_place(operator_name: str, old_value: Any, operand: Any) -> Any:
     if not isinstance(_prepare_change(old_value), SetValue):
         refuse("this operator cannot change a sequence or a map", "Use append, or assign to an entry")
     new_value = binary(operator_name, old_value, operand)
+    # Both branches overwrite the set. With known bounds, `_become` would add a warning that is not meant for plain
+    # Python.
     if is_symbolic(old_value):
         old_value._become(new_value)
     else:
@@ -285,12 +315,14 @@ def _pop(table: Any, key: Any, /, *default: Any) -> Any:
     is_missing, key = split_none(key)
     if key is not None:
         is_inside = both(key >= keys.low, key <= keys.high) if keys.sort == INT else negated(is_none(key))
+        # With a default, the key may be None or outside the map's domain, and nothing is removed there.
         run_if(both(negated(is_missing), is_inside), lambda: _prepare_change(table).__setitem__(key, none))
     return value
 
 
 def _pop_element(items: SequenceValue[Any], index: Any = -1, /) -> Any:
     position = _resolve_index(items, index)
+    # Pass -1 on as it is, since with unknown bounds only the first or the last element can be popped.
     return _prepare_change(items).pop(-1 if type(index) is int and index == -1 else position)
 
 
@@ -307,6 +339,7 @@ def _truncate(items: SequenceValue[Any], to: Any) -> None:
 
 
 def _discard(members: SetValue, item: Any, /) -> None:
+    # The language's `remove` ignores an absent member, but refuses a value that can never be in the set's domain.
     if isinstance(item, Member) and fold_condition(is_none(item)) is not True:
         _prepare_change(members).remove(item)
     else:

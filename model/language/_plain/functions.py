@@ -55,10 +55,13 @@ from tidegauge.model.language._plain.values import (
 )
 from tidegauge.model.language._symbolic import terms as t
 from tidegauge.model.language._symbolic.scalars import COMPUTED, term_of, wrap
-from tidegauge.model.language.domains import Scalar, Set
+from tidegauge.model.language.domains import Range, Scalar, Set
 from tidegauge.model.language.quantifiers import maximum, minimum
 from tidegauge.model.language.scalars import Member, Number, Truth, lift
 
+_SET_ADVICE: Final = (
+    "Write {x for x in Domain if condition}, or a list, with [ ]. To change a set of the state, call add and discard"
+)
 _RANKING_ADVICE: Final = (
     "Give min or max a key= that is one number, such as 10 * a + b. A set's lowest is list(members)[0]"
 )
@@ -68,17 +71,22 @@ def list_of(values: Any = (), /) -> Any:
     return copy_of(values) if isinstance(values, SequenceValue) else as_list(items_of(values))
 
 
+# Named values (`Member`) form a symbolic set of their domain, which is the union of one part for each item. An item
+# with a loop contributes those values of the loop's variable at which it is there (`FILTER`).
 def set_of(values: Any = (), /) -> Any:
     if isinstance(values, SetValue | Scalar):
         return copy_of(values) if isinstance(values, SetValue) else full_set(values)
     items = items_of(values)
-    if not items or not all(isinstance(item.value, Member) for item in items):
-        instead = "Write a list, with [ ]. To change a set of the state, call add and discard"
-        if not is_fixed(items):
-            refuse("a computed set can only hold members of an Enum or a Scalarset", instead)
-        return {concrete(item.value, instead) for item in items}
-    sample = items[0].value
-    union = empty = empty_set(sample._term.domain if is_symbolic(sample) else sample.domain.without_none)
+    if items and all(isinstance(item.value, Member) for item in items):
+        sample = items[0].value
+        element = sample._term.domain if is_symbolic(sample) else sample.domain.without_none
+    elif is_fixed(items):
+        return {concrete(item.value, _SET_ADVICE) for item in items}
+    else:
+        element = _find_number_domain(items[0])
+        if not isinstance(element, Range) or any(_find_number_domain(item) != element for item in items[1:]):
+            refuse("the members of this set come from no single domain", _SET_ADVICE)
+    union = empty = empty_set(element)
     for value, is_there, loops, *_ in items:
         if not loops:
             part = merge_branches(is_there, empty.including(value), empty)
@@ -90,6 +98,16 @@ def set_of(values: Any = (), /) -> Any:
     return union
 
 
+def _find_number_domain(item: Item) -> object:
+    """Return the domain from which a comprehension takes a number, or None if the domain is unknown."""
+    if not symbolic_draft():
+        return item.value.domain if isinstance(item.value, Number) else None
+    # A set that ignores the state must be unrolled to a Python set, which fits any domain, as it does with bounds.
+    reads_state = any(term.op is t.Op.STATE for term in t.walk([term_of(item.is_there, t.BOOLEAN)]))
+    domain = item.loops and item.loops[0].over.domain.element
+    return domain if reads_state and domain is not t.INTEGER else None
+
+
 def _quantify(values: Any, /, *, is_all: bool) -> Any:
     return quantify([item._replace(value=truth(item.value)) for item in items_of(values)], is_all=is_all)
 
@@ -97,16 +115,19 @@ def _quantify(values: Any, /, *, is_all: bool) -> Any:
 def _length(value: Any, /) -> Any:
     if isinstance(value, SetValue | SequenceValue):
         return value.size if isinstance(value, SetValue) else value.length
+    # `VALUE_CLASSES` are tidegauge's own dataclasses.
     if (isinstance(value, Items) and value.is_iterator) or type(value) in VALUE_CLASSES:
         refuse("this has no length", f"{USE_A_LIST}, or of its fields, with [ ]")
     return _sum_items([item._replace(value=1) for item in items_of(value)])
 
 
 def _sum_items(items: list[Item], total: Any = 0) -> Any:
+    # `unwrap_optional` makes None a model error, and `merge_branches(c, a, b)` builds `a if c else b`.
     for value, is_there, loops, *_ in map_items(items, unwrap_optional):
         if not loops:
             part = merge_branches(is_there, as_number(value), 0)
         elif len(loops) == 1 and (isinstance(value, Truth | bool) or (type(value) is int and value == 1)):
+            # Terms have no sum over a range. A count is the size of the set of those loop values that pass.
             is_counted = term_of(both(is_there, truth(value)), t.BOOLEAN)
             members = loops[0].closed(t.Op.FILTER, Set(loops[0].over.domain.element), is_counted)
             part = wrap(t.node(t.Op.SIZE, t.INTEGER, members), COMPUTED)
@@ -138,6 +159,7 @@ def _is_ascending(items: list[Item]) -> bool:
     if not all(isinstance(key, Number | int) and split_none(key)[0] is False for key in keys):
         return False
     if any(item.loops for item in items):
+        # Over a range of unknown size, only the loop's own variable is known to ascend.
         is_variable = is_symbolic(keys[0]) and [loop.variable for loop in items[0].loops] == [term_of(keys[0])]
         return is_variable and len(items) == 1 and not items[0].is_reversed
     if not all(map(_is_constant, keys)):
@@ -152,6 +174,7 @@ def _is_constant(number: Any) -> bool:
 
 
 def _min_or_max(is_max: bool, /, *values: Any, default: Any = MISSING, key: Any = None) -> Any:
+    """Run `min` or `max`. If the items are known to ascend, that is just the first or last item that is there."""
     if len(values) != 1 and default is not MISSING:
         refuse("min() and max() take a default only with one collection", "Leave it out")
     items = items_of(values[0] if len(values) == 1 else values)
@@ -173,8 +196,10 @@ def _min_or_max(is_max: bool, /, *values: Any, default: Any = MISSING, key: Any 
             )
             refuse("min() and max() compare only whole numbers", instead)
         numbers.append(merge_branches(is_there, value, filler))
+        # `closed` binds the loop's variable, which gives the largest or smallest value over its range.
         for loop in reversed(loops):
             numbers[-1] = wrap(loop.closed(t.Op.LARGEST if is_max else t.Op.SMALLEST, t.INTEGER, term_of(numbers[-1])))
+    # Separate arguments stay separate, so that the report on small bounds tracks each comparison by itself.
     best = (maximum if is_max else minimum)(*(numbers if values[1:] else [numbers]))
     return best if default is MISSING else merge_branches(has_any(items), best, default)
 
@@ -186,6 +211,7 @@ def _sorted(values: Any, /, *, reverse: Any = False, key: Any = None) -> Any:
 
 
 def _range(*arguments: Any) -> Any:
+    """Return Python's own range for constant limits, and otherwise a collection that depends on the state."""
     limits = [binary("Add", number, 0) for number in arguments]
     if all(map(_is_constant, limits)):
         # Record how far the bounds are from letting the range reach past its start, or past its first stride.
@@ -211,15 +237,18 @@ def _range(*arguments: Any) -> Any:
         else:
             # The comparison is recorded, since small bounds may keep the range empty.
             low_expr, end_expr = compared(lift(low, t.INTEGER), "<", lift(end, t.INTEGER))
+            # List every number that the range may have in any state, with the condition that it does.
             items = select_items(
                 items_of(range(low_expr.low, end_expr.high)), lambda number: both(low <= number, number < end)
             )
         return items if step == 1 else reverse_items(items)
 
+    # The limits are kept so that `x in range(...)` can record its comparisons with them.
     return Items("view", list_items, (low, end))
 
 
 def _make_iterator(values: Any, transform: Callable[[list[Item]], list[Item]]) -> Items:
+    """Return a lazy iterator over the transformed items. `site` identifies the user's loop that consumes them."""
     source = start_iteration(values)
     return Items("generator" if is_generator(values) else "iterator", lambda site: transform(source(site)))
 
@@ -244,6 +273,7 @@ def _enumerate(values: Any, /, start: Any = 0) -> Items:
                 refuse("this enumerate() has no symbolic form", "Loop over the keys")
             index = binary("Add", next_index, wrap(item.loops[0].variable) if item.loops else 0)
             pairs.append(item._replace(value=(index, item.value)))
+            # Only items that are there advance the index. A sequence has no holes, so its indices can stay constants.
             next_index = binary("Add", next_index, isinstance(values, SequenceValue) or item.is_there)
         return pairs
 

@@ -2,6 +2,9 @@
 
 A `Certification` has a status for each invariant and lemma. If the proof failed, it may also have a counterexample to
 induction, and the result of a small search that tested whether the unproved claims are false.
+
+The fields with an underscore are for tidegauge's own reports, and are no part of the public API. A learned lemma is one
+that the checker found by itself, and custom code is Python that the user has added to the model.
 """
 
 from __future__ import annotations
@@ -118,6 +121,7 @@ class Certification:
     @cached_property
     def _design(self) -> Findings:
         """What the user's code restricts or assumes, and the other caveats."""
+        # This compares the user's code with the shipped protocol, which may need the solver, so it is done on demand.
         return collect_findings(self.spec, self.stopped, self.any_size)
 
     @property
@@ -125,6 +129,7 @@ class Certification:
         """Sentences on how the statement that was proved differs from what the user asked for."""
         bounded_template = "As in the proof of its base, {0} stay bounded. To try any number, add --{0} unbounded."
         omissions = []
+        # `PROGRESS` is the key under which a spec lists its liveness properties.
         if RECOVERABILITY in self.spec.document.data.get(PROGRESS, ()):
             omissions.append(f"certify leaves out {RECOVERABILITY}; check and gate decide it.")
         return [*omissions, *self._thresholds, *map(bounded_template.format, self.inherited), *self._design.warnings]
@@ -135,6 +140,7 @@ class Certification:
 
     @property
     def is_proved(self) -> bool:
+        # The induction covers only steps that stay within the domains, so that must be proved too.
         return self.in_domains and not self.unproved
 
     @property

@@ -5,6 +5,9 @@ lemma here is about a particular design. The model with late fetches would need 
 
 `state.past_ends[replica][epoch]` is a broker's last log end in an epoch, and `state.visible[offset]` the record first
 committed at an offset. A broker's `floor` is the oldest epoch in which it may still act.
+
+A `Past` has that log, the offset at which the epoch started, and the highest high watermark in it (`committed`). A
+broker `may_start` an epoch that it was elected for and has yet to adopt.
 """
 
 from __future__ import annotations
@@ -22,6 +25,7 @@ def _agree_at(log: Any, other: Any, at: Any) -> Truth:
 
 
 def _id_of(entry: Entry) -> Any:
+    # No record has the id -1, so no leader can have had an entry that does not exist.
     return where(entry.exists, entry.id, -1)
 
 
@@ -51,7 +55,7 @@ def past_logs_split_at_their_start(state: Any) -> Truth:
             is_of_epoch = where(past.start <= at, entry.epoch == epoch, entry.epoch < epoch)
             return all_of(past.start.is_some, entry.id < state.next_record, is_of_epoch)
 
-        entries = (implies(past.log.has(at), is_in_place(at)) for at in past.log.offsets)
+        entries = (implies(past.log.has(offset), is_in_place(offset)) for offset in past.log.offsets)
         return all_of(past.start <= past.log.length, past.committed <= past.log.length, entries)
 
     return all_of(is_split(epoch, past_of(state, epoch)) for epoch in state.requests)
@@ -82,10 +86,10 @@ def past_logs_agree(state: Any) -> Truth:
 def past_records_keep_their_epoch(state: Any) -> Truth:
     """A record has the same epoch in the logs of all past leaders."""
 
-    def agree(one: Any, other: Any) -> Truth:
+    def agree(log: Any, other: Any) -> Truth:
         return all_of(
-            implies(one.has(at) & other.has(at) & (one[at].id == other[at].id), one[at].epoch == other[at].epoch)
-            for at in one.offsets
+            implies(log.has(at) & other.has(at) & (log[at].id == other[at].id), log[at].epoch == other[at].epoch)
+            for at in log.offsets
         )
 
     return all_of(
@@ -98,7 +102,7 @@ def truncated_brokers_follow_past_logs(state: Any, *, rules: Rules) -> Truth:
     """A broker that has truncated has a prefix of the log of its epoch's leader, even if that leader is gone."""
 
     def follows(own: Any, end: Any, past: Past) -> Truth:
-        is_prefix = (implies(own.log.has(at), _agree_at(own.log, past.log, at)) for at in own.log.offsets)
+        is_prefix = (implies(own.log.has(index), _agree_at(own.log, past.log, index)) for index in own.log.offsets)
         return all_of(end == own.log.length, own.high_watermark <= past.committed, is_prefix)
 
     return all_of(
@@ -141,6 +145,7 @@ def past_watermarks_cover_commits(state: Any) -> Truth:
 def past_leaders_had_every_commit(state: Any, *, rules: Rules) -> Truth:
     """Whatever a leader can still commit, each leader of a later epoch has had."""
     everyone = each_broker(state, rules)
+    # `committable` says of each offset whether all whom the leader waits for have fetched past it, or still can.
     return all_of(
         implies(possible, leaders_had(state, ahead.epoch + 1, offset, _id_of(ahead.log[offset])))
         for leader, ahead in everyone

@@ -2,6 +2,9 @@
 
 The proofs of reductions (ways for a search to skip states) assume them. `state.quorum` is the controller's view,
 `state.requests[epoch]` what it announced for an epoch, and `state.visible[offset]` the first record committed there.
+
+A broker's view is the leader and epoch that it has adopted. Its `registration` is the controller's leader epoch when it
+last registered. Only a leader has `positions` (its followers' fetch offsets) and a `proposal` (a pending ISR change).
 """
 
 from __future__ import annotations
@@ -19,6 +22,7 @@ from tidegauge.model.language.marks import PredicateFunction
 
 
 def _replicas(state: State) -> list[ReplicaState]:
+    # `for_each` is a list comprehension that also works when the number of replicas is unknown.
     return for_each(state.replicas.__getitem__, state.replicas)
 
 
@@ -105,7 +109,7 @@ def roles_are_separate(state: State) -> Truth:
     def claims(replica: Replica) -> Iterator[Truth]:
         broker, leads = state.replicas[replica], presumes_leadership(state, replica)
         yield ~(leads & broker.truncating)
-        yield leads | all_of(broker.epoch_start == 0, (broker.positions[each].is_none for each in state.replicas))
+        yield leads | all_of(broker.epoch_start == 0, (broker.positions[name].is_none for name in state.replicas))
         if features.isr_change == "in-flight":
             yield leads | broker.proposal.isr.is_empty
 
@@ -119,11 +123,11 @@ def records_have_one_offset(state: State) -> Truth:
     return all_of(
         (implies(log.has(offset), log[offset].id < state.next_record) for log in logs for offset in log.offsets),
         (
-            implies(one.has(low) & other.has(high), one[low].id != other[high].id)
-            for one in logs
+            implies(log.has(low) & other.has(high), log[low].id != other[high].id)
+            for log in logs
             for other in logs
-            for low in one.offsets
-            for high in one.offsets[low + 1 :]
+            for low in log.offsets
+            for high in log.offsets[low + 1 :]
         ),
     )
 
@@ -162,5 +166,6 @@ def lemmas_for(variant: Features) -> Iterator[PredicateFunction]:
     if variant.acks != "unobserved":
         yield from (ledger_has_written_records, committed_offsets_are_visible)
     if variant.controller == "kraft":
+        # `led_if_possible` says that a partition with a candidate has a leader. That fails if an election can wait.
         may_pass_over = variant.offline_replicas == "unfenced"
         yield from (leader_is_unfenced, *([] if may_pass_over else [led_if_possible]), requests_stand_for_now)
