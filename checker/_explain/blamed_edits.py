@@ -18,7 +18,6 @@ from tidegauge.checker._core.trace.execution import Execution
 from tidegauge.checker._core.trace.reason import explain_guard_as_written, find_deciding_cells, unmet_requirement
 from tidegauge.checker._core.trace.trace import Trace
 from tidegauge.checker._explain.departure import replay_remaining_steps
-from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec._internal.edits import Deviation, Edits
 from tidegauge.model.errors import ModelFault, TidegaugeError, UndecidedTraceError
 from tidegauge.model.language.evaluate import enabled, evaluate, step_text
@@ -40,7 +39,7 @@ class BlamedEdit(NamedTuple):
 def find_blamed_edits(trace: Trace) -> list[BlamedEdit]:
     """Return the steps to blame, the main one first. Outside an edited copy, blame only what blocks recovery."""
     with suppress(TidegaugeError):  # the file may have changed since
-        edits = traits_of(trace._spec._resized(dict(trace.bounds)).protocol_source).edits() if trace._spec else None
+        edits = trace._spec._resized(dict(trace.bounds))._edits if trace._spec else None
         obstacle = trace._obstacle if trace._stall else Obstacle("")
         return [*_blame_steps(trace, obstacle, edits)]
     return []

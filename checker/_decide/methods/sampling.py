@@ -89,7 +89,7 @@ def sample_states(check: BoundedCheck, max_states: int) -> Iterator[Evidence]:
         _update_statistics(check, sampler.states - states_before)
         if trace is None:
             # A model error is not raised yet, since a complete search might meet a counterexample first.
-            if sampler.met_fault:
+            if sampler.fault:
                 yield Faulty(check.scope, ())
                 check.update_notes(failure=_MODEL_ERROR_MESSAGE)
                 warn_cannot_hold(check.clock.observer, _MODEL_ERROR_MESSAGE)
@@ -126,10 +126,6 @@ def sample_smaller_bounds(check: BoundedCheck, max_states: int, max_tries: int |
     for bounds in islice(check.compute_once(_untried_bounds), max_tries):
         if check.invariants_to_refute:
             yield from _sample_at_bounds(check, bounds, max_states)
-
-
-def sample_next_smaller_bounds(check: BoundedCheck, max_states: int) -> Iterator[Evidence]:
-    return sample_smaller_bounds(check, max_states, max_tries=1)
 
 
 def replay_from_smaller_bounds(check: BoundedCheck, trace: Trace, bounds: Mapping[str, int]) -> Iterator[Evidence]:

@@ -154,7 +154,7 @@ def _measure_margins(
     try:
         with sized_for_proofs(), switched(IS_QUIET, bool(bounds)):
             resized_spec = spec._resized(bounds) if bounds else spec.window()
-            edits = None if spec.user_invariants or spec.queries else traits_of(resized_spec.protocol_source).edits()
+            edits = None if spec.user_invariants or spec.queries else resized_spec._edits
             if edits is None:
                 protocol = resized_spec.full_protocol()
             elif only_site:

@@ -12,6 +12,7 @@ that some run must reach.
 
 from __future__ import annotations
 
+from functools import partial
 from typing import Final
 
 from tidegauge.checker._decide.groups.rows import Block, EndOfStage, Plan, Row
@@ -65,7 +66,7 @@ SAMPLE_HUGE_MODEL: Final = Row(
         Row("sampling", sampling.sample_states, when=[c.wants_counterexample], budget=budgets.HUGE_MODEL_SAMPLE),
         Row(
             "next smaller bounds",
-            sampling.sample_next_smaller_bounds,
+            partial(sampling.sample_smaller_bounds, max_tries=1),
             when=[c.wants_counterexample],
             budget=budgets.SINGLE_SAMPLE,
         ),

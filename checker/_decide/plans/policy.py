@@ -12,6 +12,7 @@ nested `plan`, on each spec from `for_specs` if the row has that field. A `Block
 from __future__ import annotations
 
 from collections.abc import Iterator
+from functools import partial
 from typing import Final
 
 from tidegauge.checker._decide.groups.all_sizes import AllSizesCheck
@@ -112,7 +113,7 @@ POLICY: Final[Plan] = [
     # Try to learn the missing lemmas. They hold for one size, so this only adds to an inconclusive result.
     Row(
         "small bounds again",
-        subchecks.recheck_small_bounds,
+        partial(subchecks.check_small_bounds, tests_vacuity=False),  # the first check there has tested that
         when=[unless(written_lemmas_suffice)],
         budget=budgets.POLICY_BFS,
         plan=BOUNDED,

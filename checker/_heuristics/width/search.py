@@ -72,10 +72,6 @@ class WidthSearch:
         self._target_paths: dict[int, tuple[State, list[Step]]] = {}
         self._steps_taken = np.zeros(len(protocol.steps) + 1, np.int64)
 
-    @property
-    def met_fault(self) -> bool:
-        return self.fault is not None
-
     def advance(self, until: int, targets: Collection[str] = (), actions: Collection[str] = ()) -> Trace | None:
         """Continue until `states` reaches `until` or nothing is left. Raise `LimitReached` at a limit.
 
@@ -135,10 +131,7 @@ class WidthSearch:
 
     @cached_property
     def _batches(self) -> Iterator[tuple[SearchPass, int]]:
-        return islice(self._generate_batches(), self._batches_done, None)
-
-    def _generate_batches(self) -> Iterator[tuple[SearchPass, int]]:
-        return _run_passes(self._compiled, self._options.kept(), self._base_settings)
+        return islice(_run_passes(self._compiled, self._options.kept(), self._base_settings), self._batches_done, None)
 
     def _record_batch(self, search_pass: SearchPass, count: int) -> None:
         self.states = self.states + count

@@ -181,7 +181,7 @@ class SearchPass:
         count = self._call_kernel("walk", self._settings.seed)
         if self._call_kernel("classify", count):
             self._record_targets(count)
-        self._partitions = self._arrays["partitions"]
+        self._partitions = self._arrays["partitions"]  # every candidate is kept
         self._counts[STORED_COUNT] = count
         return _STATES_PER_WALK_STEP * WALK_BATCH_STEPS
 

@@ -14,6 +14,7 @@ from __future__ import annotations
 from collections import Counter, defaultdict
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
+from functools import cached_property
 from itertools import cycle, islice
 from typing import Final
 
@@ -37,14 +38,15 @@ _FURTHER_STARTS: Final = 10
 
 
 class WalkSearch(WidthSearch):
-    """A search that alternates between a batch of walks and a short pass of width search."""
+    """A search that alternates between a batch of walks and a short pass of width search. Do not `release` it."""
 
     #: The actions that a walk seldom takes.
     disturbances: Collection[str] = ()
     #: Each batch draws one of these. It has the highest value that a walk may give to some cells, by their numbers.
     ceilings: Sequence[Mapping[int, int]] = ({},)
 
-    def _generate_batches(self) -> Iterator[tuple[SearchPass, int]]:
+    @cached_property
+    def _batches(self) -> Iterator[tuple[SearchPass, int]]:
         rng = np.random.RandomState(self._seed)
         starts = _Starts(rng)
         state_bits = list_used_bits(self._compiled.packing)

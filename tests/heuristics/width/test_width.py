@@ -78,7 +78,7 @@ def test_in_the_end_it_meets_what_a_complete_search_meets(protocol, data):
             assert {trace.states[-1], short.states[-1]} <= met
             assert len(short.steps) <= len(trace.steps)
     assert search.advance(ENDLESS, actions=["absent"]) is None
-    assert (search.actions_taken, search.met_fault) == (taken, has_fault)
+    assert (search.actions_taken, search.fault is not None) == (taken, has_fault)
 
 
 def test_a_second_payload_is_named_with_its_line_and_a_run(caplog):

@@ -32,7 +32,6 @@ from tidegauge.checker._decide.methods.findings.stuck_states import spec_above_e
 from tidegauge.checker.options import QUICK
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind
-from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec._internal.edits import Edits, Shortcut
 from tidegauge.checker.spec._internal.keys import RESTRICTS
 from tidegauge.checker.spec._internal.meaning import scope_text
@@ -140,7 +139,7 @@ def _follows_from_lemmas(check: Conclusion, protocol: Protocol, goal: Predicate,
 
 
 def _get_edits(spec: Spec) -> Edits:
-    edits = traits_of(spec.protocol_source).edits()
+    edits = spec._edits
     assert edits is not None
     return edits
 

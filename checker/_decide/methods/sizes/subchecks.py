@@ -64,11 +64,6 @@ def check_small_bounds(
     yield from check.adopt_evidence(subcheck.run_plan(plan))
 
 
-def recheck_small_bounds(check: AllSizesCheck, default_max_states: int, plan: Plan) -> Iterator[Evidence]:
-    """Run `check_small_bounds` without the vacuity checks, which the first check at those bounds has made."""
-    return check_small_bounds(check, default_max_states, plan, tests_vacuity=False)
-
-
 # Only for a machine
 
 
