@@ -36,7 +36,7 @@ if TYPE_CHECKING:
 
 _HISTORY_ONLY: Final = Aids(has_history=True)
 #: While lemmas are selected, the random walks get so many states for each query, which is about a quarter of the time.
-_WALK_STATES_PER_QUERY: Final = 1_000
+_WALK_STATES_PER_QUERY: Final = 2_000
 
 
 class GuessedLemmas(NamedTuple):
@@ -168,8 +168,9 @@ def _select_guesses(
         want_time()
         if check.clock.observer.interrupted():
             raise LimitReached(Stopped.INTERRUPTED, "guessing lemmas")
-        if walks.turns:
+        if walks.turns and queries_used.bit_length() > (queries_used - amount).bit_length():
             walks.advance(_WALK_STATES_PER_QUERY << queries_used.bit_length())
+            check.clock.observer.phase("guessing lemmas")
         if queries_used > max_queries or walks.trace:
             raise GaveUp
 

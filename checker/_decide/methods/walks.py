@@ -39,8 +39,6 @@ class Walks:
     specs: Iterable[Spec] = ()
     seed: int = 0
     turns: int = 0
-    #: The largest budget so far.
-    states: int = 0
     trace: Trace | None = None
     model_error: ModelFault | None = None
 
@@ -69,9 +67,8 @@ class Walks:
 
     def advance(self, max_states: int) -> None:
         """Continue up to `max_states` in all, unless the cache says that this has found nothing before."""
-        if self.trace or max_states <= self.states or self.check.options.depth:  # a walk may be of any length
+        if self.trace or self.check.options.depth:  # a walk may be of any length
             return
-        self.states = max_states
         max_states = self.check.cap_states(max_states)
         key = self.staged.make_cache_key(__name__, max_states, self.seed)
         if not recall(self.check.cache, key, bool):

@@ -49,7 +49,6 @@ class WalkSearch(WidthSearch):
     def _batches(self) -> Iterator[tuple[SearchPass, int]]:
         rng = np.random.RandomState(self._seed)
         starts = _Starts(rng)
-        state_bits = list_used_bits(self._compiled.packing)
         kernels = load_width_kernels(self._options.kept())
         for initial in cycle(self._protocol.initial):
             settings = replace(self._base_settings, initial=[initial], seed=rng.randint(2**31))
@@ -64,7 +63,9 @@ class WalkSearch(WidthSearch):
             if not starts.by_partition:
                 continue
             state, path = starts.choose()
-            split_bits = rng.permutation(state_bits)[: rng.randint(_MAX_SPLIT_BITS)].tolist()
+            split_bits = rng.permutation(list_used_bits(self._compiled.packing))[
+                : rng.randint(_MAX_SPLIT_BITS)
+            ].tolist()
             settings = replace(settings, initial=[state], prefix=path, split_bits=split_bits)
             search_pass = SearchPass(self._compiled, kernels, settings)
             for count in islice(search_pass.run_batches(), _BATCHES_PER_PASS):
