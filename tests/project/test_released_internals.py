@@ -17,10 +17,10 @@ from source_tree import ROOT
 from tidegauge.checker.analysis.equivalents import load_equivalents, shipped_file
 from tidegauge.checker.analysis.mutant_results import MutantResult, MutantStatus, MutationReport
 from tidegauge.checker.analysis.mutation import _attach_explanations
-from tidegauge.checker.mutants import mutants_of
+from tidegauge.checker.mutants import Change, Mutant, mutants_of
 from tidegauge.checker.spec import load_spec
 from tidegauge.model import replication
-from tidegauge.model.errors import ModelError
+from tidegauge.model.errors import ModelError, SourceLocation
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, Model, kafka
 from tidegauge.model.kafka.protocol import assemble
 from tidegauge.model.language import protocol
@@ -127,6 +127,36 @@ def test_the_table_of_earlier_lines_quotes_the_model():
     lines = {each.strip() for path in ROOT.glob("model/**/*.py") for each in path.read_text("utf-8").splitlines()}
     rows = map(json.loads, (ROOT / "tidegauge/compat/_equivalents.jsonl").read_bytes().splitlines())
     assert {today[0] for _, _, today, *_ in rows} - lines == set()
+
+
+def test_the_model_has_each_line_that_dd5dfb49_mutated_or_a_row_for_it():
+    """After renaming something on such a line, add a row to `_reworded_lines.jsonl`, or update the row that it has."""
+    rows = [json.loads(row) for row in (ROOT / "tidegauge/compat/_reworded_lines.jsonl").read_bytes().splitlines()]
+    record = (ROOT / "tests/data/releases/dd5dfb49/mutated-lines.txt").read_text("utf-8")
+    released_lines = {tuple(row.split(" ", 1)) for row in record.splitlines()}
+    sources = {line for _, line, *_ in (*rows, *released_lines)}
+    current_lines = {
+        (Mutant("", SourceLocation(str(path), number), Change.DROPPED).function, line.strip())
+        for path in ROOT.glob("model/kafka/**/*.py")
+        for number, line in enumerate(path.read_text("utf-8").splitlines(), start=1)
+        if line.strip() in sources
+    }
+    assert {(function, line) for function, line, _ in rows} - current_lines == set()
+    assert released_lines - current_lines - {(function, line) for function, _, line in rows} == set()
+
+
+@pytest.mark.parametrize(
+    ("restriction", "parts"),
+    [("", {1, 2}), ('function = "clean"\npart = 2', {2}), ('function = "keep_cleaned"', set())],
+)
+def test_an_entry_may_quote_a_line_whose_variables_were_renamed(restriction, parts, tmp_path):
+    (tmp_path / "old.toml").write_text(
+        '[[equivalent]]\naction = "clean"\nchange = "requirement dropped"\nwhy = "Harmless."\n'
+        f'source = "require(end > 0, own.cleaned <= end, end <= own.log.length)"\n{restriction}\n'
+    )
+    (entry,) = load_equivalents(tmp_path / "old.toml")
+    mutants = mutants_of(kafka(replace(KIP_966, compaction="one-key"), replace(SMALL, log_size=2, records=2)))
+    assert {mutant.part for mutant in mutants if entry.matches(mutant)} == parts
 
 
 def test_a_handler_of_replication_can_be_removed(tmp_path):
