@@ -1,1 +1,11 @@
-"""Explains a replayed trace, and lays it out for text and pictures. Nothing here changes a verdict."""
+"""Explains a replayed trace, and lays it out for text and pictures. Nothing here changes a verdict.
+
+To find the cause of a counterexample to an edited machine, `blamed_edits` replaces one step at a time with the shipped
+original's, and blames the steps that the violation needs. Formulas do not say which lines a step ran or which values
+those lines read, so `_core/trace/execution.py` runs the step's Python again under the profiler.
+
+Pictures draw each message as an arrow. Kafka's model has no queues, so `model/kafka/_display/network.py` infers the
+messages in flight from its variables. `diagram` follows each message until it is received or lost, and `flights` does
+the same for a `Messages` variable. One drawing serves SVG, HTML and the explorer. No variable stores a truncation's
+request and response, or the result of a user's function, so a report runs that code again too.
+"""

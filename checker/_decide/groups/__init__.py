@@ -1,4 +1,12 @@
 """The state of a running check. Each class holds a group of properties that are decided together, and their evidence.
 
 `group.py` has the base class, with the loop that runs a plan's searches and proofs on a group.
+
+`BoundedCheck` decides properties at fixed bounds, and `AllSizesCheck` and its subclass `MachineCheck` for all sizes.
+`LivenessCheck` has the temporal properties of a check for all sizes, and `RecoveryCheck` has `Recoverability`.
+`Conclusion` merges the results.
+
+Besides evidence, a search or proof may leave notes on its group, such as why a proof failed. Reports print the notes
+and the plans' conditions read them, but `judged`, which gives the verdicts, does not. `announcer.py` tells the user
+each verdict at once, but only if the group `is_announced`, so that a check of a side question stays silent.
 """

@@ -23,4 +23,6 @@ breadth-first search got, a longer search looks for a shortest one.
 
 A machine is checked under `quick`, and expects every property to hold. `TIDEGAUGE_DEBUG=1` logs each row that runs. The
 order was measured on whole checks: always running the cheapest row first takes up to three times as long.
+
+Some rows run a nested plan at other bounds. Kafka's bounds for those rows are in `_kafka/spec/bounds_table.py`.
 """

@@ -13,4 +13,7 @@ if the original lacks it or defines it differently. In reading order:
     fault_model          says what the copy assumes of crashes, the disk and the network, with `crash_guard`
     source_diff          finds the edited line behind a difference
     traits               answers the generic checker's questions with all these
+
+A step is not blamed for breaking a rule of `changed_assumptions` in a state where the original's step breaks it too.
+Such states must therefore be unreachable, and `shortcuts` says what has to be proved of each copy to show that.
 """

@@ -3,6 +3,9 @@
 It never runs a user's file, so nothing of one version can reach the check of the next. It polls, since it has only a
 few small files to compare. That needs no thread, which would make a fork unsafe, and it works across renames and
 links, and on mounted folders that send no events.
+
+The parent loads the engines and the shipped machine once, so that each child starts with them. A child sends the
+version of every file that it reads or looks for (`_sources.watched`), and the parent polls those files.
 """
 
 from __future__ import annotations

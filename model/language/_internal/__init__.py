@@ -2,4 +2,12 @@
 
 Begin with `draft`, which records what an action requires and assigns. `composites`, `containers` and `sets` define the
 values that the action sees, and `updates` turns the finished draft into a step.
+
+A step's expressions use only the operations of the closed enum `expr.Op`. Each back end for fixed bounds, such as the
+evaluator or the compiler, is one `match` that ends in `assert_never`, so a missing operation is a type error. Back ends
+know only conditions on one state, so `step_invariants` gives them an invariant of a step as "no step from this state
+violates it".
+
+`pairs` appends to and removes from the message lists of `per_pair`. It serves staging with fixed and with unknown
+bounds, and also the checker's rule that a step does no more to a list than send or consume.
 """

@@ -12,4 +12,7 @@ known or unknown (`_symbolic`). It keeps Python's meaning by four rules:
 
 Whatever is not known to keep that meaning is refused. `identity` checks `is` in files that are not plain, and `queries`
 prepares the conditions that users give as text.
+
+Staging with known and with unknown bounds runs the same rewritten body, so comparing the two cannot show a fault in
+this package. Its oracle is CPython instead, on random programs in the tests and on each user's truncation policy.
 """

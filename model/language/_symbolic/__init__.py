@@ -21,6 +21,10 @@ A domain is declared as usual, with unknown integers among its limits; `term_of`
 Where Python needs the value of a variable that has a fixed number of them, such as a replica, `staging` runs the
 function again with that loop or parameter unrolled. Where it needs the value of a bound, or of anything that ranges up
 to one, the code is `Refused` with its line. Ordinary staging finds all other errors, so run it first.
+
+`loop_summary` gives a loop of unknown length a closed form, in which each value is that of the last iteration that
+assigns it. This second staging could differ from the ordinary staging by mistake, so a proof for all sizes also shows
+by SAT that the two agree at fixed bounds.
 """
 
 from tidegauge.model.language._symbolic.scalars import Refused, every, term_of

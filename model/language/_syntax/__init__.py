@@ -2,4 +2,6 @@
 
 For example, a `with when(...)` block runs whether or not its condition holds, so it must not assign a local that is
 read later. `sites` finds the caller in its syntax tree, `blocks` analyses such a block, and `bytecode` is the fallback.
+
+The fallback is needed where there is no source, or where source positions do not identify the call.
 """

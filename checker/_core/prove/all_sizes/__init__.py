@@ -14,4 +14,7 @@ In a parameterized proof, the number of replicas is unknown too. `naming` then s
 equal, `counting` compares the sizes of sets, and `cluster` picks the premises.
 
 The choice of premises and instances only guides the search. A bad choice can make a proof fail, but never succeed.
+
+A model may also give hints, which are small facts about one step, such as "truncation keeps what the leader has". A
+hint is used only after it is proved. Kafka's hints spare the step's other goals the costly lemma about epoch caches.
 """
