@@ -43,6 +43,17 @@ PATIENCE_SECONDS: Final = 0.25
 #: While it is set, the command line ignores one Ctrl-C. A result that is being written is not lost that way.
 IGNORE_NEXT_INTERRUPT: Final = ContextVar("spared", default=False)
 
+#: Plainer words for some phases. The phases keep their names, which are keys in JSON.
+_PHASE_LABELS = {
+    "staging": "translating the model",
+    "comparing stagings": "checking the model's translation",
+    "shrinking": "shortening the counterexample",
+}
+
+
+def describe_phase(name: str) -> str:
+    return _PHASE_LABELS.get(name, name)
+
 
 class LimitReached(KeyboardInterrupt):
     """A limit has interrupted the work. `doing` names the phase, and `where` the user's line that was running, if
@@ -56,12 +67,12 @@ class LimitReached(KeyboardInterrupt):
         super().__init__(stopped)
 
     def __str__(self) -> str:
-        doing = f" while {self.doing}" if self.doing else ""
+        doing = f" while {describe_phase(self.doing)}" if self.doing else ""
         return f"{self.stopped.text}{doing}{f', at {self.where}' if self.where else ''}"
 
     @property
     def sentence(self) -> str:
-        """`The time limit was reached while staging.`"""
+        """`The time limit was reached while compiling.`"""
         text = str(self)
         return f"{text[0].upper()}{text[1:]}."
 

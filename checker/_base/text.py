@@ -67,6 +67,11 @@ def count_text(count: int, plural: str) -> str:
     return f"{count:,} {singular(plural) if count == 1 else plural}"
 
 
+def spell_bound(name: str) -> str:
+    """Return a bound's name as the manual writes it: `log size`, `min ISR`."""
+    return "min ISR" if name == "min_insync" else name.replace("_", " ")
+
+
 def steps_text(count: int) -> str:
     """`1 step`, `10 steps`."""
     return count_text(count, "steps")

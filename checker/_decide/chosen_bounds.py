@@ -66,7 +66,7 @@ def check_at_chosen_bounds(
 def _check_policy(check: AllSizesCheck) -> Outcome:
     """Decide a spec of the full Kafka model for all sizes. A second process fills the cache meanwhile."""
     options = check.options
-    titles = ["Check of short runs", "Proof at small bounds", "Proof for all sizes, or a deep counterexample"]
+    titles = ["Searching short runs", "Proof at small bounds", "Proof for all sizes, or searching long runs"]
     if check.liveness_check.property_names:
         titles.insert(1, f"{listed(check.liveness_check.property_names)} at small bounds")
     check.stages = show_checklist(check.clock, check.recovery, *titles)

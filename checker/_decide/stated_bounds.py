@@ -36,8 +36,8 @@ if TYPE_CHECKING:
 
 #: The titles in the checklist that a waiting user sees.
 STAGE_TITLES = (
-    "Check of short runs",
-    "Proof within bounds, or a deep counterexample",
+    "Searching short runs",
+    "Proof within bounds, or searching long runs",
     "Search for whatever is still open",
 )
 

@@ -149,7 +149,7 @@ def application() -> None:
     """An exhaustive model checker for Kafka-style log replication.
 
     To design a protocol, copy Kafka's state machine with `tidegauge new mine --machine`, edit it, and run
-    `tidegauge check mine/machine.py`. For a known bug, try `tidegauge check --policy kip-101`.
+    `tidegauge check mine`. For a known bug, try `tidegauge check --policy kip-101`.
 
     Exit codes: 0 passed, 1 violated or unexpected, 2 usage or model error, 3 inconclusive, 70 internal error.
     """
@@ -229,18 +229,19 @@ def _report_click_error(error: click.ClickException) -> int:
 
 
 def _report_tidegauge_error(error: TidegaugeError) -> int:
-    """Print the error, followed by any commands that it suggests, and return its exit code."""
+    """Print the error, its source line and any commands that it suggests, and return its exit code."""
+    from tidegauge.checker._commands.report.error_stream import quote_source  # not needed for --help
+
+    if isinstance(error, InternalError):
+        return _report_internal_error(str(error))
+    code = _report(f"error: {error}", error.exit_code)
+    if quotation := quote_source(error.where):
+        _print_to_stderr(quotation, code)
     if isinstance(error, UsageError) and error.command:
-        _report(f"error: {error}", error.exit_code)
-        return _print_to_stderr(f"With the features that it needs:\n  {one_line(error.command)}", error.exit_code)
+        return _print_to_stderr(f"With the features that it needs:\n  {one_line(error.command)}", code)
     if isinstance(error, UsageError) and (commands := getattr(error, "__notes__", ())):
-        _report(f"error: {error}", error.exit_code)
-        return _print_to_stderr("\n".join(commands), error.exit_code)
-    return (
-        _report_internal_error(str(error))
-        if isinstance(error, InternalError)
-        else _report(f"error: {error}", error.exit_code)
-    )
+        return _print_to_stderr("\n".join(commands), code)
+    return code
 
 
 def _report_internal_error(message: str) -> int:

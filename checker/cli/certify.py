@@ -8,11 +8,11 @@ from tidegauge.checker._base.observer import SILENT
 from tidegauge.checker._commands.report.certify import certification_document, certify_report
 from tidegauge.checker._commands.report.console import live_progress, warn
 from tidegauge.checker.cli import completion
+from tidegauge.checker.cli._project import load_spec_or_project
 from tidegauge.checker.cli.emit import emit, require_writable
 from tidegauge.checker.cli.options import ModelChoice, document_options, model_options, search_options
 from tidegauge.checker.cli.specs import LOADING, changed
 from tidegauge.checker.options import Options
-from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec.protocol_source import sized_for_proofs
 from tidegauge.checker.spec.wording import one_size
 from tidegauge.model.errors import ExitCode
@@ -48,7 +48,7 @@ def command(
 
     with options.clock(SILENT).phase(LOADING), sized_for_proofs():
         # `requested` returns the spec to prove, and the prover for fixed bounds or for all sizes.
-        loaded_spec, certify = choose_proof(load_spec(spec), all_sizes, {**model.features, **model.bounds})
+        loaded_spec, certify = choose_proof(load_spec_or_project(spec), all_sizes, {**model.features, **model.bounds})
         loaded_spec = changed(loaded_spec, model)
     # the spec lists several sizes, but a proof uses only one
     if loaded_spec.sweep:

@@ -14,17 +14,19 @@ from pathlib import Path
 import click
 
 from tidegauge.checker._base.text import Line, line
+from tidegauge.checker._commands.export.project import last_counterexample
 from tidegauge.checker._commands.report.console import Console, warn
 from tidegauge.checker._commands.web.explorer import Explorer, Walk
 from tidegauge.checker._core.trace.trace_file import is_trace_name, load, trace_path
 from tidegauge.checker.cli import completion
+from tidegauge.checker.cli._project import is_folder_name
 from tidegauge.checker.cli.options import DEFAULT_FOLDER, ModelChoice, beside_trace, model_options
 from tidegauge.checker.cli.specs import chosen_spec
 from tidegauge.checker.spec import Known, load_spec
 from tidegauge.checker.spec._internal.meaning import spec_display_name
 from tidegauge.checker.spec.load import NOTHING_KNOWN
 from tidegauge.checker.spec.shipped import counterexamples_folder, shipped_specs
-from tidegauge.model.errors import ExitCode
+from tidegauge.model.errors import ExitCode, TraceError
 
 
 @click.command()
@@ -42,7 +44,8 @@ def command(
     """Step through a model interactively: choose an enabled step, inspect the state and the invariants, see why other
     steps are disabled, and backtrack.
 
-    Given a SPEC, the explorer starts in its initial state; given a TRACE, in its last state.
+    Given a SPEC, the explorer starts in its initial state; given a TRACE, in its last state. Given a project's folder,
+    it opens the last counterexample that check has stored, if that still applies.
 
     The page is served on localhost, at a URL with a secret token, until Ctrl-C.
     """
@@ -58,12 +61,18 @@ def command(
 
 
 def _open_explorer(subject: str, model: ModelChoice, known: Known) -> tuple[Explorer, Walk]:
+    has_flags = model != ModelChoice({}, {}, ())
     if not is_trace_name(subject):
         if known != NOTHING_KNOWN:
             raise click.UsageError("--spec and --policy apply only to a TRACE")
         spec = chosen_spec(subject, model)
+        if is_folder_name(subject) and not has_flags and (last_trace := last_counterexample(spec)):
+            try:
+                return _open_explorer(str(last_trace), model, Known(spec))
+            except TraceError:
+                warn(f"{last_trace} no longer applies, so the explorer starts in the initial state")
         return Explorer(spec, spec.protocol(), (Path(DEFAULT_FOLDER), counterexamples_folder())), Walk()
-    if model != ModelChoice({}, {}, ()):
+    if has_flags:
         raise click.UsageError("the bounds and rules of a TRACE cannot be changed")
     path = trace_path(subject)
     trace_file = load(path, known)

@@ -11,11 +11,11 @@ from tidegauge.checker._commands.report.console import live_progress
 from tidegauge.checker._commands.report.lemmas import lemmas_document, lemmas_report
 from tidegauge.checker._decide.proofs.lemma_round import run_lemma_round
 from tidegauge.checker.cli import completion
+from tidegauge.checker.cli._project import load_spec_or_project
 from tidegauge.checker.cli.emit import emit, require_writable
 from tidegauge.checker.cli.options import ModelChoice, document_options, model_options, search_options
 from tidegauge.checker.cli.specs import LOADING, changed
 from tidegauge.checker.options import Options
-from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec.protocol_source import sized_for_proofs
 from tidegauge.model.errors import ExitCode
 
@@ -37,7 +37,7 @@ def command(
     Exit codes: 0 the invariants are proved within bounds, 1 a run violates one, 3 not proved.
     """
     with options.clock(SILENT).phase(LOADING), sized_for_proofs():
-        loaded_spec = changed(load_spec(spec), model)
+        loaded_spec = changed(load_spec_or_project(spec), model)
     require_writable(None, json_file)
     with live_progress(quiet) as observer:
         round_result = run_lemma_round(loaded_spec, options, observer, guess)

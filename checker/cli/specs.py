@@ -15,6 +15,7 @@ import click
 
 from tidegauge.checker._base.observer import SILENT
 from tidegauge.checker._commands.report.console import warn
+from tidegauge.checker.cli._project import is_folder_name, load_spec_or_project
 from tidegauge.checker.cli.application import ARGUMENTS, NAME
 from tidegauge.checker.cli.options import ModelChoice
 from tidegauge.checker.options import DEFAULTS, Options
@@ -22,6 +23,7 @@ from tidegauge.checker.spec import Spec, load_shipped, load_spec
 from tidegauge.checker.spec._internal.choice import shipped_model
 from tidegauge.checker.spec.protocol_source import require_use_for
 from tidegauge.checker.spec.query import Query
+from tidegauge.checker.spec.search import find_specs
 from tidegauge.checker.spec.wording import one_size
 from tidegauge.model.errors import UsageError
 
@@ -38,7 +40,7 @@ def chosen_spec(name: str, model: ModelChoice, options: Options = DEFAULTS, quer
     `LimitReached`.
     """
     with options.clock(SILENT).phase(LOADING):
-        spec = changed(load_spec(name), model)
+        spec = changed(load_spec_or_project(name), model)
         return spec.asking(queries, model.invariants) if queries else spec
 
 
@@ -59,7 +61,13 @@ def _warn_of_ignored_sweep(spec: Spec) -> None:
 def chosen_specs(names: tuple[str, ...], model: ModelChoice, options: Options = DEFAULTS) -> list[Spec]:
     """The specs named, or all that are shipped, each changed as the command line says."""
     with options.clock(SILENT).phase(LOADING):
-        specs = all_changed([(spec, model) for spec in [*map(load_spec, dict.fromkeys(names))] or load_shipped()])
+        named_specs = []
+        for name in dict.fromkeys(names):
+            if is_folder_name(name):
+                named_specs += [candidate.load() for candidate in find_specs([name]).specs]
+            else:
+                named_specs.append(load_spec(name))
+        specs = all_changed([(spec, model) for spec in named_specs or load_shipped()])
     duplicate_names = [spec.name for spec in specs if [other_spec.name for other_spec in specs].count(spec.name) > 1]
     if duplicate_names:
         raise UsageError(

@@ -31,7 +31,9 @@ LOSES = "len(own.log) if own.truncating else", "own.high_watermark if own.trunca
 
 def said(errors):
     """Each line's result, without its bounds, and what it leaves open."""
-    return re.findall(r"So far: (.*?)(?: \(.*?\))?\. Still open: (.*?)\.", " ".join(errors.split()))
+    return re.findall(
+        r"So far: (.*?)(?: \(.*?\))?\. (?:Still open: |Preparing the report)(.*?)\.", " ".join(errors.split())
+    )
 
 
 def test_a_result_is_said_once_and_not_under_quiet():

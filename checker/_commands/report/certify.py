@@ -128,7 +128,7 @@ def _format_summary(proof: Certification, width: int, short: bool) -> Iterator[L
     yield from labelled("assumes", "" if proof.is_proved else proof._design.text(CaveatKind.ASSUMES), width)
     yield from labelled("bounds", sizes_text(spec, proof.any_size), width)
     yield from labelled("warning", " ".join(proof._warnings), width, Style.WARNING)
-    yield from labelled("custom code", proof._design.intended, width)
+    yield from labelled(proof._design.subject, proof._design.intended, width)
     if proof.steps and not is_brief:
         proved = sum(lemma.is_proved for lemma in proof.lemmas)
         lemma_text = "none written" if proof._learned else "none"

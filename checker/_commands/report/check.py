@@ -29,6 +29,7 @@ from tidegauge.checker._base.text import (
     wrapped,
 )
 from tidegauge.checker._base.verdict import Stopped, Verdict
+from tidegauge.checker._commands.report.one_screen.inconclusive import advise_on_limit, explain_inconclusive
 from tidegauge.checker._commands.report.one_screen.scope import (
     STOPS_AT_VIOLATION,
     format_conditions,
@@ -115,14 +116,14 @@ def format_report_body(
 def _short_body(spec: Spec, outcome: Outcome, stored: Mapping[str, Path], width: int) -> Iterator[Line]:
     """The trace and its cause or the failed proof, then the other verdicts, their scope, and one next step."""
     traces = _sort_traces(outcome)
-    failure, advice = _explain_failed_proof(outcome, width)
+    failure, advice = explain_failed_proof(outcome, width)
     if traces:
         from tidegauge.checker._commands.report.one_screen import counterexample
 
         yield from counterexample.failure_lines(spec, traces, width)
         failure = [BLANK, *counterexample.counterexample_lines(spec, traces, width), *_base_lines(spec, outcome, width)]
         advice = [*counterexample.command_lines(spec, traces, stored, width)]
-    elif lemma_lines := _format_inferred_lemmas(outcome, width):
+    elif not advise_on_limit(outcome) and (lemma_lines := _format_inferred_lemmas(outcome, width)):
         advice = lemma_lines
     yield from failure
     for part in ([*_format_verdicts(spec, outcome, width)], [*scope_lines(spec, outcome, width)]):
@@ -131,7 +132,7 @@ def _short_body(spec: Spec, outcome: Outcome, stored: Mapping[str, Path], width:
     if spec.code and not traces:
         yield from reduction_suggestions(outcome.reductions, width)
     yield from (*_format_analyses(outcome, width), *_format_all_shortest(spec, outcome, stored, width), *advice)
-    if not (traces or advice or is_proof(outcome)):
+    if not (traces or advice or is_proof(outcome) or outcome.verdict is Verdict.INCONCLUSIVE):
         yield from _suggest_witness_trace(spec, outcome.reached, stored)
 
 
@@ -167,7 +168,7 @@ def _long_body(spec: Spec, outcome: Outcome, stored: Mapping[str, Path], width: 
     if spec.code:
         yield from reduction_suggestions(outcome.reductions, width)
     yield from (BLANK, *found_lines(spec, outcome, width))
-    for part in _explain_failed_proof(outcome, width):
+    for part in explain_failed_proof(outcome, width):
         yield from part
     yield from _format_analyses(outcome, width)
     yield from story_lines(spec, outcome, stored, width)
@@ -184,7 +185,7 @@ def _format_inferred_lemmas(outcome: Outcome, width: int) -> list[Line]:
     return []
 
 
-def _explain_failed_proof(outcome: Outcome, width: int) -> tuple[list[Line], list[Line]]:
+def explain_failed_proof(outcome: Outcome, width: int) -> tuple[list[Line], list[Line]]:
     """Why induction failed, if it did, and then what is ruled out and what to do next."""
     notes = outcome._account
     ruled_out = [*_format_ruled_out(notes.ruled_out, width)]
@@ -201,9 +202,9 @@ def _explain_failed_proof(outcome: Outcome, width: int) -> tuple[list[Line], lis
         lines.append(BLANK)
     for text in notes.to_write:
         lines += wrapped(text.strip(), width, margin="  " if text.startswith(" ") else "")
-    advice = "If the first state is unreachable, add a lemma that excludes it."
+    advice = "Work out whether a run can reach the first state. Only if none can, add a lemma that excludes it."
     if notes.false_lemmas:
-        advice = "Kafka's lemmas do not fit this design. Write your own, or try --method search at smaller bounds."
+        advice = "Kafka's lemmas do not fit this design. Look for a bug with --method search at smaller bounds."
     return lines, [*ruled_out, BLANK, *wrapped(advice, width)]
 
 
@@ -212,8 +213,8 @@ def _format_ruled_out(ruled_out: SafeSmallerBounds | None, width: int) -> Iterat
         yield from (BLANK, *wrapped(ruled_out.text, width))
     if ruled_out and ruled_out.spec:
         yield from wrapped(
-            "Every edited action, a crash and an election run there. To gate on that size alone, put these lines in "
-            "the spec, in place of its bounds:",
+            "Every edited action, a crash and an election run there. A longer run may still fail. "
+            "In a spec, that size is:",
             width,
         )
         yield from (BLANK, *(line(f"  {text}") for text in ruled_out.spec.splitlines()))
@@ -246,7 +247,7 @@ def headline(spec: Spec, outcome: Outcome, *, _with_first: bool = True) -> str:
             never = f"{spec_display_name(spec)}: NEVER REACHED{gap}{sought}"
             return " ".join(filter(None, (never, outcome._findings(spec).caveat, reasons)))
         case Verdict.INCONCLUSIVE:
-            return f"{spec_display_name(spec)}: INCONCLUSIVE. {reasons} {outcome._account.failure}".rstrip()
+            return f"{spec_display_name(spec)}: INCONCLUSIVE. {explain_inconclusive(outcome)}".rstrip()
         case Verdict.HOLDS if not outcome.invariants:
             return f"{spec_display_name(spec)}: REACHED{sought}"
         case Verdict.HOLDS:

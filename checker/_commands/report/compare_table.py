@@ -11,7 +11,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from typing import Final, TypeAlias
 
-from tidegauge.checker._base.text import BLANK, Line, Piece, Style, faint, grid, plain, steps_text, wrapped
+from tidegauge.checker._base.text import BLANK, Line, Piece, Style, faint, grid, plain, spell_bound, steps_text, wrapped
 from tidegauge.checker._base.verdict import Verdict
 from tidegauge.checker._commands.report.check import STYLE_OF
 from tidegauge.checker._commands.suite.row import Row
@@ -209,7 +209,7 @@ def _build_bound_columns(rows: Sequence[Row]) -> Iterator[_Column]:
     stated = {*shared_bounds(rows), *rows[0].spec.varied}
     for name in dict.fromkeys(name for bounds in bounds_by_row for name in bounds if name not in stated):
         yield _Column(
-            name.replace("_", " "), [faint(str(bounds[name])) if name in bounds else None for bounds in bounds_by_row]
+            spell_bound(name), [faint(str(bounds[name])) if name in bounds else None for bounds in bounds_by_row]
         )
 
 

@@ -10,6 +10,7 @@ import time
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from typing import TextIO
 
+from tidegauge.checker._base.limits import describe_phase
 from tidegauge.checker._base.observer import Forecast, Observer, Progress
 from tidegauge.checker._base.text import (
     Line,
@@ -132,12 +133,6 @@ def point_at_nothing(stream: TextIO) -> None:
 # Progress
 
 
-#: Plainer words for some phases. The phases keep their names, which are keys in JSON.
-_PHASE_LABELS = {
-    "staging": "translating the model",
-    "comparing stagings": "checking the model's translation",
-    "shrinking": "shortening the counterexample",
-}
 #: A check sends its plan as a checklist. These signs begin the stages that have passed, have failed or wait.
 _NOT_RUNNING = ("✓", "✗", "·")
 
@@ -198,6 +193,9 @@ class ProgressLine(Observer):
     def _so_far(self, message: str) -> None:
         if not self._is_quiet:
             with self._hidden():
+                if not sys.stderr.isatty():  # A log keeps each note on one line, for grep.
+                    print_note(message)
+                    return
                 margin = message.removesuffix(message.lstrip())
                 for number, text in enumerate(wrap(message.lstrip(), Console().width - 2 * len(margin))):
                     print_note(margin * (2 if number else 1) + text)
@@ -206,7 +204,7 @@ class ProgressLine(Observer):
     def parts(self) -> tuple[str, ...]:
         """The current phase, then the size of the search, its rate of growth, and the plan."""
         progress = self._progress
-        phase = one_line(f"{self._spec}{_PHASE_LABELS.get(self._phase, self._phase)}")
+        phase = one_line(f"{self._spec}{describe_phase(self._phase)}")
         clock = seconds_text(time.monotonic() - self._started)
         plan = list(map(one_line, self._plan.splitlines()))
         # A search within a plan ends at its budget, so only a long one at the plan's end has a forecast.

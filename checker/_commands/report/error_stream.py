@@ -5,8 +5,10 @@ from __future__ import annotations
 import contextlib
 import os
 import sys
+from pathlib import Path
 
-from tidegauge.checker._base.text import one_line, wrap
+from tidegauge.checker._base.text import cut, one_line, wrap
+from tidegauge.model.errors import SourceLocation
 
 WIDEST = 120
 _DEFAULT_COLUMNS = 80
@@ -36,3 +38,14 @@ def wrap_for_stderr(text: str) -> str:
     """
     width = min(terminal_columns(), WIDEST)
     return "\n  ".join(wrap(text, max(width - 2, 1))) if len(text) > width and sys.stderr.isatty() else text
+
+
+def quote_source(location: SourceLocation | None) -> str:
+    """Return the line that an error is about, as in `  12 | require(own.up)`, or "" if there is none.
+
+    Only Python files and specs are quoted, since a line of a broker's settings may contain a password.
+    """
+    if not (location and location.line and location.file.endswith((".py", ".toml")) and Path(location.file).is_file()):
+        return ""
+    source = cut(one_line(location.source()), WIDEST)
+    return source and f"  {location.line} | {source}"

@@ -1,6 +1,6 @@
 """The text and JSON reports of `tidegauge gate`, the CI check that compares specs with their expectations.
 
-The text says whether the gate passed, has a sentence for each spec, and then the details of what was not expected.
+The text says whether the gate passed, has a row for each spec, and then a section for each spec that has more to show.
 """
 
 from __future__ import annotations
@@ -11,11 +11,11 @@ from typing import Any, Final
 
 from tidegauge.checker._base.files import readable
 from tidegauge.checker._base.text import BLANK, Line, Style, faint, grid, line, plain, seconds_text, wrapped
-from tidegauge.checker._commands.report._gate.content import Entry, entries, heading, notes
+from tidegauge.checker._commands.report._gate.content import entries, heading, notes
+from tidegauge.checker._commands.report._gate.section import format_section
 from tidegauge.checker._commands.report.findings import Repository, counterexample, place_in_spec, status, totals
 from tidegauge.checker._commands.report.result import result_document
 from tidegauge.checker._commands.suite.judgement import Finding, Gate, SpecResult
-from tidegauge.checker.spec.wording import explaining
 
 SCHEMA: Final = "tidegauge/gate/1"
 
@@ -41,26 +41,17 @@ def _generate_lines(
         [[(entry.status, _STYLES[entry.status]), plain(entry.name), faint(entry.time)] for entry in spec_entries], ""
     )
     for entry, row in zip(spec_entries, rows, strict=True):
-        yield from (row, *wrapped(entry.sentence, width, margin="  "))
-    for entry in (entry for entry in spec_entries if entry.items):
-        yield from _format_details(entry, stored.get(entry.name, {}), width)
+        yield row
+        if entry.traces or not entry.is_shown_in_full:
+            yield from wrapped(entry.sentence, width, margin="  ")
+    for entry in spec_entries:
+        if entry.items or entry.is_shown_in_full:
+            yield from format_section(entry, stored.get(entry.name, {}), width)
     yield BLANK
-    for text in notes(gate):
+    for text in notes(gate, without=[entry.name for entry in spec_entries if entry.is_shown_in_full]):
         yield from wrapped(text, width)
     took = "" if seconds is None else f" Took {seconds_text(seconds)}."
     yield from wrapped(f"{totals(gate)}{took}", width, Style.HEADING)
-
-
-def _format_details(entry: Entry, stored: Mapping[str, Path], width: int) -> Iterator[Line]:
-    yield from (BLANK, *wrapped(entry.name, width, Style.HEADING))
-    for label, finding, place, is_warning in entry.items:
-        yield from wrapped(f"{label}: {finding.sentence}", width, Style.WARNING if is_warning else Style.BAD, "  ")
-        yield line(place, Style.FAINT, "    ")
-    for trace in entry.traces:
-        yield from (BLANK, *entry.lines(trace, width))
-    yield from wrapped(entry.undecided, width, Style.FAINT)
-    if stored and (spec := entry.judged.spec):
-        yield from (BLANK, *(line(f"  {explaining(spec, path)}") for path in stored.values()))
 
 
 # The document

@@ -19,6 +19,7 @@ from tidegauge.checker._base.text import (
     line,
     listed,
     plain,
+    spell_bound,
     steps_text,
     wrapped,
 )
@@ -99,9 +100,7 @@ def _format_cell(stretch: Stretch, name: str) -> Piece:
 
 def _format_conclusion(stretches: Sequence[Stretch]) -> str:
     changed, unknown = (
-        listed(
-            [stretch.bound.replace("_", " ") for stretch in stretches if result in map(stretch.classify, stretch.found)]
-        )
+        listed([spell_bound(stretch.bound) for stretch in stretches if result in map(stretch.classify, stretch.found)])
         for result in (CHANGED, UNKNOWN)
     )
     if changed:

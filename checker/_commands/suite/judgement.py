@@ -258,14 +258,14 @@ def notices_of(spec: Spec, outcome: Outcome) -> Iterator[Finding]:
     findings = outcome._findings(spec)
     for kind, text, name, place in findings.caveats(*(kind for kind in CaveatKind if kind.notice)):
         yield Finding(About.SPEC, name, Kind(kind.notice), text, place or _locate_key(spec, name))
-    for restriction, text in findings.restrictions(findings.undeclared).items():
-        yield Finding(About.SPEC, restriction.action, Kind.RESTRICTED, f"{text} {findings.advice}", restriction.place)
+    for restriction, text in findings.warn_of_restrictions().items():
+        yield Finding(About.SPEC, restriction.action, Kind.RESTRICTED, text, restriction.place)
     if findings.intended:
         yield Finding(About.SPEC, RESTRICTS, Kind.CHANGED, findings.intended, spec.place(RESTRICTS))
     restricted = [caveat.name for caveat in findings.caveats(CaveatKind.RESTRICTED)]
     for name in restricted if outcome.explored.complete else outcome.never_enabled:
         if name not in spec.never_enabled and not outcome.explored.steps_taken.get(name):
-            text = "is never enabled with this custom code: correct the code, increase the bounds, or list the action"
+            text = "is never enabled with your code: correct the code, increase the bounds, or list the action"
             text += " under never_enabled"
             yield Finding(About.ACTION, name, Kind.IDLE, text)
     # actions that are known to run

@@ -17,7 +17,7 @@ from tidegauge.checker._commands.web.explorer import Explorer, Walk
 from tidegauge.checker._commands.web.view import ActionHere, Choice, Standing, as_before, broken_here
 from tidegauge.checker._core.trace import Trace
 from tidegauge.checker._core.trace.reason import Reason
-from tidegauge.checker._explain.frames import timeline_of
+from tidegauge.checker._explain.frames import describe_log_damage, timeline_of
 from tidegauge.checker._explain.story import heading
 from tidegauge.checker.spec._internal.meaning import spec_display_name
 from tidegauge.model.language.protocol import Predicate, Protocol
@@ -41,9 +41,8 @@ def model_document(explorer: Explorer, begin: Walk) -> dict[str, Any]:
 def view_document(explorer: Explorer, walk: Walk) -> dict[str, Any]:
     """The last state of a walk, what can be done there, and the sentences of all its steps."""
     view = explorer.view(walk)
-    timeline = timeline_of(
-        explorer.trace_to_save(walk), spec_display_name(explorer.spec)
-    )  # which knows what is violated
+    trace = explorer.trace_to_save(walk)  # which knows what is violated
+    timeline = timeline_of(trace, spec_display_name(explorer.spec))
     diagram = timeline._space_time
     last_frame = timeline.frames[-1]
     cause = view._cause
@@ -69,6 +68,7 @@ def view_document(explorer: Explorer, walk: Walk) -> dict[str, Any]:
         "witnesses": [_encode_status(status) for status in view.witnesses],
         "progress": [_encode_status(status) for status in view.progress],
         "seen": "" if view.seen_at is None or view.endless else as_before(view.seen_at),
+        "lost": [f"{replica} {damage}." for replica, damage in describe_log_damage(timeline, trace)],
         "cause": cause_fields,
         "broken": [
             *(

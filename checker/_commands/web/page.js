@@ -148,12 +148,17 @@
     byId("steps").querySelector("[aria-current]")?.scrollIntoView({ block: "nearest" });
   }
 
-  const notes = (view) => [...banner(view.broken), ...cause(view), ...(view.seen ? [make("p", "seen", view.seen)] : [])];
+  const notes = (view) => [...banner(view.broken), ...lost(view), ...(view.seen ? [make("p", "seen", view.seen)] : [])];
 
+  const lost = (view) => (view.broken.length ? view.lost.map((text) => make("p", "lost", text)) : []);
+
+  const DIFF_CLASSES = { "- ": "diff", "+ ": "diff new" };
+
+  // The cause can be long, so it goes below the logs, which show the loss.
   function cause({ broken, cause: [, heading, texts] }) {
     if (!heading || !broken.length) return [];
     const box = Object.assign(make("details", "reason cause"), { open: true });
-    return [within(box, make("summary", "", heading), ...texts.map((text) => make("p", "", text)))];
+    return [within(box, make("summary", "", heading), ...texts.map((text) => make("p", DIFF_CLASSES[text.slice(0, 2)] ?? "", text)))];
   }
 
   function state(view, spaceTime) {
@@ -161,7 +166,7 @@
     const { messages, lanes, inFlight, changed } = drawing({ ...view, width: widest });
     const { frame } = view;
     const exactly = frame.step && within(make("section"), make("h2", "", "What changed"), make("p", "step", frame.step), changed(frame.changes));
-    const panel = within(make("div"), messages(frame), lanes(frame), inFlight(view.in_flight), legend(view));
+    const panel = within(make("div"), messages(frame), lanes(frame), inFlight(view.in_flight), legend(view), ...cause(view));
     return [within(make("div", "picture"), panel, spaceTime), exactly, whole(view)].filter((each) => each);
   }
 

@@ -127,7 +127,10 @@ class Recovers(Evidence):
         goal = certificate.goal
         used_actions = certificate.actions
         # The proof has more epochs than the bounds give, since recovery may need elections.
-        bounds_proviso = f"It may take {dict(goal.spare)['epochs']} more elections, and need not write to a full log."
+        bounds_proviso = (
+            f"It may take {dict(goal.spare)['epochs']} more elections, "
+            "and is not asked to commit a write once the log is full."
+        )
         provisos = [f"Recovery is possible, not guaranteed. {bounds_proviso}"]
         if user_actions := [name for name in goal.custom if name in used_actions]:
             provisos.append(f"It assumes that {listed(user_actions)} eventually {agreeing(len(user_actions), 'run')}.")

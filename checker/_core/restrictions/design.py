@@ -43,7 +43,7 @@ from tidegauge.model.language.protocol import Protocol
 
 #: What the progress line says during the comparison.
 COMPARING: Final = "comparing with the original"
-_NOT_COMPARED: Final = "The custom code was not compared with Kafka's steps"
+_NOT_COMPARED: Final = "Your code was not compared with the original"
 
 
 @dataclass(frozen=True, slots=True)
@@ -56,6 +56,7 @@ class Findings:
     found: tuple[Difference | Caveat, ...]
     declared: Sequence[str] = ()  # the names under the spec's key `restricts`
     line: SourceLocation | None = None  # where that key is
+    subject: str = "custom code"  # what the sentences call the user's code
 
     def caveats(self, *kinds: CaveatKind | CaveatPlacement) -> list[Caveat]:
         """Return the caveats of these kinds, or shown in these parts of a report, in the order of `CaveatKind`."""
@@ -90,6 +91,8 @@ class Findings:
         causes = []
         merged: dict[str, list[Difference]] = {}  # by action
         for difference in _select_restrictions(self.differences):
+            if difference.has_lost_effect and difference._replace(has_lost_effect=False) in self.found:
+                continue  # The same line also blocks the action.
             if difference.is_merged and difference.name not in self.declared:
                 merged.setdefault(difference.action, []).append(difference)
             else:
@@ -130,23 +133,27 @@ class Findings:
             for group in by_line.values()
         }
 
-    @property
-    def advice(self) -> str:
-        """How to avoid or declare the undeclared restrictions."""
-        declare = declaration_advice(RESTRICTS, [*self.declared, *self.undeclared], self.line)
-        if any(
-            difference.is_remote and difference.name not in self.declared for difference in self._grouped_restrictions
-        ):
-            send = "No actor can use another's variables, so send a message instead."
-            return f"That can hide a loss. {send} To declare what remains, {declare}."
-        return f"That can hide a loss. If you mean it, {declare}."
+    def warn_of_restrictions(self) -> dict[Difference, str]:
+        """Return a warning for each line with an undeclared restriction: what it does, the danger, and its remedy.
+
+        One line in the spec declares them all, so only the last warning gives that line.
+        """
+        warnings = {}
+        for restriction, text in self.restrictions(self.undeclared).items():
+            warnings[restriction] = f"{text} That can hide a loss."
+            if restriction.remedy:
+                warnings[restriction] += f" {restriction.remedy}."
+        if warnings:
+            declare = declaration_advice(RESTRICTS, [*self.declared, *self.undeclared], self.line)
+            warnings[next(reversed(warnings))] += f" To declare the restrictions that you mean, {declare}."
+        return warnings
 
     @property
     def code_warnings(self) -> list[str]:
         """The warnings about custom code, the undeclared restrictions first."""
         warnings = []
-        if undeclared := " ".join(self.restrictions(self.undeclared).values()):
-            warnings.append(f"{undeclared} {self.advice}")
+        if undeclared := " ".join(self.warn_of_restrictions().values()):
+            warnings.append(undeclared)
         if not_compared := self.text(CaveatKind.NOT_COMPARED):
             warnings.append(not_compared)
         return [*warnings, *map(str, self.caveats(CaveatPlacement.ASIDE))]
@@ -163,7 +170,8 @@ class Findings:
         sentences += (f"As declared, the shortcut {shortcut.name} is not proved to be safe." for shortcut in shortcuts)
         variables = dict.fromkeys(name for names in self.effects.values() for name in names)
         if variables:
-            sentences.append(f"Custom code changes the effect of {listed([*self.effects])} on {listed([*variables])}.")
+            actions = listed([*self.effects])
+            sentences.append(f"{self.subject.capitalize()} changes the effect of {actions} on {listed([*variables])}.")
         return " ".join(sentences).strip()
 
     @property
@@ -176,9 +184,9 @@ class Findings:
         """The sentences that qualify the headline of a check that passed."""
         restricts = ""
         if self.undeclared:
-            restricts = f"But custom code restricts {listed(self.undeclared)}."
+            restricts = f"But {self.subject} restricts {listed(self.undeclared)}."
         elif self.restricted:
-            restricts = f"As declared, custom code restricts {listed(self.restricted)}."
+            restricts = f"As declared, {self.subject} restricts {listed(self.restricted)}."
         return " ".join(filter(None, (restricts, self.assuming, self.text(CaveatKind.WEAKENED))))
 
     def document(self) -> dict[str, Any]:
@@ -206,7 +214,9 @@ def _describe_restriction(cause: Difference, names: str) -> str:
     """Say what the line of a restriction does to the actions with these names."""
     line = cause.place.portable if cause.place else "Custom code"
     if cause.what:
-        return f"{line} lets {names} {cause.what}."
+        return f"{line} lets {names} {cause.what.partition('. ')[0]}."
+    if cause.has_lost_effect:
+        return f"{line} leaves {names} without effect in some states."
     by_kind = {
         BLOCKS: f"blocks {names} in some states",
         REMOVES: f"removes {names}",
@@ -238,7 +248,13 @@ def design_of(spec: Spec, stopped: Stopped | None = None, any_size: Collection[s
             findings = tuple(_compare_with_base(spec.window(), stopped, {*any_size, *spec.unbounded}))
     except TidegaugeError as error:
         findings = (Caveat(CaveatKind.NOT_COMPARED, f"{_NOT_COMPARED}: {error}", RESTRICTS),)
-    return Findings(findings, spec.document.data.get(RESTRICTS, ()), line_in_own_file(spec, RESTRICTS))
+    return attach_declarations(spec, findings)
+
+
+def attach_declarations(spec: Spec, findings: tuple[Difference | Caveat, ...]) -> Findings:
+    """Return the findings together with the restrictions that the spec declares."""
+    subject = "your edit" if traits_of(spec.protocol_source).edits() else "custom code"
+    return Findings(findings, spec.document.data.get(RESTRICTS, ()), line_in_own_file(spec, RESTRICTS), subject)
 
 
 def describe_assumptions(spec: Spec, without: Collection[str] = ()) -> dict[str, str]:
@@ -300,7 +316,7 @@ def _compare_with_base(spec: Spec, stopped: Stopped | None, any_size: Collection
             return _find_replacements(spec.full_protocol(), spec.protocol_source.protocol(), spec.invariants)
         return ()
     if stopped is Stopped.INTERRUPTED or stopped is Stopped.TIME_LIMIT:
-        return [Caveat(CaveatKind.NOT_COMPARED, f"{_NOT_COMPARED}: {stopped.text}.", RESTRICTS)]
+        return [Caveat(CaveatKind.NOT_COMPARED, f"{_NOT_COMPARED}, since the check stopped early.", RESTRICTS)]
     larger_spec = raise_bounds_above_constants(spec, any_size)
     all_differences = _find_differences(larger_spec)
     changes = [difference for difference in all_differences if difference.kind == CHANGES]

@@ -31,12 +31,15 @@ class Difference(NamedTuple):
     kind: str
     place: SourceLocation | None = None  # the line of the guard or assignment
     variable: str = ""  # what is assigned
-    # If the step breaks a modelling rule, such as that every commit is recorded: the words after "lets ACTION …"
+    # If the step breaks a modelling rule, such as that every commit is recorded: the words after "lets ACTION …".
+    # A second sentence, if there is one, says how to keep the rule.
     what: str = ""
     text: str = ""  # if set, the wording that replaces the default for this kind
     is_remote: bool = False  # the step uses a variable of another broker or the controller
     # It does so by sending and handling a request in one step, as the shipped fetch does.
     is_merged: bool = False
+    # The step can still run, but may do nothing. That is declared like a stricter guard, so its kind is `BLOCKS`.
+    has_lost_effect: bool = False
 
     @property
     def name(self) -> str:
@@ -45,3 +48,10 @@ class Difference(NamedTuple):
         The two differ, so that declaring a stricter guard does not also excuse, say, a commit that is not recorded.
         """
         return f"{self.action}:{self.variable}" if self.what else self.action
+
+    @property
+    def remedy(self) -> str:
+        """How to avoid this restriction, without a full stop, or "" if no advice fits it."""
+        if self.is_remote:
+            return "No actor can use another's variables, so send a message instead"
+        return self.what.partition(". ")[2]

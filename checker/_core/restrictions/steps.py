@@ -119,7 +119,7 @@ class _StepComparison:
             yield from (Difference(step.action, BLOCKS, location) for location in locations or [None])
         effects = [effect for design_step in design_steps for effect in self._compare_effects(design_step, step)]
         if effects and self._can_become_no_op(step, design_steps):
-            yield Difference(step.action, BLOCKS)
+            yield Difference(step.action, BLOCKS, has_lost_effect=True)
         yield from effects
 
     def _can_become_no_op(self, step: Step, design_steps: list[Step]) -> bool:

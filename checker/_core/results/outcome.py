@@ -19,15 +19,14 @@ from typing import TYPE_CHECKING, Final, NamedTuple
 
 from tidegauge.checker._base.text import agreeing, listed
 from tidegauge.checker._base.verdict import InconclusiveReason, ReasonKind, Stopped, Verdict
-from tidegauge.checker._core.restrictions.design import Findings, collect_findings
+from tidegauge.checker._core.restrictions.design import Findings, attach_declarations, collect_findings
 from tidegauge.checker._core.restrictions.difference import Difference
 from tidegauge.checker._core.results.account import KNOWN, LAST, SCENARIO, Account
 from tidegauge.checker._core.trace import Trace
 from tidegauge.checker.options import QUICK, SEARCH
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind
-from tidegauge.checker.spec._internal.keys import RESTRICTS
-from tidegauge.checker.spec._internal.meaning import line_in_own_file, unused_action_caveats
+from tidegauge.checker.spec._internal.meaning import unused_action_caveats
 from tidegauge.model.errors import ExitCode, ModelFault, SourceLocation
 
 if TYPE_CHECKING:
@@ -217,9 +216,7 @@ class Outcome:
     def _findings(self, spec: Spec) -> Findings:
         """Return all that qualifies the verdicts, beside the spec's declarations. Reports and gates read only this."""
         findings = *self._spec_findings(spec).found, *self._noted, *self._vacuity_caveats()
-        return Findings(
-            tuple(dict.fromkeys(findings)), spec.document.data.get(RESTRICTS, ()), line_in_own_file(spec, RESTRICTS)
-        )
+        return attach_declarations(spec, tuple(dict.fromkeys(findings)))
 
     def _spec_findings(self, spec: Spec) -> Findings:
         """Return the findings about the spec and its custom code.

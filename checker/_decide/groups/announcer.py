@@ -41,16 +41,18 @@ class Announcer:
                 )  # without the details
         for description, names in names_by_result.items():
             statement = f"{listed(names)} {agreeing(len(names), 'are')} {description}"
-            report_interim_result(
-                self._observer, f"So far: {statement}. Still open: {listed(self._list_open_questions())}."
-            )
+            report_interim_result(self._observer, f"So far: {statement}. {self._describe_remaining_work()}")
+
+    def _describe_remaining_work(self) -> str:
+        """Say what is still to come. The text is never empty, so that no line reads as the final verdict."""
+        questions = self._list_open_questions()
+        return f"Still open: {listed(questions)}." if questions else "Preparing the report."
 
     def _list_open_questions(self) -> list[str]:
-        """List what the report may yet add. The list is never empty, so that no line reads as the final verdict."""
         verdicts = self._latest_verdicts.values()
         questions = [prop.name for prop in verdicts if prop.verdict is Verdict.INCONCLUSIVE]
         if any(prop.verdict is Verdict.VIOLATED for prop in verdicts):
-            return [*questions, "the trace to report"]
+            return questions
         # `is_about_runs` marks a temporal property or `Recoverability`, as opposed to an invariant.
         scopes = [prop._bounds for prop in verdicts if prop._bounds and not prop.is_about_runs]
         if self._tries_all_sizes and not all(map(is_for_all_sizes, scopes)):

@@ -2,8 +2,8 @@
 
 `Group.run_plan` advances the checklist at each `EndOfStage` in a plan. The observer then displays, for example:
 
-    ✓ Check of short runs
-    … Proof within bounds, or a deep counterexample
+    ✓ Searching short runs
+    … Proof within bounds, or searching long runs
     · Search for whatever is still open
 """
 

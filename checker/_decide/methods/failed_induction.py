@@ -93,7 +93,7 @@ def record_review(check: BoundedCheck, certificate: InductionCertificate) -> Non
         command = checking(check.spec).replace(" check ", " lemmas ", 1)
         first_problem_lines = proof_review.format_lines(max_claims=1)  # the other problems are only named
         check.update_notes(
-            to_write=(*first_problem_lines, f"For the rest, and for each further round: {command}"), is_reviewed=True
+            to_write=(*first_problem_lines, f"To see every step that breaks the proof: {command}"), is_reviewed=True
         )
     _show_failure(check)
 
@@ -161,10 +161,10 @@ def _describe_step_failures(
         actions = dict.fromkeys(
             protocol.steps[failure.step or 0].action for failure in failures if failure.name == name
         )
-        yield f"Needs a lemma: {_describe_predicate(predicates[name])}"
+        yield f"Not proved: {_describe_predicate(predicates[name])}"
         yield f"  Broken by {listed([*actions])}."
     if remaining_names := names[_MAX_DESCRIBED:]:
-        yield f"These need one too: {listed(remaining_names)}."
+        yield f"Also not proved: {listed(remaining_names)}."
 
 
 def _describe_predicate(predicate: Predicate) -> str:

@@ -148,7 +148,7 @@ def search_remainder(check: BoundedCheck, budget: int | None) -> Iterator[Eviden
     users_limit = check.options.max_states
     summary, evidence = _search_open_goals(check, replace(check.options, max_states=users_limit or budget))
     if budget and not users_limit and summary.stop_reason is Stopped.MAX_STATES:
-        advice = f"Under quick it is {budget:,}; --max-states raises it."
+        advice = f"Under quick it is {budget:,}, unless --max-states is given."
         summary = replace(summary, statistics=replace(summary.statistics, _advice=advice))
     yield summary
     yield from evidence

@@ -58,7 +58,9 @@ class FaultModel:
         """Return the text that completes "assuming that …". `original_text` is the original's assumption on crashes."""
         texts = [self._describe_crash_assumption(original_text)]
         stored_cells = (
-            cell for cell in self._pair.added_cells if cell.path.names[0] not in networks(self._copy.variables)
+            cell
+            for cell in self._pair.added_cells
+            if cell.path.names[0] not in networks(self._copy.variables) and declared_name(cell) not in _MESSAGE_FIELDS
         )
         if surviving_names := [
             *dict.fromkeys(cell.path._variable for cell in stored_cells if self._survives_crash(cell))

@@ -191,7 +191,10 @@ def _require_usable_folder(folder: Path) -> str:
     name = folder.absolute().name
     if _VALID_NAME.fullmatch(name) is None:
         message = f"{name!r} cannot be the name of a project: specs and tests are called after it"
-        raise UsageError(message, instead="Use letters, digits, - and _, such as our-policy")
+        raise UsageError(
+            message,
+            instead="Start with a letter from A to Z, and join letters and digits by a single - or _, as in our-policy",
+        )
     if os.path.lexists(folder) and not (folder.is_dir() and not any(folder.iterdir())):
         raise OutputError(f"{folder} is there already", instead="Name a folder that is new or empty")
     return name

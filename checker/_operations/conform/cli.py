@@ -33,6 +33,7 @@ from tidegauge.checker._operations.conform.fixes.cli import command as fixes_com
 from tidegauge.checker._operations.conform.jars import DEFAULT
 from tidegauge.checker._operations.conform.report import conform_document, conform_lines, exit_code, replay_lines
 from tidegauge.checker._operations.conform.rings import QUICK, ask_again, compare
+from tidegauge.checker.cli._project import load_spec_or_project
 from tidegauge.checker.cli.emit import emit, require_writable
 from tidegauge.checker.cli.options import PATH, document_options, output_options
 from tidegauge.checker.spec import load_spec
@@ -188,7 +189,7 @@ def _fuzz_command(
     search = fuzzing.Search(version, seed, fuzzing.event_groups(kinds), classes=patch)
     require_writable(output, json_file)
     if against is not None:
-        model = against_model.Model(load_spec(against))
+        model = against_model.Model(load_spec_or_project(against))
         comparison = against_model.Comparison(version, seed, model, search.groups, is_careful=careful)
         return _fuzz_against(comparison, walks, patch, output, json_file, quiet)
     if careful:
@@ -268,7 +269,7 @@ def replay(file: Path, version: str | None, against: str | None, patch: Path | N
 def _load_model_for_replay(file: Path, stored_spec: object, requested_spec: str | None) -> against_model.Model | None:
     """A spec may run code, so a stored file chooses only among the shipped ones."""
     if requested_spec is not None:
-        return against_model.Model(load_spec(requested_spec))
+        return against_model.Model(load_spec_or_project(requested_spec))
     if stored_spec is None:
         return None
     if not isinstance(stored_spec, str) or stored_spec not in shipped_specs():

@@ -12,7 +12,7 @@ from pathlib import Path
 import click
 
 from tidegauge.checker._commands.report.console import live_progress, warn
-from tidegauge.checker._core.trace.trace_file import load, trace_path
+from tidegauge.checker._core.trace.trace_file import load
 from tidegauge.checker._operations.conform.jars import DEFAULT
 from tidegauge.checker._operations.lab.patch import read_patch
 from tidegauge.checker._operations.lab.pauses import with_pauses
@@ -23,6 +23,7 @@ from tidegauge.checker._operations.lab.run import run_plan
 from tidegauge.checker._operations.lab.scenarios import SCENARIOS, scenario_plan
 from tidegauge.checker._operations.lab.settings import CONTROLLER, name_of, parse_controls
 from tidegauge.checker.cli import completion
+from tidegauge.checker.cli._project import find_trace
 from tidegauge.checker.cli.emit import emit, require_writable
 from tidegauge.checker.cli.options import PATH, beside_trace, document_options
 from tidegauge.checker.spec import NOTHING_KNOWN, Known
@@ -115,7 +116,7 @@ def _load_plan(name: str, model_options: Known, version: str, controls: dict[str
             raise UsageError(f"{name} has no model", instead="Leave out --spec, --policy, --protocol and --invariants")
         return scenario_plan(name, version, controls)
     try:
-        path = trace_path(name)
+        path, model_options = find_trace(name, model_options)
     except UsageError as error:
         if is_slip(name, SCENARIOS):
             error.instead = nearest(name, SCENARIOS)

@@ -149,7 +149,7 @@ def cluster_text(replicas: int, min_isr: int) -> str:
 
 
 def scope_text(bounds: Collection[tuple[str, int | str]]) -> str:
-    """Say where a verdict applies: `for all sizes (3 replicas, min insync 2)`, or `within bounds (…)`."""
+    """Say where a verdict applies: `for all sizes (3 replicas, min ISR 2)`, or `within bounds (…)`."""
     fixed_bounds = {name: value for name, value in bounds if isinstance(value, int)}
     if is_for_any_cluster(bounds):
         return f"for all sizes and any cluster{f' ({in_words(fixed_bounds)})' if fixed_bounds else ''}"

@@ -294,7 +294,7 @@ def test_progress_knows_the_size_from_the_spec_or_from_the_last_time(tmp_path: P
 
 def test_bounds_are_words_and_unused_ones_are_left_out() -> None:
     assert bounds_text(spec()) == "3 replicas, log size 2, 1 record, 3 epochs"
-    assert bounds_text(with_crashes("x")) == "3 replicas, log size 1, 1 record, 3 epochs, 1 crash, min insync 2"
+    assert bounds_text(with_crashes("x")) == "3 replicas, log size 1, 1 record, 3 epochs, 1 crash, min ISR 2"
 
 
 @pytest.mark.parametrize(
@@ -304,7 +304,7 @@ def test_bounds_are_words_and_unused_ones_are_left_out() -> None:
         ({"processes": 2, "entries": 0, "indices": 3}, "2 processes, 0 entries, 3 indices"),
         (
             {"crashes": 1, "losses": 1, "batches": 1, "caches": 1, "boxes": 1},
-            "1 crash, 1 lossy crash, 1 batch, 1 cache, 1 box",
+            "1 crash, 1 crash that loses records, 1 batch, 1 cache, 1 box",
         ),
         ({"free_nodes": 1, "log_size": 1, "progress": 2}, "1 free node, log size 1, progress 2"),
     ],

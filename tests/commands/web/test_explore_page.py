@@ -180,8 +180,9 @@ def test_three_replicas_and_every_step_fit_a_laptop(browser: Browser, tmp_path: 
     assert each("#past, #here", "scrollTop") == [0, 0]
     assert max(each(".lane, #steps li", "getBoundingClientRect().bottom")) < 880
     assert len(explorer.view(walk).broken) > 1
-    banner, cause = each("#broken summary", "innerText")
+    banner, cause = each("#broken summary, .cause summary", "innerText")
     assert f"step {each('#steps .turning .number', 'innerText')[0]} " in cause
+    assert "lacks" in browser.text("#broken .lost")
     assert banner.startswith("NoAcknowledgedLoss")
     listed = each("#properties section li", "textContent")
     assert all(name in text for name, text in zip(load_spec(spec).invariants, listed, strict=True))

@@ -303,7 +303,7 @@ def test_a_third_broker_is_no_party_to_the_request():
 
 @pytest.mark.parametrize(("line", "is_remote"), [("require(state.quorum.isr)", True), ("require(own.log)", False)])
 def test_the_advice_for_a_remote_read_is_a_message(line, is_remote):
-    assert ("send a message" in findings(after(NOTES, line)).advice) == is_remote
+    assert ("send a message" in " ".join(findings(after(NOTES, line)).warnings)) == is_remote
 
 
 # Seven designs

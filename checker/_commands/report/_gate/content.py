@@ -7,7 +7,7 @@ notices, which only warn. Two traces have the `same_story` if a report need show
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 from dataclasses import replace
 from pathlib import Path
 from typing import Final, NamedTuple
@@ -24,8 +24,9 @@ from tidegauge.checker._commands.report.findings import (
 )
 from tidegauge.checker._commands.report.labels import is_warning, label_of
 from tidegauge.checker._commands.report.meaning import meaning_notes
-from tidegauge.checker._commands.report.one_screen.verdicts import holds_text
+from tidegauge.checker._commands.report.one_screen.verdicts import describe_good_verdict
 from tidegauge.checker._commands.suite.judgement import PRECEDENCE, Finding, Gate, Kind, SpecResult
+from tidegauge.checker._core.results.outcome import InvariantOutcome, Outcome
 from tidegauge.checker._core.trace import Trace
 from tidegauge.checker._explain.cause import cause_of
 from tidegauge.checker._explain.story import same_story
@@ -52,6 +53,8 @@ class Entry:
         self.name = judged.name
         self.time = time_text(judged)
         self.status = status_label(status(judged))
+        #: Whether the terminal has the layout of `check` for it. The shipped specs are too many for that.
+        self.is_shown_in_full = judged.outcome is not None and not shipped_name(Path(judged.file))
         findings = sorted((*judged.surprises, *judged.notices), key=lambda finding: is_warning(judged, finding))
         self.folded = [finding for finding in findings if _follows_from_violation(judged, finding)]
         self.items = [_make_item(judged, finding, repository) for finding in findings if finding not in self.folded]
@@ -110,17 +113,19 @@ class Entry:
             return "".join(_take_first_sentence(item.finding.sentence) for item in self.items[:1])
         return self._describe_expected_results() or "."
 
+    def select_expected_verdicts(self, outcome: Outcome) -> tuple[InvariantOutcome, ...]:
+        unexpected = {finding.name for finding in self.judged.surprises}
+        decided = (invariant for invariant in outcome.invariants if invariant.verdict is not Verdict.INCONCLUSIVE)
+        return tuple(invariant for invariant in decided if invariant.name not in unexpected)
+
     def _describe_expected_results(self) -> str:
         spec = self.judged.spec
         outcome = self.judged.outcome
         if not (spec and outcome):
             return ""
         names: dict[str, list[str]] = {}
-        unexpected = {finding.name for finding in self.judged.surprises}
-        for invariant in (invariant for invariant in outcome.invariants if invariant.name not in unexpected):
-            expected = f"violated, as expected ({steps_text(invariant.steps or 0)})"
-            text = holds_text(spec, invariant) if invariant.verdict is Verdict.HOLDS else expected
-            names.setdefault(text, []).append(invariant.name)
+        for invariant in self.select_expected_verdicts(outcome):
+            names.setdefault(describe_good_verdict(spec, invariant), []).append(invariant.name)
         parts = [f"{listed(group)}: {text}" for text, group in names.items()]
         parts += [finding.fact for finding in self.judged.findings if finding.name == "proof" and finding.passed]
         if outcome._scenarios:
@@ -164,8 +169,8 @@ def heading(gate: Gate) -> str:
     return f"FAILED: {failed} of {specs}{qualifier}" if failed else f"PASSED: {specs}"
 
 
-def notes(gate: Gate) -> Iterator[str]:
-    """What was left out, and what qualifies the good verdicts."""
+def notes(gate: Gate, without: Collection[str] = ()) -> Iterator[str]:
+    """What was left out, and what qualifies the good verdicts of all specs but those named in `without`."""
     skip_reasons = "hidden or not a spec", "a machine that no spec names"
     yield from (f"Skipped ({skip_reasons[file.lower().endswith('.py')]}): {file}" for file in gate.skipped)
     passed = [spec_result.outcome for spec_result in gate.specs if spec_result.outcome and not spec_result.surprises]
@@ -175,4 +180,5 @@ def notes(gate: Gate) -> Iterator[str]:
         bounds = " or ".join(dict.fromkeys(gap.bound for gap in unexercised if gap.bound))
         hold = f"{count_text(len(unexercised), 'invariants')} {agreeing(len(unexercised), 'hold')}"
         yield f"{hold}, not exercised at these bounds{bounds and f' (raise {bounds})'}. --strict fails on that."
-    yield from (*meaning_notes(gate.specs), *gate.remarks)
+    yield from meaning_notes(spec_result for spec_result in gate.specs if spec_result.name not in without)
+    yield from gate.remarks

@@ -10,6 +10,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterator
 from typing import Final
 
+from tidegauge.checker._base.limits import describe_phase
 from tidegauge.checker._base.sliced import flags_text, only_smaller_text
 from tidegauge.checker._base.text import (
     LABEL_WIDTH,
@@ -26,7 +27,7 @@ from tidegauge.checker._base.text import (
 from tidegauge.checker._base.verdict import Stopped, Verdict
 from tidegauge.checker._commands.report.reductions import reduction_summary
 from tidegauge.checker._core.restrictions.design import Findings
-from tidegauge.checker._core.results.account import LAST
+from tidegauge.checker._core.results.account import KNOWN, LAST
 from tidegauge.checker._core.results.outcome import PROOF, InvariantOutcome, Outcome
 from tidegauge.checker.options import QUICK, SEARCH
 from tidegauge.checker.spec import Spec
@@ -78,18 +79,21 @@ def scope_lines(spec: Spec, outcome: Outcome, width: int) -> Iterator[Line]:
             *format_conditions(spec, outcome, findings, width, ("bounds",)),
             *_format_vacuity_warnings(outcome, width),
         )
-        yield from labelled(
-            "recovery", " ".join(text for invariant in outcome.invariants for text in invariant._provisos), width
-        )
+        yield from format_provisos(outcome, width)
         yield from slice_lines(outcome, width, with_count=False)
     else:
         # The headline of a pass has the assumption, and each of its verdicts has the bounds.
-        is_pass = outcome.verdict is Verdict.HOLDS and not outcome.sought
-        yield from format_conditions(
-            spec, outcome, findings, width, ("fixes", "assumes", "bounds") if is_pass else ("fixes",)
-        )
+        omitted: tuple[str, ...] = ()
+        if outcome.verdict is Verdict.HOLDS and not outcome.sought:
+            omitted = ("fixes", "assumes", "bounds")
+        yield from format_conditions(spec, outcome, findings, width, omitted)
         yield from labelled("method", method_text(outcome), width)
         yield from (*slice_lines(outcome, width), *format_statistics(outcome, width, with_time=False))
+
+
+def format_provisos(outcome: Outcome, width: int) -> list[Line]:
+    provisos = (text for invariant in outcome.invariants for text in invariant._provisos)
+    return labelled("recovery", " ".join(provisos), width)
 
 
 def _scope_lines_for_trace(spec: Spec, outcome: Outcome, width: int) -> Iterator[Line]:
@@ -102,7 +106,7 @@ def _scope_lines_for_trace(spec: Spec, outcome: Outcome, width: int) -> Iterator
     ]
     yield from format_conditions(spec, outcome, Findings((*caveats,)), width, ("fixes", "merges", "assumes"))
     if any(invariant.verdict is Verdict.HOLDS for invariant in outcome.invariants) and findings.found:
-        yield from labelled("assumes", "--verbose lists the limits of what holds.", width)
+        yield from labelled("assumes", "--verbose lists the assumptions.", width)
     if "shorter" in (method := method_text(outcome)):
         yield from labelled("method", method, width)
     yield from slice_lines(outcome, width, with_count=False)
@@ -130,7 +134,7 @@ def format_conditions(
         ("starts from", traits_of(spec.protocol_source).initial_text()),
         ("notes", " ".join(spec.notes.split())),
         ("warning", " ".join(findings.code_warnings)),
-        ("custom code", findings.intended),
+        (findings.subject, findings.intended),
         ("sizes", findings.text(CaveatKind.SIZES)),
     ]
     if outcome and outcome._scenarios:
@@ -156,6 +160,8 @@ def method_text(outcome: Outcome) -> str:
     """Empty for the complete search, which is the default."""
     if outcome.method == SEARCH:
         return ""
+    if outcome._account.replayed == KNOWN:  # The user has never seen the shipped run that was replayed.
+        return "a shorter trace may exist"
     if outcome._account.replayed == LAST or (outcome._account.replayed and outcome.method != SIZELESS):
         return f"replay of {outcome._account.replayed}: a shorter trace may exist"
     if outcome.method == SIZELESS:
@@ -177,7 +183,7 @@ def method_text(outcome: Outcome) -> str:
         text += ", and nothing left to search" + (
             "; witnesses are reached by replayed traces" if outcome.reached else ""
         )
-    return text if outcome.explored.complete else f"{text}. Only actions with custom code are tested for being enabled."
+    return text if outcome.explored.complete else f"{text}. Only actions with your code are tested for being enabled."
 
 
 def slice_lines(outcome: Outcome, width: int, with_count: bool = True) -> Iterator[Line]:
@@ -206,7 +212,7 @@ def _format_explored(outcome: Outcome, width: int) -> Iterator[Line]:
 
 
 def _describe_time(outcome: Outcome) -> str:
-    """`0.30 s of search, 905,000 states a second; 2.70 s in all (staging 0.19 s, …)`."""
+    """`0.30 s of search, 905,000 states a second; 2.70 s in all (compiling 0.19 s, …)`."""
     explored = outcome.explored
     rate = f"{rate_text(explored.states_per_second)} states a second"
     search = f"{seconds_text(explored.seconds)} of search, {rate}"
@@ -214,7 +220,7 @@ def _describe_time(outcome: Outcome) -> str:
 
 
 def _describe_phases(outcome: Outcome) -> str:
-    phase_times = ", ".join(f"{name} {seconds_text(spent)}" for name, spent in outcome.phases.items())
+    phase_times = ", ".join(f"{describe_phase(name)} {seconds_text(spent)}" for name, spent in outcome.phases.items())
     return f"{seconds_text(sum(outcome.phases.values()))} in all ({phase_times})" if phase_times else ""
 
 

@@ -9,7 +9,8 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
-from tidegauge.checker._base.text import Line, Style, one_line, wrap, wrapped
+from tidegauge.checker._base.text import Line, Style, one_line, steps_text, wrap, wrapped
+from tidegauge.checker._base.verdict import Verdict
 from tidegauge.checker._core.results.outcome import PROOF, InvariantOutcome, Outcome, surprise
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.caveats import CaveatKind
@@ -17,8 +18,10 @@ from tidegauge.checker.spec._internal.meaning import scope_text
 from tidegauge.checker.spec.wording import bounds_text
 
 
-def holds_text(spec: Spec, invariant: InvariantOutcome) -> str:
-    """A good verdict with its scope: `holds, proved for all sizes (3 replicas, min insync 2)`."""
+def describe_good_verdict(spec: Spec, invariant: InvariantOutcome) -> str:
+    """A good verdict with its scope: `holds, proved for all sizes (3 replicas, min ISR 2)`."""
+    if invariant.verdict is Verdict.VIOLATED:  # A gate passes if the spec expects that.
+        return f"violated, as expected ({steps_text(invariant.steps or 0)})"
     bounds = bounds_text(spec)
     scope = scope_text(invariant._bounds) or (f"within bounds ({bounds})" if bounds else "in every reachable state")
     verdict = "holds, proved" if invariant.method == PROOF else "holds"
@@ -32,7 +35,7 @@ def verdict_lines(spec: Spec, outcome: Outcome, width: int) -> Iterator[Line]:
     names = [invariant.name for invariant in outcome.invariants]
     previous_scope = ""
     for invariant in outcome.invariants:
-        text = holds_text(spec, invariant)
+        text = describe_good_verdict(spec, invariant)
         style = Style.WARNING if invariant.unexercised else Style.GOOD
         if limits := outcome._findings(spec).text(CaveatKind.IN_FLIGHT):
             text = f"{text}, with {limits}"
@@ -42,6 +45,8 @@ def verdict_lines(spec: Spec, outcome: Outcome, width: int) -> Iterator[Line]:
         previous_scope = scope
         first, *rest = wrap(f"{one_line(invariant.name):{min(32, max(map(len, names)))}}  {text}", width - 2)
         yield from (*wrapped(first, width, style, "  "), *wrapped(" ".join(rest), width, style, "    "))
+        if invariant.verdict is Verdict.VIOLATED:
+            continue
         for note in (
             outcome._findings(spec).text(CaveatKind.SKIPS, name=invariant.name),
             surprise(spec, invariant) and f"the spec expects: {surprise(spec, invariant)}",

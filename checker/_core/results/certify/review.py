@@ -99,7 +99,7 @@ class Review:
 
     def _format_claim(self, claim: UnprovedClaim) -> Iterator[str]:
         """Yield a claim's title, and the run that refutes it or the step that breaks it."""
-        title = "False" if claim.failure_kind is FailureKind.FALSE else "Needs a lemma"
+        title = "False" if claim.failure_kind is FailureKind.FALSE else "Not proved"
         name = f"{claim.name} (yours)" if claim.is_user_written else claim.name
         yield " ".join((f"{title}: {name}.", *claim.summary.split()))
         if run := claim.run:

@@ -1,0 +1,110 @@
+"""A project's folder stands for its spec or its last counterexample, and its reports say each thing once."""
+
+from pathlib import Path
+
+import pytest
+from command_line import tidegauge
+
+from tidegauge.checker._base.verdict import InconclusiveReason, ReasonKind, Stopped
+from tidegauge.checker._commands.report.error_stream import quote_source
+from tidegauge.checker._commands.report.one_screen.inconclusive import explain_inconclusive
+from tidegauge.checker._core.results.outcome import unfinished
+from tidegauge.model.errors import SourceLocation
+
+pytestmark = pytest.mark.usefixtures("elsewhere")
+
+COUNTER = """\
+from tidegauge.model.language import Range, action, invariant, protocol, require
+
+def counter():
+    @action
+    def count(state):
+        require(state.x < LIMIT)
+        state.x = state.x + 1
+
+    @invariant
+    def low(state):
+        return state.x < 5
+
+    return protocol("counter", variables={"x": Range(0, 9)}, actions=[count], invariants=[low])
+"""
+SPEC = 'title = "Counts"\nprotocol = "counter.py:counter"\ninvariants = ["Low"]\n[expect]\nLow = "holds"\n'
+
+
+def write_project(limit):
+    Path("ours").mkdir(exist_ok=True)
+    Path("ours/counter.py").write_text(COUNTER.replace("LIMIT", str(limit)), encoding="utf-8")
+    Path("ours/counter.toml").write_text(SPEC, encoding="utf-8")
+
+
+def test_a_folder_stands_for_its_spec_and_then_for_its_counterexample():
+    write_project(6)
+    assert tidegauge("explain", "ours").code == 2
+    assert tidegauge("check", "ours").code == 1
+    for command in ("explain", "replay"):
+        assert tidegauge(command, "ours").code == 0
+    for command in ("show", "prove", "certify", "lemmas", "compare"):
+        assert tidegauge(command, "ours").code == tidegauge(command, "ours/counter.toml").code
+
+
+def test_the_explorer_opens_the_last_counterexample_only_while_it_applies(monkeypatch):
+    lengths = []
+    monkeypatch.setattr(
+        "tidegauge.checker.cli.explore._run_in_terminal", lambda _, walk: lengths.append(len(walk.steps))
+    )
+    write_project(6)
+    tidegauge("check", "ours")
+    for limit in (6, 4):
+        write_project(limit)
+        tidegauge("explore", "ours", "--terminal")
+    assert lengths == [5, 0]
+
+
+def test_of_several_specs_only_the_one_with_the_name_of_the_folder_is_chosen():
+    write_project(4)
+    Path("ours/other.toml").write_text(SPEC, encoding="utf-8")
+    assert tidegauge("check", "ours").code == 2
+    Path("ours/other.toml").rename("ours/ours.toml")
+    ended = tidegauge("check", "ours")
+    assert ended.code == 0
+    assert "ours/ours.toml" in ended.err
+
+
+def test_the_gate_prints_a_verdict_as_check_does():
+    write_project(4)
+    (verdict,) = (line for line in tidegauge("check", "ours").out.splitlines() if line.startswith("  Low"))
+    assert verdict in tidegauge("gate", "ours", "--workers=1").out.splitlines()
+
+
+@pytest.mark.parametrize("command", ["check", "gate"])
+def test_a_limit_is_named_once_with_its_flag(command):
+    write_project(4)
+    ended = tidegauge(command, "ours", "--max-states=2", "--no-cache", "--workers=1")
+    assert ended.code == 3
+    assert ended.unwrapped.count(Stopped.MAX_STATES.text) == ended.out.count("--max-states") == 1
+
+
+def test_a_limit_that_ends_several_parts_is_named_once():
+    limit = Stopped.TIME_LIMIT
+    outcome = unfinished((), limit)
+    for reason in (f"{limit.text.capitalize()} at slow.py:3.", f"Larger sizes are open: {limit.text}."):
+        outcome = outcome.with_reason(InconclusiveReason(ReasonKind.REQUEST, reason, limit))
+    text = explain_inconclusive(outcome)
+    assert [text.count(part) for part in ("time limit", "slow.py:3", "Larger sizes")] == [1, 1, 1]
+
+
+@pytest.mark.parametrize("command", ["check", "gate"])
+def test_an_error_quotes_its_line(command):
+    write_project("misspelt")
+    ended = tidegauge(command, "ours", "--workers=1")
+    assert ended.code == 2
+    assert "6 | require(state.x < misspelt)" in ended.out + ended.err
+
+
+def test_a_quotation_has_no_control_character_and_no_setting_of_a_broker():
+    for name in ("spec.toml", "server.properties"):
+        Path(name).write_text("password=\x1b[2J" + "x" * 1000, encoding="utf-8")
+    assert quote_source(SourceLocation("server.properties", 1)) == ""
+    quotation = quote_source(SourceLocation("spec.toml", 1))
+    assert quotation.isprintable()
+    assert 0 < len(quotation) < 130

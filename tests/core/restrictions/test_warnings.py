@@ -1,0 +1,47 @@
+"""A warning about a restriction says what the line really does, and gives only the advice that fits it."""
+
+import pytest
+from typed_edits import project
+
+from tidegauge.checker._core.restrictions.design import Findings, collect_findings
+from tidegauge.checker._core.restrictions.difference import BLOCKS, WEAKENS, Difference
+from tidegauge.checker.spec import load_spec
+from tidegauge.checker.spec._internal.meaning import assumption_of
+
+pytestmark = pytest.mark.usefixtures("elsewhere")
+
+TINY = "[bounds]\nreplicas = 2\nlog_size = 1\nrecords = 1\nepochs = 2"
+
+
+def test_each_restriction_gets_its_own_remedy_after_the_danger():
+    restrictions = (
+        Difference("elect", BLOCKS),
+        Difference("join", WEAKENS, variable="log", what="read another's log", is_remote=True),
+        Difference("tick", WEAKENS, variable="up", what="run while down. Add a guard"),
+    )
+    warnings = [*Findings(restrictions).warn_of_restrictions().values()]
+    assert ["send a message" in text for text in warnings] == [False, True, False]
+    assert ["restricts =" in text for text in warnings] == [False, False, True]
+    assert warnings[2].index("hide a loss") < warnings[2].index("Add a guard")
+
+
+@pytest.mark.slow
+def test_a_lost_effect_is_declared_like_a_guard_but_is_not_said_to_block():
+    guard = "    require(len(own.log) == len(source.log))\n"
+    assignment = "    own.high_watermark = min(source.high_watermark, len(own.log))\n"
+    findings = collect_findings(load_spec(project("", (guard + assignment, guard), TINY)))
+    assert findings.undeclared == ["fetch_nothing"]
+    assert [entry["kind"] for entry in findings.document()["restrictions"]] == [BLOCKS]
+    assert "blocks" not in " ".join(findings.warnings)
+
+
+@pytest.mark.slow
+def test_a_field_of_a_fetch_is_not_assumed_to_be_on_disk():
+    field = "    restarted: bool  # its sender"
+    edits = (
+        field,
+        f"    is_empty: bool\n{field}",
+        "last_epoch=last_epoch,",
+        "last_epoch=last_epoch, is_empty=not own.log,",
+    )
+    assert "is_empty" not in assumption_of(load_spec(project("messages", edits, TINY)))
