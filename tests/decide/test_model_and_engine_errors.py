@@ -171,7 +171,7 @@ def test_a_fault_in_a_policy_of_the_users_own_ends_the_command(
     out, err = capfd.readouterr()
     assert (code, out) == (2, "")
     assert err.startswith("tidegauge: error: ")
-    assert len(err.splitlines()) == 1
+    assert len(err.splitlines()) == 2, "the error, and the line that it quotes"
     assert "It happens after" in err
 
 

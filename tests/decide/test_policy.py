@@ -168,7 +168,7 @@ def test_a_faulty_file_gets_one_error_that_names_it(text):
     if text is not None:
         Path("faulty.py").write_text(text)
     ended = tidegauge("check", "--policy", "faulty.py")
-    assert (ended.code, ended.out, len(ended.err.splitlines())) == (2, "", 1)
+    assert (ended.code, ended.out, len(ended.messages)) == (2, "", 1)
     assert "faulty.py" in ended.err
 
 

@@ -37,6 +37,11 @@ class CommandExit:
     err: str
 
     @property
+    def messages(self) -> list[str]:
+        """The lines of the error stream, without the source lines that errors quote."""
+        return [line for line in self.err.splitlines() if not re.match(r"  \d+ \| ", line)]
+
+    @property
     def unwrapped(self) -> str:
         """Standard output as one line, for sentences that a narrow screen breaks."""
         return " ".join(self.out.split())

@@ -386,5 +386,5 @@ def test_quiet_leaves_the_exit_code() -> None:
 )
 def test_mistakes_get_a_sentence(arguments: tuple[str, ...], message: str) -> None:
     ended = tidegauge("mutate", *arguments)
-    assert (ended.code, ended.out, len(ended.err.splitlines())) == (2, "", 1)
+    assert (ended.code, ended.out, len(ended.messages)) == (2, "", 1)
     assert message in ended.err

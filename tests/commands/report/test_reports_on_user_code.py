@@ -183,7 +183,7 @@ def test_a_proof_is_short_and_states_its_assumption_once(command):
     assert short.count("rejoined") == short.count("merges") == 1
     assert command == "certify" or re.search("Durability +holds, proved .*3 replicas", short)
     assert command == "certify" or load_spec("strong/policy-kip-279").notes.strip() in " ".join(short.split())
-    assert ("staging" in short, "staging" in long) == (False, True)
+    assert ("translating" in short, "translating" in long) == (False, True)
 
 
 def test_the_checklist_ticks_only_what_succeeded_and_predicts_nothing():

@@ -93,5 +93,5 @@ def test_quick_limits_the_states_of_other_liveness(monkeypatch):
 )
 def test_what_it_does_not_cover_gets_one_error(subject):
     ended = tidegauge("check", *subject.split(), "--invariant", NAME)
-    assert (ended.code, ended.out, len(ended.err.splitlines())) == (2, "", 1)
+    assert (ended.code, ended.out, len(ended.messages)) == (2, "", 1)
     assert NAME in ended.err

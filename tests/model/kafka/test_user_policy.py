@@ -337,7 +337,7 @@ def test_a_policy_for_rules_that_look_at_whole_logs() -> None:
 def test_a_mistake_is_one_sentence_on_the_command_line() -> None:
     path = written(MISTAKES["symbolic value used as bool"], "there")
     ended = tidegauge("check", str(path))
-    assert (ended.code, ended.out, len(ended.err.splitlines())) == (2, "", 1)
+    assert (ended.code, ended.out, len(ended.messages)) == (2, "", 1)
     assert ended.err.startswith("tidegauge: error: there/my_policy.py:5: ")
 
 

@@ -367,7 +367,7 @@ def test_errors_are_reported_with_their_line(mistake: str, snapshot: SnapshotAss
 def test_a_mistake_is_one_sentence_on_the_command_line() -> None:
     path = written(MISTAKES["misspelt name in an action"], folder="there")
     ended = tidegauge("check", str(path))
-    assert (ended.code, ended.out, len(ended.err.splitlines())) == (2, "", 1)
+    assert (ended.code, ended.out, len(ended.messages)) == (2, "", 1)
     assert ended.err.startswith("tidegauge: error: there/my_protocol.py:11: ")
 
 
