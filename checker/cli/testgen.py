@@ -11,7 +11,6 @@ from tidegauge.checker.cli import completion
 from tidegauge.checker.cli.options import PATH, ModelChoice, model_options, search_options
 from tidegauge.checker.cli.specs import spec_of_one_size
 from tidegauge.checker.options import Options
-from tidegauge.checker.spec.search import find_specs
 from tidegauge.model.errors import ExitCode, ModelFault, UsageError
 
 
@@ -38,7 +37,7 @@ def command(
 
     if model.invariants:
         raise UsageError("testgen checks no property", instead="Leave out --invariant")
-    spec = spec_of_one_size(_find_spec(project), model, options)
+    spec = spec_of_one_size(project, model, options)
     try:
         with live_progress(quiet) as observer:
             summary = write_suite(spec, output, steps, seed, options, observer)
@@ -47,13 +46,3 @@ def command(
     console = Console(quiet)
     console.show(list(report_suite(summary, output, console.width)))
     return ExitCode.PASSED
-
-
-def _find_spec(project: str) -> str:
-    """Return the only spec in a folder. Any other name means what it does to `check`."""
-    if not Path(project).is_dir():
-        return project
-    specs = find_specs([project]).specs
-    if len(specs) != 1:
-        raise UsageError(f"{project} has {len(specs)} specs", instead="Name the spec or the machine to use")
-    return str(specs[0].path)

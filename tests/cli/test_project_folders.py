@@ -108,3 +108,8 @@ def test_a_quotation_has_no_control_character_and_no_setting_of_a_broker():
     quotation = quote_source(SourceLocation("spec.toml", 1))
     assert quotation.isprintable()
     assert 0 < len(quotation) < 130
+
+
+def test_an_empty_machine_is_called_empty():
+    Path("machine.py").touch()
+    assert "empty" in tidegauge("check", "machine.py").err

@@ -13,6 +13,7 @@ from dataclasses import asdict
 from pathlib import Path
 from typing import Any, Final
 
+from tidegauge.checker._base.limits import describe_phase
 from tidegauge.checker._base.text import (
     BLANK,
     Line,
@@ -149,7 +150,7 @@ def _format_summary(proof: Certification, width: int, short: bool) -> Iterator[L
         extent = f"{count_text(search.states, 'states')}, {'complete' if search.complete else 'not complete'}"
         result = f"model error: {search.fault}" if search.fault else extent
         yield from labelled("searched", "; ".join(filter(None, (bounds_text(search.spec), result))), width)
-    phases = ", ".join(f"{name} {seconds_text(spent)}" for name, spent in proof.phases.items())
+    phases = ", ".join(f"{describe_phase(name)} {seconds_text(spent)}" for name, spent in proof.phases.items())
     yield from labelled("time", "" if short else f"{seconds_text(sum(proof.phases.values()))} ({phases})", width)
 
 

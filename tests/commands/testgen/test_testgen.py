@@ -143,7 +143,7 @@ def test_a_project_must_name_one_spec():
     write_project()
     assert "not a spec" in generate(project="lock.py", code=2).err
     shutil.copy("spec.toml", "other.toml")
-    assert "2 specs" in generate(project=".", code=2).err
+    assert "several specs" in generate(project=".", code=2).err
 
 
 def test_a_suite_replaces_an_earlier_one_and_nothing_else():
