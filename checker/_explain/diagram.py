@@ -81,7 +81,7 @@ def follow(trace: Trace) -> tuple[list[Flight], list[tuple[Event | Note, ...]]]:
                 _end_flights,
                 telling.anything,
                 (),
-                {"trace": trace, "number": number, "flying": in_flight},
+                {"trace": trace, "number": number, "in_flight": in_flight},
             )
             network = trace.protocol._in_flight or (lambda _: ())
             pending_messages = telling.answer("listing the messages", network, list, (snapshot(trace.protocol, state),))
