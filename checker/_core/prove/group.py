@@ -8,6 +8,8 @@ interchangeable, the group has two elements: the identity, and their swap.
     >>> group = Group((Component("Replica", (1, 2)),), (Scalarset("Replica", 3),))
     >>> group.name, group.order, [permutation.image for permutation in group.transpositions()]
     ('Sym(B, C)', 2, [(0, 2, 1)])
+
+A `Permutation` is of one scalarset, and `image[i]` is the member that member i becomes.
 """
 
 from __future__ import annotations
@@ -77,6 +79,7 @@ class Group:
         count = self._count_members(component.scalarset)
         if len(component.members) == count:
             return str(count) if has_one_scalarset else component.scalarset
+        # A scalarset names its members A, B, C and so on.
         members = Scalarset(component.scalarset, count).members
         names = ", ".join(members[member] for member in component.members)
         return names if has_one_scalarset else f"{component.scalarset}: {names}"

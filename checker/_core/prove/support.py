@@ -6,6 +6,10 @@ on. A step that breaks a needed claim, even if all claims hold before it, is wha
 
 `_decide/methods/` uses the result to explain a failed proof, and `_heuristics/learn/` to select lemmas. It proves
 nothing.
+
+`_state` is a symbolic state that stands for any state, and its `holds` gives the SAT literal of a condition.
+`solver.prove(claim, premises)` answers `Proved`, `Refuted` with a state, or neither if it gives up. A `Dropped` records
+a claim's name with the state and the step that break it.
 """
 
 from __future__ import annotations
@@ -67,10 +71,12 @@ class SupportFinder:
 
     def is_implied(self, goal: Predicate) -> bool:
         """Return whether the claims imply the goal. The spare claims that this uses become needed."""
+        # No step is involved, so the premise is simply true.
         return self._prove_and_mark(self._state.holds(goal.expr), TRUE) == Proved()
 
     def close_under_steps(self, steps: Sequence[Step]) -> None:
         """Add the claims that the steps need to preserve the needed ones, and to stay within the domains."""
+        # Unless it is proved that values stay in their domains, that is one more claim, named `IN_DOMAINS`.
         if not self._certificate.in_domains:
             for step in steps:
                 self._check_step(
@@ -130,6 +136,7 @@ class SupportFinder:
         """Ask whether the goal follows from the premise and all claims. The spare ones that it uses become needed."""
         circuit = self._state.circuit
         for conjunct in circuit.conjuncts(goal):
+            # The solver assumes the needed claims already, so first try without any spare claim.
             if self._solver.prove(conjunct, [premise]) == Proved():
                 continue
             spare_claims = [*self._spare_claims.values()]

@@ -9,6 +9,9 @@ that says that a step preserves an invariant:
 
 A step changes few cells, so most of the invariant is the same literal in both states, and is encoded only once.
 Encoding raises `TooWide` if a number has too many possible values.
+
+A literal is a signed gate number, so a minus sign negates it. An integer has a literal `at_least(v)` for each of its
+values, and a Boolean cell is stored as 0 or 1.
 """
 
 from __future__ import annotations
@@ -184,12 +187,16 @@ class Symbolic:
             case Op.EQUAL:
                 return circuit.iff(*args) if expr.args[0].sort == BOOL else circuit.equal(*args)
             case Op.LESS:
+                # a < b is the negation of b <= a.
                 return -circuit.at_most(args[1], args[0])
             case Op.IF if expr.args[0].op is Op.LESS and {*expr.args[0].args} == {*expr.args[1:]}:
                 # A choice between the two numbers that it compares is their maximum or their minimum.
+                # The arguments are the condition and the two branches, so this tests for `b if a < b else a`. Unlike a
+                # general choice, a maximum over replicas has the same gates in any order, which makes symmetry easy to
+                # prove.
                 if expr.args[0].args[1] is expr.args[1]:
                     return circuit.maximum(args[1], args[2])
-                return circuit.maximum(args[1].negated(), args[2].negated()).negated()
+                return circuit.maximum(args[1].negated(), args[2].negated()).negated()  # min(a, b) = -max(-a, -b)
             case Op.IF:
                 return circuit.where(*args) if expr.sort == BOOL else circuit.choose(*args)
             case Op.CONSTANT:
@@ -197,6 +204,7 @@ class Symbolic:
                     return TRUE if expr.value else FALSE
                 return constant(expr.value)
             case Op.READ:
+                # The `value` of a read is the number of its cell.
                 return self.values[expr.value].at_least(1) if expr.sort == BOOL else self.values[expr.value]
             case Op.ADD:
                 with suppress(TooWide):  # a sum may fit only in the order in which it is written
