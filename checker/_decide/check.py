@@ -32,6 +32,7 @@ def decided(spec: Spec, options: Options, observer: Observer, command: Command) 
 
     If Ctrl-C or a resource limit ends the check, the outcome has the verdicts that were known by then.
     """
+    # The phases fill in the `Conclusion`. With `is_announced`, a waiting user may see verdicts as they arrive.
     conclusion = Conclusion(spec, options, options.clock(observer), command, is_announced=True)
     # Set two context variables for the duration of the check: its cache, and a fresh record of partial results.
     with switched(IN_USE, options.kept()), switched(PARTIAL_RESULTS, PartialResults()):
@@ -40,9 +41,11 @@ def decided(spec: Spec, options: Options, observer: Observer, command: Command) 
             # The next check replays this counterexample first, to see whether an edit has fixed it.
             if command.replays_last:
                 save_counterexample(spec, options, conclusion.build_outcome())
+            # A phase catches Ctrl-C to keep its evidence. Raise it again here, so that no optional analysis starts.
             if current_results().is_interrupted:
                 raise KeyboardInterrupt
             outcome = _run_optional_analyses(conclusion)
+        # a resource limit is raised as a subclass of this
         except KeyboardInterrupt as interruption:
             conclusion.limit = interruption
             outcome = conclusion.build_outcome()
@@ -67,4 +70,5 @@ def unless_saved(spec: Spec, outcome: Outcome) -> Outcome:
     """Return the outcome, made inconclusive if one of the spec's files was saved during the check."""
     change_message = saved_meanwhile(spec.files)
     reason = InconclusiveReason(ReasonKind.REQUEST, f"{change_message}; check again.")
+    # `reservations` has the outcome's reasons for being inconclusive, and none should be listed twice.
     return outcome.with_reason(reason) if change_message and reason not in outcome.reservations else outcome

@@ -35,6 +35,7 @@ class PartialResults:
         """Return the outcome of an interrupted check. A property without a recorded verdict is inconclusive."""
         empty_outcome = unfinished(spec.invariants, stop_reason)
         verdicts = tuple(self.verdicts.get(verdict.name, verdict) for verdict in empty_outcome.invariants)
+        # The method `QUICK` makes no promise that the counterexamples are shortest ones.
         outcome = replace(empty_outcome, invariants=verdicts, method=QUICK)
         for verdict in verdicts:
             if verdict.trace and verdict.trace.bounds:  # the report shows the bounds of its counterexample

@@ -47,6 +47,7 @@ def with_endings(outcome: Outcome, options: Options = DEFAULTS, observer: Observ
     for invariant in outcome.invariants:
         name = invariant.name
         trace = invariant.trace
+        # `outcome.invariants` also has the temporal properties, whose counterexamples cannot be counted this way.
         if trace is None or name not in trace.protocol.invariant_names:
             continue
         try:
@@ -72,6 +73,7 @@ def endings(trace: Trace, options: Options = DEFAULTS, observer: Observer = SILE
     if isinstance(trace.predicate, StepInvariant):
         raise UsageError("--all needs an invariant of one state, and this is an invariant of a step")
     invariant = trace.predicate.name
+    # Keep only this invariant, so that nothing else can end the search or add to its cost.
     protocol = trace.protocol.selecting([invariant], witnesses=())
     clock = options.clock(observer)
     symmetry = symmetry_report(protocol, options, clock)
@@ -114,6 +116,7 @@ class _ShortestTraces:
         for end in list(trace_counts)[:MAX_SHOWN]:
             trace = reported_trace if end == reported_end else self._build_trace(reported_trace, end)
             examples.append(Ending(trace, trace_counts[end]))
+        # The fields are the number of traces, the number of final states, and the examples.
         return Endings(sum(trace_counts.values()), len(trace_counts), tuple(examples))
 
     @cached_property
@@ -193,5 +196,6 @@ def _is_identity(permutation: Permutation) -> bool:
 def _permute_step(protocol: Protocol, step: Step, element: Element) -> Step | None:
     image: Step | None = step
     for permutation in element:
+        # `permuted_step` renames the replicas in a step's arguments, and gives None if no such step exists.
         image = image and protocol.permuted_step(image, permutation)
     return image

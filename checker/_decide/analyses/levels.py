@@ -23,9 +23,10 @@ MOST_STORED: Final = 2_000_000
 
 
 def first_level(search: Search, invariant: str) -> int:
-    """Return the first level on which the invariant is violated.
+    """Return the number of levels up to the first violation of the invariant, counting the level of the initial states.
 
-    Raises `UsageError` if the search has not finished such a level."""
+    Raises `UsageError` if the search has not finished such a level.
+    """
     exploration = search.exploration
     if (model_error := search.fault()) is not None:
         raise model_error
@@ -33,6 +34,7 @@ def first_level(search: Search, invariant: str) -> int:
         raise KeyboardInterrupt
     if exploration.complete:
         raise UsageError(f"{invariant} holds, so it has no counterexample")
+    # `FAIL_FAST` means that the search stopped after a level with a violation. Any other reason is a limit.
     if exploration.stopped is not Stopped.FAIL_FAST:
         raise UsageError(
             f"more than {exploration.distinct:,} states lie within the depth of the first violation of {invariant}",
@@ -46,12 +48,15 @@ def kept_levels(prepared: Prepared, search: Search) -> list[set[Words]]:
     """Return, for each level, the stored states that lie on a shortest counterexample."""
     from tidegauge.checker._core.compile.python_calls import mask_of, successors_of
 
+    # These two call the protocol's machine code on one state, which is packed into `Words`.
     violation_mask = mask_of(prepared.native)  # a bit for each invariant, and there is only one
     successors = successors_of(prepared.native)
     *earlier_levels, last_level = _split_into_levels(search)
     relevant_states = [{state for state in last_level if violation_mask(state) & 1}]
     for level in reversed(earlier_levels):
         targets = relevant_states[-1]
+        # The search stores one representative for all states that differ only in the names of replicas, so a successor
+        # is mapped to its representative before it is looked up.
         relevant_states.append(
             {state for state in level if _includes_target(targets, successors(state), search.packed_representative)}
         )

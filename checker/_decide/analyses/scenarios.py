@@ -36,6 +36,7 @@ def run_scenarios(spec: Spec) -> tuple[ScenarioResult, ...]:
     """Run the spec's scenarios. Raises `SpecError` for one that is not well formed.
 
     Like expectations, they are about the model that the file describes. So none runs if an option has changed that."""
+    # A `Table` reads a TOML table and knows the line of each key. The empty path stands for the whole file.
     scenarios = Table(spec.document, (), dict(spec.document.data)).table(SCENARIOS)
     if scenarios is None or not spec.is_as_written or spec.queries:
         return ()
@@ -51,6 +52,8 @@ def scenario_failure_outcome(spec: Spec, results: tuple[ScenarioResult, ...]) ->
     """Return the outcome that takes the place of a check if a scenario has failed."""
     if not any(scenario.failure for scenario in results):
         return None
+    # Every invariant starts as inconclusive, and those that a scenario's trace violates are then replaced. `QUICK` says
+    # that such a trace need not be a shortest one.
     outcome = unfinished(spec.invariants, Stopped.SCENARIO)
     traces = {scenario.trace.predicate.name: scenario.trace for scenario in results}
     violations = {name: InvariantOutcome(name, Verdict.VIOLATED, traces[name], method=QUICK) for name in traces}
@@ -78,7 +81,11 @@ def _run_scenario(spec: Spec, name: str, table: Table) -> ScenarioResult:
     invariants = [invariant for invariant in protocol.invariants if invariant.name not in expected_violated]
 
     def build_result(states: Sequence[State], failure: str, *key: str | int, goal: Predicate = WALK) -> ScenarioResult:
-        """Return the result of the run through `states`. `key` is the path to the table's line that has failed."""
+        """Return the result of the run through `states`. An empty `failure` is a pass.
+
+        `key` is the path to the table's line that has failed. `WALK` is a placeholder goal for a trace that violates
+        nothing.
+        """
         trace = replay(protocol, goal, states[0], steps[: len(states) - 1])
         return ScenarioResult(name, replace(trace, _scenario=name), table.place(*key), failure)
 
@@ -88,6 +95,7 @@ def _run_scenario(spec: Spec, name: str, table: Table) -> ScenarioResult:
         previous_state = None
         for index, state in enumerate(states):
             for goal in invariants:
+                # The previous state is needed for an invariant that relates the states before and after a step.
                 if not holds_on_arrival(goal, previous_state, state):
                     return build_result(states[: index + 1], f"It violates {goal.name}.", "steps", index - 1, goal=goal)
             previous_state = state
@@ -96,6 +104,7 @@ def _run_scenario(spec: Spec, name: str, table: Table) -> ScenarioResult:
             step = step_text(protocol, steps[steps_taken])
             reason = unmet_requirement(protocol, steps[steps_taken], final_state)
             return build_result(states, f"Step {steps_taken + 1}, {step}, is disabled. {reason}.", "steps", steps_taken)
+        # Turn the text into a formula for this state. `blaming` reports an error in it at the line of `then`.
         with blaming(table.place("then")):
             condition = Predicate("then", stage_for_state(final_state, spec, condition_text, "then"), None, "")
         if not evaluate(condition.expr, final_state):

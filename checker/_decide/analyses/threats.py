@@ -29,6 +29,7 @@ def with_threats(spec: Spec, outcome: Outcome, options: Options = DEFAULTS, obse
     `options` limit each search. If one of them reaches a limit or is interrupted by Ctrl-C, and a mutant might still
     violate some invariant, the result is inconclusive.
     """
+    # Temporal properties (`is_about_runs`) are left out, since the searches below only test invariants.
     invariants = [invariant for invariant in outcome.invariants if not invariant.is_about_runs]
     holding_names = [invariant.name for invariant in invariants if invariant.verdict is Verdict.HOLDS]
     undecided = tuple(invariant.name for invariant in invariants if invariant.verdict is Verdict.INCONCLUSIVE)
@@ -36,6 +37,8 @@ def with_threats(spec: Spec, outcome: Outcome, options: Options = DEFAULTS, obse
     search = _VacuitySearch(spec, holding_names, replace(options, fail_fast=False, coverage=False), observer)
     stop_reason = search.run()
     unthreatened = tuple(search.unthreatened)
+    # A report lists the threatened, the safe, the unknown and the already violated invariants, in that order. An
+    # invariant without a threat counts as safe only if no search was cut short, and otherwise as unknown.
     if stop_reason is None or not unthreatened:
         return replace(
             outcome,
@@ -86,6 +89,8 @@ class _VacuitySearch:
 
     def _search_mutant(self, prepared: Prepared, mutant_number: int) -> Iterator[Search]:
         """Search one mutant until it violates an unthreatened invariant, and repeat for as long as that succeeds."""
+        # A search ends at its first violation, although the same mutant may violate other invariants at a greater
+        # depth. So it is repeated for the remaining invariants.
         previous_count = None
         while self.unthreatened and previous_count != len(self.unthreatened):
             previous_count = len(self.unthreatened)

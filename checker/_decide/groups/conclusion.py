@@ -65,6 +65,7 @@ class Conclusion(Group):
         """Build the outcome of what is known now. After a limit it is never `holds`, so that no gate reuses it as a
         pass.
         """
+        # If the check was interrupted before it had a main outcome, use the verdicts that were recorded on the way.
         main_outcome = self.main_outcome or current_results().build_outcome(
             self.spec, reason_of(self.limit or KeyboardInterrupt())
         )
@@ -76,12 +77,15 @@ class Conclusion(Group):
             _found=self.findings,
             _is_sizeless=self.tried_all_sizes,
         )
+        # The inherited `limit` is the Ctrl-C or resource limit that has ended the check. It becomes a reason for an
+        # inconclusive outcome, unless some verdict has already given that reason.
         if self.limit is None:
             return outcome
         stop_reason = reason_of(self.limit)
         if all(reason.stopped is not stop_reason for reason in outcome.reasons):
             message = f"The check did not finish: {stop_reason.text}."
             outcome = outcome.with_reason(InconclusiveReason(ReasonKind.REQUEST, message, stop_reason))
+        # The report needs the findings even if the check ended before it collected them.
         return replace(outcome, _found=self.findings or collect_findings(outcome._spec or self.spec, stop_reason))
 
     def _add_recovery_verdict(self, main_outcome: Outcome) -> Outcome:
@@ -93,6 +97,7 @@ class Conclusion(Group):
         if recovery_verdict is None:
             return main_outcome
         shown_spec = main_outcome._spec  # the spec as the report shows it, if the checker has chosen its bounds
+        # That spec was made for the other properties, so give it all properties and the user's expectations again.
         if shown_spec:
             names = tuple(dict.fromkeys((*self.spec.invariants, recovery_verdict.name)))
             shown_spec = replace(shown_spec, invariants=names, expect=self.spec.expect)
@@ -104,4 +109,5 @@ class Conclusion(Group):
             phases=self.clock.seconds,
             _spec=shown_spec,
         )
+        # Mark `holds` as not exercised where the bounds are too small for a comparison in the user's code.
         return with_thresholds(merged_outcome, self.unreached_thresholds)

@@ -19,7 +19,10 @@ from tidegauge.checker.spec import Spec
 
 @dataclass
 class LivenessCheck(Group):
-    """The check of some temporal properties. Its result is the `outcome` of its last search."""
+    """The check of some temporal properties. Its result is the `outcome` of its last search.
+
+    The base class `Group` runs a plan, which is a list of searches, and asks `is_over` before each of them.
+    """
 
     spec: Spec
     property_names: Sequence[str]

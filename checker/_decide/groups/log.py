@@ -31,6 +31,7 @@ def log_row(name: str, bounds: Mapping[str, int], budget: int | None, evidence: 
     includes nested rows. If the row runs a nested plan at other bounds, only the nested rows show those bounds.
     """
     start_time = time.process_time()
+    # `switched` sets the context variable within the block, so that nested rows see this row's name.
     with switched(_RUNNING_ROWS, (*_RUNNING_ROWS.get(), name)) as row_names:
         try:
             yield

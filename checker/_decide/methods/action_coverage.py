@@ -82,6 +82,7 @@ class ActionCoverage:
     def never_enabled_goal(self, action: str) -> Predicate:
         """Return the invariant that no step of the action is enabled."""
         guards = [step.enabled for step in self.check.protocol.steps if step.action == action]
+        # The last two fields, the source line and the summary, are empty because no user wrote this invariant.
         return Predicate(f"{action} is never enabled", Formula(Shape.ATOM, negate(disjunction(guards))), None, "")
 
 
@@ -94,6 +95,7 @@ def cover_actions(check: BoundedCheck, max_states: int) -> Iterator[Evidence]:
     spec = check.spec
     assert spec is not None
     protocol = check.full_protocol
+    # `compute_once` gives the check's only `ActionCoverage`, which the proofs and the report read later.
     coverage = check.compute_once(ActionCoverage)
     # The list of a shipped spec is no claim of the user's: it only excuses actions in the specs that extend it.
     declared_dead = spec.never_enabled
@@ -101,6 +103,7 @@ def cover_actions(check: BoundedCheck, max_states: int) -> Iterator[Evidence]:
         declared_dead = ()
     expected_to_hold = {*check.protocol.invariant_names} - check.expected_violated
     may_prove = check.needs_proof or expected_to_hold
+    # `protocol_source.code` has the user's Python files, and is empty for a model that is entirely shipped.
     may_prove_user_code = may_prove and spec.protocol_source.code
     if may_prove_user_code:
         yield cover_by_shipped_runs(check)
@@ -110,6 +113,7 @@ def cover_actions(check: BoundedCheck, max_states: int) -> Iterator[Evidence]:
 
     actions_with_steps = {step.action for step in protocol.steps}.intersection(tracked_actions)
     # A step is an action with values for its parameters. An action without any step is dead, which needs no search.
+    # `Exhausted` is the evidence that its goals hold in every reachable state.
     yield Exhausted(
         check.scope, [coverage.never_enabled_goal(name) for name in tracked_actions if name not in actions_with_steps]
     )
@@ -124,6 +128,7 @@ def cover_actions(check: BoundedCheck, max_states: int) -> Iterator[Evidence]:
     excusable = actions_with_steps | shipped_actions.intersection(tracked_actions)
     excused = {name for name in excusable if not protocol.action_named[name].possible}
     coverage.tracked_actions = tracked_actions
+    # No excuse applies if the user claims that the action is dead, or if the user's code may be what blocks it.
     coverage.excused_actions = sorted(excused - {*declared_dead, *traits_of(spec.protocol_source).restricted_actions()})
 
 
@@ -134,6 +139,7 @@ def _find_actions_at_risk(check: BoundedCheck, spec: Spec) -> list[str]:
     protocol = check.full_protocol
     accounted_for = {*spec.never_enabled, *check.covered_actions}
     candidates = [action.name for action in protocol.actions if action.name not in accounted_for]
+    # Staging runs the model's Python to get its formulas. Whatever that code prints goes to standard error.
     with check.clock.phase("staging"), prints_aside():
         # Code that changes one of Kafka's variables can disable an action that has none of the user's code.
         may_affect_any = candidates and RESTRICTS in spec.document.data and changes_effects(spec)
@@ -143,6 +149,7 @@ def _find_actions_at_risk(check: BoundedCheck, spec: Spec) -> list[str]:
 
 
 def is_user_defined(definition: Action | Predicate) -> bool:
+    """Return whether the definition's source line is outside tidegauge's own files."""
     return bool(definition.place and not definition.place.is_ours)
 
 
@@ -153,6 +160,7 @@ def actions_with_user_code(protocol: Protocol, among: Container[str] | None = No
     candidates = [action for action in protocol.actions if among is None or action.name in among]
     user_defined = [action.name for action in candidates if is_user_defined(action)]
     shipped_names = (action.name for action in candidates if action.name not in user_defined)
+    # `_stagers` has the function that builds each action's steps.
     return [*user_defined, *(name for name in shipped_names if runs_custom_code(protocol._stagers.get(name)))]
 
 
@@ -199,6 +207,8 @@ def _search_for_actions(check: BoundedCheck, target_actions: set[str], max_state
     from tidegauge.checker._heuristics.width.search import WidthSearch
 
     options = replace(check.options, max_states=MAX_BFS_STATES, depth=None, workers=1, scratch=None)
+    # The sampler keeps only states that show something new, and so gets deep quickly. It is not needed if the check's
+    # short initial search has seen every state.
     sampler = WidthSearch(check.compiled_protocol, options, check.clock)
     is_small = check.short_search and check.short_search.statistics.explored.complete
     if not is_small:

@@ -57,6 +57,7 @@ class InductionAttempt:
         check = self.check
         with suppress(InductionFailed, TooWide):  # the prover raises at the first failure
             *_, certificate = certificates(check.full_protocol, self.goals, check.options, check.clock, is_hasty=True)
+            # `in_domains` says that no step takes a value out of its range, and `dropped` has the failed candidates.
             if certificate.in_domains and not certificate.dropped:
                 self.certificate = certificate
                 yield InductiveProof.of(certificate, check.full_protocol, check.spec)
@@ -89,6 +90,7 @@ class InductionAttempt:
 
     def cache_key(self, protocol: Protocol) -> str:
         """Return a cache key that covers the protocol, the goals, the lemmas and the prover."""
+        # Reading the lemmas stages them: their Python is run to get formulas, and its prints go to standard error.
         with self.check.clock.phase("staging"), prints_aside():
             # A content hash omits the lemmas. So hash them in place of the reachability goals, which no proof reads.
             hashed_protocol = replace(
@@ -126,6 +128,7 @@ def prove_optimistically(check: BoundedCheck) -> Iterator[InductiveProof]:
     """Prove the invariants with all written lemmas, or give up at the first failure.
 
     The attempt is not shared, so later methods do not see that failure."""
+    # Unlike `compute_once`, which returns the check's one shared attempt, this creates a private attempt.
     attempt = InductionAttempt(check, check.invariants_to_prove)
     if _can_leave_initial_state(check.full_protocol):
         yield from attempt.run_unless_cached(attempt.run_fail_fast(), check.full_protocol, "at once")
@@ -159,6 +162,7 @@ def _run_shared_attempt(
     attempt = check.compute_once(InductionAttempt)
     attempt.goals = goals
     attempt.certificate = None
+    # The number of rounds labels the cache entry, since fewer rounds may prove fewer goals.
     yield from attempt.run_unless_cached(islice(attempt.run_rounds(protocol), max_rounds), protocol, str(max_rounds))
 
 

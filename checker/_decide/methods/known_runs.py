@@ -47,11 +47,13 @@ def replay_listed_runs(check: BoundedCheck) -> Iterator[Evidence]:
     traces = []
     for prop in check.properties:
         try:
+            # `_run` has the steps under `violated_by`. The replay raises unless they end in a violation.
             traces.append(compact.replayed({"steps": list(spec.expect[prop.name]._run)}, check.protocol, prop))
         except TraceError as error:
             message = f"the listed steps are no counterexample to {prop.name}: {str(error).rstrip('.')}"
             advice = "To search for another, run `tidegauge check --method quick`"
             raise SpecError(message, where=spec.place_of(prop.name), instead=advice) from error
+    # The note `replayed` tells the report where a counterexample came from, if no search has found it.
     check.update_notes(replayed=LISTED)
     yield from evidence_from_traces(check, traces, QUICK)
 
@@ -68,6 +70,7 @@ def replay_known_runs(check: BoundedCheck) -> Iterator[Evidence]:
     """Look for a counterexample along the runs that the spec's files list, and along the shipped ones.
 
     The listed runs may be from other rules or bounds. So the last try adapts them, and skips disabled steps."""
+    # These are the undecided invariants for which a counterexample of any length will do.
     goals = check.invariants_to_refute
     listed_runs: list[Run] = []
     adapted_runs: list[Run] = []
@@ -114,6 +117,7 @@ def replay_mutant_violations(check: BoundedCheck, plan: Plan) -> Iterator[Eviden
     if trace:
         yield from _emit_and_shorten(check, trace)
         yield from check.run_nested_plan(plan)
+        # If the search's shortest trace has replaced the replayed trace, the report must not credit the replay.
         if check.verdict(trace.predicate).method != QUICK:
             check.update_notes(replayed="")
 
@@ -124,6 +128,7 @@ def load_mutant_runs(check: BoundedCheck, kind: str) -> list[Run]:
 
     A spec that expects a violation gets no runs, since they might end its check at a different violation.
     """
+    # `check.edits` exists only for a machine, that is, a user's copy of a shipped state machine.
     if check.spec and check.spec._expects_all_to_hold and check.edits:
         runs_by_kind = read_object(check.edits.mutant_runs_file)
         if has_shape(runs_by_kind, dict[str, list[list[str]]]):  # a damaged file costs only time
@@ -149,6 +154,7 @@ def replay_lagging_followers(check: BoundedCheck) -> Iterator[Evidence]:
 def reach_all_witnesses(check: BoundedCheck) -> bool:
     """Whether the shipped runs reach every witness."""
     with check.clock.phase("replaying"):
+        # This protocol has further witnesses: the situations that put each invariant to the test.
         protocol = check.with_coverage_goals
         traces = list(Replayer(protocol).find_traces(load_shipped_runs(), protocol.witnesses))
         return len(traces) == len(protocol.witnesses)
@@ -178,6 +184,7 @@ def replay_for_witnesses(check: BoundedCheck) -> list[Evidence]:
 def cover_by_shipped_runs(check: BoundedCheck) -> Evidence:
     """Find the actions that are enabled along the shipped runs, and so need no search."""
     with check.clock.phase("replaying"):
+        # A point is a state along a run, together with the steps that have led there.
         points = [*chain.from_iterable(map(Replayer(check.protocol).follow_run, load_shipped_runs()))]
         covered = check.covered_actions.union(point.steps[-1].action for point in points if point.steps)
         for state in {point.state for point in points}:  # an action also counts if it is enabled but not taken

@@ -40,6 +40,7 @@ class SavedCounterexample(NamedTuple):
 
 
 def _project_key(spec: Spec) -> str:
+    """Return a cache key from the paths of the spec's files, and not their contents, so that it survives an edit."""
     return key_of(source_hash(), *(str(path.resolve()) for path in spec.files))
 
 
@@ -52,6 +53,7 @@ def save_counterexample(spec: Spec, options: Options, outcome: Outcome) -> None:
         return
     for verdict in outcome.invariants:
         trace = verdict.trace
+        # The check may add properties of its own. Only a property that the spec selects is worth replaying.
         if trace and verdict.name in spec.invariants:
             run = {"start": trace.protocol.initial.index(trace.states[0]), "steps": list(run_of(trace))}
             saved = SavedCounterexample(
@@ -80,6 +82,8 @@ def replay_last_counterexample(check: BoundedCheck) -> Iterator[Evidence]:
         return
     for goal in check.protocol.properties:
         if goal.name == saved.property_name:
+            # The replay raises if the run is now impossible or harmless, and the check then goes on as usual. `QUICK`
+            # marks a trace as perhaps not the shortest, and the note `LAST` tells the report where it came from.
             with suppress(TraceError, ModelFault), check.clock.phase("replaying"):
                 yield check.confirm_trace(compact.replayed(saved.run, check.protocol, goal), QUICK)
                 check.update_notes(replayed=LAST)

@@ -103,6 +103,7 @@ class LemmaLearning:
 
         check = self.check
         goals = self.goals
+        # The new lemmas may also prove that an action which no search has seen to run is never enabled.
         predicates = [*goals, *check.compute_once(ActionCoverage).dead_action_goals]
         try:
             certificate = extend_with_learned_lemmas(
@@ -111,6 +112,7 @@ class LemmaLearning:
         except TooWide:
             return
         proof = InductiveProof.of(certificate, check.full_protocol, check.spec)
+        # A proof counts only with `in_domains`, which says that no step takes a value out of its range.
         if proof.in_domains and any_or_all(map(proof.covers, goals)):
             self.learned = learned
             self.certificate = certificate
@@ -123,11 +125,13 @@ class LemmaLearning:
 
 def reuse_cached_lemmas(check: BoundedCheck) -> Iterator[Evidence]:
     """Prove again the lemmas that an earlier run has learned for this very question."""
+    # `compute_once` returns the same object for every call on this check, which keeps the learner between calls.
     state = check.compute_once(LemmaLearning)
     cached_lemmas = recall(check.cache, state.question_key, dict)
     if cached_lemmas and (base_proof := latest_certificate(check)):
         from tidegauge.checker._heuristics.learn.lemmas import restore_lemmas
 
+        # Cached lemmas are worth having even if they prove only some goals, since learning can follow for the rest.
         yield from state.verify_lemmas(base_proof, restore_lemmas(check.full_protocol, cached_lemmas), any)
 
 
@@ -140,6 +144,7 @@ def learn_lemmas(check: BoundedCheck, max_queries: int) -> Iterator[Evidence]:
     from tidegauge.checker._core.prove.circuit import TooWide
     from tidegauge.checker._heuristics.learn.learner import Learner
 
+    # If memory is short, free the other paused engines, such as the sampler.
     check.release_paused_engines(keep=state)
     if state.goal_names != names_of(goals):  # the first call, or a goal has turned out to be false
         guesses = recall(check.cache, state.project_key, dict)
@@ -203,9 +208,11 @@ def _decide_if_dead(check: BoundedCheck, action: str, max_queries: int) -> Itera
     cached_answer = recall(check.cache, key, tuple)
     can_run, lemmas = cached_answer or (False, None)
     if cached_answer is None and (base_proof := state.strongest_certificate()):
+        # The learner starts from what `base_proof` has proved, and is given no handwritten lemmas to repair.
         answer = Learner(replace(protocol, lemma_sources=()), [goal], base_proof, check.options, check.clock).advance(
             max_queries
         )
+        # The goal says that the action is never enabled, so a trace that ends with the goal false enables it.
         can_run = isinstance(answer, Trace) and not evaluate(goal.expr, answer.states[-1])
         lemmas = answer.stored if isinstance(answer, LearnedLemmas) else None
         remember(check.cache, key, (can_run, lemmas))

@@ -103,6 +103,7 @@ class Replayer:
             for name, goal in tuple(open_goals.items()):
                 is_true = bool(evaluate(goal.expr, state, memo))
                 if is_true == (name in witnesses):  # a true witness, or a false invariant
+                    # `replay` builds the trace from the steps, and `confirmed` raises unless it meets its goal.
                     yield confirmed(replay(self.protocol, open_goals.pop(name), start, steps))
             if not open_goals:
                 return
@@ -128,6 +129,7 @@ class Replayer:
     def _generate_prefixes(self, extra_steps: set[int]) -> Iterator[Point]:
         """Yield the initial states, and then the runs of fair steps that begin with an extra step, breadth first."""
         protocol = self.protocol
+        # Fair steps are those that the system must eventually take by itself, unlike faults such as a crash.
         fair_steps = {step.number for step in protocol.steps if protocol.action_named[step.action].fairness}
         queue = [Point(start, (), start) for start in protocol.initial]
         seen_states = set(protocol.initial)
@@ -171,6 +173,7 @@ def _looks_stuck(fault_free: FaultFreeRuns, state: State) -> bool:
     clause = fault_free.clause
     if not evaluate(clause.qualifies, state):  # the clause promises nothing for this state
         return False
+    # To recover, a run must pass all the clause's milestones. `explore` says how many it has passed at each state.
     for count, (reached_state, subgoals_met) in enumerate(fault_free.explore([state])):
         if count == _MAX_PROBED_STATES:  # too many to tell cheaply
             return False
@@ -183,6 +186,7 @@ def _looks_stuck(fault_free: FaultFreeRuns, state: State) -> bool:
 
 def drop_needless_steps(trace: Trace) -> Trace:
     """Shorten a trace by the steps that it does not need, and replay it."""
+    # `without_idle` removes chunks of steps, as in delta debugging, while the rest still meets the goal.
     return confirmed(replay(trace.protocol, trace.predicate, trace.states[0], without_idle(trace, trace.steps)))
 
 
@@ -198,6 +202,7 @@ def adapt_to_replicas(run: Run, replicas: int) -> Iterator[Run]:
     if not roles:  # there is nothing to adapt
         yield tuple(step_name.lstrip(_REPEAT_MARKER) for step_name in run)
         return
+    # The new replicas are interchangeable, so only the number of players of each role matters.
     for assignment in combinations_with_replacement(roles, len(other_replicas)):
         players: dict[str, list[str]] = {role: [] for role in roles}
         for name, role in zip(other_replicas, assignment, strict=True):

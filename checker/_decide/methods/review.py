@@ -40,6 +40,8 @@ def review_failed_proof(check: BoundedCheck, certificate: InductionCertificate) 
     Raises `TooWide` if a number has too many values for the SAT encoding.
     """
     protocol = check.full_protocol
+    # `edits` says how the user's copy of a shipped state machine differs from it, and is None for other models. The
+    # certificate's `names` are the predicates that induction has proved.
     edits = check.edits
     dropped_lemmas = sorted(find_dropped_lemmas(check, certificate), key=lambda lemma: not is_user_defined(lemma))
     goals = [goal for goal in check.protocol.invariants if goal.name not in certificate.names]
@@ -85,12 +87,15 @@ def review_failed_proof(check: BoundedCheck, certificate: InductionCertificate) 
         _classify_problem(check, predicate, refutations.get(predicate.name), support.counterexamples)
         for predicate in (*false_to_report, *support.needed_claims)
     ]
+    # `IN_DOMAINS` is the prover's own claim that every value stays in its range. It is marked as the user's, so that it
+    # is sorted to the front.
     if model_errors := [failure for failure in support.counterexamples if failure.name == IN_DOMAINS]:
         domain_claim = UnprovedClaim(IN_DOMAINS, "", is_user_written=True, failure_kind=FailureKind.BROKEN)
         problems.append(_mark_as_broken(check, domain_claim, model_errors))
     problems.sort(key=lambda problem: _rank_for_report(problem, edited_actions))
     reported_names = {problem.name for problem in problems}
     unneeded_names = tuple(lemma.name for lemma in dropped_lemmas if lemma.name not in reported_names)
+    # The first field says whether the invariants would follow once the reported claims are proved.
     proof_review = Review(not unimplied_goals, tuple(problems), unneeded_names, refutations)
     return replace(proof_review, history=edits.history, edits=edits) if edits else proof_review
 
@@ -120,6 +125,7 @@ def _classify_problem(
     check: BoundedCheck, predicate: Predicate, refutation: Trace | None, all_failures: Sequence[Dropped]
 ) -> UnprovedClaim:
     """Say whether a predicate is refuted by a run, broken by a step, or only dropped with the lemmas that it needs."""
+    # `LOST` is the mildest kind: nothing is wrong with the predicate itself.
     problem = UnprovedClaim(predicate.name, predicate.summary, is_user_defined(predicate), FailureKind.LOST)
     if refutation:
         problem = replace(problem, failure_kind=FailureKind.FALSE, run=drop_needless_steps(refutation))
@@ -145,6 +151,8 @@ def _find_plausible_cti(check: BoundedCheck, failures: Sequence[Dropped]) -> Ind
 
     A state is plainly unreachable if, for example, a broker has a message from itself.
     """
+    # The minimiser meets these conditions if it can. The first is plausibility. The second makes the history variables
+    # repeat the model's own variables, so that they need not be shown.
     preferences = [build_plausibility_condition(check.full_protocol)]
     if check.edits:
         preferences.append(check.edits.plain_history())

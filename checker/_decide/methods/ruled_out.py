@@ -36,6 +36,7 @@ def rule_out_smaller_bounds(check: BoundedCheck, search_plan: Plan) -> Iterator[
     assert check.spec is not None
     edits = check.edits
     assert edits is not None
+    # With `QUICK`, the first counterexample ends a search.
     options = replace(check.options, method=QUICK)
     for smaller_spec in _smaller_specs(check.spec, names_of(check.invariants_to_refute)):
         try:
@@ -44,9 +45,11 @@ def rule_out_smaller_bounds(check: BoundedCheck, search_plan: Plan) -> Iterator[
             )
         except (UsageError, ModelError, ModelFault):  # the design needs larger bounds
             continue
+        # A plan catches Ctrl-C and resource limits, but they must end the enclosing check too.
         search.raise_if_stopped()
         statistics = search.final_search
         for trace in filter(None, map(search.trace_to, search.violated_invariants)):
+            # Withdraw the note on still smaller bounds, which would be falsely reassuring now.
             check.update_notes(ruled_out=None)
             yield from replay_from_smaller_bounds(check, trace, smaller_spec.used_bounds())
         if search.violated_invariants or not (statistics and statistics.explored.complete):
@@ -64,6 +67,7 @@ def _smaller_specs(spec: Spec, invariant_names: list[str]) -> Iterator[Spec]:
         bounds = {name: min(limit, table_bounds.get(name, limit)) for name, limit in spec_bounds.items()}
         if bounds not in seen_bounds:
             seen_bounds.append(bounds)
+            # Drop the conditions that the spec requires to be `reachable`, since smaller bounds may not reach them.
             yield replace(derive_spec(spec, bounds, invariant_names), reachable=())
 
 
@@ -83,6 +87,7 @@ def _describe_ruled_out(search: BoundedCheck, edits: Edits, state_count: int) ->
             missing_events.append(event)
     names = listed(search.spec.invariants)
     text = f"A complete search found no violation of {names} {scope_text(bounds.items())}. Larger bounds are unchecked."
+    # An invariant is not exercised if no run reaches a situation that it is about, such as an acknowledgement.
     if vacuous := [verdict.name for verdict in build_bounded_outcome(search, QUICK).invariants if verdict.unexercised]:
         text += f" {listed(vacuous)} {agreeing(len(vacuous), 'are')} not exercised there, which fails a strict gate."
     if missing_events:

@@ -51,6 +51,7 @@ def make_sampler(check: BoundedCheck) -> WidthSearch:
     if check.short_search or check.size < HUGE_MODEL_SIZE:
         compiled_protocol = check.compiled_protocol
     else:
+        # None stands for no proof of symmetry.
         compiled_protocol = compiled(check.without_liveness, None, check.options, check.clock)
     return WidthSearch(compiled_protocol, check.options, check.clock)
 
@@ -73,6 +74,7 @@ def _with_negative_cache(check: BoundedCheck, max_states: int, lazy_sampling: It
         yield check.make_coverage_evidence(actions_seen)
         return
     yield from lazy_sampling
+    # `only_smaller` has the violations that were found at smaller bounds, but did not replay at the spec's own.
     has_found_problem = check.violated_invariants or check.has_model_error or _sampling_statistics(check).only_smaller
     if not has_found_problem:
         yield check.make_coverage_evidence(check.compute_once(make_sampler).actions_taken)
@@ -83,6 +85,7 @@ def sample_states(check: BoundedCheck, max_states: int) -> Iterator[Evidence]:
     """Continue to sample for counterexamples, until the check has sampled `max_states` states in all."""
     while not check.has_model_error and (goals := check.invariants_to_refute):
         sampler = check.compute_once(make_sampler)
+        # If memory is short, free the other paused engines, such as the lemma learner.
         check.release_paused_engines(keep=sampler)
         states_before = sampler.states
         trace = sampler.advance(max_states, names_of(goals))
@@ -90,6 +93,7 @@ def sample_states(check: BoundedCheck, max_states: int) -> Iterator[Evidence]:
         if trace is None:
             # A model error is not raised yet, since a complete search might meet a counterexample first.
             if sampler.met_fault:
+                # `Faulty` is the evidence of a model error. It is about no particular invariant.
                 yield Faulty(check.scope, ())
                 check.update_notes(failure=_MODEL_ERROR_MESSAGE)
                 warn_cannot_hold(check.clock.observer, _MODEL_ERROR_MESSAGE)
@@ -100,9 +104,12 @@ def sample_states(check: BoundedCheck, max_states: int) -> Iterator[Evidence]:
 def emit_and_shorten(check: BoundedCheck, trace: Trace) -> Iterator[Evidence]:
     """Yield a counterexample at once, in case a limit interrupts the check, and then yield a shortened version."""
     yield check.confirm_trace(trace, QUICK)
+    # Shortening uses the sampler, which needs states that are small enough for a search to store.
     if check.is_searchable:
         trace = check.compute_once(make_sampler).shrink_trace(trace)
         yield check.confirm_trace(trace, QUICK)
+    # The short search is the breadth-first search with a small budget that most checks begin with. Unless the method is
+    # `quick`, the check goes on to look for a shortest trace, so tell the user what is known now.
     short_search = check.short_search
     if not check.is_quick:
         message = f"{trace.predicate.name} is violated in {steps_text(len(trace.steps))}."
@@ -118,6 +125,7 @@ def _untried_bounds(check: BoundedCheck) -> Iterator[Mapping[str, int]]:
     """Return the smaller bounds to try. A check shares one such iterator, so that no bounds are tried twice."""
     if check.spec is None:
         return iter(())
+    # `traits_of` answers what depends on the kind of model, here which smaller bounds are worth trying.
     return iter(traits_of(check.spec.protocol_source).smaller_bounds())
 
 
@@ -155,6 +163,7 @@ def _sample_at_bounds(check: BoundedCheck, bounds: Mapping[str, int], max_states
     assert check.spec is not None
     try:
         with clock.phase("staging"):
+            # Build the protocol with only these invariants, and with no conditions to reach.
             protocol = check.spec._resized(bounds).full_protocol().selecting(invariant_names, ())
     except (UsageError, ModelError, ModelFault):  # the spec needs larger bounds: a query may name the third replica
         return

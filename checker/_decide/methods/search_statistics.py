@@ -53,6 +53,7 @@ def summarise_search(check: BoundedCheck, search: Search, symmetry_report: Symme
         reservations=tuple(inconclusive_reasons),
         sought=check.queried_witnesses,
     )
+    # A reduced search has merged states in further ways than by symmetry, and the report lists those reductions.
     if isinstance(search, ReducedSearch):
         outcome = replace(outcome, reductions=search.reduced.certificate.results)
     if not options.coverage or search.exploration.fault is not None:
@@ -60,6 +61,7 @@ def summarise_search(check: BoundedCheck, search: Search, symmetry_report: Symme
     coverage, stop_reason = _measure_coverage(search, group, options, check.clock)
     if coverage is not None:
         outcome = _add_coverage(outcome, coverage)
+    # An incomplete search already has its reason for stopping, and needs no second reason.
     if stop_reason is None or not outcome.explored.complete:
         return outcome
     message = f"Coverage was not counted to the end: {stop_reason.text}."
@@ -69,6 +71,8 @@ def summarise_search(check: BoundedCheck, search: Search, symmetry_report: Symme
 def count_explored(search: Search) -> Explored:
     protocol = search.protocol
     exploration = search.exploration
+    # `single` marks a model in which nothing can happen. One stored state does not show that if it stands for several
+    # initial states, or if a reduction has merged states.
     has_one_state = exploration.distinct == 1 and len(set(protocol.initial)) == 1
     return Explored(
         distinct=exploration.distinct,
@@ -112,6 +116,7 @@ def _explain_missing_symmetry(
         return [f"Liveness is checked without symmetry: up to {permutations:,} times as many states."]
     if symmetry_report is None:
         return ["There is nothing to permute."]
+    # Each refutation says why some permutation is no symmetry, and `unknowns` says what the prover left open.
     return [*map(str, symmetry_report.refutations), *symmetry_report.unknowns]
 
 
@@ -157,6 +162,7 @@ def _count_stored_states(counter: Cover, search: Search, clock: Clock) -> Stoppe
 
 def _add_coverage(outcome: Outcome, coverage: Coverage) -> Outcome:
     """Add the coverage to an outcome. Raises `InternalError` if its counts contradict those of the search."""
+    # The counts are comparable only without symmetry, since coverage includes the states that symmetry skips.
     if coverage.complete and outcome.symmetry.order == 1:
         times_taken = {action_counts.action: action_counts.taken for action_counts in coverage.actions}
         if (coverage.states, times_taken) != (outcome.explored.distinct, outcome.explored.steps_taken):

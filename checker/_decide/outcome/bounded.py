@@ -46,6 +46,7 @@ def build_bounded_outcome(check: BoundedCheck, method: str) -> Outcome:
         not check.limit and (check.final_search or not check.violated_invariants)
     )
     if has_sought_witnesses:
+        # `with_coverage_goals` is the protocol with a further witness for each situation that tests an invariant.
         witness_traces = {witness.name: check.trace_to(witness) for witness in check.with_coverage_goals.witnesses}
     outcome = replace(
         outcome,
@@ -61,6 +62,7 @@ def build_bounded_outcome(check: BoundedCheck, method: str) -> Outcome:
         outcome = _demote_non_shortest(outcome)
     if not outcome.explored.complete:  # a complete search has already listed the dead actions
         coverage = check.compute_once(ActionCoverage)
+        # Dead actions are proved never to run, covered actions were seen to be enabled, and the rest are unknown.
         outcome = replace(outcome, never_enabled=coverage.dead, _seen=coverage.covered, _unseen=coverage.uncovered)
     # Add whether runs have reached the situations that each invariant is about.
     outcome = with_exercise(outcome, check.protocol, check.with_coverage_goals)
@@ -78,6 +80,7 @@ def _trace_lengths(traces: Mapping[str, Trace | None]) -> dict[str, int | None]:
 def _relevant_notes(check: BoundedCheck) -> Account:
     """Return the notes for the report, without those on a failed proof if a later result has made them irrelevant."""
     if not check.invariants_to_prove or check.violated_invariants or check.is_refuted_elsewhere:
+        # The `counterexample` of the notes is a counterexample to induction, which may be unreachable.
         return replace(check.notes, failure="", counterexample=None, ruled_out=None)
     return check.notes
 
@@ -116,6 +119,8 @@ def _find_unreached_thresholds(check: BoundedCheck) -> dict[str, Exercise]:
 def _summarise_exploration(check: BoundedCheck) -> Outcome:
     """Return an outcome without verdicts, which says how many states were explored and why the exploration stopped."""
     phase_seconds = check.clock.seconds
+    # `final_search` has the statistics of the search that was to decide the check, if such a search has run.
+    # `unfinished` below makes an outcome with no states explored, and `()` gives it no properties.
     if check.limit and check.final_search and check.final_search.explored.complete:
         return _stop_after_search(check, replace(check.final_search, phases=phase_seconds), reason_of(check.limit))
     if check.limit:
@@ -165,6 +170,7 @@ def build_replayed_outcome(check: BoundedCheck, method: str) -> Outcome:
 def interrupted_outcome(property_names: Sequence[str], interruption: KeyboardInterrupt, clock: Clock) -> Outcome:
     """Return the outcome in which a limit or Ctrl-C has left these properties open."""
     limit = interruption if isinstance(interruption, LimitReached) else LimitReached(Stopped.INTERRUPTED)
+    # The limit's sentence adds something only if it says what the check was doing, or where.
     explanation = limit.sentence if limit.doing or limit.where else ""
     return unfinished(property_names, limit.stopped, explanation, clock.seconds)
 
@@ -176,6 +182,7 @@ def _is_trivially_true(predicate: Predicate) -> bool:
     if isinstance(predicate, LivenessProperty):
         if predicate.further:  # it is a conjunction of several properties
             return all(map(_is_trivially_true, predicate.conjuncts))
+        # "P leads to Q" holds trivially if its premise P is never true.
         if predicate.premise is not None and predicate.premise.expr is FALSE:
             return True
     return predicate.expr is TRUE

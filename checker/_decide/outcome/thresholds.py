@@ -123,18 +123,24 @@ def _lower_partners(bounds: list[str], partners: Mapping[str, str], used: Mappin
 
 @sized_for_proofs()
 def _is_past_budget(spec: Spec) -> bool:
+    """Return whether the protocol is so large that building it again would keep the user waiting.
+
+    `sized_for_proofs` raises the limit on a state's size, and `window` gives each unbounded bound a number.
+    """
     protocol = spec.window().full_protocol()
     return len(protocol.steps) * len(protocol.cells) > _WORK_BUDGET
 
 
 @sized_for_proofs()
 def _has_only_sign_tests(spec: Spec, comparisons: Collection[_Comparison]) -> bool:
+    """Return whether all these comparisons are like `term >= 0`, which no bound can change."""
     uses = spec.window().full_protocol()._margins
     return all(is_sign_test(site, uses[owner][site], spec.code) for owner, site in comparisons)
 
 
 def _describe_threshold(site: Site, to_raise: list[str]) -> Exercise:
     place = _source_location(site, 0).portable
+    # The fields are whether the situation was reached, its description, and the bounds to raise.
     return Exercise(False, f"The threshold at {place} is crossed.", listed(to_raise), _threshold=place)
 
 
@@ -154,8 +160,11 @@ def _measure_margins(
     state machine are left out. Return None if the code refuses these bounds.
     """
     try:
+        # `IS_QUIET` silences warnings about bounds that the user has not asked for.
         with sized_for_proofs(), switched(IS_QUIET, bool(bounds)):
             resized_spec = spec._resized(bounds) if bounds else spec.window()
+            # An edited copy of a shipped machine is quicker to build without Kafka's properties and lemmas. That will
+            # not do if the user has added properties or queries, whose comparisons count too.
             edits = None if spec.user_invariants or spec.queries else traits_of(resized_spec.protocol_source).edits()
             if edits is None:
                 protocol = resized_spec.full_protocol()
@@ -173,6 +182,7 @@ def _measure_margins(
     }
     margins = {}
     divisors = []
+    # While a protocol is built, `_margins` records the operands of each comparison every time that it is made.
     for owner in (ACTIONS, *spec.invariants):
         for site, uses in protocol._margins.get(owner, {}).items():
             margins[owner, site] = measure_margin(uses, ranges)

@@ -51,6 +51,7 @@ def has_certificate(check: BoundedCheck) -> bool:
 
 
 _INDUCTION: Final = Row("induction", induction.prove_with_certificate, when=[unless(has_certificate)])
+# Replay the counterexamples of known bugs, and then run a breadth-first search (BFS) with a small budget.
 _CHEAP_BUG_SEARCH: Final[Plan] = [REPLAY_KNOWN_RUNS, Block([SHORT_BFS], when=[c.is_undecided, c.states_fit_in_search])]
 _FINAL_BFS: Final = Row(
     "last search",
@@ -59,7 +60,9 @@ _FINAL_BFS: Final = Row(
     budget=budgets.final_bfs_states,
 )
 
-#: Induction, cheap searches for a bug, and a first try at guessing and learning lemmas.
+#: Induction, cheap searches for a bug, and a first try at finding lemmas. Guessing fills in templates, and the slower
+#: learning infers lemmas from sampled states. Induction "with history" adds the lemmas that read history variables,
+#: which exist only in proofs. Sampling is an incomplete search that gets deeper than BFS.
 SHORT_ATTEMPT: Final[Plan] = [
     _INDUCTION,
     INDUCTION_WITH_HISTORY,
@@ -81,6 +84,7 @@ SHORT_ATTEMPT_TO_DIAGNOSE: Final[Plan] = [
     ),
     *SHORT_ATTEMPT,
 ]
+# Resumes the sampling and the learning with larger budgets.
 LONG_ATTEMPT: Final[Plan] = SAMPLE_AND_LEARN_AT_LENGTH
 # If the long attempt fails too, record a counterexample to induction (CTI), and search once more for a real bug.
 LONG_ATTEMPT_TO_DIAGNOSE: Final[Plan] = [*SAMPLE_AND_LEARN_AT_LENGTH, RECORD_CTI, _FINAL_BFS]

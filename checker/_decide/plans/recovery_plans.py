@@ -63,8 +63,11 @@ def is_not_yet_searched(check: RecoveryCheck) -> bool:
     return not check.was_searched_in_vain
 
 
+# In the labels below, a "sketch" is a proof that has yet to be verified, and a "stall" is a stuck state. A row's
+# `budget` and `plan` are passed to its function, which may run that nested plan.
 _CACHED_PROOF: Final = Row("stored proof", recovery.verify_cached_proof)
 _FIRST_SAMPLES: Final = Row("stuck states", recovery.sample_for_stuck_state, budget=budgets.FIRST_BATCHES)
+# Proving the invariants shows which auxiliaries they need. Guessed lemmas come from templates.
 _PROVE_INVARIANTS: Final[Plan] = [INDUCTION_WITH_HISTORY, INDUCTION, GUESS_LEMMAS, GUESS_AT_LENGTH]
 _BEFORE_PROOF_SEARCH: Final[Plan] = [
     Row("second worker", recovery.adopt_worker_proof, when=[has_worker]),
@@ -73,6 +76,7 @@ _BEFORE_PROOF_SEARCH: Final[Plan] = [
     # The shipped machine's proof usually fits a small edit too, and then no later row runs.
     Row("earlier sketch", recovery.try_earlier_proofs, when=[samples_meet_premises]),
     Row("aids", recovery.find_auxiliaries, when=[may_need_auxiliaries], plan=_PROVE_INVARIANTS),
+    # An earlier proof that has just failed may succeed with the auxiliaries.
     Row("earlier sketch", recovery.try_earlier_proofs, when=[has_auxiliaries, samples_meet_premises]),
     Row("stuck states", recovery.sample_for_stuck_state),
     Row("coverage", recovery.require_coverage),  # gives up if no proof could cover the spec's bounds
@@ -82,6 +86,7 @@ _BEFORE_PROOF_SEARCH: Final[Plan] = [
 def _build_recovery_plan(proof_search: Row) -> Plan:
     """Return a plan that ends at a proof or a stuck state. It first tries a proof that allows for lost messages."""
     rows = [*_BEFORE_PROOF_SEARCH, proof_search]
+    # A proof that survives lost messages assumes less. Without such a proof, the rows run on the spec as it is.
     lossy_attempt = Row("with losses", recovery.prove_with_lossy_network, when=[assumes_reliable_messages], plan=rows)
     return [lossy_attempt, *rows]
 
@@ -99,6 +104,7 @@ STUCK_STATE_SEARCH: Final[Plan] = [Row("stuck states", recovery.finish_stuck_sta
 
 # The plans of the invariants include these rows, since a stuck state that is found early saves the rest of the check.
 
+# Replays the stuck run of the user's previous check, in case the latest edit has not fixed it.
 REPLAY_LAST_STUCK_RUN: Final = Row(
     "last stall",
     recovery.check_recovery_early,
@@ -110,6 +116,7 @@ EARLY_BRIEF_STUCK_SEARCH: Final = Row(
     recovery.check_recovery_early,
     when=[stuck_state_ends_check],
     plan=[
+        # These runs got stuck in mutants of the shipped machine, and a wrong edit often fails in the same way.
         Row("mined stalls", recovery.replay_mutant_stuck_runs, when=[checks_a_machine]),
         _CACHED_PROOF,
         _FIRST_SAMPLES,

@@ -54,8 +54,8 @@ def certify_all_sizes(
 ) -> Certification:
     """Try to prove the spec's invariants for any number of records and epochs. With `diagnose`, explain a failure.
 
-    The replicas and min.insync.replicas stay as they are, and so do the bounds `crashes` and `losses` if they are 0 or
-    among the `fixed_bounds`. If those two are `inherited` from a base spec, they become symbolic only if every
+    The replicas and min.insync.replicas stay as they are, and so do the `COUNTS` (`crashes` and `losses`) if they are 0
+    or among the `fixed_bounds`. If those two are `inherited` from a base spec, they become symbolic only if every
     invariant is then inductive at the small bounds. Raises `ModelError` for an action or selected invariant that needs
     the value of a bound.
     """
@@ -105,6 +105,7 @@ def certify_all_sizes(
 
 
 def _reject_fixed_sizes(spec: Spec, fixed_bounds: Collection[str]) -> None:
+    """Raise `UsageError` if the user has fixed the logs, records or epochs, which this proof always leaves open."""
     for name in SIZES:
         if name in fixed_bounds and name not in spec.unbounded:
             message = f"a proof for all sizes takes no number for {name}"
@@ -112,11 +113,13 @@ def _reject_fixed_sizes(spec: Spec, fixed_bounds: Collection[str]) -> None:
 
 
 def _is_safety_proved(certification: Certification) -> bool:
+    """Return whether all values stay in range, and all is proved but liveness, which induction cannot prove."""
     return certification.in_domains and all(claim.status is Status.LIVENESS for claim in certification.unproved)
 
 
 def _finish_proof(attempt: AllSizesAttempt, spec: Spec, scope: Scope) -> list[str]:
     """Run the proof for all sizes to its end, and return the names of the predicates that hold in this scope."""
+    # The proof is a generator that drops each failing claim and starts again. Exhausting it sets the certificate.
     list(attempt.failed_steps())
     if attempt.certificate is None:
         return []
@@ -135,6 +138,8 @@ def _spec_at_small_bounds(spec: Spec, symbolic_bounds: Collection[str]) -> Spec:
 
 def _is_inductive(spec: Spec, symbolic_bounds: Collection[str], options: Options, clock: Clock) -> bool:
     """Whether induction proves the invariants at the small bounds."""
+    # Staging runs the model's Python to get formulas. States may be larger here than a search could store, and whatever
+    # the user's code prints goes to standard error.
     with clock.phase("staging"), sized_for_proofs(), prints_aside():
         protocol = _spec_at_small_bounds(spec, symbolic_bounds).full_protocol()
         _ = protocol.lemmas  # build the lemmas now, within this `with` block
@@ -149,10 +154,12 @@ def _restate_for_all_sizes(
     """Turn the result at small bounds into a result for all sizes, in which only the named claims stay proved."""
 
     def restate_claim(claim: Claim) -> Claim:
+        # A claim that has failed at small bounds keeps that diagnosis, which says more than "unknown".
         if claim.name in proved_names or claim.status not in (Status.PROVED, Status.UNKNOWN):
             return claim
         return replace(claim, status=Status.UNKNOWN, step="", reason=failures.get(claim.name, ""))
 
+    # `IN_DOMAINS` is the claim that all values stay in range, without which no other claim counts as proved.
     return replace(
         small_result,
         invariants=tuple(map(restate_claim, small_result.invariants)),

@@ -55,9 +55,12 @@ def want_no_audit(options: Options) -> None:
 
 def for_proof(spec: Spec, options: Options, clock: Clock) -> BoundedCheck:
     """Create a check of the invariants that accepts only a proof, and that ends at the first counterexample."""
+    # Staging runs the model's Python to get formulas. States may be larger here than a search could store, and whatever
+    # the user's code prints goes to standard error.
     with clock.phase("staging"), sized_for_proofs(), prints_aside():
         full_protocol = spec.full_protocol()
         _ = full_protocol.lemmas  # build the lemmas now, within this `with` block
+        # Keep the selected invariants, but no conditions to reach and no temporal properties (`progress`).
         protocol = replace(full_protocol.selecting(spec.invariants, ()), progress=())
     options = replace(options, method=QUICK)
     return BoundedCheck(protocol, full_protocol, spec, options, clock, spec.never_enabled, needs_proof=True)
@@ -109,11 +112,13 @@ def certification(found: Certification, check: BoundedCheck, diagnose: bool) -> 
     if not _proves_invariants(check):
         if not diagnose:
             return current_report()
-        # The long attempt may have found a better CTI.
+        # The long attempt may have found a better CTI. A real run that refutes the claim (`_refutation`) is better
+        # still.
         if check.notes.counterexample and not interim_report._refutation:
             interim_report = replace(interim_report, counterexample=check.notes.counterexample)
         return add_counterexamples(interim_report, check)
 
+    # Offer the added lemmas as source to paste. They were either guessed from templates, or learned from samples.
     final_report = replace(current_report(), _learned=check.notes.learned)
     if check.notes.guesses:
         final_report = replace(final_report, suggestion=Suggestion(PASTE_INSTRUCTION, check.notes.guesses))
@@ -135,6 +140,8 @@ def diagnose_failures(report: Certification, check: BoundedCheck, certificate: I
     protocol = check.full_protocol
     clock = check.clock
     try:
+        # A machine is a user's edited copy of a shipped state machine. Many shipped lemmas may fail in it at once, so
+        # it gets a review of those that matter. Otherwise, find the dropped claim that made the others fail.
         if failed_induction.is_machine(check) and not check.violated_invariants:
             return _add_review(report, check, certificate)
         cause = root_cause(certificate, protocol.lemmas, check.protocol.invariants)
@@ -146,6 +153,7 @@ def diagnose_failures(report: Certification, check: BoundedCheck, certificate: I
             with clock.phase("minimising"):
                 report = replace(report, counterexample=counterexample(protocol, cause))
             with clock.phase("small search", to_the_end=True):  # the search keeps to the limits by itself
+                # `tested` marks each claim that a reachable state violates as false, not merely as not inductive.
                 report = tested(report, check.options, clock.observer)
     except KeyboardInterrupt as interruption:
         return replace(report, stopped=reason_of(interruption))
@@ -173,12 +181,14 @@ def add_counterexamples(report: Certification, check: BoundedCheck) -> Certifica
         replace(claim, status=Status.FALSE, trace=traces[claim.name]) if is_new and claim.name in traces else claim
         for claim in report.invariants
     )
+    # `_is_deep` tells the report that the violation lies beyond the small search.
     return _add_stop_reason(replace(report, invariants=tuple(claims), _is_deep=is_new), check)
 
 
 def add_vacuity_warnings(report: Certification, check: BoundedCheck) -> Certification:
     """Add the user's actions that never run, and comparisons such as `offset > 5` that the bounds cannot trigger."""
     spec = report.spec
+    # `any_size` names the bounds that the proof leaves open, and `spec.code` has the user's Python files.
     has_same_bounds = check.is_searchable and not report.any_size
     if not spec.code:
         return report
@@ -191,6 +201,7 @@ def add_vacuity_warnings(report: Certification, check: BoundedCheck) -> Certific
         with suppress(ModelError, SpecError, UsageError):
             check = for_proof(spec._resized(spec.written_source.used_bounds()), check.options, check.clock)
     coverage = check.run_plan(plans.FIND_DEAD_ACTIONS).compute_once(ActionCoverage)
+    # `_idle` has the actions that provably never run, and `_unseen` those that were only not seen to run.
     if has_same_bounds:
         report = replace(report, _idle=coverage.dead, _unseen=coverage.uncovered)
     else:  # an action that is dead at these bounds may run at the bounds of the proof

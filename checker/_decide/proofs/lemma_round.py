@@ -33,6 +33,7 @@ def run_lemma_round(spec: Spec, options: Options, observer: Observer, may_guess:
 
     Handwritten lemmas may be inductive by an accident of small bounds, so their proof is repeated with larger bounds.
     """
+    # `progress` names the temporal properties, which induction cannot prove.
     invariant_names = tuple(name for name in spec.invariants if name not in spec.vocabulary().progress)
     if not invariant_names or spec.unbounded:
         raise UsageError("lemmas needs an invariant, and a number for each bound", instead="Use tidegauge check")
@@ -41,11 +42,13 @@ def run_lemma_round(spec: Spec, options: Options, observer: Observer, may_guess:
     base_round = _try_proof(spec, options, clock, may_guess)
     if not base_round.is_proved or base_round.guesses:
         return base_round
-    # A bound of 0 stays, and so do the crashes and losses that the user has stated.
+    # Raise the bounds on logs, records and epochs (`SIZES`), and on crashes and losses (`COUNTS`). A bound of 0 stays,
+    # and so do the crashes and losses that the user has stated.
     bounds_to_raise = (
         name for name in (*SIZES, *COUNTS) if spec.used_bounds().get(name) and name not in fixed_fault_counts(spec)
     )
     if larger_bounds := {name: spec.all_bounds()[name] + 1 for name in bounds_to_raise}:
+        # If the model or the solver refuses the larger bounds, the first proof stands.
         with suppress(*BOUNDS_ERRORS), sized_for_proofs():
             return replace(_try_proof(spec._resized(larger_bounds), options, clock, may_guess=False), smaller_spec=spec)
     return base_round
@@ -56,8 +59,10 @@ def _try_proof(spec: Spec, options: Options, clock: Clock, may_guess: bool) -> L
     try:
         check = for_proof(spec, options, clock)
         check.run_plan(plans.LEMMA_ROUND_WITH_GUESSES if may_guess else plans.LEMMA_ROUND)
+        # A plan catches Ctrl-C or a resource limit, and saves it in `limit`.
         if check.limit:
             raise check.limit
+        # The certificate of the plan's attempt at induction says which lemmas were proved, and which were dropped.
         certificate = check.compute_once(InductionAttempt).certificate
         if check.violated_invariants or certificate is None:
             return LemmaRound(spec, violation=next(map(check.trace_to, check.violated_invariants), None))
@@ -66,6 +71,7 @@ def _try_proof(spec: Spec, options: Options, clock: Clock, may_guess: bool) -> L
         if not check.unproved_invariants:
             if check.notes.guesses:
                 return LemmaRound(spec, is_proved=True, guesses=check.notes.guesses)
+            # The proof did without these lemmas, but the user should hear of any of their own that failed.
             dropped_lemmas = find_dropped_lemmas(full_check, certificate)
             return LemmaRound(
                 spec, is_proved=True, unproved=tuple(lemma.name for lemma in dropped_lemmas if is_user_defined(lemma))

@@ -47,7 +47,9 @@ def choose_proof(
     if certify_table:
         if certify_table.all_sizes:  # the invariants that the table lists for such a proof
             proof_spec = replace(proof_spec, invariants=certify_table.all_sizes)
+        # `kept` names the bounds that the table keeps at a fixed number even in a proof for all sizes.
         return proof_spec, partial(certify_all_sizes, fixed_bounds=fixed_bounds.union(certify_table.kept), inherited=())
     if leaves_bounds_open and not all_sizes:
         fixed_bounds.update(fixed_fault_counts(spec))  # the crashes and losses that the spec states, as in `check`
+    # An `inherited` number of crashes or losses becomes symbolic only if induction at small bounds allows that.
     return proof_spec, partial(certify_all_sizes, fixed_bounds=fixed_bounds, inherited=spec.document.fixed_counts)

@@ -1,11 +1,13 @@
-"""Checks that an edit has not made a shortcut of the original unsafe. This is trusted code.
+"""Checks that a user's edited copy of a shipped state machine has not made a shortcut of the original unsafe.
 
-Some of the original's steps would break a rule, such as "a sender cannot take a request back", but only in states that
-the original never reaches. A verdict on a copy needs the same premise, at the same scope. There are three outcomes:
+A shortcut is an action that would break a rule, such as "a sender cannot take a request back", but only in states that
+the original never reaches. An edit may make those states reachable, and the action could then hide a loss. So a verdict
+on a copy needs the premise that they are still unreachable, in the verdict's scope (the bounds that it covers). This is
+trusted code, and there are three outcomes:
 
-- The premise is proved, and the report says nothing.
-- A replayed run breaks the rule. That is a restriction, which the spec must declare.
-- Neither is found, and the report warns.
+    The premise is proved, and the report says nothing.
+    A replayed run breaks the rule. That is a restriction (a `Difference`), which the spec must declare.
+    Neither is found, and the report warns with a `Caveat`.
 
 A proof for all sizes calls `prove_for_all_sizes` while it still has its lemmas. The plan `FINDINGS` later calls
 `check_shortcuts`, which handles verdicts within bounds, looks for runs, and reports.
@@ -52,6 +54,7 @@ def prove_for_all_sizes(check: MachineCheck, induction: Induction, scope: Scope)
     """Note the shortcuts that the lemmas of a finished proof show to be safe in its scope."""
     from tidegauge.checker._core.prove.all_sizes.solver import solver_tuning
 
+    # If the model or the solver refuses the bounds, nothing is noted, and `check_shortcuts` takes over.
     with suppress(*BOUNDS_ERRORS), check.clock.phase(COMPARING), solver_tuning():
         for shortcut in check.edits.list_shortcuts():
             if induction.proves_rule(shortcut.action, shortcut.rule, shortcut.exemption, shortcut.further_lemma):
@@ -76,6 +79,8 @@ def _judge_shortcut(check: Conclusion, shortcut: Shortcut, plan: Plan) -> Differ
     outcome = check.build_outcome()
     shown_spec = outcome._spec or check.spec
     shown_bounds = Scope.of_any(shown_spec.unbounded, shown_spec).bounds
+    # Collect the bounds of each invariant that holds, leaving out temporal properties (`is_about_runs`). Bounds are
+    # pairs of a name and a value, and the value is text if the verdict covers any size.
     scopes = [
         result._bounds or shown_bounds
         for result in outcome.invariants
@@ -91,6 +96,7 @@ def _judge_shortcut(check: Conclusion, shortcut: Shortcut, plan: Plan) -> Differ
         larger_spec = check.spec._resized(numbers) if is_bounded else spec_above_edited_constants(check.spec)
         if larger_spec and larger_spec.all_bounds() != specs[0].all_bounds():
             specs.append(larger_spec)
+        # Checks at fixed bounds can refute the premise for all sizes, but cannot prove it.
         is_proved = is_bounded
         for spec in specs:
             answer = _decide_at_bounds(check, spec, shortcut.action, plan)
@@ -104,6 +110,7 @@ def _judge_shortcut(check: Conclusion, shortcut: Shortcut, plan: Plan) -> Differ
 
 def _decide_at_bounds(check: Conclusion, spec: Spec, action: str, plan: Plan) -> Difference | bool:
     """Return a restriction if a run breaks the action's rule at these bounds, or else whether none is proved to."""
+    # Any counterexample will do here, and the user's limits and folders are meant for the main search only.
     options = replace(check.options, method=QUICK, depth=None, max_states=None, coverage=False)
     options = replace(options, scratch=None, checkpoint=None, resume=None, cluster=None)
     edits = _get_edits(spec)
@@ -111,6 +118,8 @@ def _decide_at_bounds(check: Conclusion, spec: Spec, action: str, plan: Plan) ->
         with check.clock.phase(COMPARING):
             full_protocol = spec.full_protocol()
             shortcut = next(shortcut for shortcut in edits.list_shortcuts() if shortcut.action == action)
+            # `breaches` pairs each step with the condition under which it breaks the rule. The goal is the invariant
+            # that none of these conditions is ever true.
             is_safe = ex.negate(ex.disjunction(states for _, states in shortcut.breaches))
             goal = Predicate(shortcut.name, Formula(Shape.ATOM, is_safe), None, "")
             if _follows_from_lemmas(check, full_protocol, goal, shortcut):
@@ -134,6 +143,7 @@ def _follows_from_lemmas(check: Conclusion, protocol: Protocol, goal: Predicate,
 
     lemmas = [lemma for lemma in protocol.lemmas if lemma.name in shortcut.lemmas]
     if shortcut.further_lemma:
+        # `adding` turns the lemma's Python function into a formula. Without other sources, only that lemma is built.
         lemmas += adding(replace(protocol, lemma_sources=()), [shortcut.further_lemma], {}).lemmas
     certificate = prove_inductive(protocol, [*lemmas, goal], cache=check.options.kept())
     return goal.name in certificate.names
@@ -159,6 +169,7 @@ def _describe_run(edits: Edits, shortcut: Shortcut, trace: Trace) -> Difference:
     run = "; ".join((*run_of(trace), step_text(trace.protocol, last_step)))
     what = f"{shortcut.what}. The original's shortcut in that step is unsafe in this run: {run}"
     place = _find_cause(edits, trace) or edits.responsible_edit(shortcut.action, None)
+    # `WEAKENS` is the kind of difference that can end runs early or hide their violations.
     return Difference(shortcut.action, WEAKENS, place, shortcut.variable, what)
 
 
@@ -173,6 +184,8 @@ def _find_cause(edits: Edits, trace: Trace) -> SourceLocation | None:
             return not evaluate(trace.predicate.expr, state)
         return False
 
+    # A deviation is a step at which the copy differs from the original. The trace needs that edit if the rest of the
+    # run no longer fails from the state to which the original would have gone.
     place = None
     for deviation in edits.find_deviations(trace.steps, trace.states):
         if place is None or (

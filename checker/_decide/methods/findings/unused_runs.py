@@ -33,6 +33,8 @@ def warn_of_unused_runs(conclusion: Conclusion) -> None:
     for verdict in outcome.invariants:
         if verdict.name not in listed_runs:
             continue
+        # The outcome notes if the listed runs have replaced the search. That note does not cover `Recoverability`,
+        # which is checked separately, so its steps are compared.
         is_replayed = outcome._account.replayed == LISTED and verdict.name != RECOVERABILITY
         is_used = verdict.trace and (is_replayed or _has_same_steps(verdict.trace, listed_runs[verdict.name]))
         if not is_used:
@@ -44,12 +46,14 @@ def warn_of_unused_runs(conclusion: Conclusion) -> None:
 
 
 def _has_same_steps(trace: Trace, run: tuple[str, ...]) -> bool:
+    # Steps are compared as text, and the user may have written their arguments in another order.
     return run_of(trace) == tuple(sort_step_arguments(trace.protocol, text) for text in run)
 
 
 def _explain_invalid_run(spec: Spec, verdict: InvariantOutcome, clock: Clock) -> str:
     """Say why the listed steps are no counterexample. Return "" if they are valid, or if a limit ends the replay."""
     try:
+        # `optional_work` leaves the block silently at a limit, and `window` gives each unbounded bound a number.
         with optional_work(), clock.phase("replaying"):
             protocol = spec.window().protocol()
             (goal,) = (prop for prop in (*protocol.invariants, *protocol.progress) if prop.name == verdict.name)
@@ -61,6 +65,7 @@ def _explain_invalid_run(spec: Spec, verdict: InvariantOutcome, clock: Clock) ->
 
 def _explain_skipped_run(spec: Spec, verdict: InvariantOutcome, options: Options) -> str:
     """Say why the check did not use listed steps that are valid."""
+    # `needing_search` returns the user's flags that work only with a complete search.
     if options.method or needing_search(options):
         return "an option chose the method"
     if verdict.name == RECOVERABILITY:

@@ -23,6 +23,8 @@ from tidegauge.checker._decide.methods.learning import learned_lemmas_as_python
 
 def publish_verdicts(check: AllSizesCheck, *extra_verdicts: InvariantOutcome) -> None:
     """Hand the observer the outcome to report if this process is stopped from now on."""
+    # Start from an interrupted outcome without properties. The advice says within which bounds each invariant is proved
+    # so far.
     empty_outcome = unfinished((), Stopped.INTERRUPTED)
     report_partial_outcome(
         check.clock.observer,
@@ -32,11 +34,16 @@ def publish_verdicts(check: AllSizesCheck, *extra_verdicts: InvariantOutcome) ->
 
 def record_learned_source(check: MachineCheck) -> None:
     """Record the automatically learned lemmas as Python source, for the report and for the proof for all sizes."""
+    # `base_check` is the check at small fixed bounds with which a check for all sizes begins.
     check.base_check.update_notes(suggestion=learned_lemmas_as_python(check.base_check))
 
 
 def decide_recovery_early(check: AllSizesCheck, plan: Plan) -> Iterator[Evidence]:
-    """Decide `Recoverability` now, and not last as usual, and publish a proof. A stuck state ends the whole check."""
+    """Decide `Recoverability` now, and not last as usual, and publish a proof.
+
+    The property says that the partition can always recover once faults stop. A stuck state refutes it, and ends the
+    whole check. The `plan` lists the searches and proofs to try.
+    """
     assert check.recovery is not None
     with suppress(*RECOVERY_ERRORS):  # they are raised again at the property's usual turn
         check.recovery.decide_once(plan)

@@ -42,6 +42,8 @@ def run_liveness_check(check: AllSizesCheck, plan: Plan) -> Iterator[Evidence]:
 
 def searchable_specs(check: LivenessCheck) -> list[Spec]:
     """Return the spec at several bounds at which every state can be searched. The first spec has the longest logs."""
+    # Drop the conditions to reach, since these searches are only about the temporal properties. The model's table of
+    # bounds chooses the sizes, given the largest constant in the actions.
     bare_spec = replace(check.spec, reachable=(), queries=())
     return [
         derive_spec(bare_spec, bounds, check.property_names)
@@ -51,6 +53,7 @@ def searchable_specs(check: LivenessCheck) -> list[Spec]:
 
 def search_at_bounds(check: LivenessCheck, spec: Spec, plan: Plan) -> None:
     """Run the plan at the bounds of this spec, unless an earlier run has found that the properties hold there."""
+    # These searches are small, and need the whole graph in memory. Symmetry reduction is unsound for liveness.
     in_memory_options = replace(check.options, scratch=None, checkpoint=None, resume=None, cluster=None, workers=1)
     options = replace(in_memory_options, method=SEARCH, coverage=False, symmetry="off")
     subcheck = BoundedCheck.from_spec(spec, options, check.clock, Command(tests_vacuity=False))
@@ -62,12 +65,15 @@ def search_at_bounds(check: LivenessCheck, spec: Spec, plan: Plan) -> None:
         try:
             outcome = build_bounded_outcome(subcheck.run_plan(plan), SEARCH)
         except ModelFault as model_error:
+            # `rephrase` words the error in the terms of the user's own code.
             raise spec.rephrase(model_error) from model_error
+        # The spec and the traces stay out of the cache. A cache hit above puts the current spec back.
         if outcome.verdict is Verdict.HOLDS and outcome._spec is spec:
             remember(options.kept(), key, replace(outcome.without_traces(), _spec=None))
     error = outcome.fault and spec.rephrase(outcome.fault)
     # At such small bounds, an action that never runs or a variable that is never written is no sign of a mistake.
     check.outcome = replace(outcome, never_enabled=(), never_written=(), fault=error)
+    # A limit on time, memory or disk, or Ctrl-C, ends the whole check. A limit on states ends only this search.
     for reason in outcome.reasons:
         if reason.stopped and reason.stopped in CHECK_ENDING_LIMITS:
             raise LimitReached(reason.stopped)
@@ -76,6 +82,7 @@ def search_at_bounds(check: LivenessCheck, spec: Spec, plan: Plan) -> None:
 def flag_unreached_thresholds(check: LivenessCheck) -> None:
     """Mark the result as not exercised if even the longest logs cannot trigger a comparison such as `offset > 5`."""
     with check.clock.phase("staging"):
+        # `SIZES` names the bounds on logs, records and epochs.
         thresholds = out_of_reach(searchable_specs(check)[0], SIZES)
     # Drop the advice on which bound to raise, since the user cannot raise these bounds.
     without_advice = {name: replace(threshold, bound="") for name, threshold in thresholds.items()}
