@@ -32,11 +32,13 @@ def audit(reduced: Search, group: Group, options: Options, clock: Clock) -> str 
     if not reduced.exploration.complete:
         return InconclusiveReason(ReasonKind.REQUEST, "The audit was skipped because the search is not complete.")
     try:
+        # None stands for no proof of symmetry. The checkpoint belongs to the first search, and must stay untouched.
         full_search = searched(reduced.protocol, None, replace(options, checkpoint=None, resume=None), clock)
         stop_reason = full_search.exploration.stopped
         if stop_reason is None:
             with clock.phase("auditing"):
                 _require_one_state_per_orbit(reduced, full_search, group)
+    # a resource limit is raised as a subclass of this
     except KeyboardInterrupt as interruption:
         stop_reason = reason_of(interruption)
     if stop_reason is not None:
@@ -54,6 +56,8 @@ def _require_one_state_per_orbit(reduced_search: Search, full_search: Search, gr
     """
     from tidegauge.checker._core.explore.reference import orbit_under
 
+    # Searches store states packed into machine words, but `orbit_of` works on unpacked states. The least state of an
+    # orbit identifies that orbit.
     stored_states = set(_iter_packed_states(reduced_search))
     orbit_of = orbit_under(reduced_search.protocol, group)
     pack = reduced_search.packing.pack

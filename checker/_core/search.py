@@ -116,6 +116,7 @@ def confirmed(trace: Trace) -> Trace:
 
     Raise `InternalError` otherwise.
     """
+    # For an invariant of a step, the search stops in the state before that step. `completed` appends the step.
     trace = completed(trace)
     # The predicate must be false at the end if it is an invariant, and true if it is a witness.
     if trace.is_counterexample is trace.is_of_witness:
@@ -237,6 +238,8 @@ def compiled(protocol: Protocol, certificate: Certificate | None, options: Optio
 
     packing = Packing(protocol)
     with clock.phase("compiling"):
+        # Refuse a certificate that was made for another protocol. Rewrites merge states, for example by resetting
+        # values that nothing will read, so they too need a proof.
         if certificate is not None:
             certificate.require_for(protocol)
         if protocol.rewrites and not isinstance(certificate, ReductionCertificate):
@@ -254,6 +257,7 @@ class Ends(NamedTuple):
 
 def _choose_stop_masks(protocol: Protocol, options: Options) -> Ends:
     """Let a search end at a violation with `--fail-fast`, or once it has all witnesses if nothing else is asked for."""
+    # `progress` has the temporal properties.
     needs_every_state = protocol.invariants or protocol.progress or options.wants_all
     # `(1 << n) - 1` is the mask of the first n predicates. Without invariants, the witnesses come first.
     stop_mask = (1 << len(protocol.invariants)) - 1 if options.fail_fast else 0
@@ -275,10 +279,12 @@ def searched(
     folder = states_folder(options)
     # A checkpoint stores this, so that only the same search can resume from it.
     identity = {**_build_checkpoint_identity(protocol, certificate), **recorded(options._origin, protocol, certificate)}
+    # On a cluster, each process opens its own files.
     storage = _open_storage(folder, identity, options) if folder and not cluster else None
     prepared = compiled(protocol, certificate, options, clock)
     group = certificate.group if certificate else None
     wait_for_members = _start_members(cluster, prepared, group, identity, options) if cluster else None
+    # The search watches the memory limit itself (`minds_memory`), so that it can stop with its results intact.
     with clock.phase("searching", minds_memory=True):
         stop_mask, enough = ends or _choose_stop_masks(protocol, options)
         if options._until:  # the caller needs only these predicates

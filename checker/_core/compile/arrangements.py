@@ -34,6 +34,9 @@ Values: TypeAlias = Sequence[ir.Value]
 class Arrangements:
     """Emits the end of `canonical`, which turns a sorted state with ties into the representative.
 
+    The state is packed into `words`. Each of the `sortings` is one set of interchangeable members, and its swap i
+    exchanges the members at positions i and i + 1. The `writer` emits the code for a swap.
+
     The loop's variables are on the stack, because the loop rarely runs and registers are worth more elsewhere.
     """
 
@@ -60,6 +63,7 @@ class Arrangements:
         tied, arrange, unchanged, end = self._append_blocks("tied", "arrange", "unchanged", "end")
         builder.cbranch(reduce(builder.or_, ties), tied, unchanged)
         builder.position_at_end(tied)
+        # If no swap of tied neighbours changes the state, then no order does, and the loop is skipped.
         builder.cbranch(self.writer.changes_any(self.words, self.swaps, ties), arrange, unchanged)
         builder.position_at_end(unchanged)
         self._emit_return(self.words, out)
@@ -168,6 +172,7 @@ class Arrangements:
             builder.add(self._load_item(self.radix, index), self._load_item(self.offset, word(0))), larger
         )
         swap_index = builder.sub(builder.add(self._load_item(self.first, index), left_position), word(1))
+        # Each swap has its masks built into its code, so choosing a swap at run time takes a `switch`.
         compare, impossible = self._append_blocks("compare", "impossible")
         switch = builder.switch(swap_index, impossible)
         for number, neighbours in enumerate(self.swaps):
@@ -188,6 +193,7 @@ class Arrangements:
         current = self._load_state(self.current)
         best = self._load_state(self.best)
         is_smaller = ir.Constant(BIT, 0)
+        # Going backwards lets each earlier word overrule the later words, unless it is equal.
         for current_word, best_word in zip(reversed(current), reversed(best), strict=True):
             is_equal = builder.icmp_unsigned("==", current_word, best_word)
             is_smaller = builder.select(is_equal, is_smaller, builder.icmp_unsigned("<", current_word, best_word))

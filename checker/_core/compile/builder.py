@@ -133,6 +133,8 @@ class Builder(ir.IRBuilder):  # type: ignore[misc]  # llvmlite has no annotation
 
     def _append_pure(self, ir_type: ir.Type, text: str) -> ir.Value:
         """Append an instruction without side effects, unless this block already has the same one."""
+        # `_block` and `_insert` are llvmlite's current block and its way to append there. The block is part of the key,
+        # because a value from another block may not have been computed on the path to this block.
         key = self._block, text
         instruction = self._pure_instructions.get(key)
         if instruction is None:

@@ -79,6 +79,7 @@ def emit_canonical_many_simd(
         break_ties = builder.function
 
     def emit_body(builder: ir.IRBuilder, index: ir.Value) -> None:
+        # The function's arguments are the address of the states and their count.
         states = state_at(builder, function.args[0], index, word_count)
         words = emit_rewrites(builder, packing, load_lanes(builder, states, word_count, VECTOR_LANES), rewrites)
         if orbits is None:
@@ -148,6 +149,7 @@ def _emit_sort_by_key(
     ties: list[ir.Value] = []
     # All keys are computed before any swap, since they read the unsorted state.
     key_writer = KeyWriter(builder, orbits, words)
+    # A sorting is the plan for one set of interchangeable members: each member's key, and the swaps of neighbours.
     keys_by_sorting = [(sorting, [key_writer.key(key) for key in sorting.keys]) for sorting in orbits.sortings]
     for sorting, key_values in keys_by_sorting:
         words = SwapWriter(builder).sort(words, sorting, key_values)
@@ -215,12 +217,15 @@ class KeyWriter:
         """Emit a word in which the lowest bit of each field is set if that field names the member, as in `leader ==
         A`.
         """
+        # Each entry describes bit fields of one word, which store their value minus `low`. The member -1 means none, so
+        # fields that cannot be none are left out for it.
         fields = [
             field
             for field in self.orbits.fields[naming.scalarset]
             if field.word == naming.word and field.low <= naming.member
         ]
         state_word = self.words[naming.word]
+        # `differing` marks the fields that name anything else. XOR with the `lowest` bits of all fields inverts that.
         differing_masks = [differing(self.builder, state_word, field, naming.member) for field in fields]
         return self.builder.xor(
             reduce(self.builder.or_, differing_masks), self._word_constant(sum(field.lowest for field in fields))

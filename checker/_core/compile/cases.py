@@ -49,6 +49,7 @@ def split(updates: Updates) -> CaseSplit | None:
     cases: dict[int, Updates] = {}
     for index_value in range(index.low, index.high + 1):
         simplified = {index: ex.constant(index_value, index.sort)}
+        # The first node is the index itself. `rebuild_node` folds constants, so `x if 1 == 2 else y` becomes `y`.
         for node in list(dependent_nodes)[1:]:
             simplified[node] = rebuild_node(node, tuple(simplified.get(arg, arg) for arg in node.args))
         cases[index_value] = [(cell, simplified[value]) for cell, value in updates if value in simplified]
@@ -57,6 +58,7 @@ def split(updates: Updates) -> CaseSplit | None:
 
 def _iter_tested_indexes(value: Expr) -> Iterator[Expr]:
     """Yield the subexpressions that the outermost conditions of `value` compare with a constant."""
+    # The arguments of an EQUAL are its two sides, and those of an IF are its condition and its two branches.
     if value.op is Op.EQUAL and value.args[1].is_constant:
         yield value.args[0]
     elif value.op in (Op.IF, Op.NOT, Op.AND, Op.OR):

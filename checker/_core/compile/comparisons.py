@@ -112,6 +112,7 @@ def test_of(expr: Expr, packing: Packing) -> Test:
     """Return the expression as a test on words, or unchanged if it has no such form."""
     match expr.op:
         case Op.READ:  # a Boolean cell, which is true if its bit is set
+            # The `value` of a READ is the cell's number, and its position says which bits of which word hold it.
             position = packing.positions[expr.value]
             return Bits(position.word, position.mask, position.mask)
         case Op.NOT:
@@ -135,6 +136,7 @@ def _convert_equality(expr: Expr, packing: Packing) -> Test:
     position = packing.positions[left.value]
     low = packing.protocol.cells[left.value].domain.low
     if right.op is Op.CONSTANT:
+        # A cell stores its value minus the lowest of its domain. A code that does not fit would spill into other cells.
         code = right.value - low
         if 0 <= code < 1 << position.bits:
             return Bits(position.word, position.mask, code << position.shift)

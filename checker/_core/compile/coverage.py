@@ -109,6 +109,7 @@ def _emit_coverage_function(module: ir.Module, packing: Packing, guards: Sequenc
 
     def body(builder: ir.IRBuilder, index: ir.Value) -> None:
         words = words_of_many(builder, state_at(builder, states, index, packing.words), packing.words)
+        # The `Emitter` turns expressions into IR. It needs an integer type that is wide enough for all conditions.
         roots = [expr for action in guards for step in action.steps for expr in step.values()]
         roots += [expr for action in guards for step in action.chosen for exprs in step.values() for expr in exprs]
         emitter = Emitter(builder, packing, number_type(roots), words)
@@ -146,6 +147,7 @@ class _CounterWriter:
         # For each conjunct, a mask for each step: the states in which it is false, and in which no other one is.
         false_masks: list[list[ir.Value]] = [[] for _ in guards.conjuncts]
         sole_blocker_masks: list[list[ir.Value]] = [[] for _ in guards.conjuncts]
+        # A step is the action with concrete arguments. It maps the number of each conjunct to its expression.
         for step in guards.steps:
             truths = {number: self._emit_lane_mask(expr) for number, expr in step.items()}
             all_true, one_false = self._all_and_all_but_one(list(truths.values()))
@@ -154,6 +156,7 @@ class _CounterWriter:
                 is_false = builder.not_(is_true)
                 false_masks[number].append(builder.and_(self.used_lanes, is_false))
                 sole_blocker_masks[number].append(builder.and_(one_false, is_false))
+        # The first counter has the states in which any step is enabled, and the second has all enabled steps.
         in_any_step = []
         if enabled_masks:
             in_any_step.append(reduce(builder.or_, enabled_masks))
@@ -166,6 +169,7 @@ class _CounterWriter:
         """Count how often each choice is true, and how often false, where its step is enabled."""
         true_masks: list[list[ir.Value]] = [[] for _ in guards.choices]
         false_masks: list[list[ir.Value]] = [[] for _ in guards.choices]
+        # `chosen` has each step's conditions by the number of their choice. A choice within a loop has several.
         for is_enabled, step_choices in zip(enabled_masks, guards.chosen, strict=True):
             for number, exprs in step_choices.items():
                 truths = [self._emit_lane_mask(expr) for expr in exprs]

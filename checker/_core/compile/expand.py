@@ -93,6 +93,7 @@ class _ExpandWriter:
         block_after = self.builder.append_basic_block()
         self.builder.cbranch(condition, block_inside, block_after)
         self.builder.position_at_end(block_inside)
+        # The emitter reuses values that it has computed. `branch` forgets those from this block, which may not run.
         with self.emitter.branch():
             count_inside = (
                 self._emit_nodes(node.inside, count) if isinstance(node, Branch) else self._emit_step(node, count)
@@ -100,6 +101,7 @@ class _ExpandWriter:
         last_block = self.builder.block
         self.builder.branch(block_after)
         self.builder.position_at_end(block_after)
+        # `joined` is a phi node: it takes the value that belongs to the block from which control came.
         return joined(self.builder, {block_before: count, last_block: count_inside})
 
     def _emit_step(self, leaf: Leaf, count: ir.Value) -> ir.Value:
@@ -137,6 +139,7 @@ class _ExpandWriter:
         words = self._emit_updates(words, case_split.common)
         index = self.emitter.value(case_split.index)
         blocks = {number: self.builder.append_basic_block() for number in case_split.cases}
+        # A switch needs a default block. Every value of the index has a case, so any block will do.
         switch = self.builder.switch(index, blocks[case_split.index.high])
         block_after = self.builder.append_basic_block()
         words_by_block = {}
@@ -248,6 +251,8 @@ class Changes:
     def _classify_update(self, cell: int, value: Expr) -> None:
         position = self.packing.positions[cell]
         low = self.packing.protocol.cells[cell].domain.low
+        # The `value` of a READ is a cell's number, and that of a CONSTANT is the constant. The first three cases, `x =
+        # x`, a conditional and `x = x + 1`, return early because the cell's old bits must not be cleared.
         match value.op:
             case Op.READ if value.value == cell:
                 return
@@ -258,6 +263,7 @@ class Changes:
                 sides[1].append((cell, otherwise))
                 return
             case Op.ADD if _is_read_of(value.args[0], cell) and value.args[1].is_constant:
+                # The result is known to be in range, so adding to the whole word cannot carry into another cell.
                 self.increment += value.args[1].value << position.shift
                 return
             case Op.CONSTANT:

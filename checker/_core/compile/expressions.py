@@ -95,6 +95,8 @@ class Emitter:
 
     def all_of(self, conjuncts: Iterable[Expr]) -> ir.Value:
         """Return a bit that says whether every conjunct is true."""
+        # `conjunction_of` merges the tests on one word: `Bits` compares cells with constants, and `Copies` compares
+        # cells with other cells. The remaining conjuncts stay expressions, under `others`.
         return self._emit_and_or(conjunction_of(conjuncts, self.packing), "and")
 
     def shifted(self, source: int, distance: int) -> ir.Value:
@@ -115,6 +117,7 @@ class Emitter:
             case Op.AND:
                 return self.all_of([expr])
             case Op.OR:
+                # By De Morgan's law, a disjunction is true if some part of its negation is false. So it merges too.
                 return self._emit_and_or(conjunction_of([negate(expr)], self.packing), "or")
             case Op.EQUAL:
                 return self._emit_equality(expr)
@@ -133,6 +136,7 @@ class Emitter:
 
     def _emit_cell_read(self, expr: Expr) -> ir.Value:
         """Extract a cell from its word. It is stored as its value minus the lowest of its domain."""
+        # The `value` of a READ is the number of its cell.
         position = self.packing.positions[expr.value]
         if expr.sort == BOOL:
             return self._emit_bits_test(Bits(position.word, position.mask, position.mask))

@@ -86,6 +86,7 @@ def _estimate_probability(expr: Expr, probabilities: Mapping[Expr, float]) -> fl
         case Op.OR:
             return 1 - prod(1 - probabilities[arg] for arg in args)
         case Op.EQUAL:
+            # `low` and `high` bound an expression's values. Two sides with up to n values are equal once in n times.
             return 1 / max(arg.high - arg.low + 1 for arg in args)
         case _:
             return 0.5

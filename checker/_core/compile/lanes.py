@@ -36,6 +36,7 @@ def store_lanes(builder: ir.IRBuilder, states: ir.Value, words: Sequence[ir.Valu
     lanes = words[0].type.count
     vectors = list(words)
     while len(vectors) > 1:  # a shuffle takes only two vectors, so they are joined in pairs
+        # An odd vector out is paired with itself. The extra lanes are never picked below.
         if len(vectors) % 2:
             vectors.append(vectors[-1])
         pairs = zip(vectors[::2], vectors[1::2], strict=True)

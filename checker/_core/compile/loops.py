@@ -23,10 +23,12 @@ def loop(function: ir.Function, stride: int, body: Callable[[ir.IRBuilder, ir.Va
     exit_block = function.append_basic_block("done")
     builder.branch(loop_block)
     builder.position_at_end(loop_block)
+    # The phi node is the loop variable: 0 on entry, and `next_index` when the loop repeats.
     index = builder.phi(WORD)
     index.add_incoming(word(0), entry_block)
     body(builder, index)
     next_index = builder.add(index, word(stride))
+    # The body may have added blocks, so the jump back comes from the builder's current block.
     index.add_incoming(next_index, builder.block)
     builder.cbranch(builder.icmp_unsigned("<", next_index, function.args[1]), loop_block, exit_block)
     builder.position_at_end(exit_block)

@@ -87,6 +87,7 @@ def compile_native(protocol: Protocol, packing: Packing, group: Group | None, ca
     identity = tuple(_iter_cache_key_parts(protocol, packing, orbits))
     signatures = _list_signatures(_needs_canonical(protocol, orbits))
     build_ir = partial(_build_ir, protocol, packing, orbits)
+    # `tiered` returns addresses that stay valid when optimised code later replaces the unoptimised code.
     loaded, was_cached = tiered(cache, CACHE_KIND, identity, build_ir, signatures, _OPTIMISE_AFTER_STATES)
     return _wrap_loaded_code(loaded, packing.words, len(protocol.steps), was_cached, start_time)
 
@@ -105,6 +106,7 @@ def portable(protocol: Protocol, packing: Packing, group: Group | None) -> Porta
 
 def _needs_canonical(protocol: Protocol, orbits: Orbits | None) -> bool:
     """Return whether one stored state stands for several, through symmetry or a reduction's rewrites."""
+    # A rewrite maps a state to an equivalent state, for example by resetting a value that nothing will read.
     return orbits is not None or bool(protocol.rewrites)
 
 
@@ -163,6 +165,7 @@ def _build_ir(protocol: Protocol, packing: Packing, orbits: Orbits | None, to_op
 def _iter_cache_key_parts(protocol: Protocol, packing: Packing, orbits: Orbits | None) -> Iterator[str]:
     """Yield everything that the machine code depends on, except the processor."""
     yield from (protocol.content_hash, code_hash(__name__), repr(packing.positions))
+    # An update that is `proved` to stay in its domain gets no range check, which changes the code.
     yield str([(step.number, [update.proved for update in step.updates]) for step in protocol.steps])
     if orbits is not None:
         yield repr(orbits.sortings)

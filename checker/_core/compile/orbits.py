@@ -147,6 +147,7 @@ class Orbits:
         lowest_bits: dict[tuple[str, int, int, int], int] = defaultdict(int)
         for cell in self.packing.protocol.cells:
             position = self.packing.positions[cell.number]
+            # `named_by` gives the scalarset whose members are the cell's values, or None for a number or a flag.
             named_scalarset = named_by(cell.domain)
             if named_scalarset is not None and position.bits:
                 lowest_bits[named_scalarset, position.word, position.bits, cell.domain.low] |= 1 << position.shift
@@ -291,6 +292,7 @@ class _KeyPlanner:
     def plan_keys(self) -> tuple[tuple[KeyWord, ...], ...]:
         """Return each member's key. Counters go into the bits that the copied cells leave free."""
         gathered = [self._plan_copied_bits(member) for member in self.members]
+        # All members' keys have the same layout, so the first member's key shows which bits are free.
         used_bits: dict[int, int] = defaultdict(int)
         for key_word, part in gathered[0]:
             used_bits[key_word] |= part.mask
@@ -349,6 +351,7 @@ class _KeyPlanner:
         belongs_to_member = _mentions_member(pattern)
         lowest_bit = Position(position.word, position.shift, 1)
         if named_scalarset is None or not self._is_permuted(named_scalarset):
+            # A plain value that belongs to no member is the same in every key, and would tell none apart.
             if belongs_to_member:
                 yield position.word, position, key_position
             return

@@ -46,6 +46,8 @@ def _emit_violated_by_any(function: ir.Function, protocol: Protocol, packing: Pa
     lane_mask_type = ir.IntType(LANES)
     mask = word(0)
     words = words_of_many(builder, function.args[0], packing.words)
+    # The emitter evaluates a condition on all eight packed states, and gives a bit for each. Read as one integer, those
+    # bits are not zero if the condition is true in any state.
     emitter = Emitter(builder, packing, number_type(conditions), words)
     for bit, condition in enumerate(conditions):
         in_any_lane = builder.icmp_unsigned(

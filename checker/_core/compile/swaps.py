@@ -101,6 +101,7 @@ class SwapWriter:
         """Exchange two runs of bits in place, by XOR with their difference."""
         builder = self.builder
         distance = exchange.distance
+        # Shift the `lower` word so that its run lines up with the run that `mask` selects in the `upper` word.
         shifted_word = move(builder, words[exchange.lower], distance)
         difference = builder.and_(
             builder.xor(shifted_word, words[exchange.upper]), constant(shifted_word.type, exchange.mask)
@@ -115,7 +116,8 @@ class SwapWriter:
             builder.and_, (differing(builder, value, fields, member) for member in (swap.one, swap.other))
         )
         names_either = builder.xor(names_neither, constant(value.type, fields.lowest))
-        # Flipping the bits in which the two codes differ turns each into the other.
+        # A field stores a member's number minus `low`. Flipping the bits in which the two codes differ turns each code
+        # into the other.
         code_difference = (swap.one - fields.low) ^ (swap.other - fields.low)
         flips = (move(builder, names_either, bit) for bit in range(fields.bits) if (code_difference >> bit) & 1)
         return reduce(builder.xor, flips, value)

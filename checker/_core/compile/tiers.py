@@ -94,6 +94,8 @@ def tiered(
     if (object_file := _load_cached_optimised(cache, kind, identity)) is not None:
         return load_object(object_file, functions), True
     stubs = "".join(_build_stub_ir(name, signature) for name, signature in functions.items())
+    # `kept_object` compiles the IR unless the cache has it under `identity`, and returns the object file with whether
+    # it was cached. Speed level 0 optimises nothing.
     object_file, was_cached = kept_object(cache, kind, identity, lambda: source(False) + stubs, speed_level=0)
     loaded = load_object(object_file, [f"{name}.stub" for name in functions])
 
@@ -116,6 +118,7 @@ def object_for_scan(cache: Cache, kind: str, identity: Sequence[str], text: str,
 
 
 def _load_cached_optimised(cache: Cache, kind: str, identity: Sequence[str]) -> bytes | None:
+    # None is the default speed level, with which the optimised code was stored.
     return cache.load(kind, make_object_key(identity, None))
 
 

@@ -106,7 +106,8 @@ def _compile_in_subprocess(source: str, speed_level: int | None) -> bytes:
 def _compile_in_process(source: str, speed_level: int | None) -> bytes:
     _initialise_llvm()
     module = llvm.parse_assembly(source)
-    # LLVM 22.1.0 can give a masked vpternlog the wrong truth table. The search loops have no such instruction.
+    # LLVM 22.1.0 can give a masked vpternlog, an AVX-512 instruction, the wrong truth table. So only the kernels (speed
+    # levels 1 to 3) may use AVX-512, since they have no such instruction.
     target = _create_target_machine(0 if speed_level == 0 else CODE_GENERATION_LEVEL, avx512=bool(speed_level))
     module.triple = target.triple
     module.data_layout = str(target.target_data)
@@ -186,6 +187,7 @@ def _exit_with_parent(parent_pid: int) -> None:
 
 
 if __name__ == "__main__":  # the child process of `_compile_in_subprocess`
+    # The arguments are the speed level, which is empty for None, and the parent's process ID.
     threading.Thread(target=_exit_with_parent, args=[int(sys.argv[2])], daemon=True).start()
     _level = int(sys.argv[1]) if sys.argv[1] else None
     sys.stdout.buffer.write(_compile_in_process(sys.stdin.read(), _level))

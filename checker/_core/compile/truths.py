@@ -52,6 +52,7 @@ def compile_truths(
     module = ir.Module(NAME)
     _emit_truths(module, packing, conditions)
     ir_text = str(module)
+    # The machine code is cached under the IR and the hash of the compiler's own source.
     object_file = object_for_scan(cache, CACHE_KIND, (ir_text, code_hash(__name__)), ir_text, stored)
     loaded = load_object(object_file, [NAME])
     return NativeTruths(packing.words, len(conditions), loaded.addresses[NAME], loaded)
@@ -72,4 +73,5 @@ def _emit_truths(module: ir.Module, packing: Packing, conditions: Sequence[Expr]
             builder.store(truths, builder.gep(bits, [byte_offset], source_etype=_LANE_MASK))
             byte_offset = builder.add(byte_offset, stride)
 
+    # `loop` repeats the body for the indices 0, 8, 16 and so on, up to the argument `count`.
     loop(function, LANES, emit_body)

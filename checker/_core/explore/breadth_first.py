@@ -180,6 +180,7 @@ def explore(
     switch_at = WORTH_SENDING if cluster else _choose_sharing_threshold(storage)
     reporter = _ProgressReporter(progress)
     is_interrupted = interrupted or (lambda: False)
+    # A protocol's machine code starts unoptimised, and its optimiser replaces it once the search is long enough.
     optimiser = None if cluster else optimiser_of(functions.code)  # a cluster's hosts compile their own code
     return _Search(
         make_store(), limits, stop_mask, enough, reporter, is_interrupted, make_shared_store, switch_at, optimiser
@@ -376,6 +377,7 @@ class _Search:
             stop_reason = self._check_limits() or self._expand_slice(end)
             if stop_reason is not None:
                 return stop_reason
+            # A store on disk is not bound by memory, so its forecast gets no memory limit.
             self._reporter.report(
                 self._store, self._level_starts, None if self._store.on_disk else self._limits.memory_limit
             )
@@ -402,6 +404,7 @@ class _Search:
             limit = min(limit or sys.maxsize, resident_memory() + spare_bytes)
         if limit is None or resident_memory() + needed_bytes <= limit:
             return None
+        # A store on disk can shrink by evicting hash tables, and `make_do` says whether that is enough.
         has_shrunk = self._store.make_do(limit - MEMORY_OF_A_SLICE)
         return None if has_shrunk else Stopped.MEMORY_LIMIT
 
@@ -467,6 +470,7 @@ class _Search:
         if stop_reason := self._check_memory(self._store.growth + MEMORY_OF_A_SLICE):
             return stop_reason
         try:
+            # Growing a large table takes long, so `grow` pauses now and then for the limits to be checked.
             for _ in self._store.grow():
                 if stop_reason := self._check_limits():
                     return stop_reason

@@ -72,6 +72,8 @@ class Found:
         if state is None:
             return None
         path = self._path_to(state)
+        # Consecutive representatives may name the replicas differently. So start from a real initial state, and let
+        # `unpermuted` pick at each point a step whose successor has the next representative.
         start = next(initial for initial in self.protocol.initial if self.representative(initial) == path[0])
         return replay(self.protocol, predicate, start, unpermuted(self.protocol, path, self.representative))
 
@@ -155,6 +157,7 @@ _Renaming: TypeAlias = list[tuple[int, dict[int, int]]]
 
 def _tabulate_permutation(protocol: Protocol, permutation: Permutation) -> _Renaming:
     """Return a table that does the same as `Protocol.permuted`."""
+    # `moved_cells` says where each cell's value goes. The table needs the inverse: where each value comes from.
     sources: dict[int, Cell] = dict(zip(protocol.moved_cells(permutation), protocol.cells, strict=True))
     return [
         (sources[target].number, _map_renamed_values(sources[target], permutation)) for target in range(len(sources))

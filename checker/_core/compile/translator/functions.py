@@ -155,6 +155,7 @@ class _Frame:
         self.emit_statements([*self.body, implicit_return], loop_targets=(), after=self.exit_block)
         if not self.enter_block(self.exit_block):
             raise TypeError(f"{self.function.__name__} never returns")
+        # `return` stores its value under this name, whose space keeps it from clashing with any variable.
         return self.load("the result")
 
     def store(self, name: object, item: Any) -> None:
@@ -240,6 +241,7 @@ class _Frame:
                 head, body_block, after = self.append_blocks(3)
                 self.jump(head)
                 self.enter_block(head)
+                # `while True` gets no edge to `after`, so what is assigned before each `break` counts there.
                 if isinstance(test, ast.Constant) and test.value:
                     self.jump(body_block)
                 else:

@@ -222,7 +222,9 @@ class ClusterStore:
         common_marks = set(marks[0]).intersection(*marks)
         if common_marks:
             number, _ = max(common_marks)
+            # Every member returns the same text of the progress, so the first reply will do.
             return Whole.read(self._call_members("go_back", number)[0])
+        # Without a common mark, send the trunk again, with the start of its last level and that level's pieces.
         start = self._initial_progress
         sizes_by_member = self._call_members("begin", self._trunk.states, start.cursor, start.shared[0])
         return replace(start, kept=tuple(count for shard_sizes in sizes_by_member for count in shard_sizes))
@@ -291,6 +293,7 @@ class ClusterStore:
         model_error = next((report.faulty for report in reports if report.faulty), None)
         if model_error is None:
             return Yielded.DONE
+        # A faulty step is reported as its piece, its state within that piece, and the step's number.
         _, _, self.faulty_step = model_error
         return Yielded.FAULT
 
@@ -305,6 +308,7 @@ class ClusterStore:
             return
         self._call_members("next_level", self._progress.written)
         self._losses_since_mark = 0
+        # Wait long enough that writing marks takes at most about `MARK_SHARE` of the time.
         self._next_mark_time = time.monotonic() + max(MARK_SECONDS, (time.monotonic() - start_time) / MARK_SHARE)
 
     def _send_commands(self) -> None:
@@ -423,6 +427,8 @@ class ClusterStore:
         """Return a shortest path to a state, as pairs of a state and the step that led to it (None for the first)."""
         if number < len(self._trunk):
             return self._trunk.path(number)
+        # Only the member that has the state replies, with a state of the trunk and the steps from there. Taking those
+        # steps again gives the states in between.
         replies = self._retry_after_losses(lambda: self._call_members("way", *self._progress.place(number)))
         trunk_state, steps = next(reply for reply in replies if reply)
         path = self._trunk.path(trunk_state)

@@ -114,6 +114,7 @@ class Member:
 
         `trunk` has a row for each state. Its last level begins at `start`, and is shared in these pieces.
         """
+        # Going back to mark 0 forgets all marks of an earlier start.
         self._storage.go_back(0)
         self._open_files(self._empty_progress)
         self._store_own_states(trunk)
@@ -137,6 +138,7 @@ class Member:
         worker = self._get_worker(_SPARE_SLOT, 0, _SPARE_CAPACITY)
         next_row = 0
         while next_row < len(states):
+            # `expand` returns the row at which its outbox was full. Parents do not matter here, so they count from 0.
             next_row = worker.expand(self._identity_functions, states.ctypes.data, range(next_row, len(states)), 0)
             for shard, number in zip(self._shards, self._own_lanes, strict=True):
                 self._insert_buckets(shard, [worker.bucket(number)], unseen=0)
@@ -354,6 +356,8 @@ class Member:
         new_indices = [np.empty(len(lane.buckets[shard_index]) // width + 1, np.uint32) for lane in lanes]
         new_counts = np.zeros(len(lanes), np.uint64)
         buckets = []
+        # Each part is a range of its lane's bucket. The shard appends the indices of the new states at the address
+        # `news`, and counts them in the lane's 8-byte entry of `new_counts`.
         for _, lane, part_index in parts:
             ends = lanes[lane].ends[:, shard_index]
             bucket = Bucket(
@@ -389,6 +393,7 @@ class Member:
         """Append this member's new states to the next level, and report the result of the round."""
         current_round = self._rounds[number % ROUNDS]
         progress = self._progress
+        # Every member has seen the same parts, so all answers name the same faulty part.
         faulty_part = answers[0].last
         # For each own thread and each of its parts, the new states that all members together have found in it.
         new_by_lane = [
@@ -532,6 +537,7 @@ class Member:
         row = first - self._progress.end
         end = row + count
         while row < end:
+            # A worker drops states that it has seen recently, which would make these counts too low.
             worker.forget()
             row = worker.expand(self._identity_functions, self._next_frontier.address, range(row, end), 0)
             shard_sizes += worker.filled

@@ -64,6 +64,8 @@ class MemberConfig:
             raise UsageError(message, instead="Install the same one everywhere")
         cache = user_cache() if self.cached else NO_CACHE
         native = self.protocol.compile(cache)
+        # This bundles the addresses of the compiled functions. `code` keeps their machine code alive, and since each
+        # step gives at most one successor, `max_successors` is also the number of steps.
         functions = NativeFunctions(
             words=native.words,
             max_successors=native.max_successors,
@@ -81,10 +83,12 @@ class MemberConfig:
     def _open_checkpoint(self, number: int, replacing: bool) -> Checkpoint:
         """Open the member's checkpoint. A replacement waits for its predecessor to release the lock."""
         folder = self._folder / f"member-{number}"
+        # Which states a member owns depends on the cluster's size, so a checkpoint fits only the same size.
         identity = {**self.identity, "part": f"{number + 1} of {self.members}, with {self.threads} threads"}
         should_resume = self.resumed
         deadline = time.monotonic() + PATIENCE_SECONDS
         if replacing:
+            # Every checkpoint has this file. It is missing if the lost member ran on another host.
             should_resume = (folder / "identity").exists()
         while True:
             try:

@@ -72,6 +72,7 @@ class ClusterProxy:
         self._connection = connection
         self._request_number = 0
         self._io_thread = ThreadPoolExecutor(1)
+        # The proxy's first message, which it sends unasked, has the size of the cluster.
         self.members, self.threads = self._io_thread.submit(self._receive_reply).result()
 
     def recruit(self, recruits: MemberConfig) -> Callable[[], ClusterProxy]:
@@ -168,6 +169,7 @@ def carried(engine: str, where: str) -> Iterator[ClusterProxy]:
     try:
         yield ClusterProxy(parent_end)
     finally:
+        # Shutting the socket down tells the proxy to exit. `detach` leaves the descriptor to `parent_end`.
         with socket.socket(fileno=parent_end.fileno()) as parent_socket:  # a thread may be listening still
             parent_socket.shutdown(socket.SHUT_RDWR)
             parent_socket.detach()
@@ -189,6 +191,7 @@ def begin() -> None:
         except Exception as error:  # noqa: BLE001  # it is passed to the waiting caller
             connection.send(Reply(error=error))
         finally:
+            # `carried` has pointed `TMPDIR` to a private folder, so this removes only the proxy's own files.
             shutil.rmtree(tempfile.gettempdir(), ignore_errors=True)
             shutil.rmtree(os.environ.get(SOCKETS_VARIABLE, ""), ignore_errors=True)
 

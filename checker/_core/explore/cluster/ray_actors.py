@@ -117,6 +117,7 @@ class RayCluster:
     def _start_actor(self, number: int, cores: int) -> Any:
         """Start the actor for a member on its host, or on another host if that is gone."""
         strategy = NodeAffinitySchedulingStrategy(node_id=self._nodes[number].node, soft=True)
+        # Ray must not restart an actor by itself, since all members have to roll back together.
         actor_class = ray.remote(_MemberActor).options(num_cpus=cores, scheduling_strategy=strategy, max_restarts=0)
         return actor_class.remote()
 
@@ -150,6 +151,7 @@ class RayCluster:
                 return None
             values: list[Any] = ray.get(results)
         except RayTaskError as error:
+            # If the cause is Ray's own error, the call's input came from a dead member. Other causes are the member's.
             if isinstance(error.cause, RayError):
                 raise MemberLostError(_first_line(error.cause)) from None
             raise error.cause from None
@@ -159,6 +161,7 @@ class RayCluster:
 
     def mend(self) -> None:
         """Replace the members that are lost. One that does not respond for a long time counts as lost too."""
+        # `marks` only lists a member's checkpoints, and so serves as a harmless ping.
         pings = [actor.do.remote("marks") for actor in self._actors]
         ray.wait(pings, num_returns=len(pings), timeout=SECONDS_TO_ANSWER)
         lost_members = [number for number, ping in enumerate(pings) if not self._is_alive(ping)]

@@ -39,6 +39,8 @@ class Cover:
     def __init__(self, native: NativeCoverage, counters: int) -> None:
         self._native = native
         self._counter_count = counters
+        # `count(states, length, counters)` adds to the counters. Each set of interchangeable members has a list of
+        # functions `swap(states, length)`, of which number i exchanges the members i and i + 1 in place.
         self._native_count: Callable[..., Any] = _COUNT_SIGNATURE(native.count)
         self._swaps = [[_SWAP_SIGNATURE(address) for address in component_swaps] for component_swaps in native.swaps]
         # For each repetition, the counters over all images, and the number of those images.

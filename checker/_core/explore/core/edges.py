@@ -48,6 +48,7 @@ def chosen(
 
     Both arguments are Boolean masks. An edge that leads out of the graph must not be wanted.
     """
+    # The kernel drops an edge if its target was last reached from the same source. `NO_PARENT` matches no source.
     last_source = np.full(len(nodes), arrays.NO_PARENT, np.uint32)  # seen with an edge to each node
     new_starts = np.empty(len(starts), np.int64)
     # One spare entry, since the kernel writes a parallel edge before it discards it.
@@ -92,6 +93,8 @@ def edges_of(
     edges_written = 0
     for first in range(0, len(sources), SLICE):
         end = min(first + SLICE, len(sources))
+        # Each call appends to `targets` and `steps`, and counts the edges of each source. Compiled code takes arrays by
+        # their `addresses`.
         kernel_arrays = arrays.Links(sources, edge_counts, targets[edges_written:], steps[edges_written:])
         edges_written += loop.find_edges(
             functions,

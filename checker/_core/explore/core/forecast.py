@@ -72,6 +72,7 @@ def forecast(
     min_remaining, max_remaining = (max(0, total - states) for total in state_range)
     rate = (states - kept) / seconds
     time_range = min_remaining / rate, max_remaining / rate
+    # `fits` uses the low estimate, so that the user is warned only if even that is too large.
     if disk is not None:
         byte_range = state_range[0] * disk.a_state, state_range[1] * disk.a_state
         return Forecast(

@@ -36,6 +36,7 @@ def intrinsic(signature: Any) -> Callable[[Callable[..., Any]], Any]:
             value = emit(context, builder, *cast_arguments)
             return None if return_type == types.none else value
 
+        # The translator must know whether the result is signed. For a pointer, that is the sign of its items (`dtype`).
         return functions.as_intrinsic(signed=getattr(getattr(return_type, "dtype", return_type), "signed", False))(
             emit_with_casts
         )

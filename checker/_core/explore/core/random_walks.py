@@ -139,12 +139,14 @@ class Ground:
     def _notify_optimiser(self, walkers: Sequence[_Walker], counted_steps: int) -> int:
         """Have the code optimised once that pays off. Return the number of steps so far."""
         total_steps = sum(int(walker.track.taken.sum()) for walker in walkers)
+        # Machine code starts unoptimised, and its optimiser replaces it after enough steps.
         if optimiser := optimiser_of(self.functions.code):
             optimiser.count(total_steps - counted_steps)
         return total_steps
 
     def path(self, way: Way) -> tuple[int, tuple[int, ...]]:
         """Repeat a walk, and return the index of the path's initial state and the path's steps."""
+        # The stop mask is empty. Afterwards, the register `START` has the initial state that the walk chose.
         walker = _Walker(self, 0)
         walker.run_walks(way.walk, way.walk + 1)
         return walker.read_register(START), tuple(walker.track.path[: way.steps].tolist())

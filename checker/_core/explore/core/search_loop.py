@@ -118,6 +118,7 @@ def beam_loop(kept: Cache) -> _BeamLoop:
 def _load_kernels(loop_class: Callable[..., _Loop], module: str, words: int, disk_cache: Cache) -> _Loop:
     """Compile a module of kernels, or take it from the cache. The fields of `loop_class` name its functions."""
     identity = code_hash(MODULES[module]), code_hash(__name__), module, str(words)
+    # `kept_object` translates and compiles only if the cache has nothing under this identity.
     object_file, _ = kept_object(disk_cache, CACHE_KIND, identity, lambda: loop_ir(module, words), SPEED_LEVEL)
     names = [name for name in loop_class.__annotations__ if name != "loaded"]
     loaded = load_object(object_file, names)

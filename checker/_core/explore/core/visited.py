@@ -193,6 +193,7 @@ class VisitedStore:
         self._batch_size = BATCH
         self._batch = empty_batch(functions.words, BATCH + functions.max_successors)
         self._slots = Slots(slots_for(self._batch.longest))
+        # The kernel keeps its progress in the `registers` of these counters, which the properties below read.
         self._counters = empty_tally(functions.steps, predicates)
 
     def compile(self) -> None:
@@ -206,6 +207,7 @@ class VisitedStore:
             self._batch.words[: len(chunk) * self._word_count] = [word for state in chunk for word in state]
             self._batch.steps[: len(chunk)] = [self._initial_step] * len(chunk)
             self._batch.parents[: len(chunk)] = [arrays.NO_PARENT] * len(chunk)
+            # With an end of 0, the kernel stores the batch and expands nothing.
             while (status := self._run_kernel(len(chunk), 0)) is Yielded.CROWDED:
                 for _ in self.grow():
                     pass
@@ -342,6 +344,7 @@ def addresses_of(functions: NativeFunctions) -> Functions:
         functions.violated,
         functions.violated_by_any,
         functions.canonical,
+        # Only the length of this tuple matters. It makes the size of a state a constant of the compiled kernel.
         width=(0,) * functions.words,
         canonical_many=canonical_many_of(functions.code, functions.canonical),
     )

@@ -119,6 +119,7 @@ class Checkpoint(Storage):
 
     def go_back(self, number: int) -> Mark | None:
         """Forget all marks after the one with this number, and return that one. With 0, forget them all."""
+        # The last mark needs no check, since this process has either verified it or written it.
         if 0 < number < len(self._marks):
             self._verify_files(self._marks[number - 1])
         del self._marks[number:]
@@ -160,6 +161,8 @@ class Checkpoint(Storage):
 
     def tidy(self, at: Mark) -> None:
         """Drop the frontiers of levels that are over, unless one of the last two marks needs them."""
+        # Two marks are kept because a cluster rolls back to a mark that all its processes have, and a crash may come
+        # before all have written the latest. `at.start` and `at.end` begin the current and the next level.
         starts = [mark.start for mark in self._marks[-2:]]
         needed_names = {f"{_FRONTIER_PREFIX}{start}" for start in (*starts, at.start, at.end)}
         for path in self._path.glob(f"{_FRONTIER_PREFIX}*"):

@@ -172,6 +172,7 @@ class Storage:
         if self.folder is None:
             return
         try:
+            # Creating a column is the test. Its file vanishes at once.
             self.column("nothing", INDEX)
         except OSError as error:
             message = f"cannot store states in {self.folder}: {error.strerror}"

@@ -69,6 +69,7 @@ def _frontier_is_in_shards(folder: Path, mark: Mark) -> bool:
     def is_in_frontier(row: bytes) -> bool:
         return bool(frontier.searchsorted(row) < frontier.searchsorted(row, "right"))
 
+    # The frontier has the states from `start` up to `end`, and `kept` has the number of states in each shard.
     frontier = np.sort(map_states(f"frontier-{mark.start}", mark.end - mark.start))
     shards = [map_states(f"states-{number}", shard_size) for number, shard_size in enumerate(mark.kept) if shard_size]
     # A shard's rows are in the order of their levels, so bisection finds where those of the frontier begin.

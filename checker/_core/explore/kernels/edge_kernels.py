@@ -86,6 +86,8 @@ def find_edges(
                 write_32(batch.parents, np.uint64(batch_size + i), first)
             batch_size += successor_count
             first += 1
+        # Replace each successor by the representative that the search stored under symmetry, and hash it. The prefetch
+        # then leaves each successor's likely row in `batch.rows`.
         canonicalise(functions, batch, batch_size)
         prefetch_rows(table, rows, as_candidates(batch, batch.words, batch_size, width), batch_size, width, LOOKAHEAD)
         for i in range(batch_size):

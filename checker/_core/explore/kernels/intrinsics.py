@@ -117,6 +117,7 @@ def compare(builder: Any, slots: Any, line: Any, hashed: Any) -> Any:
 @as_intrinsic()
 def lowest(builder: Any, bits: Any) -> Any:
     """Return the index of the lowest bit that is set."""
+    # This counts trailing zeros. The flag promises LLVM that `bits` is not 0.
     return builder.cttz(bits, ir.IntType(1)(1))
 
 
@@ -136,6 +137,7 @@ def lock(builder: Any, word: Any) -> None:
     lock_value = builder.load_atomic(pointer, "monotonic", 8)
     builder.cbranch(builder.icmp_unsigned("==", lock_value, _WORD(0)), acquire_block, spin_block)
     builder.position_at_end(acquire_block)
+    # Another thread may get there first. Item 1 of the compare-and-swap's result says whether this thread has won.
     exchanged = builder.cmpxchg(pointer, _WORD(0), _WORD(1), "acquire", "monotonic")
     builder.cbranch(builder.extract_value(exchanged, 1), held_block, spin_block)
     builder.position_at_end(held_block)

@@ -201,6 +201,7 @@ def fill_batch(functions: Any, states: Any, batch: Any, count: Any, first: Any, 
             copy_state(state, EMPTY, target, EMPTY, width)
         else:
             successor_count = call_expand(functions.expand, state, target, batch.steps + count * 2)
+        # `expand` reports a step that leaves a domain as -(step + 1).
         if successor_count < 0:
             return count, first, -successor_count - 1
         for i in range(successor_count):
@@ -386,6 +387,7 @@ def advance(functions: Any, table: Any, rows: Any, batch: Any, given: Any, most:
     """
     cursor = np.int64(read(tally.registers, CURSOR))
     while given > 0 or cursor < end:
+        # Every state of the next batch may be new, so the table must have room for the longest possible batch.
         if np.int64(read(tally.registers, COUNT)) + batch.longest > table.most:
             return CROWDED  # the caller must grow the table
         successor_count, cursor, faulty_step = fill_batch(functions, rows.words, batch, given, cursor, end, most)
@@ -466,6 +468,7 @@ def move(old: Any, first: Any, end: Any, table: Any) -> Any:
 
 def examples(words: int) -> tuple[Functions, Table, Rows, Batch, Counters]:
     """Example arguments for the kernels, for states of this many words. Only their types matter."""
+    # A plain 0 stands for a signed number or an address, and `EMPTY` for an unsigned number.
     functions = Functions(0, 0, 0, 0, (0,) * words)
     table = Table(0, EMPTY, EMPTY, 0)
     rows = Rows(0, 0, 0, EMPTY)

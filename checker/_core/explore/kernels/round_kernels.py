@@ -206,6 +206,8 @@ def _run_expand(
     _clear_words(step_counts, pieces.steps)
     first = pieces.first + np.int64(piece) * pieces.each  # a piece has `each` states
     end = min(first + pieces.each, pieces.end)
+    # The frontier is indexed by the states' numbers, so `first` is both the first row and that row's state. Of the
+    # `Counters`, expanding uses only the counts of steps.
     expand(functions, frontier, first, end, first, batch, batch_size, outbox, Counters(step_counts, 0, 0))
     lock(shared.registers)
     buckets = shared.buckets + np.int64(piece % shared.slots * outbox.shards) * _BUCKET_WORDS * _WORD_BYTES
@@ -231,6 +233,7 @@ def _run_insert(
     table = _load_table(shard_record)
     rows = _load_rows(shard_record + _ROWS_OFFSET * _WORD_BYTES)
     counters = _load_counters(shard_record + _COUNTERS_OFFSET * _WORD_BYTES)
+    # `insert` takes an array of buckets, which here has the length 1.
     insert(functions, table, rows, batch, bucket, 1, batch_size, counters)
     lock(shared.registers)
     write(shared.next, shard, piece + ONE)
@@ -305,6 +308,7 @@ def source(words: int) -> str:
     types.
     """
     functions, table, rows, batch, counters = examples(words)
+    # A plain 0 stands for a signed number or an address, and `EMPTY` for an unsigned number.
     outbox = Outbox(0, 0, 0, 0, 0, 0, 0, EMPTY, EMPTY, 0)
     pieces = Pieces(0, 0, 0, 0, 0, 0)
     shared = Round(0, 0, 0, 0, 0, 0, 0, 0, EMPTY)

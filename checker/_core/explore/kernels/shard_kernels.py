@@ -128,6 +128,7 @@ def expand(
         and size < outbox.most
         and largest_bucket + np.uint64(batch.longest) <= outbox.room
     ):
+        # Fill an empty batch with successors, and replace each by its representative under symmetry.
         count, first, faulty_step = fill_batch(functions, frontier, batch, 0, first, end, most)
         canonicalise(functions, batch, count)
         size, largest_bucket = _post_to_buckets(functions, batch, outbox, size, largest_bucket, count, frontier_start)
@@ -150,6 +151,8 @@ def _insert_bucket(
     end = np.int64(read(bucket, _FIELD_END))
     while position < end:
         count = min(batch_size, end - position)
+        # Hash the states where they are. `store_new_states` then raises the shard's `COUNT`, and lists the indices of
+        # the new states in `batch.fresh`. Only those are tested against the invariants.
         candidates = as_candidates(batch, words + position * len(width) * 8, count, width)
         rows_before = read(tally.registers, COUNT)
         store_new_states(table, rows, candidates, count, width, LOOKAHEAD, tally)
@@ -231,6 +234,7 @@ def index(functions: Any, table: Any, words: Any, first: Any, end: Any) -> Any:
         # Prefetch for a later row, so that its line has arrived by the time it is entered.
         later_row = min(row + np.uint64(LOOKAHEAD), np.uint64(end) - ONE)
         prefetch_home_line(table, hash_state(words, later_row * word_count, width))
+        # A slot has the upper half of the hash and the row plus one. It may go into any line, from 0 to `table.last`.
         tag = hash_state(words, row * word_count, width) & ~LOW_HALF
         place_slot(table, tag | (row + ONE), EMPTY, table.last + ONE)
     return 0

@@ -115,6 +115,8 @@ def walk(functions: Any, walks: Any, track: Any, first: Any, end: Any) -> Any:
         copy_state(walks.initial, initial_index * word_count, track.state, EMPTY, functions.width)
         met_mask = _check_predicates(functions, track, walks, number, depth)
         while depth < max_depth:
+            # This writes all successors and their steps. It returns -(step + 1) if a step takes a value out of its
+            # range.
             count = call_expand(functions.expand, track.state, track.successors, track.steps)
             if count < 0:
                 write(track.registers, AT_FAULT, np.uint64(-count))

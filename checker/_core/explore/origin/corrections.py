@@ -33,7 +33,8 @@ class Correction:
     changes_steps: bool = False
 
 
-# Each of these functions says whether a fix in the list below affects a search.
+# Each of these functions says whether a fix in the list below affects a search. `sets_any` is true if one of the
+# features is not at its default, and `checks_any` if one of the invariants is selected or custom code may use it.
 
 
 def _is_hit_by_reads_fix(choices: ModelChoices) -> bool:
@@ -59,6 +60,7 @@ def _is_hit_by_deletion_fix(choices: ModelChoices) -> bool:
 
 def _is_hit_by_compaction_fix(choices: ModelChoices) -> bool:
     changed_invariants = ("NoAcknowledgedLoss", "NoVisibleRollback", "WeakIsr", "StrongIsr", "LossIsCertain")
+    # With retention too, the fix affects the search whichever invariants are checked.
     return choices.sets_any("compaction") and (choices.sets_any("retention") or choices.checks_any(*changed_invariants))
 
 

@@ -40,6 +40,7 @@ def recorded(origin: Mapping[str, Any] | None, searched: Protocol, certificate: 
     if isinstance(certificate, ReductionCertificate):
         reductions = [f"{reduction.kind} {reduction.name}" for reduction in certificate.results if reduction.is_used]
     predicates = [*searched.invariant_names, *searched.witness_names]
+    # `revised` tells this checkpoint from those of older releases; `read_recorded_reductions` explains why.
     return {"origin": {**origin, "reductions": reductions, "revised": True, "predicates": predicates}}
 
 
@@ -66,10 +67,12 @@ def explained(folder: Path, stored: Mapping[str, Any], wanted: Mapping[str, Any]
     is_upgraded = stored_origin["release"] != current_origin["release"]
     use_same_release = f"Resume it with tidegauge {stored_origin['release']}, or start again in a new directory"
     if stored_origin["unreduced"] == current_origin["unreduced"]:  # the hash of the model before its reductions
+        # If reductions are on, a new release has probably chosen others. Otherwise the user's options are the cause.
         message = f"{folder} has a search of this model with other reductions"
         return UsageError(
             message, instead=use_same_release if is_upgraded and current_origin["reductions"] else _SAME_OPTIONS
         )
+    # An origin's `subject` has the user's choices, such as features and bounds.
     choices = ModelChoices(**current_origin["subject"])
     if differences := choices.describe_differences(stored_origin["subject"]):
         return UsageError(

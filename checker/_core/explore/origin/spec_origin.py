@@ -60,6 +60,7 @@ def as_begun(spec: Spec, checkpoint: Path | None) -> Spec:
     if checkpoint is None:
         return spec
     with suppress(OSError, ValueError, TypeError, LookupError, RecursionError):  # resuming reports the damage
+        # The file `identity` has the record. In a distributed search, each process has its own in a subfolder.
         files = (*checkpoint.glob("identity"), *checkpoint.glob("*/identity"))
         identities = [json.loads(file.read_bytes()) for file in files if file.is_file()]
         if any("origin" not in identity for identity in identities):  # from before 0.3.0, which added the messages
@@ -67,8 +68,10 @@ def as_begun(spec: Spec, checkpoint: Path | None) -> Spec:
         origin = identities[0]["origin"]
         spec = _with_earlier_file(spec, origin["subject"]["code"] or ())  # None if no file defines the protocol
         features = origin["subject"]["features"]
+        # The corrections date the checkpoint: "custom-proposals" came with 0.4.0, and "custom-commits" with 0.5.0.
         if "custom-proposals" not in origin["corrections"]:
             spec = _with_isr_messages(spec, features)
+        # Release 0.3.0 changed some features by itself, to fit its limit on the size of a state.
         if earlier_features := traits_of(spec.protocol_source).narrowed_features(features):
             spec = spec.changed(features=earlier_features)
         if "custom-commits" not in origin["corrections"]:
@@ -90,6 +93,7 @@ def _with_earlier_file(spec: Spec, digests: Sequence[str]) -> Spec:
 def _with_0_4_model(spec: Spec) -> Spec:
     """Return the spec with the model of 0.4.0, if that differs. Its expected results are then dropped."""
     source = spec.protocol_source
+    # Building the protocols runs the user's code, whose prints must go to standard error.
     with prints_aside():
         older_source = traits_of(source).uncorrected()
         if older_source == source or older_source.protocol().content_hash == source.protocol().content_hash:
@@ -107,6 +111,7 @@ def _with_isr_messages(spec: Spec, features: Mapping[str, str]) -> Spec:
     # `fallback` has the features that are switched off because custom code conflicts with them.
     if feature not in traits_of(source).fallback():  # it still has the messages
         return spec
+    # A protocol in the user's own file has a switch for the old behaviour. Otherwise, set the feature explicitly.
     if isinstance(source, UserSource):
         older_source = replace(source, _as_in_0_3=True)
         if feature not in traits_of(older_source).fallback():

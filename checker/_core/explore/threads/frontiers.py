@@ -82,10 +82,12 @@ class LevelsInColumns:
 
     def number(self, rows: Column, row: int, found: range) -> int:
         """The number of the state in a shard's row, which must be among the states `found` for the next level."""
+        # A shard does not know its states' numbers, so look for the same words in the next level.
         return self._end + self._next_level.find(rows.row(row), found.start - self._end, found.stop - self._end)
 
     def begin(self, end: int) -> None:
         """Begin to expand the next level. The states that it finds are numbered from `end`."""
+        # The storage reuses the finished level's column, unless it is a checkpoint, which opens a new file.
         fresh_column = self._storage.renewed(self._current_level, _name_column(end))
         self._current_level = self._next_level
         self._next_level = fresh_column

@@ -85,6 +85,7 @@ class WorkerPool:
         self._outbox_records = _flatten_to_words(
             zip(map(addresses, self._outboxes), map(ctypes.addressof, self._steps_by_outbox), strict=True)
         )
+        # The 0 after each bucket is the word in which the kernel returns the number of new states.
         self._bucket_records = _flatten_to_words(
             (bucket_of(outbox, shard), 0) for outbox in self._outboxes for shard in range(shards)
         )
@@ -120,6 +121,7 @@ class WorkerPool:
             end=states.stop,
             each=piece_states,
             steps=self._step_count,
+            # `shards.room` is the most states that one round may bring to a shard.
             room=shards.room,
             at_a_time=1 if shards.take_turns else 2**32,  # 2**32 is no limit
         )

@@ -181,6 +181,7 @@ class ShardedStore:
         next_row = 0
         worker = Worker(self._native, len(self._shards.each), ROUND, self._cache)
         while next_row < state_count:
+            # The worker sorts states into its buckets until they are full, and returns the row at which it stopped.
             next_row = worker.expand(identity_functions, states_address, range(next_row, state_count), 0)
             self._shards.grow()
             self._shards.insert(worker)
@@ -195,6 +196,7 @@ class ShardedStore:
             return Yielded.CROWDED
         if self._progress.cursor == self._progress.end:
             self._begin_level()
+        # Shards need only test the predicates that no state has met yet.
         for shard in self._shards.each:
             shard.look_for(self._progress.unseen)
         self._release_old_rows()
@@ -284,6 +286,7 @@ class ShardedStore:
                 (limit - self._non_table_bytes) // 4 // self._threads // outbox_bytes(self._native.words)
             )
             self._start_pool(max(ROUND // 4, successors_per_thread), SLOTS)
+        # The tables get what is left. The new outboxes count in full, although their pages may not be resident yet.
         non_table_bytes = resident_memory() - self._shards.table_bytes
         return self._shards.make_do(limit - max(non_table_bytes, self._non_table_bytes + self._pool.bytes))
 
@@ -312,6 +315,7 @@ class ShardedStore:
         first_beyond = self.capacity
         parent, step = self._get_parent_and_step(first_beyond)
         step_counts = progress.steps_taken
+        # This worker only counts steps, so a single bucket will do.
         worker = Worker(self._native, 1, ROUND, self._cache)
         row = progress.cursor
         while row < parent:

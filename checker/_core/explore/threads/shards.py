@@ -79,6 +79,8 @@ class Shard:
         self._predicate_functions = addresses_of(functions)._replace(expand=0, canonical=0)
         self._batch = empty_batch(functions.words, BATCH)
         self._hash_table: Slots | None = None
+        # A shard counts no steps. Its `registers` are words that the kernels update: the number of its states
+        # (`COUNT`), and the mask of the predicates that are not yet met (`UNSEEN`).
         self._counters = empty_tally(0, predicates)
         self._counters.registers[arrays.COUNT] = kept
 
@@ -142,6 +144,7 @@ class Shard:
         """Reserve rows for this many more states, and return the arguments of the kernel that inserts them."""
         assert self._hash_table is not None
         self.words.make_room(len(self) + extra_states)
+        # A shard stores only the words of its states, so the addresses of parents and steps are null.
         rows = Rows(self.words.address, parents=0, steps=0, most=2**32 - 1)
         return addresses(self._hash_table.table), rows, addresses(self._counters)
 
@@ -266,6 +269,7 @@ class Worker:
     @property
     def steps_taken(self) -> list[int]:
         """How often each step was taken in the last piece."""
+        # The last counter is for the initial states, and belongs to no real step.
         step_counts: list[int] = self._counters.steps[:-1]
         return step_counts
 
