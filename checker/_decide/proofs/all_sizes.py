@@ -66,7 +66,7 @@ def certify_all_sizes(
     inherited_counts = (name for name in COUNTS if name in inherited and name not in spec.unbounded)
     still_fixed = tuple(name for name in inherited_counts if name in may_be_symbolic)
     symbolic_bounds = tuple(name for name in may_be_symbolic if name not in still_fixed)
-    spec = spec.window()
+    spec = spec.window()  # gives each unbounded bound a number
     # The result is updated after each stage, so that Ctrl-C or a time limit returns what is known by then.
     certification = replace(initial_certification(spec, clock), any_size=symbolic_bounds, inherited=still_fixed)
     tell_plan(observer, "… Proof at small bounds\n· Proof for all sizes")
@@ -78,7 +78,7 @@ def certify_all_sizes(
             with clock.phase("staging"), sized_for_proofs(), prints_aside():
                 certification = replace(certification, spec=_spec_at_small_bounds(spec, symbolic_bounds))
             attempt = start_proof(certification.spec, symbolic_bounds, options, clock, SolverContext(seed, on_refuted))
-            certificate = attempt.small_bounds_proof[0]
+            certificate = attempt.small_bounds_proof[0]  # the other half of the pair is its protocol
             scope = Scope.of_any(symbolic_bounds, certification.spec)
             small_proof = InductiveProof.of(*attempt.small_bounds_proof, certification.spec)
             small_result = update_certification(certification, attempt.protocol, certificate, [small_proof])
