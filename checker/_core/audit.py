@@ -38,8 +38,7 @@ def audit(reduced: Search, group: Group, options: Options, clock: Clock) -> str 
         if stop_reason is None:
             with clock.phase("auditing"):
                 _require_one_state_per_orbit(reduced, full_search, group)
-    # a resource limit is raised as a subclass of this
-    except KeyboardInterrupt as interruption:
+    except KeyboardInterrupt as interruption:  # a resource limit is raised as a subclass of this
         stop_reason = reason_of(interruption)
     if stop_reason is not None:
         return InconclusiveReason(ReasonKind.REQUEST, f"The audit is not complete: {stop_reason.text}.", stop_reason)

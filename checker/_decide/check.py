@@ -45,8 +45,7 @@ def decided(spec: Spec, options: Options, observer: Observer, command: Command) 
             if current_results().is_interrupted:
                 raise KeyboardInterrupt
             outcome = _run_optional_analyses(conclusion)
-        # a resource limit is raised as a subclass of this
-        except KeyboardInterrupt as interruption:
+        except KeyboardInterrupt as interruption:  # a resource limit is raised as a subclass of this
             conclusion.limit = interruption
             outcome = conclusion.build_outcome()
         return unless_saved(spec, outcome)

@@ -9,6 +9,11 @@ that matter, a review:
 
 `tidegauge lemmas` prints the resulting `Review`, and `failed_induction.py` shows its start during a check. A broken
 predicate comes with a counterexample to induction (CTI): a possibly unreachable state, and the step that breaks it.
+The review's first field says whether the invariants would follow once the reported predicates are proved.
+
+A certificate's `names` are the predicates that induction has proved. `IN_DOMAINS` is the prover's own claim that every
+value stays in its range, and is ranked with the user's claims. `check.edits` says how the user's copy of a shipped
+state machine differs from the original, and is None for other models.
 """
 
 from __future__ import annotations
@@ -34,14 +39,11 @@ from tidegauge.model.language.protocol import Predicate, Protocol, Step
 
 
 def review_failed_proof(check: BoundedCheck, certificate: InductionCertificate) -> Review:
-    """Find the lemmas that the invariants need, and say what has become of each. The user's lemmas always count as
-    needed.
+    """Say what has become of the user's lemmas, and of the other lemmas that the invariants need.
 
     Raises `TooWide` if a number has too many values for the SAT encoding.
     """
     protocol = check.full_protocol
-    # `edits` says how the user's copy of a shipped state machine differs from it, and is None for other models. The
-    # certificate's `names` are the predicates that induction has proved.
     edits = check.edits
     dropped_lemmas = sorted(find_dropped_lemmas(check, certificate), key=lambda lemma: not is_user_defined(lemma))
     goals = [goal for goal in check.protocol.invariants if goal.name not in certificate.names]
@@ -87,15 +89,12 @@ def review_failed_proof(check: BoundedCheck, certificate: InductionCertificate) 
         _classify_problem(check, predicate, refutations.get(predicate.name), support.counterexamples)
         for predicate in (*false_to_report, *support.needed_claims)
     ]
-    # `IN_DOMAINS` is the prover's own claim that every value stays in its range. It is marked as the user's, so that it
-    # is sorted to the front.
     if model_errors := [failure for failure in support.counterexamples if failure.name == IN_DOMAINS]:
         domain_claim = UnprovedClaim(IN_DOMAINS, "", is_user_written=True, failure_kind=FailureKind.BROKEN)
         problems.append(_mark_as_broken(check, domain_claim, model_errors))
     problems.sort(key=lambda problem: _rank_for_report(problem, edited_actions))
     reported_names = {problem.name for problem in problems}
     unneeded_names = tuple(lemma.name for lemma in dropped_lemmas if lemma.name not in reported_names)
-    # The first field says whether the invariants would follow once the reported claims are proved.
     proof_review = Review(not unimplied_goals, tuple(problems), unneeded_names, refutations)
     return replace(proof_review, history=edits.history, edits=edits) if edits else proof_review
 

@@ -4,6 +4,10 @@ A guard such as `offset > 4000` is always false in short logs, so `holds` says n
 But many comparisons are constant for good reasons, at any bounds. To tell them apart, the protocol is built again at
 slightly larger bounds. A comparison's margin is how far its operands are from giving the other result. If a larger
 bound shrinks the margin, as longer logs do for `offset > 4000`, the comparison is a threshold that is out of reach.
+A margin of 0 means that both results are in reach.
+
+A bound may have a partner, which is another bound that it limits. For example, the number of records limits the log
+length. Bounds rise far enough to change a quotient such as `offset // 3`, but Kafka's replicas only rise by one.
 
 `out_of_reach` is called when a property holds. Each `Exercise` that it returns marks a verdict as not exercised, and
 names the bounds to raise.
@@ -47,7 +51,6 @@ def out_of_reach(
         return {}
     traits = traits_of(spec.protocol_source)
     used_bounds = spec.used_bounds()
-    # Maps each bound to its partner, a bound that it limits. For example, the number of records limits the log length.
     partners = traits.stretched_bounds()
     is_kafka = traits.is_shipped or bool(traits.edits())
     bound_names = _select_bounds(spec, partners, among, is_kafka)
@@ -55,7 +58,6 @@ def out_of_reach(
     sizes = used_bounds | lowered_bounds
     # If the code refuses the lowered bounds, take the spec's own bounds.
     margins, increment = _measure_margins(spec, lowered_bounds) or _measure_margins(spec, {}) or ({}, 1)
-    # A margin of 0 means that both results are in reach.
     constant_margins = {comparison: distance for comparison, distance in margins.items() if distance}
     if constant_margins and bound_names and (is_kafka or _is_past_budget(spec)):
         if not is_kafka and _has_only_sign_tests(spec, constant_margins):
@@ -68,7 +70,6 @@ def out_of_reach(
         # A partner that is at the same value must rise too, or the bound would have no effect.
         names += tuple(partners[name] for name in names if sizes.get(partners[name]) == sizes[name])
         for rise in (increment, increment + 1):  # a bound may have to stay odd
-            # Kafka's replicas only rise by one.
             raised_bounds = {name: sizes[name] + (1 if is_kafka and name == REPLICAS_BOUND else rise) for name in names}
             if measurement := _measure_margins(spec, lowered_bounds | raised_bounds, at):
                 new_margins, _ = measurement

@@ -3,6 +3,7 @@
 The invariants are first proved at small bounds, and then with those bounds symbolic (`_core/prove/all_sizes/`). If the
 first proof fails, it is diagnosed like any proof at fixed bounds (`claims.py`), and a search looks for a real
 counterexample. The result is a `Certification`, which has a `Claim` with the status of each invariant and lemma.
+It is updated after each stage, so that Ctrl-C or a time limit returns what is known by then.
 """
 
 from __future__ import annotations
@@ -67,7 +68,6 @@ def certify_all_sizes(
     still_fixed = tuple(name for name in inherited_counts if name in may_be_symbolic)
     symbolic_bounds = tuple(name for name in may_be_symbolic if name not in still_fixed)
     spec = spec.window()  # gives each unbounded bound a number
-    # The result is updated after each stage, so that Ctrl-C or a time limit returns what is known by then.
     certification = replace(initial_certification(spec, clock), any_size=symbolic_bounds, inherited=still_fixed)
     tell_plan(observer, "… Proof at small bounds\n· Proof for all sizes")
     try:
