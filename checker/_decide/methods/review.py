@@ -9,6 +9,11 @@ that matter, a review:
 
 `tidegauge lemmas` prints the resulting `Review`, and `failed_induction.py` shows its start during a check. A broken
 predicate comes with a counterexample to induction (CTI): a possibly unreachable state, and the step that breaks it.
+The review's first field says whether the invariants would follow once the reported predicates are proved.
+
+A certificate's `names` are the predicates that induction has proved. `IN_DOMAINS` is the prover's own claim that every
+value stays in its range, and is ranked with the user's claims. `check.edits` says how the user's copy of a shipped
+state machine differs from the original, and is None for other models.
 """
 
 from __future__ import annotations
@@ -34,8 +39,7 @@ from tidegauge.model.language.protocol import Predicate, Protocol, Step
 
 
 def review_failed_proof(check: BoundedCheck, certificate: InductionCertificate) -> Review:
-    """Find the lemmas that the invariants need, and say what has become of each. The user's lemmas always count as
-    needed.
+    """Say what has become of the user's lemmas, and of the other lemmas that the invariants need.
 
     Raises `TooWide` if a number has too many values for the SAT encoding.
     """
@@ -120,6 +124,7 @@ def _classify_problem(
     check: BoundedCheck, predicate: Predicate, refutation: Trace | None, all_failures: Sequence[Dropped]
 ) -> UnprovedClaim:
     """Say whether a predicate is refuted by a run, broken by a step, or only dropped with the lemmas that it needs."""
+    # `LOST` is the mildest kind: nothing is wrong with the predicate itself.
     problem = UnprovedClaim(predicate.name, predicate.summary, is_user_defined(predicate), FailureKind.LOST)
     if refutation:
         problem = replace(problem, failure_kind=FailureKind.FALSE, run=drop_needless_steps(refutation))
@@ -145,6 +150,8 @@ def _find_plausible_cti(check: BoundedCheck, failures: Sequence[Dropped]) -> Ind
 
     A state is plainly unreachable if, for example, a broker has a message from itself.
     """
+    # The minimiser meets these conditions if it can. The first is plausibility. The second makes the history variables
+    # repeat the model's own variables, so that they need not be shown.
     preferences = [build_plausibility_condition(check.full_protocol)]
     if check.edits:
         preferences.append(check.edits.plain_history())
