@@ -128,7 +128,10 @@ class Recovers(Evidence):
         goal = certificate.goal
         used_actions = certificate.actions
         # The proof has more epochs than the bounds give, since recovery may need elections.
-        bounds_proviso = f"It may take {dict(goal.spare)['epochs']} more elections, and need not write to a full log."
+        bounds_proviso = (
+            f"It may take {dict(goal.spare)['epochs']} more elections, "
+            "and is not asked to commit a write once the log is full."
+        )
         provisos = [f"Recovery is possible, not guaranteed. {bounds_proviso}"]
         # `goal.custom` names the fault-free actions that are not Kafka's, and `goal.caveats` says what it assumes to
         # use certain actions of Kafka's. Either matters only if the proof takes that action.

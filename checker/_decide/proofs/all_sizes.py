@@ -3,6 +3,7 @@
 The invariants are first proved at small bounds, and then with those bounds symbolic (`_core/prove/all_sizes/`). If the
 first proof fails, it is diagnosed like any proof at fixed bounds (`claims.py`), and a search looks for a real
 counterexample. The result is a `Certification`, which has a `Claim` with the status of each invariant and lemma.
+It is updated after each stage, so that Ctrl-C or a time limit returns what is known by then.
 """
 
 from __future__ import annotations
@@ -54,8 +55,8 @@ def certify_all_sizes(
 ) -> Certification:
     """Try to prove the spec's invariants for any number of records and epochs. With `diagnose`, explain a failure.
 
-    The replicas and min.insync.replicas stay as they are, and so do the bounds `crashes` and `losses` if they are 0 or
-    among the `fixed_bounds`. If those two are `inherited` from a base spec, they become symbolic only if every
+    The replicas and min.insync.replicas stay as they are, and so do the `COUNTS` (`crashes` and `losses`) if they are 0
+    or among the `fixed_bounds`. If those two are `inherited` from a base spec, they become symbolic only if every
     invariant is then inductive at the small bounds. Raises `ModelError` for an action or selected invariant that needs
     the value of a bound.
     """
@@ -66,8 +67,7 @@ def certify_all_sizes(
     inherited_counts = (name for name in COUNTS if name in inherited and name not in spec.unbounded)
     still_fixed = tuple(name for name in inherited_counts if name in may_be_symbolic)
     symbolic_bounds = tuple(name for name in may_be_symbolic if name not in still_fixed)
-    spec = spec.window()
-    # The result is updated after each stage, so that Ctrl-C or a time limit returns what is known by then.
+    spec = spec.window()  # gives each unbounded bound a number
     certification = replace(initial_certification(spec, clock), any_size=symbolic_bounds, inherited=still_fixed)
     tell_plan(observer, "… Proof at small bounds\n· Proof for all sizes")
     try:
@@ -78,7 +78,7 @@ def certify_all_sizes(
             with clock.phase("staging"), sized_for_proofs(), prints_aside():
                 certification = replace(certification, spec=_spec_at_small_bounds(spec, symbolic_bounds))
             attempt = start_proof(certification.spec, symbolic_bounds, options, clock, SolverContext(seed, on_refuted))
-            certificate = attempt.small_bounds_proof[0]
+            certificate = attempt.small_bounds_proof[0]  # the other half of the pair is its protocol
             scope = Scope.of_any(symbolic_bounds, certification.spec)
             small_proof = InductiveProof.of(*attempt.small_bounds_proof, certification.spec)
             small_result = update_certification(certification, attempt.protocol, certificate, [small_proof])
@@ -105,6 +105,7 @@ def certify_all_sizes(
 
 
 def _reject_fixed_sizes(spec: Spec, fixed_bounds: Collection[str]) -> None:
+    """Raise `UsageError` if the user has fixed the logs, records or epochs, which this proof always leaves open."""
     for name in SIZES:
         if name in fixed_bounds and name not in spec.unbounded:
             message = f"a proof for all sizes takes no number for {name}"
@@ -112,11 +113,13 @@ def _reject_fixed_sizes(spec: Spec, fixed_bounds: Collection[str]) -> None:
 
 
 def _is_safety_proved(certification: Certification) -> bool:
+    """Return whether all values stay in range, and all is proved but liveness, which induction cannot prove."""
     return certification.in_domains and all(claim.status is Status.LIVENESS for claim in certification.unproved)
 
 
 def _finish_proof(attempt: AllSizesAttempt, spec: Spec, scope: Scope) -> list[str]:
     """Run the proof for all sizes to its end, and return the names of the predicates that hold in this scope."""
+    # The proof is a generator that drops each failing claim and starts again. Exhausting it sets the certificate.
     list(attempt.failed_steps())
     if attempt.certificate is None:
         return []
@@ -135,6 +138,8 @@ def _spec_at_small_bounds(spec: Spec, symbolic_bounds: Collection[str]) -> Spec:
 
 def _is_inductive(spec: Spec, symbolic_bounds: Collection[str], options: Options, clock: Clock) -> bool:
     """Whether induction proves the invariants at the small bounds."""
+    # Staging runs the model's Python to get formulas. States may be larger here than a search could store, and whatever
+    # the user's code prints goes to standard error.
     with clock.phase("staging"), sized_for_proofs(), prints_aside():
         protocol = _spec_at_small_bounds(spec, symbolic_bounds).full_protocol()
         _ = protocol.lemmas  # build the lemmas now, within this `with` block
@@ -149,10 +154,12 @@ def _restate_for_all_sizes(
     """Turn the result at small bounds into a result for all sizes, in which only the named claims stay proved."""
 
     def restate_claim(claim: Claim) -> Claim:
+        # A claim that has failed at small bounds keeps that diagnosis, which says more than "unknown".
         if claim.name in proved_names or claim.status not in (Status.PROVED, Status.UNKNOWN):
             return claim
         return replace(claim, status=Status.UNKNOWN, step="", reason=failures.get(claim.name, ""))
 
+    # `IN_DOMAINS` is the claim that all values stay in range, without which no other claim counts as proved.
     return replace(
         small_result,
         invariants=tuple(map(restate_claim, small_result.invariants)),
