@@ -16,11 +16,11 @@ from typing import Final
 from tidegauge.checker._decide.groups.recovery_check import RecoveryCheck
 from tidegauge.checker._decide.groups.rows import Plan, Row
 from tidegauge.checker._decide.methods import recovery
+from tidegauge.checker._decide.methods.failed_induction import is_machine
 from tidegauge.checker._decide.plans import budgets
 from tidegauge.checker._decide.plans.conditions import (
     can_use_history,
     has_last_stuck_run,
-    is_machine,
     stuck_state_ends_check,
 )
 from tidegauge.checker._decide.plans.shared_rows import GUESS_AT_LENGTH, GUESS_LEMMAS, INDUCTION, INDUCTION_WITH_HISTORY

@@ -126,7 +126,7 @@ def walk(tables: Any, random: Any) -> Any:
                 mark = _store_successor(tables, parent, successor, end) + walk_number
                 is_new = read_word(tables.seen, mark & _WALK_SLOT_MASK) != mark
                 if is_new and _is_below_ceilings(tables, tables.states + 8 * tables.words * end):
-                    earliest = np.int64(successor)
+                    earliest = successor
                     least_delay = delay
         depth = read_word(tables.depths, parent)
         if earliest < 0 or depth == _MAX_WALK_STEPS:
