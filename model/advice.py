@@ -78,6 +78,7 @@ def advice_on(name: str) -> str:
 def explained(error: BaseException, who: str, when: str, where: SourceLocation | None) -> ModelError:
     """Convert an exception from a user's code into a model error, with advice if there is any."""
     what = f"{who} raised {type(error).__name__}{when}: {reason_of(error)}"
+    what = re.sub(r"\b(Kind|Pairs)Value\b", "MessageSet", what)  # Users know these classes by that name.
     return ModelError(what, where=where, instead=_advise_on_error(error))
 
 

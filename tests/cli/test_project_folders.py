@@ -102,10 +102,10 @@ def test_an_error_quotes_its_line(command):
 
 
 def test_a_quotation_has_no_control_character_and_no_setting_of_a_broker():
-    for name in ("spec.toml", "server.properties"):
+    for name in ("machine.py", "server.properties"):
         Path(name).write_text("password=\x1b[2J" + "x" * 1000, encoding="utf-8")
     assert quote_source(SourceLocation("server.properties", 1)) == ""
-    quotation = quote_source(SourceLocation("spec.toml", 1))
+    quotation = quote_source(SourceLocation("machine.py", 1))
     assert quotation.isprintable()
     assert 0 < len(quotation) < 130
 
@@ -113,3 +113,32 @@ def test_a_quotation_has_no_control_character_and_no_setting_of_a_broker():
 def test_an_empty_machine_is_called_empty():
     Path("machine.py").touch()
     assert "empty" in tidegauge("check", "machine.py").err
+
+
+def test_a_folder_stands_for_the_trace_of_a_later_gate():
+    write_project(6)
+    tidegauge("check", "ours")
+    Path("ours/counter.py").write_text(COUNTER.replace("LIMIT", "6").replace("+ 1", "+ 2"), encoding="utf-8")
+    assert tidegauge("replay", "ours").code != 0
+    assert tidegauge("gate", "ours", "--workers=1").code == 1
+    assert "3 steps" in tidegauge("replay", "ours").unwrapped
+
+
+def test_a_machine_that_the_spec_of_a_folder_leaves_out_is_named():
+    write_project(4)
+    Path("ours/machine.py").write_text('__original__ = "small 1"\n', encoding="utf-8")
+    assert "ours/machine.py" in tidegauge("check", "ours").err
+
+
+@pytest.mark.parametrize("command", ["check", "gate"])
+def test_settings_that_are_mistaken_for_a_spec_are_not_quoted(command):
+    Path("client.toml").write_text('password = "swordfish"\nprotocol = "SASL_SSL"\n', encoding="utf-8")
+    ended = tidegauge(command, ".", "--workers=1")
+    assert ended.code == 2
+    assert "swordfish" not in ended.out + ended.err
+
+
+@pytest.mark.parametrize("command", ["check", "gate"])
+def test_a_model_in_which_nothing_happens_gets_a_next_step(command):
+    write_project(0)
+    assert tidegauge(command, "ours", "--workers=1").unwrapped.count("tidegauge explore") == 1

@@ -1,8 +1,9 @@
-"""Where a check stores a project's traces, so that `export` can find the last one."""
+"""Where a check stores a project's traces, so that a command that is given the project can find the last one."""
 
 from __future__ import annotations
 
 import glob
+from dataclasses import replace
 from pathlib import Path
 from typing import Final
 
@@ -33,8 +34,10 @@ def last_counterexample(spec: Spec) -> Path | None:
     if spec.path is None:
         return None
     folder = trace_folders(spec, Path(DEFAULT_FOLDER))[-1]
-    names = (name for key in (INVARIANTS, PROGRESS) for name in spec.document.data.get(key, ()))
+    names = [name for key in (INVARIANTS, PROGRESS) for name in spec.document.data.get(key, ())]
     paths = [folder / file_name(spec, name) for name in names]
+    # `gate` names a spec by its path, and uses no subfolder.
+    paths += (Path(DEFAULT_FOLDER, file_name(replace(spec, name=called(spec.path)), name)) for name in names)
     paths += folder.glob(f"{glob.escape(spec.name)}-{NEVER}-*.json")
     return max(filter(Path.is_file, paths), key=lambda path: path.stat().st_mtime_ns, default=None)
 

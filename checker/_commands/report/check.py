@@ -29,7 +29,7 @@ from tidegauge.checker._base.text import (
     wrapped,
 )
 from tidegauge.checker._base.verdict import Stopped, Verdict
-from tidegauge.checker._commands.report.one_screen.inconclusive import advise_on_limit, explain_inconclusive
+from tidegauge.checker._commands.report.one_screen.inconclusive import advise_next_step, explain_inconclusive
 from tidegauge.checker._commands.report.one_screen.scope import (
     STOPS_AT_VIOLATION,
     format_conditions,
@@ -123,7 +123,7 @@ def _short_body(spec: Spec, outcome: Outcome, stored: Mapping[str, Path], width:
         yield from counterexample.failure_lines(spec, traces, width)
         failure = [BLANK, *counterexample.counterexample_lines(spec, traces, width), *_base_lines(spec, outcome, width)]
         advice = [*counterexample.command_lines(spec, traces, stored, width)]
-    elif not advise_on_limit(outcome) and (lemma_lines := _format_inferred_lemmas(outcome, width)):
+    elif not advise_next_step(outcome) and (lemma_lines := _format_inferred_lemmas(outcome, width)):
         advice = lemma_lines
     yield from failure
     for part in ([*_format_verdicts(spec, outcome, width)], [*scope_lines(spec, outcome, width)]):

@@ -43,9 +43,9 @@ def wrap_for_stderr(text: str) -> str:
 def quote_source(location: SourceLocation | None) -> str:
     """Return the line that an error is about, as in `  12 | require(own.up)`, or "" if there is none.
 
-    Only Python files and specs are quoted, since a line of a broker's settings may contain a password.
+    Only Python is quoted. A file of settings may contain a password, and may be mistaken for a spec if it is TOML.
     """
-    if not (location and location.line and location.file.endswith((".py", ".toml")) and Path(location.file).is_file()):
+    if not (location and location.line and location.file.endswith(".py") and Path(location.file).is_file()):
         return ""
     source = cut(one_line(location.source()), WIDEST)
     return source and f"  {location.line} | {source}"

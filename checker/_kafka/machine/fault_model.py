@@ -53,10 +53,21 @@ class FaultModel:
                 self._crashes.append((step, effect))
         #: The cells that the copy adds to the brokers' own state.
         self._new_broker_cells = [
-            cell
-            for cell in pair.added_cells
-            if cell.path.names[0] == "replicas" and declared_name(cell) not in _MESSAGE_FIELDS
+            cell for cell in pair.added_cells if cell.path.names[0] == "replicas" and not self._is_only_in_flight(cell)
         ]
+
+    def _is_only_in_flight(self, cell: Cell) -> bool:
+        """Whether a new cell is a field of a broker's message, and that broker never reads it back.
+
+        A field that its sender reads is the sender's memory. If a crash keeps such a field, it stands for the disk.
+        """
+        if declared_name(cell) not in _MESSAGE_FIELDS:
+            return False
+        sender = cell.path.names[1]
+        steps = [step for step in self._copy.steps if sender in self._pair.participants(step)]
+        # A conditional assignment reads the cell's old value only to keep it.
+        values = [update.value for step in steps for update in step.updates if update.cell != cell.number]
+        return cell.number not in cells_read_by_any([*values, *(step.enabled for step in steps)])
 
     def describe_assumptions(self, original_text: str) -> str:
         """Return the text that completes "assuming that …". `original_text` is the original's assumption on crashes."""
@@ -64,7 +75,7 @@ class FaultModel:
         stored_cells = (
             cell
             for cell in self._pair.added_cells
-            if cell.path.names[0] not in networks(self._copy.variables) and declared_name(cell) not in _MESSAGE_FIELDS
+            if cell.path.names[0] not in networks(self._copy.variables) and not self._is_only_in_flight(cell)
         )
         if surviving_names := [
             *dict.fromkeys(cell.path._variable for cell in stored_cells if self._survives_crash(cell))

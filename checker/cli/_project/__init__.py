@@ -29,7 +29,11 @@ def load_spec_or_project(name: str) -> Spec:
 
 def _load_main_spec(project: Path) -> Spec:
     """Load the project's only spec, or else the spec that is named after its folder, as `tidegauge new` names it."""
-    first_spec, *other_specs = find_specs([str(project)]).specs
+    search = find_specs([str(project)])
+    for file in search.skipped:
+        if file.endswith(".py"):
+            warn(f"{file} is not used, since no spec names it.")
+    first_spec, *other_specs = search.specs
     if not other_specs:
         return load_spec(first_spec.path)
     main_path = project / f"{project.resolve().name}.toml"

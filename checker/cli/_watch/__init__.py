@@ -106,6 +106,8 @@ def _warm_up(spec: str) -> None:
         module = import_module(f"tidegauge.checker.{name}")
         code_hash(module.__name__)  # a part of its keys in the cache
     source_hash()
+    if os.path.isdir(spec):  # noqa: PTH112  # it takes any text
+        spec = f"{spec}/machine.py"
     shipped_model().warm_up(source_text(f"{os.path.splitext(spec)[0]}.py"))  # noqa: PTH122  # it takes any text
     gc.freeze()  # or each child's collector would copy all these pages
 

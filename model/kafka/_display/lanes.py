@@ -125,7 +125,7 @@ def _facts(state: Snapshot, name: str) -> list[Fact]:
         and hasattr(replica, "min_insync")
         and replica.min_insync != getattr(quorum, "min_insync", replica.min_insync)
     ):
-        facts.append(Fact("its min insync", str(replica.min_insync)))
+        facts.append(Fact("its min ISR", str(replica.min_insync)))
     if hasattr(replica, "epoch_cache") and not _is_cache_implied_by_log(replica, name):
         facts.append(Fact("epoch cache", epoch_starts(replica.epoch_cache)))
     return facts
@@ -174,7 +174,7 @@ def _list_extra_facts(record: Snapshot, drawn: str, custom: Collection[str], pre
     hidden = [name for name in (*drawn.split(), *elsewhere) if prefix + name not in custom]
     hidden += [name for name, value in vars(record).items() if isinstance(value, MessagesSnapshot)]  # drawn as messages
     texts = {name: _format_value(value) for name, value in vars(record).items() if name not in hidden}
-    return [Fact(name.replace("_", " "), text) for name, text in texts.items() if text]
+    return [Fact(name.replace("min_insync", "min ISR").replace("_", " "), text) for name, text in texts.items() if text]
 
 
 def _format_value(value: object, form: str = "{}") -> str:

@@ -206,14 +206,14 @@ class Messages(Record):
 
     def bag(self, copies: Any, *kinds: str) -> Self:
         """The same domain, in which these kinds, by default all, count up to `copies` equal messages."""
-        if isinstance(copies, str) or operator.index(copies) < 1:
+        if not hasattr(copies, "__index__") or operator.index(copies) < 1:
             raise ModelError(f"a bag cannot hold {copies!r} copies", where=here(), instead='Write bag(2, "kind", …)')
         return self._copy_with_change(kinds, partial(replace, bound=operator.index(copies)))
 
     def per_pair(self, most: Any, *kinds: str) -> Self:
         """The same domain, in which these kinds, by default all, keep up to `most` messages for each sender and
         receiver, whatever their fields. They are lossy, and a send to a full pair loses its oldest message."""
-        if isinstance(most, str) or operator.index(most) < 1:
+        if not hasattr(most, "__index__") or operator.index(most) < 1:
             instead = 'Write per_pair(2), or per_pair(2, "kind", …)'
             raise ModelError(f"a pair cannot hold {most!r} messages", where=here(), instead=instead)
         return self._copy_with_change(kinds, partial(_make_per_pair, most=operator.index(most)))

@@ -6,6 +6,7 @@ from typed_edits import project
 from tidegauge.checker._core.restrictions.design import Findings, collect_findings
 from tidegauge.checker._core.restrictions.difference import BLOCKS, WEAKENS, Difference
 from tidegauge.checker.spec import load_spec
+from tidegauge.checker.spec._internal.caveats import CaveatKind
 from tidegauge.checker.spec._internal.meaning import assumption_of
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
@@ -43,5 +44,23 @@ def test_a_field_of_a_fetch_is_not_assumed_to_be_on_disk():
         f"    is_empty: bool\n{field}",
         "last_epoch=last_epoch,",
         "last_epoch=last_epoch, is_empty=not own.log,",
+        "source.leader_epoch == fetch.epoch)",
+        "source.leader_epoch == fetch.epoch, not fetch.is_empty)",
     )
     assert "is_empty" not in assumption_of(load_spec(project("messages", edits, TINY)))
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("machine", "field", "variable"),
+    [("", "    up: bool\n", "late_fetch"), ("messages", "    last_epoch: Epoch | None\n", "late_fetch.has_written")],
+)
+def test_what_a_broker_reads_back_from_a_message_must_be_declared_durable(machine, field, variable):
+    write = "    state.next_record += 1\n"
+    edits = [field, f"{field}    {variable.split('.')[-1]}: bool\n"]
+    edits += [write, f"{write}    require(not own.{variable})\n    own.{variable} = True\n"]
+    if machine:
+        edits += ["last_epoch=last_epoch,", "last_epoch=last_epoch, has_written=False,"]
+    spec = load_spec(project(machine, edits, TINY))
+    assert variable in assumption_of(spec)
+    assert variable in collect_findings(spec).text(CaveatKind.UNDECLARED)

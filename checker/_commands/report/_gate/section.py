@@ -15,7 +15,7 @@ from tidegauge.checker._base.verdict import Verdict
 from tidegauge.checker._commands.report._gate.content import Entry
 from tidegauge.checker._commands.report.check import explain_failed_proof
 from tidegauge.checker._commands.report.error_stream import quote_source
-from tidegauge.checker._commands.report.one_screen.inconclusive import advise_on_limit, explain_inconclusive
+from tidegauge.checker._commands.report.one_screen.inconclusive import advise_next_step, explain_inconclusive
 from tidegauge.checker._commands.report.one_screen.scope import format_conditions, format_provisos
 from tidegauge.checker._commands.report.one_screen.verdicts import verdict_lines
 from tidegauge.checker._commands.suite.judgement import Kind
@@ -40,7 +40,8 @@ def format_section(entry: Entry, stored: Mapping[str, Path], width: int) -> Iter
         yield from wrapped(f"inconclusive: {explain_inconclusive(outcome)}", width, Style.WARNING, "  ")
         yield from labelled("not decided", listed(open_names), width)
         failed_proof, next_step = explain_failed_proof(outcome, width)
-        next_step += wrapped(advise_on_limit(outcome), width)
+        if advice := advise_next_step(outcome):
+            next_step += (BLANK, *wrapped(advice, width))
         yield from failed_proof
     for label, finding, place, is_warning in entry.items:
         if finding.is_inconclusive and finding.name in summarised_names:
@@ -49,8 +50,8 @@ def format_section(entry: Entry, stored: Mapping[str, Path], width: int) -> Iter
             continue  # It has a row among the caveats.
         yield from wrapped(f"{label}: {finding.sentence}", width, Style.WARNING if is_warning else Style.BAD, "  ")
         yield line(place, Style.FAINT, "    ")
-        if finding.kind is Kind.ERROR:
-            yield from wrapped(quote_source(finding.place), width, margin="  ")
+        if finding.kind is Kind.ERROR and (quotation := quote_source(finding.place)):
+            yield line(quotation, margin="  ")  # Wrapped code would read as part of the message.
     for trace in entry.traces:
         yield from (BLANK, *entry.lines(trace, width))
     yield from wrapped(entry.undecided, width, Style.FAINT)

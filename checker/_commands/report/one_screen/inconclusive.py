@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Final
 
-from tidegauge.checker._base.verdict import Stopped, Verdict
+from tidegauge.checker._base.verdict import ReasonKind, Stopped, Verdict
 from tidegauge.checker._core.results.outcome import Outcome
 
 _LIMIT_FLAGS: Final = {
@@ -27,10 +27,18 @@ def explain_inconclusive(outcome: Outcome) -> str:
     return text
 
 
-def advise_on_limit(outcome: Outcome) -> str:
-    """Return the next step after a limit. There is none if the report shows a failed proof, which has its own."""
-    if outcome.verdict is Verdict.INCONCLUSIVE and not outcome._account.counterexample:
-        for reason in outcome.reasons:
-            if reason.stopped in _LIMIT_FLAGS:
-                return f"Run it again with a higher {_LIMIT_FLAGS[reason.stopped]}."
+def advise_next_step(outcome: Outcome) -> str:
+    """Return the next step after an inconclusive result, unless the report shows a failed proof with its own."""
+    notes = outcome._account
+    if outcome.verdict is not Verdict.INCONCLUSIVE or notes.counterexample:
+        return ""
+    for reason in outcome.reasons:
+        if reason.stopped in _LIMIT_FLAGS:
+            return f"Run it again with a higher {_LIMIT_FLAGS[reason.stopped]}."
+    # A search that nothing has stopped is inconclusive only if too little can happen in the model.
+    if any(reason.kind is not ReasonKind.REQUEST and not reason.stopped for reason in outcome.reasons):
+        return "See which guards are false with tidegauge explore, or raise the bounds."
+    # Lemmas to write or to paste are a better next step.
+    if outcome.explored.stopped is Stopped.SOME_SIZES and not (notes.to_write or notes.guesses or notes.suggestion):
+        return "For a verdict within bounds, run check with a bound, such as --epochs 4."
     return ""
