@@ -210,6 +210,7 @@ def _prepare_streams() -> None:
         stream = getattr(sys, name)
         if stream is None:
             setattr(sys, name, open(os.devnull, "w", encoding="utf-8"))  # noqa: SIM115, PTH123  # for good
+        # The process's own stream goes to a file or a pipe, so reopen it in a way that tolerates a closed pipe.
         elif stream is getattr(sys, f"__{name}__") and not stream.isatty():
             stream.flush()
             buffer = io.BufferedWriter(_Forgiving(stream.fileno(), "w", closefd=False))

@@ -46,6 +46,8 @@ def command(
     """
     from tidegauge.checker._decide.proofs.request import choose_proof
 
+    # The time limit also covers loading. A proof stores no states, so `sized_for_proofs` allows larger states than a
+    # search does.
     with options.clock(SILENT).phase(LOADING), sized_for_proofs():
         # `choose_proof` returns the spec to prove, and the prover for fixed bounds or for all sizes.
         loaded_spec, certify = choose_proof(load_spec_or_project(spec), all_sizes, {**model.features, **model.bounds})

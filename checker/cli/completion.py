@@ -69,6 +69,7 @@ def invariants(context: click.Context, _parameter: click.Parameter, incomplete: 
 
     try:  # the option has no value yet, for which click leaves the arguments before it unread
         vocabulary = load_spec(context.args[0]).vocabulary()
+        # `_on_request` has the shipped properties that are built only if a spec asks for them.
         return _complete_name(incomplete, (*vocabulary.invariants, *vocabulary._on_request))
     except (TidegaugeError, IndexError):
         return []

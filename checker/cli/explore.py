@@ -61,6 +61,7 @@ def command(
 
 
 def _open_explorer(subject: str, model: ModelChoice, known: Known) -> tuple[Explorer, Walk]:
+    # An empty `ModelChoice` changes no bound, feature or invariant.
     has_flags = model != ModelChoice({}, {}, ())
     if not is_trace_name(subject):
         if known != NOTHING_KNOWN:
@@ -71,6 +72,7 @@ def _open_explorer(subject: str, model: ModelChoice, known: Known) -> tuple[Expl
                 return _open_explorer(str(last_trace), model, Known(spec))
             except TraceError:
                 warn(f"{last_trace} no longer applies, so the explorer starts in the initial state")
+        # The explorer offers the traces in these two folders as places to jump to.
         return Explorer(spec, spec.protocol(), (Path(DEFAULT_FOLDER), counterexamples_folder())), Walk()
     if has_flags:
         raise click.UsageError("the bounds and rules of a TRACE cannot be changed")

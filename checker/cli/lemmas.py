@@ -36,6 +36,7 @@ def command(
 
     Exit codes: 0 the invariants are proved within bounds, 1 a run violates one, 3 not proved.
     """
+    # A proof stores no states, so `sized_for_proofs` allows larger states than a search does.
     with options.clock(SILENT).phase(LOADING), sized_for_proofs():
         loaded_spec = changed(load_spec_or_project(spec), model)
     require_writable(None, json_file)

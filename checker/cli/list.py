@@ -24,6 +24,7 @@ def command(json_file: str | None, quiet: bool, wanted: str = "") -> ExitCode:
     FILTER is a directory, such as `releases`, or words that the name, title or source must all contain, in any case:
     `KAFKA-7128`, "unclean kraft". Without one, a terminal gets a summary, and a pipe gets every spec.
     """
+    # `is_trusted` presumes that the names in a spec exist, which saves building each protocol.
     specs = (*load_shipped(is_trusted=True), *load_examples(is_trusted=True))
     names = _find_matching_names(specs, wanted.casefold())
     if wanted and not names:

@@ -44,6 +44,8 @@ def command(
     if form != "tla" and output is not None:
         raise click.UsageError("-o requires --format tla")
     console = Console()
+    # Nothing is searched, so allow the large states of a proof, and send the model's own prints to standard error.
+    # Below, `window` gives any unlimited bound a finite value.
     with sized_for_proofs(), prints_aside():
         loaded_spec = spec_of_one_size(spec, model)
         if output is not None:

@@ -100,6 +100,7 @@ def standing_specs(names: tuple[str, ...], model: ModelChoice, options: Options 
     for spec in specs:
         _warn_of_ignored_sweep(spec)
     quick_specs = [spec.at_quick_bounds() if spec.is_as_written else spec for spec in specs]
+    # A dict keeps the last value for a key, so build it backwards, and then reverse the result.
     return list(
         {(spec.protocol_source, spec.user_invariants, spec.invariants): spec for spec in reversed(quick_specs)}.values()
     )[::-1]
@@ -153,5 +154,6 @@ def _suggest_working_command(requests: Sequence[tuple[Spec, ModelChoice]]) -> st
 
 def _apply_flags(spec: Spec, model: ModelChoice) -> Spec:
     changed_spec = spec.changed(model.bounds, model.features, model.invariants or None)
+    # Refuse a bound that no rule reads, since its flag would silently do nothing.
     require_use_for(model.bounds, changed_spec.protocol_source, spec.name)
     return changed_spec

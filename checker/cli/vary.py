@@ -52,6 +52,7 @@ def varied_specs(
         if name in model.bounds or name in model.features:
             raise UsageError(f"{name} is both varied and set to one value", key=name, instead="Leave out one of them")
     combinations = [dict(zip(vary, values, strict=True)) for values in product(*vary.values())]
+    # Load the specs unchanged, since the flags may be valid only together with a varied value.
     bases = chosen_specs(names, ModelChoice({}, {}, ()), options)
     with options.clock(SILENT).phase(LOADING):
         specs = iter(

@@ -113,6 +113,8 @@ def _format_logs(lanes: tuple[Lane, ...]) -> Iterator[str]:
     tracks = {}
     for lane in (lane for lane in lanes if lane.cells is not None):
         cells = [*(f"[{identity(cell)}{cell.mark}]" for cell in lane.cells or ()), ""]
+        # A lane is one participant's drawing, and its cells are log records. Its first mark, such as the high
+        # watermark, becomes the bar.
         bar = lane.marks[0].offset if lane.marks else None
         tracks[lane] = "".join(f"{'|' if offset == bar else ' '}{cell}" for offset, cell in enumerate(cells))
     for lane, track in tracks.items():

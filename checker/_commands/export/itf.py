@@ -131,6 +131,8 @@ class _Writer:
                     "#map": [[self._encode_scalar(key, code), self._encode_value(value, codes)] for code in key.codes()]
                 }
             case Set(element):
+                # A set has one flag for each possible member. A sequence has its length, and then all its slots, used
+                # or not.
                 return {"#set": [self._encode_scalar(element, code) for code in element.codes() if next(codes)]}
             case Sequence(element, capacity):
                 return self._encode_elements(
@@ -140,6 +142,7 @@ class _Writer:
                 return self._encode_scalar(domain, next(codes))
 
     def _encode_messages(self, kind: Kind, codes: Iterator[int]) -> Any:
+        # A kind has a slot for each message that can be in flight, and `copies` is 0 in an empty slot.
         in_flight = [
             (self._encode_value(kind.record, iter(slot.codes)), _encode_integer(slot.copies))
             for slot in kind.slots(codes)

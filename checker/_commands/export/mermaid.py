@@ -59,10 +59,12 @@ class _Diagram:
         yield f"    Note over {self._format_span(())}: {_wrap_and_escape(title, WIDE_LINE)}"  # a title would be cut off
         cause = cause_of(self._trace)
         for number, step in enumerate(self._steps, start=1):
+            # The steps of a liveness violation repeat from the state `loop` onwards.
             if self._trace.loop == number - 1:
                 yield "    loop forever"
             for index, element in enumerate(step):
                 yield f"    {self._render_element(element, '' if index else f'{number}. ')}"
+            # A cause may lie in an attempt to recover, which is not drawn. It then follows the last step.
             if cause and min(cause.step, len(self._steps)) == number:
                 yield from self._render_highlight((cause.heading, *cause.texts), "230, 160, 0")
         if self._trace.loop is not None and self._trace.loop < len(self._steps):

@@ -39,6 +39,7 @@ def page_of(timeline: Timeline, paragraphs: Iterable[str] = (), home: str = "") 
     texts = tuple(paragraphs)
     settings = [text for text in texts if text.startswith(_BOUNDS)]
     template_values = {"paragraphs": texts, "settings": settings, "home": home, "outcome": outcome(timeline)}
+    # `only_changes` drops unchanged values from the frames of a protocol with messages, to keep the panels small.
     return filled(
         "export/page.html", timeline=timeline, data=_build_script_data(only_changes(timeline)), **template_values
     )

@@ -88,6 +88,7 @@ class SpaceTime:
         self._texts: list[str] = []
         self._names = {name: fitted(name, LINE_GAP - 20, 13) for name in self._x_by_name}
         self.tops = [12 + 15 * max(map(len, self._names.values()), default=1)]
+        # Lay out every row now, since an arrow can be drawn only once both of its ends have a position.
         for number, row in enumerate(diagram.rows):
             y = self.tops[-1] + spacing.padding
             if number == timeline.attempt:
@@ -121,12 +122,14 @@ class SpaceTime:
             if frame.number == self._timeline.attempt:
                 yield f'<path d="M0 {top}H{self.width}" stroke="{GOOD}" stroke-width="2" stroke-dasharray="8 4"/>'
             yield from self._draw_step_number(frame.number, top, bottom)
+            # A participant's lane is `dimmed` while it is down.
             for x in (
                 self._x_by_name[drawn.lane.name]
                 for drawn in frame.lanes
                 if drawn.lane.dimmed and drawn.lane.name in self._x_by_name
             ):
                 yield f'<path d="M{x} {top}V{bottom}" stroke="{BAD}" stroke-width="3" stroke-dasharray="2 5"/>'
+        # Late messages are drawn last, so that they lie on top.
         yield from map(self._draw_arrow, sorted(self._diagram.flights, key=lambda flight: flight.is_late))
         yield from self._texts
         if self._spacing.is_compact and (step := self._timeline.turning_step):

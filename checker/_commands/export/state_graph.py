@@ -103,6 +103,8 @@ def of_trace(trace: Trace, title: str, choices: bool = False, *, messages: bool 
     if choices:
         untaken_steps = _UntakenSteps(trace, predicates, nodes, edges)
         untaken_steps.add_to_graph()
+    # This has the node after each step. In a lasso, the last step leads back to an earlier node. `follow` returns the
+    # trace's messages first, each with the steps that sent and ended it.
     node_indices = [0, *(edge.target for edge in edges[: len(trace.steps)])]
     flights = follow(trace)[0] if messages else ()
     message_edges = tuple((*_find_message_endpoints(flight, node_indices), flight) for flight in flights)

@@ -64,6 +64,7 @@ def svg(stored: StoredTrace, *, panels: bool = False) -> str:
     as is always done for a protocol without participants."""
     timeline = timeline_of_stored(stored)
     lanes = [drawn.lane for drawn in timeline.frames[0].lanes]
+    # A trace without messages has no diagram yet, but the compact picture can still draw its participants' lines.
     diagram = timeline._space_time or diagram_of(stored.trace, lanes, (), needs_messages=False)
     return compact(timeline, diagram) if diagram and diagram.participants and not panels else svg_of(timeline)
 
@@ -186,6 +187,7 @@ class _Drawing:
         if not (self.diagram and self.diagram.networks):
             return list(frame.lanes)
         lanes = [drawn for drawn in frame.lanes if drawn.lane.name not in self.diagram.networks]
+        # `is_changed` is not enough, since a lane that has only lost a role must be shown too.
         previous_badges = {drawn.lane.name: drawn.lane.badges for drawn in self.timeline.frames[frame.number - 1].lanes}
         always_shown: set[str] = set()
         if not frame.number:
@@ -268,6 +270,7 @@ class _Drawing:
     def _choose_border(self, frame: Frame) -> str:
         if self.timeline.is_repeated(frame.number):
             return f'stroke="{BAD}" stroke-width="2" stroke-dasharray="7 4"'
+        # The `turning_step` is the step at which things went wrong.
         return (
             f'stroke="{WARNING}" stroke-width="2.5"'
             if frame.number == self.timeline.turning_step

@@ -62,6 +62,8 @@ def certify_report(
     for invariant in (invariant for invariant in found.invariants if invariant.is_proved):
         text = found._design.text(CaveatKind.SKIPS, name=invariant.name)
         yield from wrapped(text and f"{invariant.name} {text}.", width, Style.WARNING, "  ")
+    # A claim has a `trace` if a real run violates it. `_refutation` is such a run for an invariant, or else for the
+    # lemma on which the proof failed.
     is_refuted = any(invariant.trace for invariant in found.invariants)
     if trace := found._refutation:
         claim = trace.predicate.name if is_refuted else f"The lemma {found.cause}"
@@ -105,6 +107,8 @@ def _format_headline(proof: Certification) -> str:
     if proof.is_proved:
         hold = agreeing(len(claims), "hold")
         proved = f"PROVED: {proof.spec.name}. {names} {hold}{sizes or ' in every reachable state at these bounds'}."
+        # Mention lemmas that were inferred automatically, and the user's actions that never run (`_idle`) or were not
+        # seen to run (`_unseen`), since the proof may then be vacuous.
         caveats = (
             learned_text(proof._learned, proof.spec),
             *format_objections(unused_action_caveats(proof._idle, proof._unseen)),
@@ -143,6 +147,7 @@ def _format_summary(proof: Certification, width: int, short: bool) -> Iterator[L
         group = "" if proof.any_size else f", {proof.group}"
         rest = f"; the others follow by symmetry{group}" if proof.steps_checked < proof.steps else ""
         yield from labelled("steps", f"{proof.steps_checked:,} of {proof.steps:,} checked{rest}", width)
+        # `in_domains` says that no step is able to put a variable out of its range, which the induction relies on.
         yield from labelled("domains", "no value leaves its domain" if proof.in_domains else "not proved", width)
     elif proof.obstacle:
         yield from labelled("domains", proof.obstacle, width)
@@ -212,6 +217,8 @@ def check_command(found: Certification) -> str:
     if found.is_proved or found.spec.written_source is None:
         return ""
     refuted = [claim for claim in found.invariants if claim.trace]
+    # `search` is the small search that follows a failed proof. `searchable` says that a state at the proof's bounds
+    # fits a search, and `_is_deep` that an invariant is false at those bounds but beyond the small search.
     spec = found.search.spec if found.search and (refuted or not found.searchable) else found.spec
     spec = found.spec if found._is_deep and found.searchable else spec
     is_shipped = (

@@ -70,6 +70,7 @@ def check_report(
 ) -> tuple[Line, ...]:
     """The whole report. `stored` says where the trace of each violated invariant has been stored. `_short` fits a
     verdict on one screen, without timings."""
+    # `_spec` is set if the check chose other bounds or rules than it was given.
     spec = outcome._spec or spec
     style = STYLE_OF[outcome.verdict]
     if outcome.explored.stopped is Stopped.SCENARIO:
@@ -148,6 +149,8 @@ def _format_verdicts(spec: Spec, outcome: Outcome, width: int) -> Iterator[Line]
         name: expectation for name, expectation in spec.expect.items() if expectation.steps is not None or not violated
     }
     spec = replace(spec, expect=expected)
+    # The headline already has a single violation. Its row stays only to show an unexpected length, or a `trap`: the
+    # number of states to which a liveness violation confines the run.
     if len(violated) == 1 and not (violated[0].trap or surprise(spec, violated[0])):
         shown.remove(violated[0])
     glosses = {
@@ -189,6 +192,8 @@ def explain_failed_proof(outcome: Outcome, width: int) -> tuple[list[Line], list
     """Why induction failed, if it did, and then what is ruled out and what to do next."""
     notes = outcome._account
     ruled_out = [*_format_ruled_out(notes.ruled_out, width)]
+    # `to_write` has lines of advice on lemmas. If it `is_reviewed`, it already shows the failing step, and ends with
+    # the next command.
     is_reviewed = notes.is_reviewed and notes.failure
     if not (is_reviewed or notes.counterexample):
         return [], ruled_out
@@ -359,6 +364,8 @@ def _invariant_row(spec: Spec, invariant: InvariantOutcome, unit: str) -> list[P
     row = [plain(invariant.name), (words[invariant.verdict], STYLE_OF[invariant.verdict])]
     if invariant.unexercised:
         row[1] = (invariant.unexercised.text, Style.WARNING)
+    # `_bounds` is set in a check for all sizes (`SIZELESS`). For an undecided property, it has the bounds within which
+    # the property does hold. `row[1]` is the verdict's text and style.
     if invariant.verdict is Verdict.INCONCLUSIVE and invariant._bounds:
         row[1] = ("inconclusive for all sizes", Style.WARNING)
     elif invariant.verdict is Verdict.INCONCLUSIVE and spec.method == SIZELESS:
@@ -410,6 +417,7 @@ def _sort_traces(outcome: Outcome) -> list[Trace]:
 
 
 def _base_lines(spec: Spec, outcome: Outcome, width: int) -> list[Line]:
+    # The base is the spec that this spec extends.
     names = [invariant.name for invariant in outcome.invariants if also_in_base(invariant.trace, spec)]
     text = f"The base {spec.document.base} has the same counterexample to {listed(names)} at these bounds"
     if not names:

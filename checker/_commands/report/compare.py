@@ -105,6 +105,7 @@ def legend_lines(rows: Sequence[Row], width: int, worded: bool = False) -> Itera
     """What the cells mean, as far as they occur."""
     for sign, meaning in legend(rows, worded):
         head, *rest = wrapped(meaning, width, Style.FAINT, " " * (LEGEND_WIDTH + 2))
+        # Put the sign, which is a text and a style, in place of the first line's margin.
         yield Line(((f"{sign[0]:{LEGEND_WIDTH}}  ", sign[1]), *head.pieces[1:]))
         yield from rest
 
@@ -114,6 +115,7 @@ def legend(rows: Sequence[Row], worded: bool = False) -> Iterator[tuple[Piece, s
     results = [invariant for row in rows for invariant in row.outcome.invariants]
     meanings = {Verdict.HOLDS: ("holds", "in every reachable state within the bounds")}
     if not worded:
+        # A check for all sizes (`SIZELESS`) need not find a shortest trace.
         shortest = "" if any(row.outcome.method == SIZELESS for row in rows) else "shortest "
         meanings[Verdict.VIOLATED] = ("9", f"violated: the number of steps in a {shortest}counterexample")
         meanings[Verdict.INCONCLUSIVE] = (OPEN, "inconclusive: no violation found, but the search is incomplete")
@@ -158,6 +160,7 @@ def remarks(row: Row) -> Iterator[tuple[str, Style]]:
 def reasons(row: Row) -> Iterator[str]:
     """Notes that no cell shows: the reasons for an inconclusive result, and actions that were never enabled."""
     yield from (f"{row.spec.name}: {reason.text}" for reason in row.outcome.reasons)
+    # `WEAKENED` says that several steps of Kafka are one step here, although the spec's name suggests otherwise.
     if (findings := row.outcome._findings(row.spec)).text(CaveatKind.WEAKENED):
         yield f"{row.spec.name}: merges {findings.text(CaveatKind.MERGES)}"
     yield from (f"{row.spec.name}: {text}" for text in findings.warnings)

@@ -94,6 +94,8 @@ def _build_cells(row: Row, file_names: Names) -> Iterator[tuple[str, dict[str, s
         steps = steps_text(invariant.steps or 0) + (f", {crashes} of them a crash" if crashes else "")
         yield (
             invariant.name,
+            # An `unexercised` invariant holds, but the bounds never reach the case that it is about, so it must not
+            # look like a pass.
             {
                 "name": invariant.name,
                 "verdict": "inconclusive" if invariant.unexercised else invariant.verdict.value,

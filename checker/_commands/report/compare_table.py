@@ -110,9 +110,11 @@ def _lay_out_table(rows: Sequence[Row], form: Form, width: int) -> list[Line]:
     sizes = [*_build_bound_columns(rows), _build_states_column(rows)]
     if form is Form.WIDE:
         full_table = _lay_out_wide(rows, [labels, *results, *sizes], width)
+        # If the table is too wide, give up the last column, which has the state counts.
         return full_table if _fits(full_table, width) else _lay_out_wide(rows, [labels, *results, *sizes[:-1]], width)
     room = width - labels.width - 1
     parts = _split_columns([*results, *sizes], room)
+    # Once the table must be split, keep the results and the sizes in separate parts.
     if len(parts) > 1:
         parts = [*_split_columns(results, room), *_split_columns(sizes, room)]
     return [

@@ -190,6 +190,7 @@ class ProgressLine(Observer):
         with self._hidden():
             warn(message)
 
+    # A check calls this with an interim result, which stays on the screen while the progress is redrawn.
     def _so_far(self, message: str) -> None:
         if not self._is_quiet:
             with self._hidden():
@@ -326,6 +327,7 @@ def _heartbeat(progress: ProgressLine) -> Iterator[None]:
     def beat() -> None:
         printed: Sequence[str] = ()
         while not ended.wait(HEARTBEAT_SECONDS):
+            # Leave out the finished and waiting stages that the previous beat has shown.
             parts = [part for part in progress.parts if part not in printed]
             printed = [part for part in progress.parts if part.lstrip().startswith(_NOT_RUNNING)]
             with contextlib.suppress(OSError, ValueError):

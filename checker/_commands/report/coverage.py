@@ -90,6 +90,7 @@ def _format_table(
     counts_width = sum(2 + column_width for column_width in column_widths)
     location_width = min(location_width, max(width - 4 - counts_width, 20))
     used_width = 4 + location_width + counts_width + 2
+    # A width of 0 puts each condition on its own line, below its counts.
     source_width = width - used_width if width - used_width >= LEAST_SOURCE else 0
     heads = "".join(
         f"  {heading:>{column_width}}" for heading, column_width in zip(headings, column_widths, strict=True)
@@ -146,6 +147,7 @@ def _format_condition(conjunct: Conjunct) -> str:
 
 
 def _format_redundant(coverage: Coverage, width: int) -> Iterator[Line]:
+    # After a partial search, a condition may still matter in a state that was not visited.
     if not coverage.complete:
         return
     yield BLANK

@@ -84,6 +84,7 @@ def _format_direction(difference: Difference, names: Sequence[str], side: int, w
         states = count_text(way.unmatched, "initial states")
         yield from wrapped(f"{allower} has {states} that {forbidder} lacks.", width, Style.HEADING)
     if way.found is None:
+        # The search runs both specs in step, so each of its states is a pair.
         explored = count_text(way.distinct, "pairs of states")
         if way.stopped:
             no_trace = f"No trace of {allower} that {forbidder} forbids was found in {explored}"

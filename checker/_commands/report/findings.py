@@ -72,6 +72,7 @@ def title(judged: SpecResult, finding: Finding) -> str:
 
 def status(judged: SpecResult) -> str:
     """`as wished`, `not as wished`, `inconclusive` or `error`, as in JSON: the most severe of its findings."""
+    # `code` is set only if an error kept the spec from being judged.
     if judged.code:
         return Kind.ERROR.value
     return _STATUS[judged.exit_code]

@@ -42,6 +42,7 @@ def _generate_lines(
     )
     for entry, row in zip(spec_entries, rows, strict=True):
         yield row
+        # A user's spec is shown in full below, so it needs a summary here only if it has a counterexample.
         if entry.traces or not entry.is_shown_in_full:
             yield from wrapped(entry.sentence, width, margin="  ")
     for entry in spec_entries:
@@ -75,6 +76,7 @@ def _spec_document(spec_result: SpecResult, stored: Mapping[str, Path], reposito
     result = None
     if spec_result.spec is not None and spec_result.outcome is not None:
         result = result_document(spec_result.spec, spec_result.outcome, stored)
+        # The result is nested in the gate's document, which has its own schema.
         del result["schema"]
     return {
         "spec": spec_result.name,

@@ -56,6 +56,7 @@ def _build_suite(spec_result: SpecResult, repository: Repository) -> ET.Element:
     ):
         ET.SubElement(properties, "property", name="assumes", value=assumed)
     suite.extend(cases)
+    # A notice is a warning that does not fail the gate, so it is output and not a test case.
     if spec_result.notices:
         ET.SubElement(suite, "system-out").text = "".join(
             _describe_finding(spec_result, notice, repository) for notice in spec_result.notices

@@ -29,6 +29,7 @@ _MAX_FAILURES_SHOWN: Final = 4
 
 
 def _list_restated_terms(attempt: LemmaRound) -> list[str]:
+    # `edits` is set only for a user's copy of the one-file model of Kafka.
     edits = traits_of(attempt.spec.protocol_source).edits()
     if not edits:
         return []
@@ -63,6 +64,7 @@ def lemmas_report(attempt: LemmaRound, width: int) -> Iterator[Line]:
     if advice := _suggest_next_step(attempt):
         yield from (BLANK, *wrapped(advice, width))
     if attempt.violation or (attempt.is_proved and not attempt.guesses):
+        # After a proof, the command leaves out the size bounds (`SIZES`), so that `check` tries all sizes.
         yield line(
             _build_check_command(spec, ())
             if attempt.violation
@@ -101,6 +103,7 @@ def _suggest_next_step(attempt: LemmaRound) -> str:
     """Return one piece of advice. After a failed proof, it is about the first claim that failed."""
     if attempt.violation:
         return "No lemma can mend that. For a short counterexample and its cause:"
+    # `guesses` is the Python source of the lemmas that `--guess` has found.
     if attempt.guesses:
         return "Paste that above the list of actions, and add its lemmas to protocol(lemmas=[…]). Then run this again."
     if attempt.is_proved:
@@ -114,6 +117,7 @@ def _suggest_next_step(attempt: LemmaRound) -> str:
         return f"Next: restate a term of {failure.name}, as in {example}. If its run does harm, try check."
     if failure.failure_kind is FailureKind.FALSE:
         return f"Next: write a lemma that is true of your design in place of {failure.name}."
+    # `IN_DOMAINS` is the built-in claim that no step puts a variable out of its range.
     if failure.name == IN_DOMAINS:
         return "Next: try check, since a run may leave a domain. If none does, write a lemma that excludes that state."
     guess = " No guess completed the proof."

@@ -53,6 +53,7 @@ def _format_details(entry: Entry, with_traces: bool) -> Iterator[str]:
     for trace in shown_traces:
         text = text_of(entry.lines(trace, 100))
         yield from (f"<details open><summary>Counterexample to {code_in_html(trace.predicate.name)}</summary>", "")
+        # The fence must be longer than any run of backquotes in the user's text.
         fence = "`" * max(3, 1 + max((len(run) for run in re.findall("`+", text)), default=0))
         yield from (f"{fence}text", text.rstrip("\n"), fence, "", "</details>", "")
     if entry.undecided:

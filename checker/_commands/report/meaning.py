@@ -35,6 +35,8 @@ def meaning_notes(results: Iterable[Row | SpecResult]) -> list[str]:
                     ("In ", f", {prop.name} is checked only {scope_text(prop._bounds)}.") for prop in bounded_liveness
                 ]
             else:
+                # `MERGES` says which steps of Kafka the model takes as one, and `FIXES` which unreleased fixes it has.
+                # A caveat with a `notice` is left out, since the gate lists it among its findings.
                 merges = (
                     "" if findings.text(CaveatKind.WEAKENED) else findings.text(CaveatKind.MERGES)
                 )  # or a remark has it
@@ -49,6 +51,7 @@ def meaning_notes(results: Iterable[Row | SpecResult]) -> list[str]:
                     if not caveat.kind.notice
                 )
                 texts += [("", f": {' '.join(text.split())}") for text in rules if text]
+            # Provisos are the sentences that qualify a proof that the partition can recover.
             provisos = (" ".join(prop._provisos) for prop in holding if prop._provisos)
             for text in (*texts, *(("Within bounds, ", f" can always recover. {proviso}") for proviso in provisos)):
                 specs_by_text.setdefault(text, {})[spec.name] = None

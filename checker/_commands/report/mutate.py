@@ -105,6 +105,7 @@ def _describe(result: MutantResult) -> str:
         case MutantStatus.UNDECIDED:
             return f"{result.how} ({result.spec})" if result.spec else result.how
         case MutantStatus.SURVIVES:
+            # For a survivor, `spec` names a spec in which the mutant reaches other states, if there is one.
             return (
                 f"different states in {result.spec}, but no violation"
                 if result.spec

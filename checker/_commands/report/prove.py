@@ -80,6 +80,8 @@ def _summarise_proof(proof: SymmetryReport) -> str:
         return "there is nothing to permute"
     if group.is_trivial:
         return "no symmetry was proved, so none will be used"
+    # Each component is a set of names that were proved interchangeable. The symmetry is full if each is a whole
+    # scalarset.
     proved_sets = {(part.scalarset, len(part.members)) for part in group.components}
     is_fully_symmetric = proved_sets == {
         (scalarset.name, scalarset.count) for scalarset in scalarsets if scalarset.count > 1

@@ -173,6 +173,8 @@ def _encode_result(spec: Spec, outcome: Outcome, stored: Mapping[str, Path]) -> 
         document["invariants"][invariant.name]["method"] = (
             None if invariant.verdict is Verdict.INCONCLUSIVE else invariant.method
         )
+        # A sampling search (`QUICK`) or a check for all sizes (`SIZELESS`) may miss a shorter trace. A length means
+        # little for an endless run, but a trace to a stuck state (`_is_stall`) is finite.
         may_be_long = invariant.method == QUICK or outcome.method in (QUICK, SIZELESS)
         has_finite_trace = invariant._is_stall or not invariant.is_about_runs
         if invariant.verdict is Verdict.VIOLATED and may_be_long and has_finite_trace:
@@ -198,6 +200,7 @@ def _encode_result(spec: Spec, outcome: Outcome, stored: Mapping[str, Path]) -> 
         from tidegauge.checker._commands.report.proofs.induction import induction_document
 
         document["counterexample_to_induction"] = induction_document(outcome._account.counterexample)
+    # `sliced` says how many states were sampled, and at which smaller bounds.
     if outcome._account.sliced:
         document["slices"] = asdict(outcome._account.sliced)
     return document
@@ -255,6 +258,7 @@ def _encode_explored(outcome: Outcome) -> dict[str, Any]:
 
 
 def _encode_invariant(spec: Spec, invariant: InvariantOutcome, path: Path | None) -> dict[str, Any]:
+    # If a check for all sizes is undecided, `_bounds` has the bounds within which the invariant does hold.
     scope = "holds_within" if invariant.verdict is Verdict.INCONCLUSIVE else "scope"
     # Programs read the replicas and min ISR as numbers, even if the proof covers any number.
     cluster = {name: spec.all_bounds()[name] for name in CLUSTER} if is_for_any_cluster(invariant._bounds) else {}

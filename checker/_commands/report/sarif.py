@@ -117,6 +117,7 @@ def _build_result(
     spec_result: SpecResult, finding: Finding, rule_indices: Mapping[str, int], repository: Repository
 ) -> Json:
     rule = _get_rule_id(finding)
+    # The fingerprint has no line or wording, so that a code scanner recognises the finding after an edit.
     result = {
         "ruleId": rule,
         "ruleIndex": rule_indices[rule],

@@ -49,9 +49,11 @@ def protocol_report(spec: Spec, protocol: Protocol, width: int) -> Iterator[Line
 
 def part_report(spec: Spec, protocol: Protocol, name: str, width: int) -> Iterator[Line]:
     """One action or property with everything that it runs. Raises `UsageError` for an unknown name."""
+    # Some shipped properties are built only on request.
     protocol = protocol._including([name])
     if name not in protocol._stagers:
         raise UsageError(f"there is no action or property {name!r}", instead=nearest(name, protocol._stagers))
+    # Drop the blank line before the heading.
     yield from list(_format_parts(spec, protocol, [name], width))[1:]
 
 
@@ -89,6 +91,7 @@ def _format_signature(protocol: Protocol, name: str) -> str:
     action = protocol.action_named.get(name)
     if action is None:
         return name
+    # A message parameter is stored as one parameter for each key field. Show the message as the user wrote it.
     parameter_types = without_keys(
         action, {parameter.name: domain_text(parameter.domain) for parameter in action.parameters}
     )

@@ -53,6 +53,7 @@ def _format_headline(spec: Spec, simulation: Simulation) -> str:
     violated = [invariant for invariant in outcome.invariants if invariant.verdict is Verdict.VIOLATED]
     if violated:
         return f"{spec.name}: VIOLATED. {violations_text(violated)}. Found on {walks}; shorter traces may exist."
+    # Walks prove nothing, so `HOLDS` can only mean that the targets of `--reach` were reached.
     if outcome.verdict is Verdict.HOLDS:
         return f"{spec.name}: REACHED, on {walks}. Shorter traces may exist."
     what = "No violation was found" if outcome.invariants else "The target was not reached"
@@ -66,6 +67,7 @@ def _format_walks(simulation: Simulation, width: int) -> Iterator[Line]:
     yield from labelled(
         "walks", f"{simulation.walks:,} to depth {simulation.depth}, seed {simulation.seed}{ended}", width
     )
+    # A model error (`FAULT`) has a row of its own.
     stop_reason = simulation.stopped if simulation.stopped is not Stopped.FAULT else None
     yield from labelled("ended early", f"{stop_reason.text}" if stop_reason else "", width, Style.WARNING)
     rate = rate_text(explored.generated / explored.seconds if explored.seconds else 0)

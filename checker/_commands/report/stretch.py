@@ -42,6 +42,7 @@ def stretch_report(
     headline_lines = wrapped(
         _format_headline(spec, outcome, stretches), width, STYLE_OF[worst_verdict(outcome, stretches)]
     )
+    # `_spec` is set if the check chose other bounds or rules than it was given.
     base_report = format_report_body(outcome._spec or spec, outcome, stored.get(spec.name, {}), width, not verbose)
     return (*headline_lines, *base_report, *_format_stretches(stretches, stored, width))
 

@@ -47,6 +47,7 @@ _OnRow: TypeAlias = Callable[[int, Row], None]
 _Check: TypeAlias = Callable[[Spec, Options, Observer], Outcome]
 
 
+# `snapshot` reads each of the user's files only once, so that a save does not mix two versions.
 @snapshot()
 def compare(
     specs: Sequence[Spec],
@@ -57,6 +58,7 @@ def compare(
     _check: _Check | None = None,
 ) -> Comparison:
     """Check every spec, at its quick bounds if it has any. Ctrl-C leaves the specs not finished inconclusive."""
+    # A spec that flags have changed keeps the bounds that the user asked for.
     sized_specs = [spec.at_quick_bounds() if spec.is_as_written else spec for spec in specs]
     check_all = _check_in_parallel if processes_for(len(sized_specs), options.processes) > 1 else _check_sequentially
     return Comparison(tuple(check_all(sized_specs, options, observer, on_row, _check or check)))
@@ -116,6 +118,7 @@ def _check_in_parallel(
         if isinstance(result.value, Exception):
             errors[number] = result.value
         else:
+            # A worker that returned no row was either stopped by this process, or died with an exit code.
             stop_reason = options.why_stopped if result.exit is None else Stopped.DIED
             rows[number] = result.value or Row(specs[number], unfinished(specs[number].invariants, stop_reason))
             on_row(number, rows[number])

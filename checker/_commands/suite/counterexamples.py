@@ -37,6 +37,7 @@ def expected_files(spec: Spec, folder: Path) -> dict[str, Path]:
 def is_current(path: Path, spec: Spec, name: str) -> bool:
     """Whether the file, read by itself, is a counterexample of the expected length in the spec's model."""
     try:
+        # Replay the file twice: on the model that the file describes, and on the spec's model.
         standalone_trace = load(path).trace
         trace_in_spec = load_within(path, spec, spec.full_protocol()).trace
     except TidegaugeError:

@@ -34,8 +34,10 @@ def on_earlier_rules(judged: SpecResult) -> Spec | None:
     later_features = traits_of(spec.protocol_source).later_features
     keys = [(VARIANT,), *((FEATURES, name) for name in document.data.get(FEATURES, ()) if name in later_features)]
     base = next(filter(None, map(shipped_name, document.files)), "")
+    # Only shipped specs have a `section`, and their expectations are kept up to date.
     if earlier_spec is spec or spec.section or not base.startswith(_CHANGED_SPEC_PREFIXES):
         return None
+    # A user who has chosen the variant or one of the later features has not merely inherited the change.
     if not all(document._is_shipped(*key) for key in keys):
         return None
     method = earlier_spec.method if judged.outcome.explored.complete else spec.method

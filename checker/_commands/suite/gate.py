@@ -148,6 +148,7 @@ def differs(loaded: Loaded, changed: frozenset[str]) -> bool:
 # Judging
 
 
+# `snapshot` reads each of the user's files only once, so that a save does not mix two versions.
 @snapshot()
 def run_gate(
     specs: Sequence[Loaded],
@@ -188,6 +189,7 @@ def _add_proof_findings(
 
     def receive_result(position: int, result: WorkResult) -> None:
         index, spec = specs_to_prove[position]
+        # A worker that returned nothing was either stopped by this process, or died with an exit code.
         stop_reason = options.why_stopped if result.exit is None else Stopped.DIED
         finding, code = result.value or unproved(spec, stop_reason.text)
         results[index] = replace(spec_results[index], findings=(*spec_results[index].findings, finding), code=code)
@@ -203,6 +205,8 @@ def _check_specs(
     specs: Sequence[Loaded], options: Options, observer: Observer, stopped: Callable[[], bool]
 ) -> list[CheckResult]:
     results: dict[int, CheckResult] = {}
+    # No worker is needed if the spec did not load, if one of its scripted runs (scenarios) fails, or if its result is
+    # cached.
     for number, loaded in enumerate(specs):
         if loaded.spec is None:
             results[number] = CheckResult(None, loaded.failure)
@@ -216,6 +220,7 @@ def _check_specs(
 
     def receive_result(position: int, result: WorkResult) -> None:
         number = unchecked[position]
+        # Before its result, a worker sends notes with its progress or with the verdicts that it has so far.
         if isinstance(result.value, Note) and result.value.partial:
             partial_results[number] = result.value.partial
         elif isinstance(result.value, Note):
@@ -298,6 +303,7 @@ def _judge_check_result(loaded: Loaded, checked: CheckResult) -> SpecResult:
 
 
 def _compare_with_expectations(spec_result: SpecResult, spec: Spec, result: Result) -> SpecResult:
+    # A cached outcome may lack the caveats about the spec, so work them out once for all reports.
     outcome = replace(result.outcome, _found=result.outcome._spec_findings(spec))
     findings = judge(spec, outcome, result.unreduced)
     undeclared_dead_actions = tuple(name for name in outcome.never_enabled if name not in spec.never_enabled)
@@ -355,6 +361,7 @@ class _Relay(Stoppable):
 @snapshot()
 def check_one(spec: Spec, options: Options) -> CheckResult:
     """Check one spec in a worker process, and return plain data that can be sent to the parent."""
+    # `TO_PARENT` is set only in a worker process.
     if TO_PARENT and options.processes is None:
         current_process().daemon = False  # so that it may start workers, which end when it does
     started = time.perf_counter()
@@ -375,6 +382,7 @@ def check_one(spec: Spec, options: Options) -> CheckResult:
 
 def _load_or_check(spec: Spec, options: Options) -> tuple[Result, bool]:
     """Return the result, and whether it is that of an earlier run on the same protocol."""
+    # Staging translates the model's Python into a protocol. Its hash survives edits that change no behaviour.
     with options.clock(Stoppable()).phase("staging"):
         content = result_cache.content_of(spec.protocol())
         # a comparison that the bounds never reach is not in the hash

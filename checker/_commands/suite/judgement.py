@@ -199,6 +199,7 @@ def strictly(judged: SpecResult) -> SpecResult:
     keys = judged.spec.document.data if judged.spec else {}  # a spec without the key gets only the notice
     if keys.get(STRICTNESS) == 2:
         strict_kinds |= {kind: kind for kind in _AT_STRICTNESS_2}
+    # An assumption's notice is named after the key that would declare it, such as `durable`.
     assumed = [notice for notice in judged.notices if notice.kind is Kind.ASSUMED and notice.name in keys]
     failing = (
         *(replace(notice, kind=strict_kinds[notice.kind]) for notice in judged.notices if notice.kind in strict_kinds),
@@ -262,6 +263,8 @@ def notices_of(spec: Spec, outcome: Outcome) -> Iterator[Finding]:
         yield Finding(About.SPEC, restriction.action, Kind.RESTRICTED, text, restriction.place)
     if findings.intended:
         yield Finding(About.SPEC, RESTRICTS, Kind.CHANGED, findings.intended, spec.place(RESTRICTS))
+    # These are the actions that the user's code may have blocked. After a complete search, `_judge_actions` already
+    # fails the other idle actions.
     restricted = [caveat.name for caveat in findings.caveats(CaveatKind.RESTRICTED)]
     for name in restricted if outcome.explored.complete else outcome.never_enabled:
         if name not in spec.never_enabled and not outcome.explored.steps_taken.get(name):
@@ -353,6 +356,7 @@ def _classify_verdict(spec: Spec, outcome: Outcome, invariant: InvariantOutcome)
     expected = spec.expect.get(invariant.name)
     if is_sampled := outcome._is_sampled(invariant.name):
         text += ", but a shorter trace may exist"
+    # A trace from sampling cannot confirm an expected length, nor supply a new one.
     if is_sampled and not (expected and (expected.steps is None or expected._run)):
         return Kind.INCONCLUSIVE, text
     if expected is None:
@@ -385,6 +389,7 @@ def counted(outcome: Outcome, unreduced: Explored | None = None) -> dict[str, in
 
 def _judge_counts(spec: Spec, outcome: Outcome, unreduced: Explored | None) -> Iterator[Finding]:
     sizes = counted(outcome, unreduced)
+    # The keys of `LEAST_COUNT` are the names of the counts that a spec may expect.
     for name in LEAST_COUNT:
         expected = getattr(spec.counts, name) if spec.counts else None
         if expected is not None and (spec.exact_counts or name in sizes or not outcome.explored.complete):

@@ -50,6 +50,7 @@ def judge_proof(spec: Spec, options: Options) -> tuple[Finding, ExitCode]:
 def _run_proof(spec: Spec, options: Options, all_sizes: bool) -> tuple[Finding, ExitCode]:
     from tidegauge.checker._decide.proofs.request import choose_proof
 
+    # `choose_proof` returns the spec to prove, and the prover for fixed bounds or for all sizes.
     proof_spec, certify = choose_proof(spec, all_sizes, {})
     cache = options.kept()
     symbolic_bounds: tuple[str, ...] = ()

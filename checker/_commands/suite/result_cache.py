@@ -70,6 +70,7 @@ def content_of(protocol: Protocol) -> str:
     possible at these bounds, since only those can be reported as never enabled.
     """
     possible_actions = [action.name for action in protocol.actions if action.possible]
+    # This adds a witness, a condition to reach, for each situation. The hash then covers those conditions too.
     instrumented_protocol = with_situations(protocol)
     names = {witness.expr: witness.name for witness in instrumented_protocol.witnesses}
     situations = [
@@ -92,6 +93,7 @@ def _list_library_versions() -> str:
 
 def known(spec: Spec, symmetry: str, store: Cache) -> Result | None:
     """The result of an earlier run, if nothing at all has changed since. Stages nothing."""
+    # A user's code may read files that the cheap key does not cover.
     key = None if spec.code else cheap_key(spec, symmetry)
     content_hash = _store.recall(store, key, str)
     return None if content_hash is None else load(exact_key(spec, symmetry, content_hash), store)

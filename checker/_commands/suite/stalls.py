@@ -42,6 +42,7 @@ def with_stalls(gate: Gate, options: Options, observer: Observer, stopped: Calla
         observer.phase("looking for stuck states")
         tasks = [(spec, options) for _, spec in designs]
         side_by_side(_search_for_stall, tasks, stopped, receive_result, options.deadline or inf, options.processes)
+    # Withdraw the result of any spec whose files were saved during this search.
     return replace(gate, specs=tuple(map(unless_saved, results)))
 
 
@@ -49,6 +50,7 @@ def _needs_stall_search(spec: Spec) -> bool:
     """Whether a user's spec could select `Recoverability`, but does not. One that expects a violation is known to
     be broken, and is skipped.
     """
+    # Only shipped specs have a `section`. `_on_request` has the properties that a spec may select in addition.
     if not spec.protocol_source.code or spec.section or not spec._expects_all_to_hold:
         return False
     return RECOVERABILITY in spec.vocabulary()._on_request and RECOVERABILITY not in spec.document.data.get(

@@ -36,6 +36,8 @@ def recalled(spec: Spec, options: Options) -> Result | None:
     """Return the result of an earlier check or gate, if it answers all that this gate asks."""
     for is_general in (True, False):
         if cached_result := recall(options.kept(), _build_cache_key(spec, options, is_general), Result):
+            # If the check chose its own bounds, the outcome has that spec. Give it today's name, lines and
+            # expectations.
             checked_spec = cached_result.outcome._spec
             checked_spec = checked_spec and replace(
                 checked_spec, name=spec.name, document=spec.document, expect=spec.expect
@@ -56,11 +58,13 @@ def keep(spec: Spec, options: Options, outcome: Outcome, by_gate: Result | None 
     )
     is_general = outcome.method == SEARCH and outcome.explored.complete
     is_general |= outcome.verdict is Verdict.HOLDS and has_default_expectations and has_tested_idle_actions
+    # A trace from sampling (`QUICK`) need not be a shortest one, so it cannot answer every expectation of a length.
     is_general &= not any(invariant.method == QUICK for invariant in outcome.invariants)
     has_required_counts = not spec.exact_counts or (by_gate and by_gate.is_complete)
     has_unkeyed_inputs = {path for path, _ in READ.get()} - {*spec.code} or any(
         _EXTERNAL_INPUT.search(text) for _, text in READ.get()
     )
+    # `_unseen` actions were neither seen to run nor proved never to run, so such a result leaves a question open.
     if (
         (is_general or by_gate)
         and has_required_counts
@@ -80,6 +84,7 @@ def result_of(spec: Spec, outcome: Outcome) -> Result:
 def _build_cache_key(spec: Spec, options: Options, is_general: bool) -> str | None:
     """Leave out scenarios, what `restricts` lists and, from a general key, the expectations that list no run."""
     document, ignored = spec.document, (RESTRICTS, SCENARIOS, EXPECT) if is_general else (RESTRICTS, SCENARIOS)
+    # The gate treats some keys differently if they are inherited from a shipped spec, so that is part of the key too.
     said = {key: (value, document._is_shipped(key)) for key, value in document.data.items() if key not in ignored}
     said.pop(TESTGEN, None)  # no check reads it
     bases = [*map(source_text, document.files[1:])]  # custom code is compared with the rules that it overrides

@@ -33,10 +33,12 @@ _UNUSED_CODE_KINDS = (Kind.UNHANDLED, Kind.UNSELECTED, Kind.UNUSED, Kind.UNEXERC
 
 def inspected(spec: Spec, outcome: Outcome) -> Outcome:
     """Add the findings that only a gate asks for: ambiguous code, blocked actions, and those of `[certify]`."""
+    # The traits answer questions that depend on the kind of model.
     traits = traits_of(spec.protocol_source)
     findings = [*outcome._spec_findings(spec).found]
     if spec.proof:
         proof_spec = spec.at_proof_bounds()
+        # A fallback merges steps of Kafka without being asked to. Report those that only the proof's bounds cause.
         for name, text in traits_of(proof_spec.protocol_source).fallback_warnings().items():
             if name not in traits.fallback():
                 findings.append(
@@ -135,6 +137,7 @@ def _list_added_variables(spec: Spec) -> Iterator[tuple[Finding, bool]]:
     for name in dict.fromkeys(
         cell.path._variable for cell in design.cells if cell.path._variable not in shipped_variables
     ):
+        # A cell is one scalar of the state. Unless it is initialised, it starts at the lowest value of its domain.
         default_values = {
             cell.number: ex.constant(cell.domain.low, cell.domain.sort)
             for cell in design.cells
@@ -155,6 +158,7 @@ def _list_added_variables(spec: Spec) -> Iterator[tuple[Finding, bool]]:
             )
             text = f"{name} is read, but no step changes it. Change it, or assign it in the initial state."
             notice = Finding(About.SPEC, name, Kind.UNEXERCISED, text, SourceLocation(str(spec.code[0]), 0))
+            # If no step can change the variable while it has its default value, it keeps that value forever.
             yield notice, substitute_cells(ex.disjunction(changes), default_values) is not ex.FALSE
 
 

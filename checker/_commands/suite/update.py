@@ -82,6 +82,7 @@ def acceptable(judged: SpecResult) -> list[Finding]:
     """Return the findings to write into the spec. A sampled trace may not be a shortest one, so its length is left
     out.
     """
+    # A notice about a count says that the count matches only the rules of an earlier release.
     outdated = (finding for finding in judged.notices if finding.about is About.COUNT)
     exact = (
         finding for finding in judged.findings if not (judged.outcome and judged.outcome._is_sampled(finding.name))
@@ -137,6 +138,7 @@ def _rewrite_file(file: str, edits: Sequence[Edit]) -> Rewritten:
             what = f"two specs inherit {edit.path[-1]} from this line but have different results"
             raise SpecError(what, where=edit.place, instead="Give one of them an expectation of its own")
     new_text = old_text
+    # Replace from the end, so that the earlier positions stay valid.
     for (start, end), text in sorted(changes.items(), reverse=True):
         new_text = f"{new_text[:start]}{text}{new_text[end:]}"
     new_text = _add_expectations(new_text, [edit for edit in edits if edit.old is None])

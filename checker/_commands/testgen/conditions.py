@@ -33,6 +33,8 @@ def is_atom(node: Expr) -> bool:
 def locate_atoms(protocol: Protocol, step: Step) -> dict[Expr, list[SourceCondition]]:
     """Return the atoms that stand for conditions of the design. Other atoms do such things as indexing a list."""
     conditions: list[tuple[Expr, SourceLocation | None, Hashable]] = []
+    # `numbered_parts` splits the guard into conditions, each with its line and position. `choices` has the conditions
+    # of the step's branches.
     for _, parts in numbered_parts(step):
         conditions += parts
     conditions += [(choice.expr, choice.place, choice.site) for choice in step.choices]
@@ -40,6 +42,8 @@ def locate_atoms(protocol: Protocol, step: Step) -> dict[Expr, list[SourceCondit
     visited_nodes = dict.fromkeys(ex.walk(condition for condition, _, _ in conditions))
     for update in step.updates:
         for node in ex.walk([update.value], _known=visited_nodes):
+            # Indexing by a variable is staged as comparisons of that variable with each constant, which the user never
+            # wrote.
             is_index = node.op is Op.EQUAL and node.args[1].is_constant and update.value.sort != BOOL
             if node.op in (Op.EQUAL, Op.LESS) and not is_index:
                 conditions.append((node, update.place, None))
@@ -101,6 +105,7 @@ class Signatures:
                     yield part
 
     def _describe_value(self, sort: str, code: int) -> Hashable:
+        # A negative code stands for None, which is the same under every renaming.
         if sort in self._symmetric_sorts and code >= 0:
             return self._roles.get((sort, code))
         return code if self._keeps_numbers or sort != INT else None

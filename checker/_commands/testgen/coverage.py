@@ -68,5 +68,7 @@ class Coverage:
         is_decisive = np.zeros((len(goals.atoms), 2), bool)
         for columns in goals.split_columns(np.arange(len(states))):
             decisions, _, _ = goals.evaluate(matrix, columns)
+            # `decisions` is indexed by atom, case and state. The first two cases are "decides while false" and "decides
+            # while true".
             is_decisive |= decisions[:, :2].any(axis=2)
         return is_decisive

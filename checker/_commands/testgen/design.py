@@ -31,12 +31,14 @@ class Design:
     """A spec's protocol with the declarations of its table `[testgen]`. Raises `SpecError` if they are wrong."""
 
     def __init__(self, spec: Spec) -> None:
+        # `_edits` is set for a machine, which is a user's copy of the one-file model of Kafka.
         self._edits = traits_of(spec.protocol_source).edits()
         self.protocol = self._edits.as_written() if self._edits else spec.protocol()
         actions = self.protocol.action_named
         steps = self.protocol.steps
 
         self._table = Table(spec.document, (TESTGEN,), spec.document.data.get(TESTGEN, {}))
+        # An eager action is one that the code takes by itself, as soon as it is enabled.
         eager_actions = self._table.names("eager", actions, "action", [])
         self._never_refused = self._table.names("never_refused", actions, "action", [])
 
@@ -57,6 +59,7 @@ class Design:
 
     def _find_implemented_cells(self) -> Collection[int]:
         """Return the cells that code has too. In a machine, they are those of the actors and their messages."""
+        # A cell is one scalar of the state. `_by` is the record that `@action(by=…)` names, such as a broker's.
         actors = [action._by for action in self.protocol.actions if action._by is not None]
         if not self._edits or not actors:
             return range(len(self.protocol.cells))
@@ -119,8 +122,10 @@ class Design:
             if step.action not in self._never_refused and not self.is_fault[step.number]:
                 false_count = sum((values[conjunct] ^ 1 for conjunct in conjuncts), np.int16(0))
                 refusals[step.number] = false_count == 1
+        # The code cannot refuse a call if the conditions that it checks allow any step of that call.
         for number, call_steps in enumerate(self.call_steps):
             refusals[number] &= ~code_accepts[call_steps].any(axis=0)
+        # A driver never sees a state in which an eager step is still enabled.
         return refusals & (values[eager_guards] == 0)
 
     def is_refusal(self, step: Step, state: State) -> bool:

@@ -87,6 +87,7 @@ class StepGoals:
                 if target.sort == INT:
                     cases[1:] = new < old, new + 1 < old, new > old + 1
         has_effect = assignments[:, 0].any(axis=0)
+        # A flipped atom shows if the mutant has another effect, or if it disables a step that has an effect.
         if self.is_taken:
             mutant_is_enabled = are_all_true(self._guard, mutant_values)
             is_decisive = np.where(mutant_is_enabled, has_other_effect, has_effect)
@@ -98,6 +99,7 @@ class StepGoals:
         decisions = np.zeros((len(self.atoms), CASES, len(columns)), bool)
         for cases, atom in zip(decisions, self.atoms, strict=True):
             cases[:2] = values[atom] == 0, values[atom] == 1
+            # Cases 2 and 3 are the two sides of the boundary of `<`, or the two ways in which numbers can be unequal.
             match [values[operand] for operand in atom.args]:
                 case [left, right] if atom.op is Op.LESS:
                     cases[2:] = left == right, left + 1 == right
@@ -187,6 +189,7 @@ class Goals:
         steps = walks.steps.ravel()
         refusals = design.find_refusals(walks.states)
         first_fault = walks.first_taken[design.is_fault].min(axis=0, initial=len(walks.steps))
+        # The columns are ordered by level, so the next state of a walk is `walks.count` columns further on.
         has_changed = walks.states[:, walks.count :] != walks.states[:, : -walks.count]
 
         for goals, numbers in self.by_step.items():

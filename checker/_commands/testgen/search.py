@@ -29,11 +29,14 @@ def search_scripts(walker: Walker, goals: Goals, observer: Observer) -> dict[int
         observer.done(round_number, ROUNDS, "rounds")
         walks = walker.walk(scripts, DEPTH)
         for hits in goals.find_hits(walks):
+            # The mask has a row for each goal and a column for each state. The columns ascend by level, the position in
+            # a walk, so a row's first hit is also its shortest.
             hit_counts[hits.goals] += np.bitwise_count(np.packbits(hits.mask, axis=1)).sum(axis=1)
             first_hits = hits.mask.argmax(axis=1)
             levels = hits.levels[first_hits]
             for row in np.flatnonzero(levels < best_levels[hits.goals]):
                 goal = hits.goals[row]
+                # Include the step that meets the goal if it is taken, and not if it is refused.
                 steps = walks.steps[: levels[row] + hits.is_taken, hits.walks[first_hits[row]]]
                 best_levels[goal] = levels[row]
                 best_scripts[goal] = tuple(steps[walker.is_call(steps)].tolist())

@@ -48,6 +48,8 @@ class _Candidate:
         gains = np.bincount(self.goal_events, weights[self.goals], len(self.steps))
         rate = 0.0
         for _ in range(2):  # the second pass leaves out the refusals that gain far less than the average step
+            # Only a refused call may be left out, since later events depend on the steps taken. Steps that the code
+            # takes by itself are no calls, and cost nothing.
             is_chosen = self.is_taken | ~self.is_call | (gains > rate / 3)
             rates = np.where(is_chosen, gains, 0).cumsum() / (1 + (is_chosen & self.is_call).cumsum())
             rate = rates.max()
@@ -64,6 +66,7 @@ def select_runs(walker: Walker, goals: Goals, scripts: Sequence[Script]) -> Iter
     is_met = np.zeros(len(goals.weights), bool)
     for candidate in candidates:
         is_met[candidate.goals] = True
+    # Goals that differ only in numbers form a family. Those that can be met share its weight.
     family_sizes = np.bincount(goals.families, is_met)[goals.families]
     weights = goals.weights / np.maximum(family_sizes, 1)
 

@@ -56,6 +56,8 @@ def write_suite(spec: Spec, folder: Path, steps: int, seed: int, options: Option
             scripts = sorted(set(search_scripts(walker, goals, observer).values()))
         with clock.phase("writing runs"):
             coverage = Coverage(goals)
+            # The runs that were chosen to cover the design come first. Endless random walks then use up the remaining
+            # steps.
             searched_runs = zip(repeat("searched run"), filter(None, select_runs(walker, goals, scripts)))
             walks = zip(repeat("walk"), draw_walks(walker, scripts))
             for number, (kind, run) in enumerate(chain(searched_runs, walks)):
@@ -77,6 +79,7 @@ def confirm_run(design: Design, run: Sequence[Call], coverage: Coverage) -> Trac
     states = []
 
     def finish_call(state: State) -> None:
+        # The code takes eager steps by itself, so a driver sees only the state after the last of them.
         state, eager_path = design.take_eager_steps(state)
         states.append(state)
         for earlier_state, eager_step in eager_path.items():

@@ -80,6 +80,7 @@ class Walker:
             is_enabled = enabled_steps != NO_STEP
             is_eager = is_enabled & self.design.is_eager[enabled_steps]
             follows_script = ~is_eager.any(axis=1)
+            # Move each walk's cursor past the scripted steps that are disabled.
             while True:
                 wanted_steps = script_table[walks, cursors]
                 is_wanted = enabled_steps == wanted_steps[:, None]
@@ -100,6 +101,7 @@ class Walker:
             np.minimum.at(first_enabled, (enabled_steps.T, walks), level)
             np.minimum.at(first_taken, (enabled_steps[walks, choices], walks), level)
             step_levels.append(enabled_steps[walks, choices])
+            # A walk without an enabled step stays in its state.
             states = np.where(is_enabled[:, :1], next_states[walks, choices], states)
         return Walks(
             np.array(step_levels), self._unpack(np.concatenate(state_levels)), first_enabled, first_taken[:-1], count
@@ -109,6 +111,8 @@ class Walker:
         """Fill in each packed state's successors, and return their steps, padded with `NO_STEP`."""
         steps = np.zeros(next_states.shape[:2], np.uint16)
         addresses = map(_list_row_addresses, (states, next_states, steps))
+        # `EXPAND` makes the compiled function callable. It writes one state's successors and steps, and returns their
+        # number.
         counts = np.array(list(map(EXPAND(self._compiled.native.expand), *addresses)))
         if counts.min() < 0:  # a step has a model error, which the evaluator raises with its line
             state = self._compiled.packing.unpack(states[counts.argmin()].tolist())
@@ -123,6 +127,7 @@ class Walker:
         words = packed_states.T.copy()
         states = np.empty((len(cells), len(packed_states)), self.design.cell_type)
         for cell, position in zip(cells, self._compiled.packing.positions, strict=True):
+            # A cell, one scalar of the state, is packed as its distance from its domain's lowest value.
             states[cell.number] = (words[position.word] & position.mask) >> position.shift
             states[cell.number] += cell.domain.low
         return states

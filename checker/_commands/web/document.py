@@ -46,6 +46,7 @@ def view_document(explorer: Explorer, walk: Walk) -> dict[str, Any]:
     diagram = timeline._space_time
     last_frame = timeline.frames[-1]
     cause = view._cause
+    # The diagram highlights the `turning_step`, at which things went wrong.
     timeline = replace(timeline, cause=cause, turning_step=cause.step if cause else None)
     in_flight = diagram.in_flight(last_frame.number) if diagram else []
     other_starts = [] if walk.steps else _list_other_starts(view.trace.protocol, walk)
@@ -79,6 +80,7 @@ def view_document(explorer: Explorer, walk: Walk) -> dict[str, Any]:
             *(_encode_lasso(lasso, spec_display_name(explorer.spec)) for lasso in view.endless),
         ],
     }
+    # `visible` spells out control characters in the user's text.
     return {name: visible(value) for name, value in document.items()}
 
 
@@ -123,6 +125,7 @@ def _encode_status(standing: Standing) -> dict[str, Any]:
 
 
 def _encode_violation(reason: Reason, invariants: list[Predicate]) -> list[Any]:
+    # The page reads a heading, the summaries, the reason and how the run ends. Only a lasso has such an ending.
     return [broken_here(invariants), [invariant.summary for invariant in invariants], _encode_reason(reason), ""]
 
 

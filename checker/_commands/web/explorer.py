@@ -52,6 +52,7 @@ class Explorer:
         steps = self.protocol.steps
         if not 0 <= walk.start < len(initial) or not all(0 <= step < len(steps) for step in walk.steps):
             raise UsageError("the trace has a step that this model lacks", instead="It may belong to another spec")
+        # Every trace is about a predicate, and `WALK` stands in where there is none.
         replayed_trace = replay(self.protocol, WALK, initial[walk.start], [steps[number] for number in walk.steps])
         return replace(replayed_trace, _spec=self.spec)
 
@@ -68,6 +69,7 @@ class Explorer:
         )
 
     def _rank_featured_first(self, predicate: Predicate) -> int:
+        # Appending the name gives every property that is not featured the same, last rank.
         return (*self.featured, predicate.name).index(predicate.name)
 
     def ways(self) -> dict[str, Walk]:
@@ -92,6 +94,7 @@ class Explorer:
             value_texts.append(format_value_in(state, value))
             return True
 
+        # Translate the expression as if it were a condition of the model, and pass its value to the callback.
         stage_for_state(state, self.spec, text, "eval", record_value)
         return value_texts[-1]
 

@@ -108,6 +108,7 @@ class _Request(BaseHTTPRequestHandler):
     timeout = 60.0  # seconds for a browser to say what it wants
 
     def do_GET(self) -> None:  # the name that http.server looks for
+        # The single-use address is replaced at once, and redirects to the lasting address.
         if self._matches_route("", self.server.once):
             self.server.once = secrets.token_urlsafe(24)
             self._respond(HTTPStatus.SEE_OTHER, {"Location": f"/{self.server.token}/"})
@@ -126,6 +127,7 @@ class _Request(BaseHTTPRequestHandler):
             self._refuse()
             return
         length = self.headers.get("Content-Length", "")
+        # A body that is too long is not read. The empty text is then refused as an invalid trace.
         request_body = self.rfile.read(int(length)) if length.isdecimal() and int(length) <= LONGEST_QUESTION else b""
         self._compute_and_respond(
             lambda: json.dumps(answer(self.server.explorer, walk_of(request_body))), "application/json"

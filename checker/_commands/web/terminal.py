@@ -122,6 +122,7 @@ class Terminal:
 
     def _switch_to(self, walk: Walk, undone: tuple[int, ...] = ()) -> Iterable[Line]:
         """Go to the end of another walk. The current walk is kept unless the other passes through it."""
+        # This comes first, so that a disabled step raises its error before the walk has changed.
         self._view = self.explorer.view(walk)
         old = replace(self.walk, steps=(*self.walk.steps, *self.undone))
         new = replace(walk, steps=(*walk.steps, *undone))
@@ -142,6 +143,7 @@ class Terminal:
         timeline = self._timeline
         last_frame = timeline.frames[-1]
         yield from _format_numbered(last_frame.number, last_frame.sentence, self.width, Style.FAINT)
+        # A lane's `cells` are its log records. Lanes without a log, such as the controller's, are printed as text.
         for drawn in last_frame.lanes:
             if drawn.lane.cells is None and (drawn.lane.badges or drawn.lane.facts):
                 yield from wrapped(_facts_text(drawn), self.width, margin=MARGIN)
@@ -157,6 +159,8 @@ class Terminal:
         for reason, invariants in self._view.broken.items():
             yield from wrapped(f"{broken_here(invariants)}:", self.width, Style.BAD, MARGIN)
             yield from _format_reason(reason, self.width)
+        # `seen_at` is an earlier visit to this state. `endless` has the liveness violations that repeating the walk
+        # would give.
         if self._view.seen_at is not None and not self._view.endless:
             yield from wrapped(as_before(self._view.seen_at), self.width, Style.FAINT, MARGIN)
         for lasso in self._view.endless:

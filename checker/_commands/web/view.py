@@ -130,9 +130,11 @@ def as_before(number: int) -> str:
 def view_of(trace: Trace) -> View:
     """The view of a walk's last state."""
     protocol = trace.protocol
+    # A memo caches the values of subexpressions in one state.
     memos = [Memo() for _ in trace.states]
     invariants = tuple(_compute_status(trace, invariant, memos, wanted=False) for invariant in protocol.invariants)
     witnesses = tuple(_compute_status(trace, witness, memos, wanted=True) for witness in protocol.witnesses)
+    # A step invariant is about a transition, so the next step can break it anew even if the last step did.
     holding = [
         status.predicate for status in invariants if status.is_true or isinstance(status.predicate, StepInvariant)
     ]
@@ -153,6 +155,8 @@ def lassos(trace: Trace) -> Iterator[Trace]:
     for liveness in (prop for prop in protocol.progress if not isinstance(prop, Recovery)):
         unmet = [conjunct for conjunct in liveness.conjuncts if not evaluate(conjunct.expr, states[-1])]
         loop_starts: Sequence[int | None] = []
+        # A property about fair runs is refuted by a fair cycle. Any other is refuted here only if no step can change
+        # the state, which None stands for.
         if liveness.wants_fairness:
             loop_starts = loops
         elif _is_terminal(protocol, states[-1]):
@@ -174,10 +178,12 @@ def _is_terminal(protocol: Protocol, state: State) -> bool:
 
 
 def _compute_liveness_status(trace: Trace, liveness: LivenessProperty) -> Standing:
+    # A property with `further` parts is a conjunction, and waits since its earliest part began to wait.
     if liveness.further:
         waits = [_compute_liveness_status(trace, conjunct).since for conjunct in liveness.conjuncts]
         earliest = min((since for since in waits if since is not None), default=None)
         return Standing(liveness, earliest is None, earliest)
+    # The wait begins where the premise is true, and ends where the goal `expr` is.
     since = None
     for number, state in enumerate(trace.states):
         if evaluate(liveness.expr, state):

@@ -71,6 +71,8 @@ class Findings:
 
     def _is_declared_shortcut(self, finding: Difference | Caveat) -> bool:
         """Whether this is an unproved shortcut that the spec accepts. It is then stated, but is no warning."""
+        # A shortcut is a shipped step that is realistic only because certain states are unreachable. An edit may make
+        # them reachable.
         return finding.kind is CaveatKind.UNPROVED_SHORTCUT and finding.name in self.declared
 
     def text(self, *kinds: CaveatKind | CaveatPlacement, name: str | None = None) -> str:
@@ -243,6 +245,7 @@ def design_of(spec: Spec, stopped: Stopped | None = None, any_size: Collection[s
     An error in the comparison becomes a caveat.
     """
     try:
+        # Send the code's own prints to standard error, and allow large states and deep recursion.
         with prints_aside(), sized_for_proofs(), room_for_depth():
             # `window` gives any unlimited bounds of the spec finite values.
             findings = tuple(_compare_with_base(spec.window(), stopped, {*any_size, *spec.unbounded}))
@@ -297,6 +300,7 @@ def raise_bounds_above_constants(spec: Spec, names: Collection[str]) -> Spec:
     from tidegauge.checker._core.prove.all_sizes.audit import LARGEST_CONSTANT
 
     try:
+        # Read the actions with the named bounds and the sizes as unknowns, so that these are not taken for constants.
         form, _ = symbolic_form(spec, {*spec.all_bounds()} - {*names, *SIZES})
         actions = form.actions()
     # Code that cannot be read with unknown bounds gets no verdict beyond the spec's bounds either.

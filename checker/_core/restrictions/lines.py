@@ -44,6 +44,7 @@ def locate_in_user_files(
 
     def find_line(difference: Difference) -> SourceLocation:
         """Prefer the difference's own line, then the user's line behind its guard, the last that ran, and a guess."""
+        # A location `is_ours` if it is in tidegauge's own source.
         if difference.place and not difference.place.is_ours:
             return difference.place
         is_initial = difference.action == START and difference.kind == REPLACES

@@ -96,6 +96,7 @@ class _StepComparison:
         """Yield the ways in which the design removes, blocks or changes a step of the base."""
         was_enabled = self._in_base.holds(step.enabled)
         if step.action not in self._design.action_named:
+            # A renamed action is not removed, provided that some new step always does what the old step did.
             if self._is_possible(
                 was_enabled, *(-self._replaces_step(new_step, step) for new_step in self._steps[_NEW_ACTIONS])
             ):

@@ -38,6 +38,7 @@ def chosen(
             raise UsageError("nothing to check", instead="Give a SPEC, or a policy: tidegauge check --policy kip-101")
         try:
             return chosen_spec(name, model, options, queries)
+        # The user may have given a policy's name as a spec. The error then ends with the command that was meant.
         except UsageError as error:
             if name in shipped_model().policies:
                 error.command = error.command or f"tidegauge check --policy {name}"
@@ -49,6 +50,7 @@ def chosen(
         raise UsageError("--policy and --set truncation both choose the policy", instead="Leave one of them out")
     with options.clock(SILENT).phase(LOADING):
         spec = changed(shipped_model().policy_spec(policy), model)
+        # `queries` come from `--reach` and `--never`, and replace the properties that `--invariant` does not name.
         return spec.asking(queries, model.invariants) if queries else spec
 
 

@@ -44,6 +44,7 @@ def choose_mark_colour(drawn_lane: DrawnLane, mark_index: int) -> str:
 
 
 def _draw_record(cell: CellText, x: int, y: int, width: int, is_new: bool) -> Iterator[str]:
+    # In Kafka's logs, a record's `note` is its epoch. A record without a note gets a neutral fill.
     fill = COLOURS[cell.colour % len(COLOURS)] if cell.note else UNCOLOURED
     stroke, thickness = (NEW, 2.5) if is_new else (OUTLINE, 1)
     yield _draw_box(x, y, width, f'fill="{fill}" stroke="{stroke}" stroke-width="{thickness}"')

@@ -54,6 +54,7 @@ class _Column:
         self.elements: list[str] = []
 
     def write(self, text: str, size: int, colour: str = INK, *, bold: bool = False, indent: int = 6) -> None:
+        # Bold letters are wider, so fewer fit on a line.
         for line in fitted(text, (self.width - 6 - indent) * (0.88 if bold else 1), size):
             self.elements.append(label(indent, self.height + size, line, size, colour, "bold" if bold else "normal"))
             self.height += size * 4 // 3
@@ -76,6 +77,7 @@ class _Picture:
             self._diagram = replace(diagram, rows=((note, *diagram.rows[0]), *diagram.rows[1:]))
         self._cell_width = blocks.measure_cell_width(timeline)
         count = len(diagram.participants)
+        # Neighbouring lines must be far enough apart for a card with the longest log.
         gap = max(min(290, 720 // max(1, count - 1)), timeline.width * self._cell_width + 24, 144)
         left_margin = max(224, gap // 2 + 30)
         right_margin = max(SLIDE_WIDTH - 2 * MARGIN - left_margin - gap * (count - 1), left_margin)
@@ -96,6 +98,7 @@ class _Picture:
         if any(drawn.lane.cells for drawn in timeline.frames[0].lanes):  # no step says where these records come from
             steps = [0, *steps]
         states = {step: self._draw_state(timeline.frames[step]) for step in steps}
+        # The cards are drawn first, so that the diagram can leave room for them below their steps.
         state_heights = {step: state.height for step, state in states.items()}
         drawing = SpaceTime(self._diagram, timeline, spacing=self._spacing, below=state_heights)
         page.elements += [f'<g transform="translate(0 {page.height})">', *drawing.elements()]
@@ -154,6 +157,8 @@ class _Picture:
             prose = []
             if cause:
                 prose = [text for text in cause.sentences if "require(" not in text or cause.is_in_words]
+            # A cause with marked `steps` may quote the user's edit as a diff, whose lines keep their colour and
+            # indentation.
             for text in prose if cause and cause.steps else [" ".join(prose)]:
                 depth = len(text[2:]) - len(text[2:].lstrip()) if text[:2] in _DIFF_COLOURS else 0
                 shared_card.write(text, self._font_size, _DIFF_COLOURS.get(text[:2], INK), indent=6 + 5 * depth)
@@ -171,6 +176,7 @@ class _Picture:
             marks = [f"{mark.label} {mark.offset}" for mark in lane.marks]
             if not lane.cells:
                 marks.insert(0, "empty")
+            # Marks such as the high watermark go beside the log if they fit, and else below it with the roles (badges).
             if marks_x + 6.5 * len(", ".join(marks)) < card.width:
                 card.elements.append(label(marks_x, card.height + 14, ", ".join(marks), 11))
             else:

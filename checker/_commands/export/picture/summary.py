@@ -11,6 +11,7 @@ from tidegauge.checker._explain.frames import Timeline
 def outcome(timeline: Timeline) -> str:
     """Say what is wrong at the end, such as which replicas lack a record. Return "" if nothing is violated."""
     losses = timeline._space_time.losses if timeline._space_time else {}
+    # A liveness violation has an `ending`, which says how the run repeats or is stuck. `reason` is the false condition.
     if timeline.ending or not timeline.reason:
         return timeline.ending
     if not losses:

@@ -96,6 +96,8 @@ class Entry:
             violation = (
                 f"{trace.predicate.name}{meaning and f' ({meaning})'} is violated in {steps_text(len(trace.steps))}"
             )
+            # A liveness violation also says where the run is stuck. If no disabled step is known (`missing`), the
+            # restrictions that the user's code makes are named instead.
             if trace.is_about_runs:
                 stuck = [f"Stuck at {_WHERE_CLAUSE.sub('', text)}" for text in trace.reason().missing]
                 stuck = stuck or [

@@ -24,6 +24,7 @@ def gate_pages(gate: Gate, repository: Repository) -> dict[str, str]:
     """Return the text of each page, by file name."""
     spec_entries = entries(gate, repository)
     file_names = page_names(rows(gate))
+    # The workers return traces as text, which `reread` replays.
     stored = {(row.spec.name, name): reread(text, row.spec) for row in rows(gate) for name, text in row.traces.items()}
     pictures = {}
     for key, trace in (((entry.name, trace.predicate.name), trace) for entry in spec_entries for trace in entry.traces):

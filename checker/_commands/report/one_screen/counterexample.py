@@ -43,12 +43,14 @@ def counterexample_lines(spec: Spec, traces: Sequence[Trace], width: int) -> Ite
     trace = same_traces[0]
     width = max(width, NARROWEST)
     cause = next(filter(None, map(cause_of, same_traces)), None)
+    # For a stuck state, the table goes on with an attempt to recover, which shows where that fails.
     timeline = replace(with_recovery_attempt(without_diagram(trace, spec.name), trace), cause=cause)
     opening = traits_of(spec.protocol_source).abridge_sentence(timeline._opening)
     yield from step_table(timeline, [opening, *_describe_steps(spec, trace, timeline)], width)
     if cause:
         yield from (BLANK, *_format_cause(cause, width))
     elif trace.is_about_runs:
+        # A liveness violation without a cause lists the disabled steps that the run is waiting for.
         for text in trace.reason().missing:
             yield from (BLANK, *wrapped(f"Stuck at {text}", width, Style.WARNING))
 
@@ -114,6 +116,7 @@ def _explain_failure(spec: Spec, trace: Trace, timeline: Timeline, width: int, i
     lost = "; ".join(
         f"{'each of ' if len(names) > 1 else ''}{listed(names)} {loss}" for loss, names in replicas_by_loss.items()
     )
+    # Only built-in invariants have a `gloss`, and for them the lost records say enough.
     if lost and gloss(spec, trace.predicate):
         yield from wrapped(f"{lost[0].upper()}{lost[1:]}." if is_alone else f"{name} fails: {lost}.", width)
         return
@@ -125,6 +128,7 @@ def _explain_failure(spec: Spec, trace: Trace, timeline: Timeline, width: int, i
     values = ", ".join(f"{reading.path}={reading.value}" for reading in reason.readings)
     is_shipped = trace.predicate.place and trace.predicate.place.is_ours
     parts = [("Required", trace.predicate.summary)]
+    # A reason `_is_quoted` if it has the text of the source. Otherwise the condition and its values get separate rows.
     if reason._is_quoted and not is_shipped:
         parts += [(reason.where, reason.comparison)]
     else:
@@ -144,6 +148,7 @@ def command_lines(spec: Spec, traces: Sequence[Trace], stored: Mapping[str, Path
         noun = "traces" if len(explain_commands) > 1 else "trace"
         purpose = f"print the other {noun}, and draw this one" if explain_commands else "draw this trace"
         command = exporting(spec, first_path, _to=Path("out.svg"))
+        # For an edited copy of Kafka's model, the project's folder is a shorter name for its newest trace.
         if traits_of(spec.protocol_source).edits() and first_path == last_counterexample(spec):
             command = shlex.join(["tidegauge", "export", project_name(spec), "-o", "out.svg"])
         yield from wrapped(f"--verbose shows every variable. To {purpose}:", width, Style.FAINT)

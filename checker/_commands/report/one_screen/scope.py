@@ -162,6 +162,8 @@ def method_text(outcome: Outcome) -> str:
         return ""
     if outcome._account.replayed == KNOWN:  # The user has never seen the shipped run that was replayed.
         return "a shorter trace may exist"
+    # `replayed` says where a counterexample came from if it needed no search. `LAST` is the previous check's trace.
+    # Below, `SIZELESS` is the check for all sizes, and `QUICK` samples deep states.
     if outcome._account.replayed == LAST or (outcome._account.replayed and outcome.method != SIZELESS):
         return f"replay of {outcome._account.replayed}: a shorter trace may exist"
     if outcome.method == SIZELESS:
@@ -256,6 +258,7 @@ def _format_reachability(outcome: Outcome, width: int) -> Iterator[Line]:
 def _format_vacuity_warnings(outcome: Outcome, width: int) -> Iterator[Line]:
     if missed := [name for name, steps in outcome.witnesses.items() if steps is None and name not in outcome.sought]:
         yield from labelled("not reached", ", ".join(missed), width, Style.WARNING)
+    # An invariant is `unexercised` if no run reaches the `situation` that it is about.
     lacking = dict.fromkeys(
         invariant.unexercised.situation for invariant in outcome.invariants if invariant.unexercised
     )

@@ -44,6 +44,7 @@ def step_table(timeline: Timeline, sentences: Sequence[str], width: int) -> Iter
         changed = [name for name in log_widths if current_logs[name] != logs[max(number - 1, 0)].get(name, "")]
         if not (number or starts_empty):
             changed = [*log_widths]
+        # Head the steps that repeat forever, or those that try to recover from a stuck state.
         if timeline.loop == number - 1 or timeline.attempt == number:
             yield line(RECOVERY_ATTEMPT_HEADING if timeline.attempt else "Cycle:", Style.HEADING)
         head, *rest = wrap(text, room, margin) or [""]
@@ -54,6 +55,7 @@ def step_table(timeline: Timeline, sentences: Sequence[str], width: int) -> Iter
         ]
         yield _join_row([label, plain(one_line(head.lstrip()))], room, cells)
         yield from map(line, rest)
+        # Without columns, print the logs that a step has changed, and all logs after the last step.
         logs_below = log_widths if number == len(sentences) - 1 else changed
         for name in (replica for replica in logs_below if not columns):
             yield from wrapped(f"{name}  {current_logs[name] or 'empty'}", width, Style.CHANGED, f"{margin}  ")

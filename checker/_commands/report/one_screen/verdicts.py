@@ -37,6 +37,7 @@ def verdict_lines(spec: Spec, outcome: Outcome, width: int) -> Iterator[Line]:
     for invariant in outcome.invariants:
         text = describe_good_verdict(spec, invariant)
         style = Style.WARNING if invariant.unexercised else Style.GOOD
+        # A limit on the messages in flight narrows every verdict, so it stands on each line.
         if limits := outcome._findings(spec).text(CaveatKind.IN_FLIGHT):
             text = f"{text}, with {limits}"
         scope = "".join(re.findall(r"within bounds \(.*?\)", text)[:1])
@@ -47,6 +48,8 @@ def verdict_lines(spec: Spec, outcome: Outcome, width: int) -> Iterator[Line]:
         yield from (*wrapped(first, width, style, "  "), *wrapped(" ".join(rest), width, style, "    "))
         if invariant.verdict is Verdict.VIOLATED:
             continue
+        # `SKIPS` names the cases that the invariant leaves out. `surprise` is the expectation that the verdict
+        # contradicts.
         for note in (
             outcome._findings(spec).text(CaveatKind.SKIPS, name=invariant.name),
             surprise(spec, invariant) and f"the spec expects: {surprise(spec, invariant)}",

@@ -42,6 +42,7 @@ def induction_lines(found: InductionCounterexample, width: int) -> Iterator[Line
         [faint(change.path), plain(change.after)] for change in differences(protocol, protocol.initial[0], found.before)
     ]
     before = line("  Before (variables not listed have their initial values)")
+    # A step with a model error has no next state to draw.
     if found.predicate is None or found.after is None:
         yield from (before, *fitted(non_initial_values, width, margin))
         return
