@@ -4,6 +4,10 @@ A guard such as `offset > 4000` is always false in short logs, so `holds` says n
 But many comparisons are constant for good reasons, at any bounds. To tell them apart, the protocol is built again at
 slightly larger bounds. A comparison's margin is how far its operands are from giving the other result. If a larger
 bound shrinks the margin, as longer logs do for `offset > 4000`, the comparison is a threshold that is out of reach.
+A margin of 0 means that both results are in reach.
+
+A bound may have a partner, which is another bound that it limits. For example, the number of records limits the log
+length. Bounds rise far enough to change a quotient such as `offset // 3`, but Kafka's replicas only rise by one.
 
 `out_of_reach` is called when a property holds. Each `Exercise` that it returns marks a verdict as not exercised, and
 names the bounds to raise.
@@ -47,7 +51,6 @@ def out_of_reach(
         return {}
     traits = traits_of(spec.protocol_source)
     used_bounds = spec.used_bounds()
-    # Maps each bound to its partner, a bound that it limits. For example, the number of records limits the log length.
     partners = traits.stretched_bounds()
     is_kafka = traits.is_shipped or bool(traits.edits())
     bound_names = _select_bounds(spec, partners, among, is_kafka)
@@ -55,7 +58,6 @@ def out_of_reach(
     sizes = used_bounds | lowered_bounds
     # If the code refuses the lowered bounds, take the spec's own bounds.
     margins, increment = _measure_margins(spec, lowered_bounds) or _measure_margins(spec, {}) or ({}, 1)
-    # A margin of 0 means that both results are in reach.
     constant_margins = {comparison: distance for comparison, distance in margins.items() if distance}
     if constant_margins and bound_names and (is_kafka or _is_past_budget(spec)):
         if not is_kafka and _has_only_sign_tests(spec, constant_margins):
@@ -68,7 +70,6 @@ def out_of_reach(
         # A partner that is at the same value must rise too, or the bound would have no effect.
         names += tuple(partners[name] for name in names if sizes.get(partners[name]) == sizes[name])
         for rise in (increment, increment + 1):  # a bound may have to stay odd
-            # Kafka's replicas only rise by one.
             raised_bounds = {name: sizes[name] + (1 if is_kafka and name == REPLICAS_BOUND else rise) for name in names}
             if measurement := _measure_margins(spec, lowered_bounds | raised_bounds, at):
                 return _find_shrunk_margins(constant_margins, after=measurement[0])
@@ -121,18 +122,24 @@ def _lower_partners(bounds: list[str], partners: Mapping[str, str], used: Mappin
 
 @sized_for_proofs()
 def _is_past_budget(spec: Spec) -> bool:
+    """Return whether the protocol is so large that building it again would keep the user waiting.
+
+    `sized_for_proofs` raises the limit on a state's size, and `window` gives each unbounded bound a number.
+    """
     protocol = spec.window().full_protocol()
     return len(protocol.steps) * len(protocol.cells) > _WORK_BUDGET
 
 
 @sized_for_proofs()
 def _has_only_sign_tests(spec: Spec, comparisons: Collection[_Comparison]) -> bool:
+    """Return whether all these comparisons are like `term >= 0`, which no bound can change."""
     uses = spec.window().full_protocol()._margins
     return all(is_sign_test(site, uses[owner][site], spec.code) for owner, site in comparisons)
 
 
 def _describe_threshold(site: Site, to_raise: list[str]) -> Exercise:
     place = _source_location(site, 0).portable
+    # The fields are whether the situation was reached, its description, and the bounds to raise.
     return Exercise(False, f"The threshold at {place} is crossed.", listed(to_raise), _threshold=place)
 
 
@@ -152,8 +159,11 @@ def _measure_margins(
     state machine are left out. Return None if the code refuses these bounds.
     """
     try:
+        # `IS_QUIET` silences warnings about bounds that the user has not asked for.
         with sized_for_proofs(), switched(IS_QUIET, bool(bounds)):
             resized_spec = spec._resized(bounds) if bounds else spec.window()
+            # An edited copy of a shipped machine is quicker to build without Kafka's properties and lemmas. That will
+            # not do if the user has added properties or queries, whose comparisons count too.
             edits = None if spec.user_invariants or spec.queries else traits_of(resized_spec.protocol_source).edits()
             if edits is None:
                 protocol = resized_spec.full_protocol()
@@ -171,6 +181,7 @@ def _measure_margins(
     }
     margins = {}
     divisors = []
+    # While a protocol is built, `_margins` records the operands of each comparison every time that it is made.
     for owner in (ACTIONS, *spec.invariants):
         for site, uses in protocol._margins.get(owner, {}).items():
             margins[owner, site] = measure_margin(uses, ranges)
