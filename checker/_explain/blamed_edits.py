@@ -47,7 +47,12 @@ def find_blamed_edits(trace: Trace) -> list[BlamedEdit]:
 
 
 def _blame_steps(trace: Trace, obstacle: Obstacle, edits: Edits | None) -> Iterator[BlamedEdit]:
-    """Yield the line that disables recovery, if there is one, and then the edits of each blamed step."""
+    """Yield the line that disables recovery, if there is one, and then the edits of each blamed step.
+
+    For a stuck trace, `obstacle` has the step that recovery needs, and the line (`place`) that is in its way. That step
+    is either `disabled`, or so `changed` that taking it is futile. The steps of a failed attempt to recover are
+    numbered after the trace's own. `edits` is None unless the protocol is an edited copy.
+    """
     quoted: set[object] = set()
     trace_length = len(trace.steps)
     trace = trace._with_recovery_attempt
@@ -80,6 +85,7 @@ def _blame_steps(trace: Trace, obstacle: Obstacle, edits: Edits | None) -> Itera
         numbers = [*writers, *numbers]
     if trace._stall:  # a new step that ignores a message is not needed for the stall, and may still be what is wrong
         blamed = [deviation for deviation in deviations if deviation in blamed or deviation.is_refused]
+    # The steps in `numbers` are always reported, and the others only if they have something to add.
     other_numbers = [deviation.number for deviation in reversed(blamed)]
     if blamed:
         other_numbers += writers
@@ -95,10 +101,11 @@ def _describe_disabled_step(trace: Trace, step: Step, edits: Edits, quoted: set[
     state = trace.states[-1]
     sentence = f"Stuck at {step_text(trace.protocol, step)}."
     execution = Execution(trace.protocol, step, state)
-    place, _ = execution.false_argument or (None, 0)
+    place, *_ = execution.false_argument or (None,)
     if place and edits.is_edited(place):
         condition = explain_guard_as_written(trace.protocol, step, state).condition
         name = "the condition" if f"require({condition})" in place.source() else f"`{condition}`"
+        # The diff quotes this line, so its values begin with "where the condition is false".
         execution.lines[place].insert(0, (name, "false"))
     else:
         sentence += f" {unmet_requirement(trace.protocol, step, state)}."
@@ -131,7 +138,7 @@ def _describe_step(
     is_first = not quoted
     lines = Execution(trace.protocol, step, trace.states[number - 1]).lines
     for deviation in deviations:
-        lines.update(deviation.original_values)
+        lines.update(deviation.original_values)  # what the deleted lines would have read
     places, diff = edits.quote(lines, quoted)
     # An edit may also be outside the step's functions: in a constant, the initial state or the network's declaration.
     for place in (deviation.place for deviation in deviations):
@@ -151,7 +158,10 @@ def _describe_step(
 
 
 def _is_needed(trace: Trace, deviation: Deviation) -> bool:
-    """Whether the other steps would do no harm if the original had taken this one, or refused it."""
+    """Whether the other steps would do no harm if the original had taken this one, or refused it.
+
+    The second result of the replay says whether the harm remains. If the replay cannot tell, the step is blamed.
+    """
     with suppress(ModelFault, UndecidedTraceError):
         return (
             deviation.original_successor is None

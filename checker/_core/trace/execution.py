@@ -5,10 +5,14 @@ A user writes `own = state.replicas[broker]` and `require(own.leader == broker)`
 step is staged again under Python's profiler. The loader has rewritten `own.leader` to `field(own, "leader")`, and
 likewise subscripts and calls, so the profiler sees every read. Staging runs every branch, and a line counts only if the
 state at hand takes its branch.
+
+Below, a helper is a function such as `field`, whose call the loader has put into the user's code. Helpers return
+symbolic values, which are evaluated in the state to get the text for the report.
 """
 
 from __future__ import annotations
 
+import inspect
 import re
 import sys
 from collections.abc import Callable
@@ -33,11 +37,11 @@ from tidegauge.model.language.evaluate import Memo, evaluate, step_text
 from tidegauge.model.language.protocol import Protocol, State, Step
 from tidegauge.model.language.scalars import Scalarlike, as_truth
 
-_PYTHON_SPELLINGS: Final = {"none": "None", "yes": "True", "no": "False"}
 #: The loader puts calls of these helpers on a function's last line, even if the function returns before that line.
 _MISPLACED_HELPERS: Final = ("Flow.__init__", "Flow.run", "Flow.returning")
-#: A name that is no attribute, and whose whole value is read: `offset`, but not `own` in `own.log`.
-_BARE_NAME: Final = r"(?<![\w.])\w+\b(?![.\[]| ?=[^=])"
+#: A name that is no attribute, and whose whole value is read: `offset`, but not `own` in `own.log`. A name that
+#: is being assigned, by `=` or `for`, is not read.
+_BARE_NAME: Final = r"(?<![\w.])(?<!for )\w+\b(?![.\[]| ?=[^=])"
 
 
 def stage_again(protocol: Protocol, step: Step, observe: Callable[[FrameType, str, Any], None]) -> None:
@@ -50,22 +54,23 @@ def stage_again(protocol: Protocol, step: Step, observe: Callable[[FrameType, st
 
 
 def describe_value(name: str, value_text: str) -> str:
-    """Return a phrase such as `own.up is True`, for a value as a trace shows it."""
+    """Return a phrase such as `own.up is True`."""
     if value_text.startswith("{("):  # a set of messages: drop its braces, within which a report never breaks a line
         return f"{name} has {value_text[1:-1]}"
-    return f"{name} is {_PYTHON_SPELLINGS.get(value_text, value_text)}"
+    return f"{name} is {value_text}"
 
 
 class Execution:
     """What one step does in one state, up to its first false `require`.
 
     `lines` has the lines that run, in order, each with the values that it reads: `("own.log[0].epoch", "1")`. If the
-    step is disabled, `false_argument` has the line of that `require`, and the position of the false condition in it.
+    step is disabled, `false_argument` has the line and the column of that `require`, and the index of its first false
+    argument.
     """
 
     def __init__(self, protocol: Protocol, step: Step, state: State) -> None:
         self.lines: dict[SourceLocation, list[tuple[str, str]]] = {}
-        self.false_argument: tuple[SourceLocation, int] | None = None
+        self.false_argument: tuple[SourceLocation, int | None, int] | None = None
         self._state = state
         self._memo = Memo()
         #: The name of each value that was read, by its `id`. The value is stored too, so that the `id` is not reused.
@@ -82,13 +87,14 @@ class Execution:
         caller = frame.f_back
         if code is step_of.__code__:  # the step is staged, and a second run may follow on values that no state has
             sys.setprofile(None)
-        elif code is KindValue._apply_predicate.__code__:
+        elif code is KindValue._apply_predicate.__code__:  # it runs the lambda of `net.vote.any(lambda m: …)` on a slot
             if event == "call":
                 arguments = frame.f_locals
                 self._slots_occupied.append(self._is_true(arguments["self"]._has_message(arguments["keys"], {})))
             elif event == "return":
                 self._slots_occupied.pop()
         elif caller and RUNTIME in caller.f_globals and is_language(code.co_filename) and self._is_reached():
+            # Only a rewritten file has the global `RUNTIME`, so this is a call from the user's code to a helper.
             line = SourceLocation(caller.f_code.co_filename, caller.f_lineno)
             if event == "call" and code.co_qualname not in _MISPLACED_HELPERS:
                 self._note_line(line, caller, frame.f_locals)
@@ -96,6 +102,10 @@ class Execution:
                 self._note_result(line, code.co_name, frame.f_locals, result)
 
     def _is_reached(self) -> bool:
+        """Whether the code that is being staged runs in this state.
+
+        The last draft is the step that is being built, and its scope is the condition of the enclosing branches.
+        """
         return bool(drafts and all(self._slots_occupied) and evaluate(drafts[-1]._scope, self._state, self._memo))
 
     def _is_true(self, condition: Any) -> bool:
@@ -117,11 +127,16 @@ class Execution:
         if arguments.get("function") is require:
             truths = [*map(self._is_true, arguments["args"])]
             if not all(truths):
-                self.false_argument = line, truths.index(False)
+                position: Any = inspect.getframeinfo(caller, context=0).positions
+                self.false_argument = line, position.col_offset, truths.index(False)
                 sys.setprofile(None)
 
     def _note_result(self, line: SourceLocation, helper: str, arguments: dict[str, Any], result: object) -> None:
-        """Note the value of an attribute, a subscript or a call, in place of the value that it is a part of."""
+        """Note the value of an attribute, a subscript or a call, in place of the value that it is a part of.
+
+        For `len(own.log)`, the helper `field` first notes `own.log`, which `call` then replaces with its length. In a
+        template, `@` stands for the name so far.
+        """
         match helper, arguments:
             case "field", {"owner": owner, "name": attribute}:
                 template = f"@.{attribute}"
@@ -141,18 +156,22 @@ class Execution:
         name = template.replace("@", owner_name)
         self._names[id(result)] = name, result
         readings = self.lines[line]
-        if not callable(result):
+        if not callable(result):  # for a method, as in `own.isr.add(…)`, the set itself is worth showing
             readings[:] = [reading for reading in readings if reading[0] != owner_name]
         readings.append((name, self._format_value(result)))
 
     def _format_value(self, value: Any) -> str:
         """Return a value in this state as text. The text is empty for a whole record, a function and the like."""
-        if isinstance(value, Either):
+        if isinstance(value, Either):  # one of two objects, depending on the state
             branch = value.then if self._is_true(value.test) else value.otherwise
             return "None" if branch is None else self._format_value(branch)
         if isinstance(value, Scalarlike):
-            return value.domain.show(evaluate(value.expr, self._state, self._memo))
+            code = evaluate(value.expr, self._state, self._memo)
+            # A trace writes `yes` and `none`, but beside source code they are `True` and `None`.
+            python_value = value.domain.to_json(code)
+            return str(python_value) if isinstance(python_value, bool | None) else value.domain.show(code)
         if isinstance(value, Composite) and not isinstance(value, RecordValue):
+            # A set, list or dict is stored as several integers, which `tree_of` puts back into its shape.
             codes = (evaluate(leaf, self._state, self._memo) for leaf in load(value))
             return show_value(tree_of(value._domain, codes, lambda domain, code: domain.show(code)), value._domain)
         if isinstance(value, int):

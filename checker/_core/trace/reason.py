@@ -23,6 +23,7 @@ from itertools import starmap
 from typing import Final, assert_never
 
 from tidegauge.checker._core.trace.execution import Execution, describe_value
+from tidegauge.checker.spec._internal.one_line import join_source_lines
 from tidegauge.model._sources import source_text
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language._internal.step_invariants import StepInvariant
@@ -112,15 +113,18 @@ def explain_guard_as_written(protocol: Protocol, step: Step, state: State) -> Re
     execution = Execution(protocol, step, state)
     if not execution.false_argument:
         return reason
-    place, position = execution.false_argument
-    source = _extract_require_argument(quote_expression(place), position)
-    # The call may span several lines. Of their values, keep those whose names, up to any bracket, are in the condition.
-    last_line = max((node.end_lineno or 0 for node in _expressions_at(source_text(place.file), place.line)), default=0)
+    place, column, index = execution.false_argument
+    text = source_text(place.file)
+    argument = _find_argument(text, place.line, column, index)
+    if argument is None:
+        return reason
+    source = join_source_lines(ast.get_source_segment(text, argument) or "")
+    # Other conditions may share its lines. Keep the values whose names, up to any bracket, are in this one.
     values = [
         (name, value)
-        for line in range(place.line, last_line + 1)
+        for line in range(argument.lineno, (argument.end_lineno or 0) + 1)
         for name, value in execution.lines.get(replace(place, line=line), ())
-        if value and re.split(r"[\[…,]", name)[0] in source
+        if value and re.search(r"(?<![\w.])" + re.escape(re.split(r"[\[…,]", name)[0]), source)
     ]
     return replace(
         reason, where=place.portable, condition=source, comparison=quote_false_condition(source, reason, values)
@@ -130,19 +134,20 @@ def explain_guard_as_written(protocol: Protocol, step: Step, state: State) -> Re
 def quote_false_condition(source: str, reason: Reason, values: Iterable[tuple[str, str]] = ()) -> str:
     """Quote a false invariant, guard or condition of a scenario, as in "`own.up` is false: own.up is False".
 
-    `values` has the names and values that the source reads. Without them, the reason's variables are listed.
+    `values` has the names and values that the source reads. Without them, the reason's variables are listed, with
+    the names and spellings that they have in a trace.
     """
     phrases = dict.fromkeys(starmap(describe_value, values or map(astuple, reason.readings)))
     return f"`{source}` is false: {', '.join(phrases)}".removesuffix(": ")
 
 
-def _extract_require_argument(call: str, number: int) -> str:
-    """Return one condition of a call of `require`, or all the text if it is no such call."""
-    with suppress(SyntaxError):
-        match ast.parse(call, mode="eval").body:
-            case ast.Call(ast.Name("require"), arguments) if not re.search(r"(\(|, )\*", call):
-                return ast.unparse(arguments[number])
-    return call
+def _find_argument(text: str, line: int, column: int | None, index: int) -> ast.expr | None:
+    """Find an argument of the call that begins at this line and column. If the call has a `*`, return the call."""
+    with suppress(SyntaxError, IndexError):  # the file has changed since it was staged
+        for node in ast.walk(ast.parse(text)):
+            if isinstance(node, ast.Call) and (node.lineno, node.col_offset) == (line, column):
+                return node if ast.Starred in map(type, node.args) else node.args[index]
+    return None
 
 
 def deciding_paths(protocol: Protocol, state: State, conditions: Iterable[Expr]) -> list[str]:
@@ -170,25 +175,27 @@ def _explain_formula(protocol: Protocol, formula: Formula, start: SourceLocation
         return replace(reason, comparison=_describe_comparison(protocol, part.expr, state))
     if not (place and reason.condition):
         return reason
-    source = _name_branching_function(source_text(place.file), place.line) or reason.condition
+    source = _name_false_condition(source_text(place.file), place.line, reason.condition)
     return replace(reason, condition=source, comparison=quote_false_condition(source, reason))
 
 
 @lru_cache(maxsize=256)
-def _name_branching_function(text: str, line: int) -> str:
-    """Return a call of the function around a line, such as `safe(…)`, if the function has several `return`s.
+def _name_false_condition(text: str, line: int, source: str) -> str:
+    """Return what to call false: the `source` at a line, or else a call of the function around it, such as `safe(…)`.
 
-    Staging merges their results on a line whose own expression need not be false, such as a final `return True`.
+    Staging merges the results of several `return`s on a line whose own expression need not be false, such as a final
+    `return True`. It may also merge them on a decorator or on the header of a block, which is no condition at all.
     """
     with suppress(ValueError, SyntaxError):  # the line is in no function, or in a spec's file
         *_, function = (  # the innermost
             node
             for node in ast.walk(ast.parse(text))
-            if isinstance(node, ast.FunctionDef) and node.lineno <= line <= (node.end_lineno or 0)
+            if isinstance(node, ast.FunctionDef)
+            and [*node.decorator_list, node][0].lineno <= line <= (node.end_lineno or 0)
         )
-        if ast.dump(function).count("Return(value") > 1:
+        if ast.dump(function).count("Return(value") > 1 or re.match("@|(def|for|if|elif) ", source):
             return f"{function.name}(…)"
-    return ""
+    return source.removeprefix("and ")  # a line within a long conjunction
 
 
 def _explain_deadlock(protocol: Protocol, state: State) -> Iterator[str]:

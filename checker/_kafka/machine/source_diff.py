@@ -12,7 +12,6 @@ from __future__ import annotations
 
 import ast
 import builtins
-import re
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from difflib import SequenceMatcher
 from functools import cache
@@ -23,6 +22,7 @@ from typing import NamedTuple
 from tidegauge.checker._core.trace.execution import describe_value
 from tidegauge.checker._kafka.machine.renaming import find_renamed_locals, to_comparable_text
 from tidegauge.checker._kafka.machine.stamps import original_of
+from tidegauge.checker.spec._internal.one_line import join_source_lines
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language.protocol import Step
 
@@ -53,9 +53,7 @@ class _Statement(NamedTuple):
 
     def format_source(self, margin: int) -> str:
         """Return its source on one line and without comments, indented from the column `margin`."""
-        lines = (re.sub("(^|  )#.*", "", location.source()) for location in self.locations)
-        # Where lines are joined, a call's parentheses have a space or a last comma within them.
-        text = re.sub(r"(?<=\() |,? (?=\))", "", " ".join(filter(None, lines)))
+        text = join_source_lines("\n".join(location.source() for location in self.locations))
         return " " * (self.column - margin) + text
 
 
@@ -96,7 +94,7 @@ class _StatementReader(NamedTuple):
         yield header
         for previous, child in pairwise([node, *(part for part in parts if isinstance(part, ast.stmt))]):
             # An `else` has no node, so one is made up. An `elif` is an `if` in the same column, and needs none.
-            starts_else = isinstance(node, ast.If) and [child] == node.orelse[:1]
+            starts_else = isinstance(node, ast.If | ast.For) and [child] == node.orelse[:1]
             if starts_else and child.col_offset > node.col_offset:
                 # It is on the lines between the two branches, or else on the line of its first statement.
                 lines_between = range((previous.end_lineno or 0) + 1, child.lineno)
@@ -131,11 +129,12 @@ def _find_skipped(body: Sequence[_Statement], lines: Collection[SourceLocation])
     """Return the statements of a function that do not run, if these lines are seen to run.
 
     A line such as `count = 0` or `else:` is never seen. It has run if a later line of its block or its body has.
+    An `if` that runs is always seen, so an `elif` that is not seen was skipped.
     """
     skipped = set()
     depth = 0  # the column of the next statement below that runs
     for statement in reversed(body):
-        is_before_in_block = statement.column == depth and statement.text != "else"
+        is_before_in_block = statement.column == depth and not statement.text.startswith(("else", "If"))
         if statement.column < depth or is_before_in_block or any(map(statement.covers, lines)):
             depth = statement.column
         else:
@@ -145,16 +144,19 @@ def _find_skipped(body: Sequence[_Statement], lines: Collection[SourceLocation])
 
 def _describe_new_values(
     locations: Sequence[SourceLocation],
-    lines: Mapping[SourceLocation, Sequence[tuple[str, str]]],
-    listed: set[tuple[str, str]],
+    lines: dict[SourceLocation, Sequence[tuple[str, str]]],
+    listed: dict[str, str],
 ) -> str:
-    """Describe the values that are read at these locations and that are not `listed` yet, and add them to that set."""
+    """Describe the values that are read at these locations. `listed` has the last value that was shown for each name.
+
+    A name is shown again only if its value has changed since then. The locations are removed from `lines`, so that no
+    line is described twice.
+    """
     phrases = []
-    for line in locations:
-        for name, value in lines.get(line, ()):
-            if value and (name, value) not in listed:
-                listed.add((name, value))
-                phrases.append(describe_value(name, value))
+    for name, value in dict.fromkeys(reading for line in locations for reading in lines.pop(line, ())):
+        if value and listed.get(name) != value:
+            listed[name] = value
+            phrases.append(describe_value(name, value))
     return ", ".join(phrases)
 
 
@@ -320,7 +322,8 @@ class SourceDiff:
         """
         places: list[str] = []
         diff: list[str] = []
-        listed_values: set[tuple[str, str]] = set()
+        listed_values: dict[str, str] = {}
+        unlisted_lines = dict(lines)
         owners = [*dict.fromkeys(filter(None, map(self.owner_of, lines)))]
         for owner in owners:
             function = self._owned_by(owner)
@@ -353,7 +356,7 @@ class SourceDiff:
                 quoted_lines = statement.locations + quoted_lines
                 if sign + next_sign == "-+":  # keep a line beside its replacement, and list the values below both
                     continue
-                if values := _describe_new_values(quoted_lines, lines, listed_values):
+                if values := _describe_new_values(quoted_lines, unlisted_lines, listed_values):
                     diff.append(f"{' ' * (statement.column - margin)}      where {values}")
         return places, diff
 

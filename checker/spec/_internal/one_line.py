@@ -1,4 +1,4 @@
-"""Puts a user's Python condition, from a query or a scenario, on a single line.
+"""Puts a user's Python condition, from a query, a scenario or a file, on a single line.
 
 An error can then point into the condition by a column alone, and a report can quote it.
 """
@@ -16,3 +16,11 @@ _STRING_OR_LAYOUT: Final = re.compile(
 def join_condition_lines(text: str) -> str:
     """Join the lines without their comments, as Python reads them inside brackets."""
     return " ".join(_STRING_OR_LAYOUT.sub(r"\1", text).strip().splitlines())
+
+
+def join_source_lines(text: str) -> str:
+    """Join the lines of code for a report, without their comments and their indentation."""
+    code = _STRING_OR_LAYOUT.sub(r"\1", text).strip()
+    # A line break just inside a parenthesis disappears, with any last comma. The others become a space.
+    code = re.sub(r"(?<=\() *\n\s*|,? *\n\s*(?=\))", "", code)
+    return re.sub(r" *\n\s*", " ", code)

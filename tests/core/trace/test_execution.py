@@ -13,7 +13,7 @@ from tidegauge.model.language.evaluate import apply, enabled, successors
 MODEL = """
 from typing import Annotated, Any
 from tidegauge.model.language import Messages
-from tidegauge.model.plain import Individual, Range, Struct, action, invariant, protocol, require
+from tidegauge.model.plain import Enum, Individual, Range, Struct, action, invariant, protocol, require
 
 class Node(Individual, count=3): ...
 
@@ -24,6 +24,7 @@ class State(Struct):
     net: Any = Messages(vote=Vote)
     total: Annotated[int, Range(0, 3)]
     voters: set[Node]
+    answer: Annotated[str, Enum("Answer", ("yes", "no"))]
 
 @action
 def vote(state: State, me: Node) -> None:
@@ -64,7 +65,34 @@ def is_crowded(state: State) -> bool:
 def negated(state: State) -> bool:
     return not is_crowded(state)
 
-model = protocol("model", variables=State, actions=[vote, count], invariants=[few, early, branch, negated])
+@invariant
+def merged(state: State) -> bool:
+    is_quiet = True
+    if state.total == 0:
+        is_quiet = state.net.vote.count() < 2
+    return is_quiet
+
+@invariant
+def long(state: State) -> bool:
+    return (
+        state.total == 0
+        and state.net.vote.count() < 2
+    )
+
+@action
+def shared_line(state: State) -> None:
+    größe = state.total; require(größe >= 0); require(größe < 4, state.answer == "no")
+    state.total = 0
+
+@action
+def inline(state: State) -> None:
+    answer = state.total
+    if answer < 4: require(answer >= 0, all(state.answer == "no" # a comment
+        for _ in Node))
+    state.total = 0
+
+invariants = [few, early, branch, negated, merged, long]
+model = protocol("model", variables=State, actions=[vote, count, shared_line, inline], invariants=invariants)
 """
 
 
@@ -100,6 +128,15 @@ def test_a_guard_is_quoted_by_its_false_argument_with_only_the_messages_in_fligh
     assert "voters" not in text
 
 
+@pytest.mark.parametrize(
+    ("action", "source"),
+    [("shared_line", 'state.answer == "no"'), ("inline", 'all(state.answer == "no" for _ in Node)')],
+)
+def test_a_guard_is_found_anywhere_on_its_line_and_has_only_its_own_values(protocol, two_votes, action, source):
+    (step,) = (step for step in protocol.steps if step.action == action)
+    assert unmet_requirement(protocol, step, two_votes).endswith(f"`{source}` is false: state.answer is yes")
+
+
 def test_a_missing_message_is_not_shown_as_a_formula(protocol, two_votes):
     assert "in flight" in unmet_requirement(protocol, parse_step(protocol, "count(m_sender=C)"), two_votes)
 
@@ -113,6 +150,8 @@ def test_a_missing_message_is_not_shown_as_a_formula(protocol, two_votes):
                 "early(…)",
                 "branch(…)",
                 "not is_crowded(state)",
+                "merged(…)",
+                "state.net.vote.count() < 2",
             ]
         )
     ),

@@ -76,6 +76,27 @@ def test_an_edited_guard_keeps_its_sentence_and_shows_its_values_and_diff():
     assert {"offset is 0", "own.positions[B] is 1", "own.positions[C] is None"} <= set(values)
 
 
+def test_a_diff_keeps_strings_and_branches_and_follows_a_value_that_changes_back():
+    lines = (
+        "count = len(['<b>  # é', # a comment\n'b'])",
+        "if count == 2:",
+        "    count = count + 1",
+        "elif own.up:",
+        "    count = 0",
+        "for _ in range(1):",
+        "    count = count - 1",
+        "else:",
+        "    require(count > 0)",
+    )
+    trace = traced((COMMITS, "\n    ".join([*lines, ANY[1]])), LOSS)
+    cause = cause_of(trace)
+    assert {"+ count = len(['<b>  # é', 'b'])", "+ elif own.up:  # skipped", "+ else:"} <= set(diff_of(cause))
+    assert re.findall(r"count is (\d)", " ".join(cause.sentences)) == ["2", "3", "2"]
+    page = FORMATS["html"].write(StoredTrace(trace, trace._spec, ""), ExportOptions())
+    assert re.search(r'class="diff context"> +where count is 3', page)
+    assert "<b>  # é" not in page
+
+
 def test_a_guard_that_only_blocks_steps_is_not_blamed_for_an_effect():
     guard = "require(not own.up, replica in state.quorum.fenced)"
     discards = "state.quorum.eligible.discard(replica)"
