@@ -13,6 +13,7 @@ from dataclasses import asdict
 from pathlib import Path
 from typing import Any, Final
 
+from tidegauge.checker._base.limits import describe_phase
 from tidegauge.checker._base.text import (
     BLANK,
     Line,
@@ -128,7 +129,7 @@ def _format_summary(proof: Certification, width: int, short: bool) -> Iterator[L
     yield from labelled("assumes", "" if proof.is_proved else proof._design.text(CaveatKind.ASSUMES), width)
     yield from labelled("bounds", sizes_text(spec, proof.any_size), width)
     yield from labelled("warning", " ".join(proof._warnings), width, Style.WARNING)
-    yield from labelled("custom code", proof._design.intended, width)
+    yield from labelled(proof._design.subject, proof._design.intended, width)
     if proof.steps and not is_brief:
         proved = sum(lemma.is_proved for lemma in proof.lemmas)
         lemma_text = "none written" if proof._learned else "none"
@@ -149,7 +150,7 @@ def _format_summary(proof: Certification, width: int, short: bool) -> Iterator[L
         extent = f"{count_text(search.states, 'states')}, {'complete' if search.complete else 'not complete'}"
         result = f"model error: {search.fault}" if search.fault else extent
         yield from labelled("searched", "; ".join(filter(None, (bounds_text(search.spec), result))), width)
-    phases = ", ".join(f"{name} {seconds_text(spent)}" for name, spent in proof.phases.items())
+    phases = ", ".join(f"{describe_phase(name)} {seconds_text(spent)}" for name, spent in proof.phases.items())
     yield from labelled("time", "" if short else f"{seconds_text(sum(proof.phases.values()))} ({phases})", width)
 
 
