@@ -191,7 +191,7 @@ def _name_false_condition(text: str, line: int, source: str) -> str:
             node
             for node in ast.walk(ast.parse(text))
             if isinstance(node, ast.FunctionDef)
-            and [*node.decorator_list, node][0].lineno <= line <= (node.end_lineno or 0)
+            and node.lineno - len(node.decorator_list) <= line <= (node.end_lineno or 0)
         )
         if ast.dump(function).count("Return(value") > 1 or re.match("@|(def|for|if|elif) ", source):
             return f"{function.name}(…)"

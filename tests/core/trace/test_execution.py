@@ -10,10 +10,19 @@ from tidegauge.checker._core.trace.reason import reason_for, unmet_requirement
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.language.evaluate import apply, enabled, successors
 
+HELPER = """
+from tidegauge.model.plain import require
+
+def is_calm(state):
+    if state.net.vote.count() > 1:
+        return False
+    return True
+"""
 MODEL = """
 from typing import Annotated, Any
 from tidegauge.model.language import Messages
 from tidegauge.model.plain import Enum, Individual, Range, Struct, action, invariant, protocol, require
+from calm import is_calm
 
 class Node(Individual, count=3): ...
 
@@ -79,6 +88,10 @@ def long(state: State) -> bool:
         and state.net.vote.count() < 2
     )
 
+@invariant
+def imported(state: State) -> bool:
+    return is_calm(state)
+
 @action
 def shared_line(state: State) -> None:
     größe = state.total; require(größe >= 0); require(größe < 4, state.answer == "no")
@@ -91,7 +104,7 @@ def inline(state: State) -> None:
         for _ in Node))
     state.total = 0
 
-invariants = [few, early, branch, negated, merged, long]
+invariants = [few, early, branch, negated, merged, long, imported]
 model = protocol("model", variables=State, actions=[vote, count, shared_line, inline], invariants=invariants)
 """
 
@@ -99,6 +112,7 @@ model = protocol("model", variables=State, actions=[vote, count, shared_line, in
 @pytest.fixture(scope="module")
 def protocol(tmp_path_factory):
     folder = tmp_path_factory.mktemp("votes")
+    (folder / "calm.py").write_text(HELPER, encoding="utf-8")
     (folder / "model.py").write_text(MODEL, encoding="utf-8")
     (folder / "model.toml").write_text(
         'title = "Votes"\nprotocol = "model.py:model"\ninvariants = ["Few"]\n', encoding="utf-8"
@@ -152,6 +166,7 @@ def test_a_missing_message_is_not_shown_as_a_formula(protocol, two_votes):
                 "not is_crowded(state)",
                 "merged(…)",
                 "state.net.vote.count() < 2",
+                "imported(…)",
             ]
         )
     ),
