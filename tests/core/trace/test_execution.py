@@ -10,10 +10,19 @@ from tidegauge.checker._core.trace.reason import reason_for, unmet_requirement
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.language.evaluate import apply, enabled, successors
 
+HELPER = """
+from tidegauge.model.plain import require
+
+def is_calm(state):
+    if state.net.vote.count() > 1:
+        return False
+    return True
+"""
 MODEL = """
 from typing import Annotated, Any
 from tidegauge.model.language import Messages
-from tidegauge.model.plain import Individual, Range, Struct, action, invariant, protocol, require
+from tidegauge.model.plain import Enum, Individual, Range, Struct, action, invariant, protocol, require
+from calm import is_calm
 
 class Node(Individual, count=3): ...
 
@@ -24,6 +33,7 @@ class State(Struct):
     net: Any = Messages(vote=Vote)
     total: Annotated[int, Range(0, 3)]
     voters: set[Node]
+    answer: Annotated[str, Enum("Answer", ("yes", "no"))]
 
 @action
 def vote(state: State, me: Node) -> None:
@@ -64,13 +74,45 @@ def is_crowded(state: State) -> bool:
 def negated(state: State) -> bool:
     return not is_crowded(state)
 
-model = protocol("model", variables=State, actions=[vote, count], invariants=[few, early, branch, negated])
+@invariant
+def merged(state: State) -> bool:
+    is_quiet = True
+    if state.total == 0:
+        is_quiet = state.net.vote.count() < 2
+    return is_quiet
+
+@invariant
+def long(state: State) -> bool:
+    return (
+        state.total == 0
+        and state.net.vote.count() < 2
+    )
+
+@invariant
+def imported(state: State) -> bool:
+    return is_calm(state)
+
+@action
+def shared_line(state: State) -> None:
+    größe = state.total; require(größe >= 0); require(größe < 4, state.answer == "no")
+    state.total = 0
+
+@action
+def inline(state: State) -> None:
+    answer = state.total
+    if answer < 4: require(answer >= 0, all(state.answer == "no" # a comment
+        for _ in Node))
+    state.total = 0
+
+invariants = [few, early, branch, negated, merged, long, imported]
+model = protocol("model", variables=State, actions=[vote, count, shared_line, inline], invariants=invariants)
 """
 
 
 @pytest.fixture(scope="module")
 def protocol(tmp_path_factory):
     folder = tmp_path_factory.mktemp("votes")
+    (folder / "calm.py").write_text(HELPER, encoding="utf-8")
     (folder / "model.py").write_text(MODEL, encoding="utf-8")
     (folder / "model.toml").write_text(
         'title = "Votes"\nprotocol = "model.py:model"\ninvariants = ["Few"]\n', encoding="utf-8"
@@ -100,6 +142,15 @@ def test_a_guard_is_quoted_by_its_false_argument_with_only_the_messages_in_fligh
     assert "voters" not in text
 
 
+@pytest.mark.parametrize(
+    ("action", "source"),
+    [("shared_line", 'state.answer == "no"'), ("inline", 'all(state.answer == "no" for _ in Node)')],
+)
+def test_a_guard_is_found_anywhere_on_its_line_and_has_only_its_own_values(protocol, two_votes, action, source):
+    (step,) = (step for step in protocol.steps if step.action == action)
+    assert unmet_requirement(protocol, step, two_votes).endswith(f"`{source}` is false: state.answer is yes")
+
+
 def test_a_missing_message_is_not_shown_as_a_formula(protocol, two_votes):
     assert "in flight" in unmet_requirement(protocol, parse_step(protocol, "count(m_sender=C)"), two_votes)
 
@@ -113,6 +164,9 @@ def test_a_missing_message_is_not_shown_as_a_formula(protocol, two_votes):
                 "early(…)",
                 "branch(…)",
                 "not is_crowded(state)",
+                "merged(…)",
+                "state.net.vote.count() < 2",
+                "imported(…)",
             ]
         )
     ),
