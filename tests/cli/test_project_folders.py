@@ -7,7 +7,7 @@ from command_line import tidegauge
 
 from tidegauge.checker._base.verdict import InconclusiveReason, ReasonKind, Stopped
 from tidegauge.checker._commands.report.error_stream import quote_source
-from tidegauge.checker._commands.report.one_screen.inconclusive import explain_inconclusive
+from tidegauge.checker._commands.report.one_screen.inconclusive import advise_next_step, explain_inconclusive
 from tidegauge.checker._core.results.outcome import unfinished
 from tidegauge.model.errors import SourceLocation
 
@@ -142,3 +142,7 @@ def test_settings_that_are_mistaken_for_a_spec_are_not_quoted(command):
 def test_a_model_in_which_nothing_happens_gets_a_next_step(command):
     write_project(0)
     assert tidegauge(command, "ours", "--workers=1").unwrapped.count("tidegauge explore") == 1
+
+
+def test_a_check_that_leaves_larger_sizes_open_suggests_a_bound():
+    assert "--epochs" in advise_next_step(unfinished(("Low",), Stopped.SOME_SIZES))

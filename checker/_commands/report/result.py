@@ -173,8 +173,7 @@ def _encode_result(spec: Spec, outcome: Outcome, stored: Mapping[str, Path]) -> 
         document["invariants"][invariant.name]["method"] = (
             None if invariant.verdict is Verdict.INCONCLUSIVE else invariant.method
         )
-        # A sampling search (`QUICK`) or a check for all sizes (`SIZELESS`) may miss a shorter trace. A length means
-        # little for an endless run, but a trace to a stuck state (`_is_stall`) is finite.
+        # Sampling (`QUICK`) and a check for all sizes (`SIZELESS`) may miss a shorter trace.
         may_be_long = invariant.method == QUICK or outcome.method in (QUICK, SIZELESS)
         has_finite_trace = invariant._is_stall or not invariant.is_about_runs
         if invariant.verdict is Verdict.VIOLATED and may_be_long and has_finite_trace:
@@ -200,8 +199,7 @@ def _encode_result(spec: Spec, outcome: Outcome, stored: Mapping[str, Path]) -> 
         from tidegauge.checker._commands.report.proofs.induction import induction_document
 
         document["counterexample_to_induction"] = induction_document(outcome._account.counterexample)
-    # `sliced` says how many states were sampled, and at which smaller bounds.
-    if outcome._account.sliced:
+    if outcome._account.sliced:  # how many states were sampled, and at which smaller bounds
         document["slices"] = asdict(outcome._account.sliced)
     return document
 

@@ -154,7 +154,7 @@ def test_what_must_be_listed_as_durable(case):
 
 
 def test_the_verdict_says_what_a_crash_takes_for_the_disk():
-    believed = (*FLUSHES, *field("Broker", "on_disk: Offset"), *after(LOSSY, "require(kept >= own.durable_variables)"))
+    believed = (*FLUSHES, *field("Broker", "on_disk: Offset"), *after(LOSSY, "require(kept >= own.on_disk)"))
     last = world(believed).describe_assumptions("").split(", and that ")[-1]
     assert "on_disk" in last
     assert "flushed" not in last
