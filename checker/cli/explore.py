@@ -45,7 +45,7 @@ def command(
     steps are disabled, and backtrack.
 
     Given a SPEC, the explorer starts in its initial state; given a TRACE, in its last state. Given a project's folder,
-    it opens the last counterexample that check has stored, if that still applies.
+    it opens the last counterexample that check or gate has stored, if that still applies.
 
     The page is served on localhost, at a URL with a secret token, until Ctrl-C.
     """
