@@ -12,16 +12,20 @@ symbolic values, which are evaluated in the state to get the text for the report
 
 from __future__ import annotations
 
+import ast
 import inspect
 import re
 import sys
 from collections.abc import Callable
 from contextlib import suppress
 from dataclasses import replace
+from functools import lru_cache
+from itertools import product
 from types import FrameType
 from typing import Any, Final
 
 from tidegauge.checker.spec.protocol_source import prints_aside
+from tidegauge.model._sources import source_text
 from tidegauge.model.errors import SourceLocation, TidegaugeError
 from tidegauge.model.language._internal.composites import Composite, load
 from tidegauge.model.language._internal.containers import RecordValue
@@ -58,6 +62,32 @@ def describe_value(name: str, value_text: str) -> str:
     if value_text.startswith("{("):  # a set of messages: drop its braces, within which a report never breaks a line
         return f"{name} has {value_text[1:-1]}"
     return f"{name} is {value_text}"
+
+
+def _look_up_name(name: str, line: SourceLocation, frame: FrameType) -> object:
+    """Return the value that a name has on this line, or None if the frame does not know it.
+
+    In `any(x > 5 for x in log)`, the function around the comprehension may have an `x` too. So the value is taken only
+    from the frame that binds the comprehension's variable, which Python calls `<listcomp>` or `<lambda>`.
+    """
+    if (line.line, name) not in _find_comprehension_variables(source_text(line.file)):
+        return frame.f_locals.get(name, frame.f_globals.get(name))
+    if frame.f_code.co_name.startswith("<") and name not in frame.f_code.co_freevars:
+        return frame.f_locals.get(name)
+    return None
+
+
+@lru_cache(maxsize=16)
+def _find_comprehension_variables(text: str) -> set[tuple[int, str]]:
+    """Pair each line number of each comprehension in a file with each name that the comprehension binds."""
+    variables: set[tuple[int, str]] = set()
+    with suppress(SyntaxError, ValueError):  # the file has changed since it was staged
+        for node in ast.walk(ast.parse(text)):
+            if isinstance(node, ast.GeneratorExp | ast.ListComp | ast.SetComp | ast.DictComp):
+                targets = (part for clause in node.generators for part in ast.walk(clause.target))
+                names = [target.id for target in targets if isinstance(target, ast.Name)]
+                variables.update(product(range(node.lineno, (node.end_lineno or 0) + 1), names))
+    return variables
 
 
 class Execution:
@@ -120,7 +150,7 @@ class Execution:
         # A helper that has a `self` stores a value or ends a block, by which time the line may have changed a local.
         if "self" not in arguments or not readings:
             for name in re.findall(_BARE_NAME, line.source().partition("#")[0]):
-                value = caller.f_locals.get(name, caller.f_globals.get(name))
+                value = _look_up_name(name, line, caller)
                 is_parameter = isinstance(value, Scalarlike) and value.expr.is_constant  # the step's name has those
                 if not (is_parameter or isinstance(value, RecordValue)):
                     readings.append((name, self._format_value(value)))

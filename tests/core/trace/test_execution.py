@@ -104,8 +104,24 @@ def inline(state: State) -> None:
         for _ in Node))
     state.total = 0
 
+@action
+def shadowed(state: State) -> None:
+    number = state.total + 7
+    require(number > 0)
+    require(any(number > 2 for number in [state.total]))
+    state.total = 0
+
+@action
+def shadowed_below(state: State) -> None:
+    number = state.total + 7
+    require(number > 0)
+    require(any(number > 2
+        for _, number in [(1, state.total)]))
+    state.total = 0
+
+actions = [vote, count, shared_line, inline, shadowed, shadowed_below]
 invariants = [few, early, branch, negated, merged, long, imported]
-model = protocol("model", variables=State, actions=[vote, count, shared_line, inline], invariants=invariants)
+model = protocol("model", variables=State, actions=actions, invariants=invariants)
 """
 
 
@@ -149,6 +165,16 @@ def test_a_guard_is_quoted_by_its_false_argument_with_only_the_messages_in_fligh
 def test_a_guard_is_found_anywhere_on_its_line_and_has_only_its_own_values(protocol, two_votes, action, source):
     (step,) = (step for step in protocol.steps if step.action == action)
     assert unmet_requirement(protocol, step, two_votes).endswith(f"`{source}` is false: state.answer is yes")
+
+
+@pytest.mark.parametrize("action", ["shadowed", "shadowed_below"])
+def test_a_comprehension_variable_never_has_the_value_of_the_local_that_it_shadows(protocol, two_votes, action):
+    (step,) = (step for step in protocol.steps if step.action == action)
+    lines = {line.source(): values for line, values in Execution(protocol, step, two_votes).lines.items()}
+    assert ("number", "7") in lines["require(number > 0)"]
+    text = unmet_requirement(protocol, step, two_votes)
+    assert "number is 0" in text
+    assert "number is 7" not in text
 
 
 def test_a_missing_message_is_not_shown_as_a_formula(protocol, two_votes):
