@@ -15,6 +15,8 @@ from tidegauge.model.errors import UsageError
 
 __all__ = ["Options"]
 
+# The methods: `search` only explores states, while `auto` also tries proofs. `quick` is like `auto`, but may stop at
+# the first counterexample.
 SEARCH: Final = "search"
 AUTO: Final = "auto"
 QUICK: Final = "quick"
@@ -56,12 +58,12 @@ class Options:
     deadline: float | None = None
     reductions: bool = True
     processes: int | None = None  # at most this many check several specs at once; by default one per core
-    # stored states; a smaller search ends before its reductions would be proved
+    # Reductions are used only above this many stored states. A smaller search ends before they would be proved.
     reduce_above: int = 1_000_000
     method: str | None = None  # `search`, `auto` or `quick`; by default the spec's
     _until: frozenset[str] = field(default=frozenset(), repr=False)  # the predicates that end a search once all are met
     _origin: Mapping[str, Any] | None = field(default=None, compare=False, repr=False)  # for a checkpoint to record
-    # trace lengths will become expectations
+    # Whether the lengths of traces will be recorded as a spec's expectations.
     _needs_lengths: bool = field(default=False, repr=False, kw_only=True)
 
     def __post_init__(self) -> None:

@@ -89,6 +89,7 @@ def _advise_on_error(error: BaseException) -> str:
             if type(owner).__name__ in ("Enum", "Scalarset") and name in getattr(owner, "members", ()):
                 return f'Write "{name}", in quotes'
             return advice_on(name) or nearest(name, [member for member in dir(owner) if not member.startswith("_")])
+        # Python gives the attribute's name for a failed read, so an error without a name is taken for an assignment.
         case AttributeError():
             return "Only variables, record fields and map entries can be assigned"
         case TypeError():
@@ -101,6 +102,7 @@ def _advise_on_error(error: BaseException) -> str:
 def _advise_on_undefined_name(name: str, error: NameError) -> str:
     if name in getattr(sys.modules.get(_LANGUAGE), "__all__", ()):
         return f"Import it: from {_LANGUAGE} import {name}"
+    # In TLA+, a variable is written bare. If a record in the failing function has this field, suggest `state.x`.
     *_, (frame, _) = traceback.walk_tb(error.__traceback__)
     for local, value in frame.f_locals.items():
         if type(value).__name__ == "RecordValue" and name in value._domain.fields:

@@ -200,6 +200,7 @@ def _sort_by_similarity(name: str, names: Iterable[str]) -> list[str]:
 def _measure_similarity(typed_name: str, name: str) -> float:
     """From 0 to 1; the last part of a name such as `published/kip-320` may stand for the whole."""
     parts = (name.casefold(), name.casefold().rpartition("/")[2])
+    # The typed name is cut short, since matching a very long text would be slow.
     return max(difflib.SequenceMatcher(None, part, typed_name[:200].casefold()).ratio() for part in parts)
 
 

@@ -14,6 +14,7 @@ from typing import Final, TypeAlias
 
 from tidegauge.model.errors import ModelError, SourceLocation
 
+# The decorators (marks) that make a function part of a protocol.
 _MARKS: Final = ("action", "invariant", "reachable")
 _STATE: Final = "state"
 
@@ -53,6 +54,7 @@ def slips(tree: ast.Module, *, _is_plain: bool = False) -> Iterator[Slip]:
     functions = [node for node in ast.walk(tree) if isinstance(node, _Function)]
     yield from _find_unused_functions(tree, functions)
     for function in functions:
+        # A helper has no mark, and is recognised by its parameter `state`.
         if _find_mark(function) or _STATE in _parameters(function):
             yield from _find_unread_locals(function)
             yield from _find_discarded_values(function)
@@ -84,6 +86,7 @@ def _collect_read_names(tree: ast.AST) -> set[str]:
 def _find_unused_functions(tree: ast.Module, functions: list[_Function]) -> Iterator[Slip]:
     """Yield the marked functions that a file never uses, although it calls `protocol`."""
     read_names = _collect_read_names(tree)
+    # A file that uses `globals()` or the like may pass its functions on without naming them.
     if "protocol" not in read_names or read_names & {"globals", "locals", "vars"}:
         return
     for function in functions:
@@ -137,6 +140,7 @@ def _find_precedence_errors(function: _Function, is_plain: bool) -> Iterator[Sli
     for node in ast.walk(function):
         if not isinstance(node, ast.Compare) or not _collect_read_names(node) & symbolic:
             continue
+        # A plain Python file joins conditions with `and` and `or`, so there `&` and `|` may well be about sets.
         if (junction := _find_bare_junction(node)) and not (is_plain and _may_compare_sets(node, junction)):
             sign = "&" if isinstance(junction.op, ast.BitAnd) else "|"
             what = f"{sign} binds more tightly than a comparison, so this compares {ast.unparse(junction)}"
@@ -174,6 +178,7 @@ def _find_bare_junction(node: ast.Compare) -> ast.BinOp | None:
     sides = [node.left, *node.comparators]
     for side in sides:
         if isinstance(side, ast.BinOp) and isinstance(side.op, ast.BitAnd | ast.BitOr):
+            # The tree has no parentheses. But in `(a & b) == c`, the comparison begins one column before its side.
             begins = (side.lineno, side.col_offset) == (node.lineno, node.col_offset)
             ends = (side.end_lineno, side.end_col_offset) == (node.end_lineno, node.end_col_offset)
             if begins or ends or len(sides) > 2:  # a chain works with no symbolic value

@@ -40,6 +40,8 @@ def read_bytes(
     """The content of a file. Raises `error` if it is unreadable or has more than `limit` bytes."""
     where = SourceLocation(str(path), 0)
     try:
+        # A command normally keeps each file's first content in a snapshot. Unless `_once` is set, an empty snapshot
+        # forces a fresh read. For a file over the limit, `read_once` returns one byte too many.
         with snapshot(None if _once else {}):  # a trace or a broker's file may be written during the command
             content = read_once(path, limit)
     except OSError as cause:

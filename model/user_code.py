@@ -92,6 +92,7 @@ def content(path: Path, kind: Kind) -> bytes:
     except OSError as error:
         what = f"the {kind.name} cannot be read: {error.strerror or error}"
         raise ModelError(what, where=SourceLocation(str(path), 0)) from error
+    # Note what was read, so that the command can tell if the user saves the file during a check.
     READ.get(set()).add((path, text))
     return text
 
@@ -103,6 +104,7 @@ def parsed(path: Path, kind: Kind, text: bytes | None = None) -> ast.Module:
 
     tree = _parse_within_limits(path, kind, content(path, kind) if text is None else text)
     try:
+        # Rewrite imports from earlier releases to today's names, which are the only ones that the rules know.
         ast.fix_missing_locations(CurrentImports(path).visit(tree))
     except RecursionError:  # the only limit of the explicit dialect, whose conditions may be generated
         _refuse_depth(kind, SourceLocation(str(path), 0))
@@ -111,6 +113,7 @@ def parsed(path: Path, kind: Kind, text: bytes | None = None) -> ast.Module:
         _require_allowed_import(path, kind, node)
         if isinstance(node, ast.Name) and node.id in REACHES_OUT and node.id not in own_names:
             _refuse_call(path, kind, node)
+    # Refuse code that Python accepts but that is surely a mistake, such as a comparison whose result is unused.
     want_no_slip(tree, str(path), _is_plain=is_plain(tree))
     return tree
 
@@ -143,6 +146,7 @@ def _run(path: Path, kind: Kind, tree: ast.Module, loaded: dict[Path, ModuleType
     if kind.imports_files:
         namespace["__builtins__"] = {**vars(builtins), "__import__": load}
     try:
+        # `compiled` rewrites a plain file (one that imports `tidegauge.model.plain`) to run on symbolic values.
         exec(compiled(tree, str(path), namespace), namespace)
     except ModelError as error:  # of a protocol that is staged while the file is loaded
         error.where = error.where or line_in(str(path), error.__traceback__)
@@ -185,6 +189,7 @@ def _local_file(path: Path, kind: Kind, module: str, level: int = 0) -> Path | N
     is_ours = not level and (
         module in kind.standard or module.startswith(("tidegauge.", "model.language", "model.kafka"))
     )
+    # `level` counts the import's leading dots. `watched` notes that the result depends on the file or on its absence.
     file = path.parent.joinpath(*[".."] * (level - 1), module.replace(".", "/") + SUFFIX)
     return file if kind.imports_files and not is_ours and watched(file).is_file() else None
 
@@ -224,6 +229,7 @@ def _parse_within_limits(path: Path, kind: Kind, text: bytes) -> ast.Module:
     where = SourceLocation(str(path), 0)
     # Python honours a coding comment by itself, but cannot read UTF-16.
     source = decode_text(text, str(path), error=ModelError) if encoding_of(text)[0] else text
+    # Dropping NUL bytes lets this find the module's name in UTF-16 too.
     limit = _LARGEST_PLAIN if PLAIN.encode() in text.replace(b"\0", b"") else _LARGEST
     if len(text) > limit:
         raise ModelError(f"the {kind.name} has more than {limit:,} bytes", where=where, instead="Make it shorter")
@@ -234,6 +240,7 @@ def _parse_within_limits(path: Path, kind: Kind, text: bytes) -> ast.Module:
         raise ModelError(what, where=SourceLocation(str(path), error.lineno or 0)) from error
     except (ValueError, RecursionError, MemoryError) as error:  # NUL bytes, or nested far too deep
         raise ModelError(f"the {kind.name} cannot be parsed as Python", where=where) from error
+    # Measure a plain file's depth level by level, since recursion could overflow the stack.
     level: list[ast.AST] = [tree] if is_plain(tree) else []
     for _ in range(_DEEPEST_PLAIN):
         where = next((SourceLocation(str(path), node.lineno) for node in level if hasattr(node, "lineno")), where)

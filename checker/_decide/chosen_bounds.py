@@ -46,16 +46,19 @@ def check_at_chosen_bounds(
     sizes: Sizes, spec: Spec, options: Options, clock: Clock, command: Command, recovery: RecoveryGroup | None
 ) -> Outcome:
     """Decide a spec at the sizes that `choose_sizes` has selected."""
+    # `spec.invariants` names all selected properties, and `progress` names the temporal properties.
     invariant_names = [name for name in spec.invariants if name not in spec.vocabulary().progress]
     if sizes is Sizes.MACHINE and len(invariant_names) < len(spec.invariants):
         return _check_machine_and_liveness(spec, invariant_names, options, clock, command, recovery)
     if sizes is Sizes.MACHINE:
         return _check_machine(spec, options, clock, command, recovery)
+    # An announced check tells the waiting user each verdict as soon as it is known.
     check = AllSizesCheck(spec, invariant_names, options, clock, command, recovery=recovery, is_announced=True)
     if sizes is Sizes.LIVENESS:
         return build_liveness_outcome(check.run_plan([LIVENESS]))
     if sizes is Sizes.ALL:
         return _check_policy(check)
+    # The remaining cases end at the spec's own bounds, unless a search at other bounds finds a bug or meets a limit.
     if sizes is Sizes.LONGER_LOGS:
         check.run_plan(LONGER_LOGS)
         if check.is_refuted or check.limit:
@@ -92,6 +95,7 @@ def _check_machine(
         )
         check.run_plan(MACHINE)
         if not check.is_refuted:
+            # The plan may have ended before finding the witnesses, the conditions that some run must reach.
             base_check.run_plan(WITNESSES_AFTER_EARLY_END, to_the_end=True)
         return build_machine_outcome(check)
     except LimitReached as limit:
@@ -147,6 +151,7 @@ def _check_machine_and_liveness(
     invariants = (*larger_outcome.invariants, *temporal_verdicts)
     if larger_outcome.verdict is Verdict.VIOLATED:
         return replace(larger_outcome, invariants=invariants)
+    # Reservations are reasons why a result is inconclusive. `_noted` has caveats, and `_account` notes for the report.
     reasons = (*base_outcome.reservations, *larger_outcome.reasons)
     notes = replace(base_outcome._account, safe_shortcuts=larger_outcome._account.safe_shortcuts)
     return replace(

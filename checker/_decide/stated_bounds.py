@@ -53,6 +53,7 @@ def check_at_stated_bounds(
         check = BoundedCheck.from_spec(spec, resolve_method(spec, options, command), clock, command)
         if _lists_all_counterexamples(spec, check.protocol) and not (options.method or needing_search(options)):
             return build_replayed_outcome(check.run_plan(LISTED_RUNS), QUICK)
+        # If a search without bounds could not finish, `advised` adds the suggestion to try a proof.
         outcome = advised(spec, run_bounded_plan(check, recovery))
     except LimitReached as limit:
         return interrupted_outcome(spec.invariants, limit, clock)
@@ -72,6 +73,7 @@ def _lists_all_counterexamples(spec: Spec, protocol: Protocol) -> bool:
     """Whether the spec lists a counterexample for everything that is asked of it, and does not ask for a search."""
     if not spec.invariants:
         return False
+    # `_run` has the steps that an expectation lists, and `progress` has the temporal properties.
     are_listed = all(name in spec.expect and spec.expect[name]._run for name in spec.invariants)
     needs_search = spec.queries or protocol.progress or spec.document.data.get("method") == SEARCH
     return are_listed and not needs_search
@@ -83,8 +85,10 @@ def run_bounded_plan(check: BoundedCheck, recovery: RecoveryGroup | None = None)
     options = _adapt_options_to_liveness(check.protocol, check.options)
     check = replace(check, options=replace(options, method=method), recovery=recovery)
     if method != SEARCH:  # a complete search has no result before its end
+        # Tell the user each verdict as soon as it is known.
         check.is_announced = True
         check.stages = show_checklist(check.clock, recovery, *STAGE_TITLES)
+    # The first plan may end before finding the witnesses, the conditions that some run must reach.
     check.run_plan(BOUNDED).run_plan(WITNESSES_AFTER_EARLY_END, to_the_end=True)
     current_results().record(map(check.verdict, check.properties))
     check.is_announced = True  # the test for thresholds may still keep the user waiting

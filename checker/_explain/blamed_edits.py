@@ -40,6 +40,7 @@ class BlamedEdit(NamedTuple):
 def find_blamed_edits(trace: Trace) -> list[BlamedEdit]:
     """Return the steps to blame, the main one first. Outside an edited copy, blame only what blocks recovery."""
     with suppress(TidegaugeError):  # the file may have changed since
+        # Compare the copy with its original at the bounds of the trace. `_stall` is set if the trace ends stuck.
         edits = traits_of(trace._spec._resized(dict(trace.bounds)).protocol_source).edits() if trace._spec else None
         obstacle = trace._obstacle if trace._stall else Obstacle("")
         return [*_blame_steps(trace, obstacle, edits)]
@@ -53,6 +54,7 @@ def _blame_steps(trace: Trace, obstacle: Obstacle, edits: Edits | None) -> Itera
     is either `disabled`, or so `changed` that taking it is futile. The steps of a failed attempt to recover are
     numbered after the trace's own. `edits` is None unless the protocol is an edited copy.
     """
+    # The helpers add what they quote to this set, so that no edit is shown twice.
     quoted: set[object] = set()
     trace_length = len(trace.steps)
     trace = trace._with_recovery_attempt
@@ -62,6 +64,7 @@ def _blame_steps(trace: Trace, obstacle: Obstacle, edits: Edits | None) -> Itera
         if edits and not enabled(step, trace.states[-1]):
             sentence, diff = _describe_disabled_step(trace, step, edits, quoted)
             texts = [sentence + obstacle.remarks, *(diff or edits.diff(obstacle.place))]
+        # The disabled step is never taken, so it gets the number after the last step.
         yield BlamedEdit(len(trace.states), [obstacle.place.portable], texts, f"disables {step.action}")
     if edits is None:
         return
@@ -71,6 +74,7 @@ def _blame_steps(trace: Trace, obstacle: Obstacle, edits: Edits | None) -> Itera
     if not (blamed or obstacle.place):
         if trace._stall and (lacking := listed(edits.removed_actions_enabled_in(trace.states[-1]))):
             text = f"The design lacks {lacking}, with which the original could go on."
+            # A deleted action has no line of its own, so look for the edit in the list of actions.
             place = edits.responsible_edit("actions", None)
             yield BlamedEdit(len(trace.steps), [place.portable], [text], f"disables {lacking}")
             return
@@ -100,6 +104,7 @@ def _describe_disabled_step(trace: Trace, step: Step, edits: Edits, quoted: set[
     """Return a sentence, and the edits that the step runs. The false condition is in just one of the two."""
     state = trace.states[-1]
     sentence = f"Stuck at {step_text(trace.protocol, step)}."
+    # This runs the step's Python again, and gives the values that each line reads, up to the first false `require`.
     execution = Execution(trace.protocol, step, state)
     place, *_ = execution.false_argument or (None,)
     if place and edits.is_edited(place):

@@ -118,6 +118,7 @@ def cause_of(trace: Trace) -> Cause | None:
     """
     predicate = trace.predicate
     if stall := trace._stall:
+        # This is the step after which every state of the trace is stuck, or 0 if even the initial state is.
         step, is_exact = find_point_of_no_return(stall, trace.states)
         fault = "is the point of no return" if is_exact else "is at or past the point of no return"
         stuck_sentences = tuple(f"Stuck at {requirement}" for requirement in trace.reason().missing)
@@ -130,6 +131,7 @@ def cause_of(trace: Trace) -> Cause | None:
                 else replace(edit_cause, sentences=(*edit_cause.sentences, *stuck_sentences))
             )
         return Cause(step, fault, stuck_sentences, (), is_in_words=True) if step else None
+    # `is_about_runs` marks a liveness property. A query, which the user gives as text, has no source line.
     if trace.is_about_runs or not trace.is_counterexample or predicate.name == NO_DEADLOCK or predicate.place is None:
         return None
     if edit_cause := _blame_edits(trace):
@@ -139,6 +141,8 @@ def cause_of(trace: Trace) -> Cause | None:
         lemma_cause = _blame_broken_lemmas(trace)
         return lemma_cause and _with_user_line(lemma_cause, trace, None)
     # No second opinion is needed for a known fix, an effect that blocks no later step, or a lone known mistake.
+    # `rules.rule` is the sentence that states a known fix, and is empty for other rules. `blocked` is the number of a
+    # later step that the other rules' effect would disable.
     if (
         departures[0].rules.rule
         or not departures[0].blocked
@@ -166,6 +170,8 @@ def _with_user_line(cause: Cause, trace: Trace, departure: Departure | None) -> 
     if spec and spec.code and traits_of(spec.protocol_source).is_shipped and not (departure and departure.rules.rule):
         step = trace.steps[number - 1]
         before, after = trace.states[number - 1 : number + 1]
+        # Record what each function returns in this step under both sets of rules. `blame_lines` compares the results
+        # and yields the likeliest line first, which is the only one used.
         other_calls = (
             CallRecorder(departure.replay.other, departure.step, departure.before, ())
             if departure and departure.step
@@ -221,6 +227,8 @@ def _blame_departure(trace: Trace, departure: Departure, *, is_sure: bool) -> Ca
     other_protocol = departure.replay.other
     number = departure.number
     trace_state = trace.states[departure.number]
+    # `as_own` translates the other rules' state to the trace's variables. In each change, `before` is therefore the
+    # trace's value, and `after` is the value under the other rules.
     changes = differences(
         trace.protocol, trace_state, departure.replay.as_own(departure.after or departure.before, trace_state)
     )
@@ -302,6 +310,8 @@ def _blame_broken_lemmas(trace: Trace) -> Cause | None:
         [evaluate(lemma.expr, *state_and_memo) for state_and_memo in zip(trace.states, memos, strict=True)]
         for lemma in lemmas
     ]
+    # For each lemma that was once true and ends false, find the step after its last true state. For example, the row
+    # [1, 0, 1, 0, 0] gives step 3.
     false_since = {
         number: len(row) - row[::-1].index(1) for number, row in enumerate(truths) if any(row) and not row[-1]
     }
@@ -357,6 +367,8 @@ def _select_relevant_lemmas(trace: Trace) -> Sequence[Predicate]:
 
 
 def _describe_broken_lemma(lemma: Predicate, state: State) -> tuple[BrokenLemma, frozenset[int]]:
+    # The bindings are the values of the quantified variables for which the lemma fails, and the scope is its failing
+    # part. The cells that decide that part and its premises hold the values worth showing.
     bindings, premises, scope, _ = descend_to_false_part(lemma.formula, state)
     case = ", ".join(dict.fromkeys(f"{binding.name} = {binding.shown}" for binding in bindings))
     cells = frozenset().union(*(find_deciding_cells(formula.expr, state) for formula in (*premises, scope)))

@@ -33,6 +33,8 @@ def tell_with_cause(
         yield from drawn(number, margin)
 
     yield from tell(traces, about, within, telling, aside)
+    # The traces share their steps, so the first stands for all. If it ends stuck, `_with_recovery_attempt` appends
+    # fault-free steps that try to recover.
     recovery_steps = [*enumerate(traces[0]._with_recovery_attempt.sentences(), start=1)][len(traces[0].steps) :]
     if recovery_steps:
         yield from (BLANK, line(RECOVERY_ATTEMPT_HEADING, Style.HEADING))
@@ -50,6 +52,7 @@ def is_diff_line(text: str) -> bool:
 def wrap_cause_paragraph(text: str, width: int) -> list[Line]:
     """Wrap a sentence of a cause. A line of a diff keeps its indentation, and is coloured by its sign."""
     if is_diff_line(text):
+        # The head is the sign with the code's indentation, so that a continued line starts below the code.
         return _wrap_with_hanging_indent(
             f"    {text.removesuffix(text[2:].lstrip())}",
             text[2:].lstrip(),

@@ -61,6 +61,7 @@ def find_departures(trace: Trace, spec: Spec) -> list[Departure]:
                 continue
             with suppress(TidegaugeError):
                 other_spec = replace(trace_spec, protocol_source=rules.source, invariants=(trace.predicate.name,))
+                # The replay translates steps and states between the two protocols, by the variables that both have.
                 replay = pair_trace_with_spec(trace, other_spec)
                 # Rules that lack a variable of the invariant were not made to keep it.
                 has_all_variables = replay.shared.keys() >= set(cells_read(trace.predicate.expr))
@@ -79,6 +80,7 @@ def _propose_other_rules(trace: Trace, spec: Spec) -> Iterator[OtherRules]:
     """Yield rules to try. The spec's own changes are undone first, so an inherited bug is blamed only if they are
     not.
     """
+    # A source is a protocol that is not built yet. Its traits list the model's known fixes and other choices of rules.
     traits = traits_of(spec.protocol_source)
     actions = {step.action for step in trace.steps}
     fixes = list(traits.known_fixes(actions))
@@ -91,6 +93,7 @@ def _propose_other_rules(trace: Trace, spec: Spec) -> Iterator[OtherRules]:
         with suppress(TidegaugeError):
             base = load_at_trace_bounds(trace, spec, file)
             if base and (source := base.protocol_source.with_settings(merged_features)) != spec.protocol_source:
+                # A fix that the base does not need repairs a change of this spec's, so it comes before the base.
                 inherited_fixes = {fix.name for fix in traits_of(source).known_fixes(actions)}
                 yield from (fix for fix in fixes if fix.name not in inherited_fixes)
                 fixes = [fix for fix in fixes if fix.name in inherited_fixes]
@@ -143,6 +146,7 @@ def _select_departures(rules: OtherRules, replay: CrossReplay) -> list[Departure
     earliest, *later = (
         departure for departure in in_shared_actions if (departure.number + 1, departure.blocked) not in blocking_pairs
     )
+    # If the rules refuse some step before the blocked one, report that step as the first that cannot happen.
     refused_steps = (
         departure.number for departure in departures if departure.after is None and departure.number > earliest.number
     )
@@ -169,10 +173,12 @@ def _replay_for_departures(rules: OtherRules, replay: CrossReplay) -> Iterator[D
             changed_cells = (cell for cell, value in enumerate(after) if value != trace.states[number - 1][cell])
             if replay.states_agree(after, state) or not replay.shared.keys() >= set(changed_cells):
                 continue  # a variable that these rules lack may record the same fact in another way
+            # Put the other rules' effect into the trace's state, and go on under the trace's own rules.
             blocked, is_violated = replay_remaining_steps(trace, number, replay.as_own(state, after))
             if not is_violated:
                 yield Departure(rules, replay, number, before, step, state, blocked)
         elif not replay.is_invisible_step(trace_step, state, after):
+            # The rules refuse or lack the step. A step that they lack counts only if it changes a shared variable.
             yield Departure(rules, replay, number, before, step)
         state = replay.as_theirs(after, state)
 

@@ -58,6 +58,8 @@ def diagram_of(
         return None
     mentioned_names = [name for flight in flights for name in _channel(flight.message)]
     mentioned_names += [name for row in rows for event in row if isinstance(event, Note) for name in event.over]
+    # A lane and a message may spell a name in different case. A lane without a log (`cells`) is drawn only if a message
+    # or a note mentions it.
     spellings = {name.casefold(): name for name in mentioned_names}
     lane_names = [lane.name for lane in lanes if lane.cells is not None or lane.name.casefold() in spellings]
     participants = tuple(
@@ -70,11 +72,13 @@ def follow(trace: Trace) -> tuple[list[Flight], list[tuple[Event | Note, ...]]]:
     """Return all messages in the order of sending, and the events of each step."""
     flights: dict[Flight, None] = {}
     rows: list[tuple[Event | Note, ...]] = []
+    # Each open flight is kept with the model's entry for it, which can tell whether a step receives the message.
     in_flight: dict[Flight, InFlight] = {}
     for number, state in enumerate(trace.states):
         step = trace.steps[number - 1] if number else None
         step_drawing = drawn_step(trace.protocol, step, trace.states[number - 1], state) if step else ()
-        # `telling.answer` calls the model's display code. An error there becomes a note in the diagram.
+        # `telling.answer` calls the model's display code. It takes a label for errors, the function, a check of the
+        # result, and the arguments. An error there becomes a note in the diagram.
         try:
             telling.answer(
                 "following the messages",
@@ -99,8 +103,10 @@ def follow(trace: Trace) -> tuple[list[Flight], list[tuple[Event | Note, ...]]]:
         starts = [flight for flight in in_flight if flight not in before]
         rows.append(tuple(_order_events(step_drawing, ends, starts, number)))
         flights |= dict.fromkeys((*(event.flight for event in rows[-1] if isinstance(event, Event)), *starts))
+        # A lost message is not late if later messages are expected to make it obsolete.
         for flight in (flight for flight in ends if not (flight.is_lost and before[flight].may_be_skipped)):
             flight.is_late = any(_overtakes(other, flight) for other in flights)
+    # Add the messages of explicit `Messages` variables. A step's receipts come before its other events.
     declared, events = declared_flights(trace)
     for flight in declared:
         flight.is_late = any(_overtakes(other, flight) for other in (*flights, *declared))
@@ -131,12 +137,15 @@ def _match_flights(
     in_flight: dict[Flight, InFlight] = {}
     for pending in pending_messages:
         matches = [old for old in before if old.message == pending.message and old not in in_flight]
+        # A response may be received piece by piece. Its remainder differs in text, but was sent at the same time.
         if pending.has_parts:
             matches += [
                 old
                 for old in before
                 if old.ended and before[old].has_parts and _channel(old.message) == _channel(pending.message)
             ]
+        # For an uncertain message, the state does not say whether it was sent. So it starts a flight only if the step
+        # draws a message between the same participants.
         if waiting := [old for old in matches if old.ended is None]:
             in_flight[waiting[0]] = pending
         elif not pending.is_uncertain or _channel(pending.message) in channels:

@@ -52,9 +52,11 @@ def declared_flights(trace: Trace) -> tuple[list[Flight], list[tuple[_Row, _Row]
         initial = [
             letter for letter, copies in count_messages(protocol, trace.states[0]).items() for _ in range(copies)
         ]
+        # Step 0 sends the messages that are in the network initially, and does nothing else.
         tracker.record_step(0, Traffic([], [], initial, [], ""), ())
         for number, step in enumerate(trace.steps, start=1):
             transition = protocol, step, trace.states[number - 1], trace.states[number]
+            # `traffic` lists what the step receives, reads, sends and removes, and `actors` names who takes it.
             tracker.record_step(number, traffic(*transition), actors(*transition))
     return tracker.finish_flights(), tracker.rows
 
@@ -66,6 +68,7 @@ class _FlightTracker:
 
     def __init__(self, trace: Trace) -> None:
         self._protocol = trace.protocol
+        # For each step, item 0 has its receipts, and item 1 has its losses and sends.
         self.rows: list[tuple[_Row, _Row]] = [([], []) for _ in trace.states]
         self._in_network: dict[Letter, list[Flight]] = {}  # one for each copy, the oldest first
         self._flights: list[Flight] = []
@@ -77,6 +80,7 @@ class _FlightTracker:
             receiver = name_endpoint(self._protocol, letter, RECEIVER)
             if not receiver or receiver in actors or RECEIVER in letter.kind.ends:  # others only look at it
                 self._receive(number, letter, receiver or [*actors, letter.variable][0])
+        # Receipts have ended their flights above, so a removed message whose flight is still open was lost.
         for letter in step_traffic.removed:
             flight = self._in_network[letter].pop(0)
             if flight.ended is None:

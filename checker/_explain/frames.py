@@ -219,6 +219,7 @@ def with_recovery_attempt(timeline: Timeline, trace: Trace) -> Timeline:
     ]
     diagram = timeline._diagram and diagram_of(extended_trace, [drawn_lane.lane for drawn_lane in frames[0].lanes], ())
     if disabled:
+        # The disabled step changes nothing, so its frame repeats the last state without highlights.
         name = step_text(trace.protocol, disabled)
         lanes = tuple(DrawnLane(drawn_lane.lane) for drawn_lane in frames[-1].lanes)
         frames.append(Frame(len(frames), name, f"Stuck: {name} is disabled.", lanes, (), frames[-1].values))
@@ -257,6 +258,7 @@ def key_step(trace: Trace, timeline: Timeline) -> tuple[int | None, str]:
     histories = lost_records(timeline, trace)
     if timeline.cause or histories:
         return (timeline.cause or histories[0]).step, " ".join(history.text for history in histories)
+    # The turning point is the step after which the violation can no longer be avoided.
     turning = turning_point(trace)
     if turning is None or turning.step == len(trace.steps):
         return None, ""
@@ -279,6 +281,7 @@ def describe_log_damage(timeline: Timeline, trace: Trace) -> Iterator[tuple[str,
     """
     if timeline.reason is None:
         return
+    # The bindings are the values for which the invariant fails, such as `replica = B, offset = 1`.
     names = {binding.shown for binding in timeline.reason.bindings}
     logs = {
         drawn_lane.lane.name: drawn_lane.lane.cells or ()
@@ -287,6 +290,7 @@ def describe_log_damage(timeline: Timeline, trace: Trace) -> Iterator[tuple[str,
     }
     if (offset := _find_failing_offset(timeline.reason)) is not None:
         cell_by_log = {name: cells[offset] for name, cells in logs.items() if offset < len(cells)}
+        # `identity` names a record with its epoch, as in `m0 e0`. Two names at one offset mean that logs diverge.
         if len(set(map(identity, cell_by_log.values()))) > 1:
             for name, cell in cell_by_log.items():
                 if cell.meaning and not cell.mark:  # a block such as `del` names no record
@@ -296,6 +300,7 @@ def describe_log_damage(timeline: Timeline, trace: Trace) -> Iterator[tuple[str,
             return
     for history in lost_records(timeline, trace):
         when = f"in step {history.step}" if history.step else "before the start"
+        # A copy is one stay of the record in a log. A log lacks the record if every stay has ended, or there was none.
         lacking = [name for name, copies in history.copies.items() if all(copy.lost for copy in copies)]
         for name in lacking:
             if name in logs or (not logs and len(lacking) == len(history.copies)):
@@ -346,6 +351,7 @@ def _cells(lanes: Iterable[DrawnLane]) -> Iterator[CellText]:
 
 
 def _build_initial_frame(trace: Trace) -> Frame:
+    # `drawn` gives the lanes of a state, and `_declared` hides the variables that only proofs need.
     lanes = tuple(DrawnLane(lane) for lane in drawn(trace.protocol, trace.states[0]))
     return Frame(0, "", START, lanes, (), tuple(show_state(trace.protocol, trace.states[0], _declared=True)))
 

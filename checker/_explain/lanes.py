@@ -50,6 +50,7 @@ class Lanes:
         self._sizes = _measure_lanes(self._timeline, width)
 
     def __call__(self, number: int, margin: str) -> Iterator[Line]:
+        """Yield the lines to print below a step. The printer calls this with 0 before the first step."""
         if number == 0:
             yield from self.legend()
         if number >= self._first_drawn_frame:
@@ -62,6 +63,7 @@ class Lanes:
             yield from _Row(drawn, before[drawn.lane.name], self._sizes, self._affected_records).lines(margin)
 
     def _select_lanes(self, frame: Frame, before: dict[str, Lane]) -> list[DrawnLane]:
+        # A participant without a log, such as the controller, has None for its cells and is not drawn here.
         log_lanes = [drawn for drawn in frame.lanes if drawn.lane.cells is not None]
         if self._full or frame is self._timeline.frames[-1]:
             return log_lanes
@@ -140,6 +142,7 @@ class _Row:
     def lines(self, margin: str) -> Iterator[Line]:
         """Yield the log, on several lines if it is too long for one, with the badges beside or below it."""
         indent = len(margin) + self.sizes.name + 2
+        # A block takes three columns besides its text: two for brackets, and one for `+` or `-`.
         per_line = max(1, (self.sizes.width - indent) // (self.sizes.signs + self.sizes.block + 3))
         heads = [plain(margin), self._styled(f"{self.drawn.lane.name:{self.sizes.name}}  ", Style.PLAIN)]
         starts = range(0, self.sizes.slots, per_line) or range(1)
@@ -156,6 +159,7 @@ class _Row:
             yield from self._draw_marks(end)
 
     def _draw_marks(self, position: int) -> Iterator[Piece]:
+        # Each kind of mark has its own column between two blocks, so marks at one offset do not hide each other.
         marks = self.drawn.lane.marks[: self.sizes.signs]
         for row, mark in enumerate(marks):
             style = Style.CHANGED if row in self.drawn.moved_marks else Style.PLAIN
@@ -207,6 +211,7 @@ class _Row:
             yield self._styled(badge.text, self._badge_style(badge))
 
     def _badge_style(self, badge: Badge) -> Style:
+        # The other roles keep their colours even when they are new, since those colours have a meaning.
         is_news = badge in self.drawn.fresh_badges and badge.role in (Role.NOTE, Role.MEMBER)
         return Style.CHANGED if is_news else BADGES[badge.role]
 
@@ -232,6 +237,7 @@ def tell_in_full(
     drawn = Lanes(traces[0], telling.width, telling.full) if lanes else nothing_else
     cause = next(filter(None, map(cause_of, traces)), None)
     yield from tell_with_cause(traces, about, within, telling, cause, drawn)
+    # The summary tells the history of a lost record, or else names a step that was decisive.
     _, summary = key_step(traces[0], replace(without_diagram(traces[0], about), cause=cause))
     if summary:
         yield BLANK

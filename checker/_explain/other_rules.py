@@ -36,6 +36,7 @@ class CrossReplay(Beside):
     def find_counterpart(self, trace_step: Step, state: State, after: State) -> Step | None:
         """The other's step of that name or, for a custom action, one that leads from `state` to the trace's `after`."""
         if trace_step.action in self.other.action_named:
+            # `twin` finds the other protocol's step with the same action and arguments.
             return self.twin(trace_step)
         steps = successors(self.other, state) if is_user_step(self.trace.protocol, trace_step) else ()
         return next((step for step, other_state in steps if self.states_agree(after, other_state)), None)
@@ -74,6 +75,7 @@ def pair_trace_with_spec(trace: Trace, other: Spec) -> CrossReplay:
     if not (
         other.code or other.queries or other.unbounded or any(is_user_step(protocol, step) for step in trace.steps)
     ):
+        # An excerpt is the protocol with only this invariant and these steps. Not every model can build one.
         excerpt = traits_of(other.protocol_source).excerpt(
             trace.predicate.name, {step_text(protocol, step) for step in trace.steps}
         )

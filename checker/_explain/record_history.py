@@ -55,6 +55,7 @@ def identity(cell: CellText) -> str:
 
 def record_history(record: str, states: Sequence[Sequence[Lane]]) -> RecordHistory | None:
     """The history of `record` as the lanes draw it, for a protocol that does not say where its records are."""
+    # Regroup the lanes by participant. A lane's cells are the records of its log, or None if it has no log.
     logs = [lanes for lanes in zip(*states, strict=False) if lanes[0].cells is not None]
     logs = [lanes for lanes in logs if lanes[0].marks] or logs  # unlike a log, a consumer has no high watermark
     statuses = [{status for lane in state for status in _read_statuses(lane, record)} for state in states]
@@ -66,6 +67,8 @@ def record_history(record: str, states: Sequence[Sequence[Lane]]) -> RecordHisto
 
 def read_record_history(trace: Trace, record: str) -> RecordHistory | None:
     """The history of `record`, named as in the lanes, from the states of a protocol that says where its records are."""
+    # For each record, by its name without the epoch, the protocol gives conditions on a state: that the record is
+    # acknowledged, that it is committed, and for each replica that it stores the record or is down.
     record_conditions = trace.protocol._records().get(record.split()[0]) if trace.protocol._records else None
     if record_conditions is None:
         return None
@@ -87,6 +90,7 @@ def _build_history(record: str, statuses: Sequence[set[str]], holdings: Mapping[
     """None if the record was never acknowledged or committed, or if it ends up in every log."""
     if all(holding[-1][0] for holding in holdings.values()):
         return None
+    # Prefer the acknowledgement, since that is the promise to the client which a loss breaks.
     for status in ("acknowledged", "committed"):
         for step in (step for step, step_statuses in enumerate(statuses) if status in step_statuses):
             return RecordHistory(

@@ -119,6 +119,7 @@ class _TracePrinter:
             yield from self._format_initial_state()
         yield from self._note_omitted_steps(1, first - 1)
         for number in range(first, last + 1):
+            # A counterexample to liveness may end in a cycle, and `loop` is the number of the state where that begins.
             if self.trace.loop == number - 1:
                 yield line("Cycle:", Style.HEADING)
             yield from self._format_step(number)
@@ -170,6 +171,7 @@ class _TracePrinter:
         return f"{number:{self._number_width}}  ", Style.FAINT
 
     def _list_values(self, number: int) -> list[tuple[str, str]]:
+        # `_declared` hides the variables that only proofs need.
         return show_state(self.trace.protocol, self.trace.states[number], _declared=True)
 
     # Variables
@@ -240,6 +242,7 @@ class _TracePrinter:
         yield from self._format_labelled("property", [trace.predicate.summary])
         yield from self._format_labelled("fails for", [reason.bindings_text])
         yield from self._format_labelled("failing", [reason.condition, reason.where])
+        # A comparison that quotes the source would only repeat the rows "failing" and "values".
         if not reason._is_quoted:
             yield from self._format_labelled("false", [reason.comparison])
         yield from self._format_labelled("missing", reason.missing)
@@ -272,6 +275,7 @@ def _summarise_traces(traces: Sequence[Trace], about: str) -> str:
     # a liveness property
     if traces[0].is_about_runs:
         return f"{names} {agreeing(len(traces), 'are')} violated in {about}: {_describe_liveness_failure(traces[0])}."
+    # The trace leads to a witness, a condition that some run must reach.
     if not traces[0].is_counterexample:
         return f"{names} {agreeing(len(traces), 'are')} reached in {about}, in {steps_text(count)}."
     are = agreeing(len(traces), "are")

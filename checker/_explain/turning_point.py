@@ -34,6 +34,7 @@ class TurningPoint:
 def turning_point(trace: Trace, most_states: int = MOST_STATES) -> TurningPoint | None:
     """The turning point, or none if there is no step to name: the initial state violates the invariant, the violation
     was never avoidable, or nothing that the failing part reads ever changed."""
+    # A liveness property (`is_about_runs`) is violated by a whole run, so there is no bad state to avoid.
     if not trace.is_counterexample or not trace.steps or trace.is_about_runs:
         return None
     if isinstance(trace.predicate, StepInvariant):  # the last step is the violation itself
@@ -92,6 +93,7 @@ class _EscapeSearch:
                 on_path.discard(state)
                 path.pop()
             elif after in on_path or not self._can_go_on(after):
+                # The run can loop forever or ends here, and has not violated the invariant.
                 return True
             else:
                 on_path.add(after)
@@ -117,6 +119,7 @@ class _EscapeSearch:
 
 def _find_last_change(trace: Trace) -> int:
     """The last step that changed a value the failing part looks at; 0 if none did."""
+    # The readings are the variables that the failing part of the invariant reads.
     paths = {reading.path for reading in trace.reason().readings}
     values_by_state = [
         [value for path, value in show_state(trace.protocol, state) if path in paths] for state in trace.states

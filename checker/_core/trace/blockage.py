@@ -85,7 +85,10 @@ def never_text(stall: Stall) -> str:
     # An `unmarked` step is the user's, and is not counted as benign here since it is not marked fair.
     suspects = (_Suspect(step, state) for step in runs.clause.unmarked if evaluate(step.enabled, state))
     helpful_actions = (
-        suspect.step.action for suspect in suspects if _distance_to_progress(runs, state, stall.states[state], suspect)
+        # If forcing such a step raises the rank, the user may only have forgotten that mark.
+        suspect.step.action
+        for suspect in suspects
+        if _distance_to_progress(runs, state, stall.states[state], suspect)
     )
     text = f"{runs.clause.setting}, {missed_subgoal.summary}.{futile_text(stall)}"
     if name := next(helpful_actions, None):
@@ -136,6 +139,7 @@ def obstacles(stall: Stall, steps: Sequence[Step], history: Sequence[State], usu
 
     `steps` and `history` are those of the trace. It ends in a stuck state if `is_stuck`, and otherwise in a cycle.
     """
+    # Each step of the trace, paired with the state before it, is a suspect too.
     culprit = next(_find_culprits(stall, [*map(_Suspect, steps, history)], usual), None)
     is_in_stall = culprit and culprit.state in stall.states  # and not only in the trace before the stall
     target_state = culprit.state if culprit and is_in_stall else _sort_by_progress(stall)[0]
@@ -149,6 +153,8 @@ def obstacles(stall: Stall, steps: Sequence[Step], history: Sequence[State], usu
         if is_in_stall and is_stuck:
             attempt += (culprit.step,)
         return Obstacle(text, attempt, changed=culprit.step)
+    # Point only at a line of the user's. In an edited copy of Kafka's model, the false guard may itself be unedited. If
+    # Kafka takes the step there, an edit elsewhere has made that guard false.
     place = culprit.place if usual.is_users(culprit.place) else None
     if usual.edits and usual.takes(culprit.step, culprit.state):
         place = usual.edits.responsible_edit(culprit.step.action, culprit.place)
@@ -195,6 +201,7 @@ def _find_culprits(stall: Stall, trace_steps: Sequence[_Suspect], kafka: Usual) 
     # An effect is to blame if it differs from Kafka's, and the step is futile or only Kafka's leads higher.
     for suspect in (*futile_steps, *enabled_steps, *trace_steps[::-1]):
         in_design = runs.apply_step(suspect.step, suspect.state)
+        # `after` gives None if Kafka disables the step, and then there is no effect to compare.
         in_kafka = kafka.after(suspect.step, suspect.state, in_design) or in_design
         if in_kafka == in_design:
             continue
@@ -218,6 +225,7 @@ def _find_culprits(stall: Stall, trace_steps: Sequence[_Suspect], kafka: Usual) 
         return (1, suspect.state != states[0], is_irrelevant, disturbed_count, len(suspect.unmet))
 
     # If a step is futile or was deleted, that is the fault. Ignoring a guard of Kafka's would only get around it.
+    # `kafka.other` is Kafka's protocol, and `kafka.own` is the user's.
     only_user_guards = futile_steps or kafka.other.action_named.keys() - kafka.own.action_named.keys()
     suspects = (
         suspect
@@ -249,6 +257,7 @@ def _find_nearly_enabled(
             if 0 < len(unmet) <= _MAX_FALSE_CONDITIONS and (step.number, unmet) not in seen:
                 seen.add((step.number, unmet))
                 places = [_find_user_line(parts[part].formula, state, kafka) or parts[part].place for part in unmet]
+                # A line of Kafka's sorts first, so the user is blamed only if every false condition is theirs.
                 yield _Suspect(step, state, unmet, min(places, key=kafka.is_users))
 
 
@@ -257,6 +266,7 @@ def _distance_to_progress(runs: FaultFreeRuns, start: State, rank: int, forced: 
 
     A `forced` step is taken first, and its false conditions are ignored from then on.
     """
+    # A forced step may assign a value that is out of range. That counts as no progress.
     with suppress(ModelFault):
         ignored_conditions: tuple[Expr, ...] = ()
         if forced:
@@ -314,6 +324,7 @@ def _describe_obstacle(
             value += f" (since step {last_change(path)})"
         values.append(value)
 
+    # This sentence names the user's line that makes the step differ from Kafka's. It replaces the quoted guard.
     difference = kafka.difference(step, state, place)
     text = step_text(protocol, step)
     if unmet:

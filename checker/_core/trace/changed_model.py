@@ -23,6 +23,7 @@ def replay_changed(protocol: Protocol, start: object, follow: Callable[[State], 
     """
     matching_states = [state for state in protocol.initial if _is_extension_of(to_json(protocol, state), start)]
     failures = []
+    # `follow` replays the stored steps, and raises `StaleTraceError` if they no longer apply or reach their goal.
     for state in matching_states or protocol.initial:
         try:
             return follow(state)

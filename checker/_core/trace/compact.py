@@ -28,6 +28,7 @@ def render(trace: Trace, document: dict[str, Any]) -> str:
     header = {key: value for key, value in document.items() if key not in (*DERIVED, "steps")} | {"schema": SCHEMA}
     if start := trace.protocol.initial.index(trace.states[0]):
         header["start"] = start
+    # The JSON is laid out by hand, so that each key and each step takes exactly one line.
     lines = [f" {json.dumps(key)}: {json.dumps(value)}," for key, value in header.items()]
     steps = ",\n".join(f"  {json.dumps(step_text(trace.protocol, step))}" for step in trace.steps)
     return "\n".join(["{", *lines, ' "steps": [', steps, " ]", "}\n"])
@@ -85,6 +86,7 @@ def replayed(document: dict[str, Any], protocol: Protocol, predicate: Predicate)
     """
     texts = document["steps"]
     start = document.get("start", 0)
+    # A counterexample to liveness may end in a cycle, which returns to the state with this index.
     loop = document.get("loop")
     if not isinstance(texts, list) or not all(isinstance(text, str) for text in texts):
         raise TraceError("steps is not a list of strings")

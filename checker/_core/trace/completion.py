@@ -17,7 +17,8 @@ def completed(trace: Trace) -> Trace:
     """Add the step that violates a step invariant, or that takes the wanted action. Other traces stay as they are."""
     invariant = trace.predicate
     if isinstance(invariant, ActionWitness) and trace.is_counterexample:
-        # The goal is that an action is taken, so add its first enabled step.
+        # The goal is that an action is taken. `is_counterexample` only says that the predicate is false at the end, so
+        # here the goal is not met yet. Add the action's first enabled step.
         enabled_steps = [
             step for step in trace.protocol.steps if step.action == invariant.name and enabled(step, trace.states[-1])
         ]

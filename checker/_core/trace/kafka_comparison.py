@@ -110,6 +110,7 @@ class CallRecorder:
             self._return_lines.setdefault(frame.f_locals["self"], caller.f_lineno)
         if event != "return" or not caller:
             return
+        # Skip the calls to and from the modelling language itself, which only build expressions.
         if is_language(code.co_filename) or is_language(caller.f_code.co_filename):
             return
         value = self._format_value(result)
@@ -128,6 +129,7 @@ class CallRecorder:
 
     def _is_reached(self) -> bool:
         """Whether this state takes the branch that is being staged. Staging runs every branch."""
+        # The last draft is the step that is being built, and its scope is the condition of the enclosing branches.
         return bool(drafts and evaluate(drafts[-1]._scope, self._state, self._memo))
 
     def _format_value(self, value: Any) -> str:
@@ -189,10 +191,13 @@ class Usual(Beside):
         self.edits = None
         if spec and spec.code:
             self._code = spec.code
+            # `spec.code` lists the user's Python files, and a source is a protocol that is not yet staged. Its traits
+            # answer questions about the model, here how to put shipped rules in place of that code.
             traits = traits_of(spec.protocol_source)
             base_source = traits.without_code(spec.document) or spec.protocol_source
             # If the spec still selects a user's rule or feature, take the first alternative to it.
             base_source = next((choice.source for choice in traits_of(base_source).other_choices()), base_source)
+            # Send anything that the model prints to standard error, and allow states that are too large for a search.
             with prints_aside(), sized_for_proofs():
                 kafka_protocol = base_source.protocol()
                 self.edits = traits.edits()
@@ -204,6 +209,7 @@ class Usual(Beside):
         The custom variables, which Kafka lacks, have their values from `own`.
         """
         kafka_step = self.twin(step)
+        # Variables that only Kafka has get their initial values.
         before = self.as_theirs(state, self.other.initial[0])
         if kafka_step and enabled(kafka_step, before):
             return self.as_own(apply(self.other, kafka_step, before), own)
@@ -226,6 +232,7 @@ class Usual(Beside):
 
         Empty if none is found.
         """
+        # A `guard` is given only for a disabled step, which leaves the state as it is.
         after = state if guard else apply(self.own, step, state)
         kafka_step = self.twin(step)
         kafka_after = self.after(step, state, after)
@@ -239,6 +246,7 @@ class Usual(Beside):
                 cause.place.portable for cause in self.edits.find_deviations([step], [state, after]) if not cause.text
             ]
             return f"The edit at {' and '.join(lines)} changes its effect."
+        # Kafka's step runs no file of the user's, so only its results are recorded.
         kafka_calls = CallRecorder(self.other, kafka_step, self.as_theirs(state, self.other.initial[0]), ())
         blamed_lines = CallRecorder(self.own, step, state, self._code).blame_lines(
             after, after if guard else kafka_after, kafka_calls

@@ -35,6 +35,7 @@ def refutes(
     # A recovery property is violated by a last state from which no fault-free run recovers.
     if isinstance(liveness, Recovery):
         return loop is None and stall_at(protocol, liveness, states[-1]) is not None
+    # Without a loop, a trace can refute only the claim that the goal stays reachable, which needs no fairness.
     if loop is None:
         return not liveness.wants_fairness and _is_trap(protocol, liveness, states[-1])
     # The loop must close and be fair, and then the goal must be missed as the property forbids.
@@ -48,6 +49,7 @@ def refutes(
         return False  # the run stops, although it could go on
     if liveness.undisturbed and not all(map(partial(awaited, protocol), steps[loop:], states[loop:])):
         return False
+    # One miss in the loop refutes "eventually always". The other properties need a miss in every state of the loop.
     if liveness.course is Course.EVENTUALLY_ALWAYS:
         return any(misses_goal[loop:])
     return all(misses_goal[loop:]) and (

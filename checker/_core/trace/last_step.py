@@ -18,6 +18,7 @@ def holds_on_arrival(predicate: Predicate, before: State | None, state: State, m
     `memo` caches the values of subexpressions in `state`.
     """
     if isinstance(predicate, StepInvariant):
+        # `pair` joins both states into the one that the relation reads. No step leads to the initial state.
         return before is None or bool(evaluate(predicate.relation.expr, predicate.pair(before, state)))
     # The goal that an action is taken. Its formula is the action's guard, so it is about the state before.
     if isinstance(predicate, ActionWitness):
@@ -28,4 +29,5 @@ def holds_on_arrival(predicate: Predicate, before: State | None, state: State, m
 def violating_step(protocol: Protocol, invariant: StepInvariant, state: State) -> Step | None:
     """The first step from the state that violates the invariant."""
     memo: Memo = {}
+    # `violation(step)` is the condition on a state under which taking that step breaks the invariant.
     return next((step for step in protocol.steps if evaluate(invariant.violation(step), state, memo)), None)

@@ -110,6 +110,7 @@ def explain_guard_as_written(protocol: Protocol, step: Step, state: State) -> Re
     reason = obstacle(protocol, step, state)
     if not reason._is_quoted:
         return reason
+    # The formula has lost the names of locals, so run the step's Python again and record what each line reads.
     execution = Execution(protocol, step, state)
     if not execution.false_argument:
         return reason
@@ -252,6 +253,7 @@ def descend_to_false_part(
     premises: list[Formula] = []
     while (part := _failing_part(formula, state)) is not None:
         if formula.shape is Shape.IMPLIES and not bindings:
+            # The two parts of an implication are its premise and its consequence.
             premises.append(formula.parts[0])
         formula = part
         bindings += part.bindings
@@ -323,6 +325,7 @@ def find_deciding_cells(root: Expr, state: State) -> frozenset[int]:
             decisive_parts = (part for part in parts if memo[part] == value)
             parts = (min(decisive_parts, key=lambda part: len(cells[part])),)
         cells[node] = frozenset().union(*(cells[part] for part in parts))
+        # A `READ` is a leaf that reads one cell, and its `value` is that cell's number.
         if node.op is Op.READ:
             cells[node] |= {node.value}
     return cells[root]
@@ -421,6 +424,7 @@ def _find_blamed_part(expr: Expr, state: State) -> tuple[Expr, bool]:
 def _format_operand(protocol: Protocol, expr: Expr, other: Expr) -> str:
     """One side of a comparison. A constant is named as the variable that it is compared with would be."""
     if expr.op is Op.CONSTANT and other.op is Op.READ:
+        # States store every value as an integer. The cell's domain turns that back into a name, such as `B`.
         domain = protocol.cells[other.value].domain
         value = expr.value
         return domain.show(value) if domain.low <= value <= domain.high else shown_outside(domain, value)

@@ -110,6 +110,7 @@ class FaultFreeRuns:
         queue = sorted((-self.rank(start), 0, start) for start in starts if start not in excluded)
         seen = {*excluded, *(start for *_, start in queue)}
         while queue:
+            # raises `LimitReached` if the check has to stop, as at its time limit
             want_time()
             negated_rank, _, state = heappop(queue)
             yield state, -negated_rank
@@ -132,6 +133,7 @@ class FaultFreeRuns:
             ranks[state] = rank
             if len(ranks) > MOST_STATES:
                 raise UndecidedTraceError(f"more than {MOST_STATES:,} states follow the trace, so it may not be stuck")
+        # Test this last, since a recovery that is found is real even if other runs meet a bound.
         if any(map(self.evaluator_for(self.clause.at_bound), ranks)):
             raise UndecidedTraceError("a bound stops the recovery after the trace, so it may not be stuck")
         return ranks

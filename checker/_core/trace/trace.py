@@ -55,9 +55,9 @@ class Trace:
     _spec: Spec | None = field(default=None, compare=False, repr=False, kw_only=True)
     #: A cache of the obstacles, which take a search to find, by property and states. Releases have it by this name.
     _guards: dict[object, Obstacle] = field(default_factory=dict, compare=False, repr=False, kw_only=True)
-    # a shorter trace may exist
+    # Whether a shorter trace may exist.
     _may_be_long: bool = field(default=False, compare=False, repr=False, kw_only=True)
-    # the spec's test run, if it is one
+    # The name of the scenario (a test run that the spec lists) from which the trace comes, if any.
     _scenario: str = field(default="", compare=False, repr=False, kw_only=True)
 
     @property
@@ -144,9 +144,11 @@ class Trace:
     def _obstacle(self) -> Obstacle:
         """Why a run that violates a liveness property makes no progress."""
         assert isinstance(self.predicate, LivenessProperty)
+        # `replace` shares the cache between copies of a trace, so the key has to tell those copies apart.
         key = (self.predicate.expr, self.states, self.loop, bool(self._spec))
         if key not in self._guards:
             cycle = self.states[-1 if self.loop is None else self.loop :]
+            # A cycle is presented as a stall too, so that one search for obstacles serves both kinds of trace.
             stall = self._stall or stall_of_cycle(self.protocol, self.predicate, cycle)
             find_obstacle = partial(obstacles, stall, self.steps, self.states, is_stuck=bool(self._stall))
             try:

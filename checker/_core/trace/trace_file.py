@@ -74,6 +74,7 @@ class StoredTrace:
     warning: str
 
     def __post_init__(self) -> None:
+        # Explanations read the spec from the trace. The class is frozen, which rules out a plain assignment.
         if self.trace._spec is None:
             object.__setattr__(self, "trace", replace(self.trace, _spec=self.spec))
 
@@ -185,6 +186,7 @@ def _model_entries(spec: Spec) -> dict[str, Any]:
 
     Only the Kafka rules that differ from the variant's are listed, so that a new mechanism changes no existing file.
     """
+    # For some features, the model may have fallen back to taking several steps as one. Record those, with the reasons.
     fallback = traits_of(spec.protocol_source).fallback()
     document = dict(spec.model_document())
     if fallback:
@@ -230,6 +232,7 @@ def load(path: Path, known: Known = NOTHING_KNOWN) -> StoredTrace:
     """
     document = _read_trace_document(path)
     try:
+        # `spec_for_trace` rebuilds a spec from the model and the bounds that the file names.
         return _attach_spec_files(
             _replay_document(document, spec_for_trace(document, known)), known, document.get("base")
         )
@@ -331,6 +334,7 @@ def _replay_document(document: dict[str, Any], spec: Spec, protocol: Protocol | 
     if document["schema"] == compact.SCHEMA:
         return StoredTrace(replace(compact.replayed(document, protocol, predicate), _may_be_long=may_be_long), spec, "")
     is_same_model = document["model_hash"] == model_hash(protocol, predicate.name)
+    # A trace from an earlier release may match the model as it was then. If so, replay it in that model.
     if not is_same_model and not has_fixed_protocol:
         older_spec = _find_uncorrected_spec(document, spec, predicate.name)
         if older_spec:
@@ -353,6 +357,7 @@ def _replay_document(document: dict[str, Any], spec: Spec, protocol: Protocol | 
     if states and states[0] in protocol.initial:
         trace = replay_from(states[0])
     else:
+        # The stored start is no initial state of today's model, so try today's initial states.
         trace = replay_changed(protocol, document["states"][0], replay_from, loop is not None)
     trace = replace(trace, _may_be_long=may_be_long, _scenario=str(document.get(_SCENARIO, "")))
     return StoredTrace(trace, spec, _compare_states(document, trace, states))

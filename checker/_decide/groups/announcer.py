@@ -51,6 +51,7 @@ class Announcer:
     def _list_open_questions(self) -> list[str]:
         verdicts = self._latest_verdicts.values()
         questions = [prop.name for prop in verdicts if prop.verdict is Verdict.INCONCLUSIVE]
+        # After a violation, larger sizes and caveats can no longer change the result.
         if any(prop.verdict is Verdict.VIOLATED for prop in verdicts):
             return questions
         # `is_about_runs` marks a temporal property or `Recoverability`, as opposed to an invariant.

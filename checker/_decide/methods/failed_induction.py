@@ -45,6 +45,7 @@ def explain_failed_step(check: BoundedCheck) -> None:
     if cause is None or certificate is None:
         return
     check.update_notes(failure=_describe_failure(check, cause))
+    # If the model is small and no proof is required, a search will soon decide it, so a CTI is not worth its cost.
     if not (check.exceeds_short_search or check.needs_proof):
         return
     if is_machine(check):
@@ -54,6 +55,7 @@ def explain_failed_step(check: BoundedCheck) -> None:
     from tidegauge.checker._core.results.certify.diagnosis import counterexample
 
     cti = None
+    # Go without a CTI if a number has too many values to encode for SAT. The user's prints go to standard error.
     with suppress(TooWide), check.clock.phase("finding the cause"), prints_aside():
         if dropped_lemmas := find_dropped_lemmas(check, certificate):
             cause = _find_first_cause(check, certificate, dropped_lemmas) or cause
@@ -90,6 +92,7 @@ def record_review(check: BoundedCheck, certificate: InductionCertificate) -> Non
                 predicate_name = cti.predicate.name if cti.predicate else "that every value is in its domain"
                 check.update_notes(failure=_describe_failed_step(check, cti.step, predicate_name), counterexample=cti)
                 break
+        # `checking` gives the command line that checks this spec.
         command = checking(check.spec).replace(" check ", " lemmas ", 1)
         first_problem_lines = proof_review.format_lines(max_claims=1)  # the other problems are only named
         check.update_notes(
@@ -130,6 +133,7 @@ def _find_first_cause(
     }
 
     user_actions = actions_with_user_code(protocol)
+    # Of the steps that differ only by renaming replicas, one is enough.
     distinct_steps = representative_steps(protocol, certificate)
     ordered_steps = sorted(distinct_steps, key=lambda step: step.action not in user_actions)
     step_failures = [*find_ctis(protocol, [*candidates.values()], ordered_steps, certificate.proved)]

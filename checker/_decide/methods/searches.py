@@ -1,18 +1,21 @@
-"""The breadth-first searches that a plan can run. Their traces are shortest ones, and a complete search decides
-everything.
+"""The breadth-first searches that a plan (a list of searches and proofs) can run. Their traces are shortest ones, and a
+complete search decides everything.
 
 They differ in what they look for, and in when they stop:
 
-    first_states         counterexamples among the first states, without reductions (the "short search")
+    run_short_search     counterexamples among the first states, without reductions
     search_large_model   a counterexample for every invariant, in a model that is known to be large
     try_complete_search  every state, if there are few enough
     search_all_states    every state
     search_remainder     only what induction has not proved, and the witnesses that have no trace
     try_remainder        the same within a budget, so that other searches and proofs may follow
 
-A witness is a condition that some run must reach. The searches yield evidence: `Reached` for a trace, `Exhausted` if a
-complete search found no trace, and `ActionsTaken` for the actions taken. They also yield their statistics as a
-`Counted`, whose `is_final` ends the plan.
+A witness is a condition that some run must reach. `check.with_coverage_goals` is the protocol with further witnesses,
+which show that its invariants are not vacuous.
+
+The searches yield evidence: `Reached` for a trace, `Exhausted` if a complete search found no trace, and `ActionsTaken`
+for the actions taken. They also yield their statistics as a `Counted`, whose `is_final` ends the plan. Evidence begins
+with its scope (the model and bounds for which it holds) and the properties that it decides, if any.
 """
 
 from __future__ import annotations
@@ -120,6 +123,7 @@ def search_all_states(check: BoundedCheck) -> Iterator[Evidence]:
     """Search every state, whatever is found on the way."""
     options = check.options
     if options.checkpoint or options.resume:
+        # A checkpoint records what was being checked, so that the search can be resumed later.
         options = replace(options, _origin=origin_of(check.spec, check.protocol, check.with_coverage_goals))
     summary, evidence = _search_and_collect(check, check.with_coverage_goals, options)
     yield summary
@@ -136,6 +140,7 @@ def search_large_model(check: BoundedCheck, budget: int) -> Iterator[Evidence]:
     if state_limit <= budget:  # leave a core to the background process
         workers -= 1
     names = frozenset(check.protocol.invariant_names)
+    # The search ends once every predicate in `_until` has a trace.
     options = replace(check.options, max_states=state_limit, workers=max(1, workers), _until=names)
     summary, evidence = _search_and_collect(check, check.with_coverage_goals, options)
     yield summary
@@ -188,6 +193,7 @@ def _search_and_collect(check: BoundedCheck, protocol: Protocol, options: Option
     clock = check.clock
     # `cluster` stands for the computers of a distributed search, and is None for a local search.
     with gathered(options, clock) as cluster:
+        # Fairness is about particular replicas, which symmetry reduction would confuse.
         symmetry_proof = None if protocol.wants_fairness else symmetry_report(protocol, options, clock)
         try:
             search = _run_search(cluster, protocol, symmetry_proof, options, clock, check.spec)
@@ -252,6 +258,7 @@ def _run_search(
     if (cached_count := cache.load(STATE_COUNT_KIND, key)) is not None:
         expected_states = int(cached_count)
     elif spec and spec.counts is not None:
+        # With symmetry, the search stores one state of each orbit (the states that differ only by renaming).
         expected_states = spec.counts.orbits if group_order > 1 else spec.counts.distinct
     if expected_states is not None:
         clock.observer.expecting(expected_states)

@@ -26,6 +26,8 @@ class TemplateGuesses:
     """The unrefuted guesses of one template. They are many, so only their atoms are encoded in the circuit."""
 
     def __init__(self, system: TransitionSystem, template: LemmaTemplate, samples: Array) -> None:
+        # `holds` encodes a condition as a Boolean circuit over the state. For each instance, the outputs are its
+        # premise, such as "this message is in flight", and then its atoms.
         roots = [
             system.state.holds(condition) for premise, atoms in template.instances for condition in (premise, *atoms)
         ]
@@ -50,6 +52,7 @@ class TemplateGuesses:
         """Return a row for each valuation of the atoms that some instance has in a sample where its premise holds."""
         rows = dict[bytes, None]()
         for values in np.split(self._evaluator.evaluate_table(samples), len(self._template.instances)):
+            # Row 0 is the premise, and `true_lanes` gives the samples in which it is true. Thin those out evenly.
             sample_indices = true_lanes(values[0])
             sample_indices = sample_indices[:: len(sample_indices) // _MAX_SAMPLES_PER_INSTANCE + 1]
             # Each 64-bit word holds an atom's values in 64 samples.
@@ -67,6 +70,7 @@ class TemplateGuesses:
             # The product counts, for each pair of literals, the rows in which both are false.
             both_false = rows_in_context.T @ rows_in_context
             false_counts = both_false.diagonal().tolist()
+            # Pair only literals that take both values. With any other, the pair says no more than a single literal.
             varying = [
                 literal
                 for literal, count in enumerate(false_counts)
@@ -77,6 +81,7 @@ class TemplateGuesses:
             new_clauses = sorted(clauses - unconditional) if len(rows_in_context) else []
             for clause in new_clauses:
                 guess = Guess(template, context, tuple((literal // 2, literal % 2 == 0) for literal in clause))
+                # This drops, for example, a guess that repeats its context or mentions nothing new in the design.
                 if guess.is_worth_trying:
                     yield guess
             if context is None:

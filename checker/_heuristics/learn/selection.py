@@ -109,6 +109,7 @@ class _Selection:
         # A goal that follows from the lemmas needs no induction of its own.
         to_prove = [*lemmas, *(goal for goal in goals if self._solver.is_satisfiable(-self._encode(goal)))]
         self._solver.add_facts(map(self._encode, goals))
+        # `add_guarded` takes the conjunctions to forbid, so a guess is given as its negation.
         self._selected = {guess: self._solver.add_guarded([[-self._encode(guess)]]) for guess in self._selected}
         self._supports = {}
         while len(self.declared) == declared_count:
@@ -210,6 +211,7 @@ class _Selection:
             self._selected[guess] = self._solver.add_guarded([[-self._encode(guess)]])
             self._causes[guess] = failed_obligation
             return
+        # No guess rules out the CTI, so nothing that is false after the obligation's step can be proved.
         successor = failed_obligation[1].apply(cti)
         violated_guesses = self._guesses_violated_in(successor)
         self._dropped.update(violated_guesses)

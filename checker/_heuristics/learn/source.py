@@ -87,9 +87,12 @@ def suggestion(
         used_names = {node.id for node in ast.walk(ast.parse(source)) if isinstance(node, ast.Name)}
         imports = ", ".join(name for name in _IMPORTS if name in used_names)
         source = f"from {writer.module} import {imports}\n\n{source}"
+        # Load the source as a user's file would be loaded. `adding` turns its functions into formulas, in a protocol
+        # that is stripped of its other lemmas.
         exec(compiled(ast.parse(source), "<string>", namespace), namespace)
         pasted_lemmas = adding(replace(protocol, lemma_sources=()), [namespace[name] for name in bodies]).lemmas
         if proof is None or not _proof_carries_over(protocol, proof, zip(learned.lemmas, pasted_lemmas, strict=False)):
+            # The certificate names what was proved. The other lemmas may become provable with the new ones.
             dropped_lemmas = [lemma for lemma in protocol.lemmas if lemma.name not in failed_proof.names]
             proof = extend_with_learned_lemmas(
                 protocol, goals, failed_proof, [*pasted_lemmas, *dropped_lemmas], options, clock
@@ -98,11 +101,13 @@ def suggestion(
     except (ModelError, SyntaxError):
         return None
     instruction = 'Save it as lemmas.py, and write own_invariants = "lemmas.py" in the spec:'
+    # Source that loops over one of the user's classes has to stand in the file that defines the class.
     if any(f" in {name}\n" in source for name in classes):
         instruction = f"Paste it above protocol(…), and pass lemmas=[{', '.join(bodies)}]:"
     elif spec.user_invariants is not None:
         instruction = f"Add it to {spec.user_invariants.path.name}:"
     text = f"With this source, induction alone succeeds at the bounds where these lemmas were learned. {instruction}"
+    # `in_domains` says that no step leaves a variable's range. `True` marks the suggestion as verified.
     proves_goals = proof.in_domains and {*proof.names} >= {goal.name for goal in goals}
     return Suggestion(text, source, True) if proves_goals else None
 
@@ -123,6 +128,7 @@ def _proof_carries_over(
     protocol: Protocol, proof: InductionCertificate, lemma_pairs: Iterable[tuple[Predicate, Predicate]]
 ) -> bool:
     """Return whether each predicate of the proof is declared in the protocol or equivalent to its pasted version."""
+    # In this symbolic state every variable is unknown, so an equivalence that is proved holds in all states.
     state = arbitrary(protocol.cells)
     available = {predicate.expr for predicate in (*protocol.lemmas, *protocol.invariants)}
     with SatSolver(state) as solver:
@@ -156,6 +162,7 @@ class _LemmaWriter:
         *other_disjuncts, conclusion = clause.args if clause.op is Op.OR else [clause]
         premises = [self._format_expr(negate(disjunct)) for disjunct in other_disjuncts]
         conclusion_text = _tidy_condition(self._format_expr(conclusion))
+        # Formatting has named each scalarset member that it met. Without any, there is nothing to quantify over.
         if not self._variables:
             return _tidy_condition(self._format_expr(clause))
         pairs = combinations(self._variables.items(), 2)
@@ -199,9 +206,11 @@ class _LemmaWriter:
         *container, key = cells[min(cells_read(expr))].path.parts
         flags = [cell.read() for cell in cells if [*cell.path.parts[:-1]] == container]
         summands = (choose(flag, constant(1), constant(0)) for flag in flags)
+        # Equal expressions are one object, so build the count and compare by identity.
         return isinstance(key, Key) and flags[0].sort == BOOL and expr is reduce(add, summands)
 
     def _format_constant(self, expr: Expr) -> str:
+        # A constant is an integer with a sort (its type). In a named domain, a negative integer stands for None.
         if (domain := self._domain_by_sort.get(expr.sort)) is None:
             return repr(bool(expr.value) if expr.sort == BOOL else int(expr.value))
         if expr.value >= 0 and isinstance(domain, Scalarset):
@@ -223,6 +232,7 @@ class _LemmaWriter:
         domain: Any = Record(**self._protocol.variables)
         keys = [self._format_constant(constant(part.code, part.domain.sort)) for part in parts if isinstance(part, Key)]
         length_tests = []
+        # A part is a key of a set or map, a slot (a position in a list), a record's field, or else a list's length.
         for part in parts:
             if isinstance(domain, Messages) and isinstance(part, Field) and cell.path.names[-1] == COPIES:
                 # This scalar counts messages in flight, which source code can read only through `count`.
@@ -291,6 +301,7 @@ class _ExplicitLemmaWriter(_LemmaWriter):
         text = super()._format_constant(expr)
         if text == "None":
             return "none"
+        # A plain file's dict stores a bool as an enum, whose members the explicit dialect writes in quotes.
         return repr(text) if expr.sort == DICT_FLAG.sort else text
 
     def _format_stored_cell(self, number: int) -> str:
@@ -332,4 +343,5 @@ class _ExplicitLemmaWriter(_LemmaWriter):
 def _tidy_condition(condition: str) -> str:
     """Drop needless parentheses, and write `not x in s` as `x not in s`."""
     node = ast.parse(condition, mode="eval").body
+    # A conditional expression needs its parentheses after the `if` of a comprehension.
     return condition if isinstance(node, ast.IfExp) else re.sub(r"\bnot (\w+) in ", r"\1 not in ", ast.unparse(node))

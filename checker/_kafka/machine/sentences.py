@@ -24,6 +24,7 @@ def describe_edited_step(
     Return three things: its actor, or "" for a fault; the state after the original's step, or None if the original's
     sentence does not fit; and the sentences on what the edit does besides.
     """
+    # The pair has both protocols. A state is a tuple of integers (cells), and `shared_cells` are those that both have.
     copy = pair.copy
     action = copy.action_named.get(step.action)
     if not action or action.describe or action.name not in pair.edited_actions:
@@ -52,6 +53,7 @@ def describe_edited_step(
     if leave_phrases:
         extra_sentences += f" But the edit leaves {listed(leave_phrases)}."
 
+    # The twin is the original's step with the same action and arguments.
     original_step = pair.twin(step)
     # The original's sentence fits if its step has the same result, or could be taken here too.
     is_like_original = original_after == after or (original_step and evaluate(original_step.enabled, before))

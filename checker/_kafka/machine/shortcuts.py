@@ -88,6 +88,7 @@ def list_shortcuts(pair: MachinePair) -> Iterator[Shortcut]:
     acceptance = invariant(accepts_only_standing_requests)
     staged = protocol("rules", variables=pair.copy.variables, actions=[], invariants=[rule, acceptance])
     violation, accepts_outdated = (cast("StepInvariant", claim).violations() for claim in staged.invariants)
+    # These are the positions in the state that say, for each replica, whether its request stands.
     flags = cells_of(pair.copy, "replicas.proposal.stands")
     all_standing = {flag.number: ex.TRUE for flag in flags}
     for action in pair.base.forgets_requests:
@@ -102,6 +103,8 @@ def list_shortcuts(pair: MachinePair) -> Iterator[Shortcut]:
         # `breaches` serves a check at these bounds. `rule` and `exemption` say the same for a proof for all sizes.
         yield Shortcut(action, variable, harm, breaches, rule, exemption, _LEMMAS, _FURTHER_LEMMAS.get(action))
     if pair.base.forgets_requests:
+        # A step is exempt if it satisfies the exemption from every state. Here the rule is its own exemption, so
+        # nothing else excuses a step. No lemmas are suggested for its proof.
         action = "controller_alters_isr"
         breaches = [(step, accepts_outdated(step)) for step in pair.copy.steps if step.action == action]
         yield Shortcut(action, variable, "accept an outdated ISR request", breaches, acceptance, acceptance, (), None)

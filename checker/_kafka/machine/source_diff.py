@@ -167,6 +167,7 @@ class SourceDiff:
     """
 
     def __init__(self, path: Path, tree: ast.Module, imported: Sequence[tuple[Path, ast.Module]] = ()) -> None:
+        # A line in the copy names the shipped model (the machine) from which it was made.
         self.original = original_of(path, tree)
         self._original_file = str(self.original.path)
         self._file = str(path)
@@ -219,6 +220,7 @@ class SourceDiff:
                     for location in old_statement.locations
                 }
                 continue
+            # A pure deletion has no new statement, so it is filed under the statement before it.
             self._hunks |= dict.fromkeys(new or [in_copy[new_end - 1]], (old, new))
             for statement in new:
                 self._edits |= dict.fromkeys(statement.locations, statement)
@@ -339,13 +341,16 @@ class SourceDiff:
             ]
             if not edited_lines:
                 continue
+            # The first statement is the `def`. Mark it too, so that the caller does not quote this function again.
             quoted.update(edited_lines, function[0].locations)
             first_line = edited_lines[0]
+            # A place reads `mine.py:7-9`, or `mine.py:7` for a single line.
             places.append(f"{first_line.portable}-{edited_lines[-1].line}".removesuffix(f"-{first_line.line}"))
             if owner != owners[0]:
                 diff.append(f"In {owner}:")
             margin = min(statement.column for _, statement in changes)
             quoted_lines: list[SourceLocation] = []
+            # The last change is repeated only so that it has a successor to be paired with.
             for (sign, statement), (next_sign, _) in pairwise([*changes, changes[-1]]):
                 quoted.add(statement)
                 if statement.locations[0] in quoted_lines:  # statements may share a line, as in `a; b`
@@ -369,6 +374,7 @@ class SourceDiff:
         headers = {header for statement in added for header in self._enclosing_headers(statement)} - {function[0]}
         for statement in function:
             old, new = self._hunks.get(statement, ([], []))
+            # A statement's text begins with its node type. This leaves out an old `def`, as `added` does a new one.
             deletions = [("-", old_statement) for old_statement in old if not old_statement.text.startswith("Function")]
             if [statement] == new[:1]:
                 yield from deletions
