@@ -227,8 +227,7 @@ def _blame_departure(trace: Trace, departure: Departure, *, is_sure: bool) -> Ca
     other_protocol = departure.replay.other
     number = departure.number
     trace_state = trace.states[departure.number]
-    # `as_own` translates the other rules' state to the trace's variables. In each change, `before` is therefore the
-    # trace's value, and `after` is the value under the other rules.
+    # In each change, `before` is the value in the trace, and `after` is the value under the other rules.
     changes = differences(
         trace.protocol, trace_state, departure.replay.as_own(departure.after or departure.before, trace_state)
     )

@@ -9,7 +9,7 @@ explore such steps, and `runs.clause` lists the steps and the subgoals.
 The method is experiment. Suppose that B never rejoins the ISR, and one false condition disables its fetch. That fetch
 is a suspect, and is tried with the condition ignored. If a short search then reaches a higher rank than the stall has,
 the condition is to blame. An enabled step is tried with the effect that it has in unedited Kafka, which a `Usual`
-object computes.
+object computes. Its `own` is the user's protocol, its `other` is Kafka's, and `after` gives None for a disabled step.
 """
 
 from __future__ import annotations
@@ -201,7 +201,6 @@ def _find_culprits(stall: Stall, trace_steps: Sequence[_Suspect], kafka: Usual) 
     # An effect is to blame if it differs from Kafka's, and the step is futile or only Kafka's leads higher.
     for suspect in (*futile_steps, *enabled_steps, *trace_steps[::-1]):
         in_design = runs.apply_step(suspect.step, suspect.state)
-        # `after` gives None if Kafka disables the step, and then there is no effect to compare.
         in_kafka = kafka.after(suspect.step, suspect.state, in_design) or in_design
         if in_kafka == in_design:
             continue
@@ -225,7 +224,6 @@ def _find_culprits(stall: Stall, trace_steps: Sequence[_Suspect], kafka: Usual) 
         return (1, suspect.state != states[0], is_irrelevant, disturbed_count, len(suspect.unmet))
 
     # If a step is futile or was deleted, that is the fault. Ignoring a guard of Kafka's would only get around it.
-    # `kafka.other` is Kafka's protocol, and `kafka.own` is the user's.
     only_user_guards = futile_steps or kafka.other.action_named.keys() - kafka.own.action_named.keys()
     suspects = (
         suspect
