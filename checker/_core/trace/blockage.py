@@ -9,7 +9,7 @@ explore such steps, and `runs.clause` lists the steps and the subgoals.
 The method is experiment. Suppose that B never rejoins the ISR, and one false condition disables its fetch. That fetch
 is a suspect, and is tried with the condition ignored. If a short search then reaches a higher rank than the stall has,
 the condition is to blame. An enabled step is tried with the effect that it has in unedited Kafka, which a `Usual`
-object computes.
+object computes. Its `own` is the user's protocol, its `other` is Kafka's, and `after` gives None for a disabled step.
 """
 
 from __future__ import annotations
@@ -85,7 +85,10 @@ def never_text(stall: Stall) -> str:
     # An `unmarked` step is the user's, and is not counted as benign here since it is not marked fair.
     suspects = (_Suspect(step, state) for step in runs.clause.unmarked if evaluate(step.enabled, state))
     helpful_actions = (
-        suspect.step.action for suspect in suspects if _distance_to_progress(runs, state, stall.states[state], suspect)
+        # If forcing such a step raises the rank, the user may only have forgotten that mark.
+        suspect.step.action
+        for suspect in suspects
+        if _distance_to_progress(runs, state, stall.states[state], suspect)
     )
     text = f"{runs.clause.setting}, {missed_subgoal.summary}.{futile_text(stall)}"
     if name := next(helpful_actions, None):
@@ -136,6 +139,7 @@ def obstacles(stall: Stall, steps: Sequence[Step], history: Sequence[State], usu
 
     `steps` and `history` are those of the trace. It ends in a stuck state if `is_stuck`, and otherwise in a cycle.
     """
+    # Each step of the trace, paired with the state before it, is a suspect too.
     culprit = next(_find_culprits(stall, [*map(_Suspect, steps, history)], usual), None)
     is_in_stall = culprit and culprit.state in stall.states  # and not only in the trace before the stall
     target_state = culprit.state if culprit and is_in_stall else _sort_by_progress(stall)[0]
@@ -149,6 +153,8 @@ def obstacles(stall: Stall, steps: Sequence[Step], history: Sequence[State], usu
         if is_in_stall and is_stuck:
             attempt += (culprit.step,)
         return Obstacle(text, attempt, changed=culprit.step)
+    # Point only at a line of the user's. In an edited copy of Kafka's model, the false guard may itself be unedited. If
+    # Kafka takes the step there, an edit elsewhere has made that guard false.
     place = culprit.place if usual.is_users(culprit.place) else None
     if usual.edits and usual.takes(culprit.step, culprit.state):
         place = usual.edits.responsible_edit(culprit.step.action, culprit.place)
@@ -249,6 +255,7 @@ def _find_nearly_enabled(
             if 0 < len(unmet) <= _MAX_FALSE_CONDITIONS and (step.number, unmet) not in seen:
                 seen.add((step.number, unmet))
                 places = [_find_user_line(parts[part].formula, state, kafka) or parts[part].place for part in unmet]
+                # A line of Kafka's sorts first, so the user is blamed only if every false condition is theirs.
                 yield _Suspect(step, state, unmet, min(places, key=kafka.is_users))
 
 
@@ -257,6 +264,7 @@ def _distance_to_progress(runs: FaultFreeRuns, start: State, rank: int, forced: 
 
     A `forced` step is taken first, and its false conditions are ignored from then on.
     """
+    # A forced step may assign a value that is out of range. That counts as no progress.
     with suppress(ModelFault):
         ignored_conditions: tuple[Expr, ...] = ()
         if forced:
@@ -314,6 +322,7 @@ def _describe_obstacle(
             value += f" (since step {last_change(path)})"
         values.append(value)
 
+    # This sentence names the user's line that makes the step differ from Kafka's. It replaces the quoted guard.
     difference = kafka.difference(step, state, place)
     text = step_text(protocol, step)
     if unmet:
