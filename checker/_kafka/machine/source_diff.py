@@ -424,11 +424,6 @@ class SourceDiff:
         """Return the names, and those that their definitions mention."""
         return names.union(*(statement.used_names for statement in self._statements if statement.owner in names))
 
-    def _add_all_uses(self, names: frozenset[str]) -> frozenset[str]:
-        """Return the names, and all that they use through any other names."""
-        expanded_names = self._add_direct_uses(names)
-        return names if expanded_names == names else self._add_all_uses(expanded_names)
-
     def _nearest_edits(self, start: Collection[str]) -> list[_Statement]:
         """Return the edits in the definitions of these names. If there is none, go on to what those use, and so on."""
         names = frozenset(start)
