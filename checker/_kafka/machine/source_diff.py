@@ -12,7 +12,6 @@ from __future__ import annotations
 
 import ast
 import builtins
-import re
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from difflib import SequenceMatcher
 from functools import cache
@@ -23,6 +22,7 @@ from typing import NamedTuple
 from tidegauge.checker._core.trace.execution import describe_value
 from tidegauge.checker._kafka.machine.renaming import find_renamed_locals, to_comparable_text
 from tidegauge.checker._kafka.machine.stamps import original_of
+from tidegauge.checker.spec._internal.one_line import join_source_lines
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language.protocol import Step
 
@@ -53,9 +53,7 @@ class _Statement(NamedTuple):
 
     def format_source(self, margin: int) -> str:
         """Return its source on one line and without comments, indented from the column `margin`."""
-        lines = (re.sub("(^|  )#.*", "", location.source()) for location in self.locations)
-        # Where lines are joined, a call's parentheses have a space or a last comma within them.
-        text = re.sub(r"(?<=\() |,? (?=\))", "", " ".join(filter(None, lines)))
+        text = join_source_lines("\n".join(location.source() for location in self.locations))
         return " " * (self.column - margin) + text
 
 
@@ -96,7 +94,7 @@ class _StatementReader(NamedTuple):
         yield header
         for previous, child in pairwise([node, *(part for part in parts if isinstance(part, ast.stmt))]):
             # An `else` has no node, so one is made up. An `elif` is an `if` in the same column, and needs none.
-            starts_else = isinstance(node, ast.If) and [child] == node.orelse[:1]
+            starts_else = isinstance(node, ast.If | ast.For) and [child] == node.orelse[:1]
             if starts_else and child.col_offset > node.col_offset:
                 # It is on the lines between the two branches, or else on the line of its first statement.
                 lines_between = range((previous.end_lineno or 0) + 1, child.lineno)
@@ -131,11 +129,12 @@ def _find_skipped(body: Sequence[_Statement], lines: Collection[SourceLocation])
     """Return the statements of a function that do not run, if these lines are seen to run.
 
     A line such as `count = 0` or `else:` is never seen. It has run if a later line of its block or its body has.
+    An `if` that runs is always seen, so an `elif` that is not seen was skipped.
     """
     skipped = set()
     depth = 0  # the column of the next statement below that runs
     for statement in reversed(body):
-        is_before_in_block = statement.column == depth and statement.text != "else"
+        is_before_in_block = statement.column == depth and not statement.text.startswith(("else", "If"))
         if statement.column < depth or is_before_in_block or any(map(statement.covers, lines)):
             depth = statement.column
         else:
@@ -145,16 +144,19 @@ def _find_skipped(body: Sequence[_Statement], lines: Collection[SourceLocation])
 
 def _describe_new_values(
     locations: Sequence[SourceLocation],
-    lines: Mapping[SourceLocation, Sequence[tuple[str, str]]],
-    listed: set[tuple[str, str]],
+    lines: dict[SourceLocation, Sequence[tuple[str, str]]],
+    listed: dict[str, str],
 ) -> str:
-    """Describe the values that are read at these locations and that are not `listed` yet, and add them to that set."""
+    """Describe the values that are read at these locations. `listed` has the last value that was shown for each name.
+
+    A name is shown again only if its value has changed since then. The locations are removed from `lines`, so that no
+    line is described twice.
+    """
     phrases = []
-    for line in locations:
-        for name, value in lines.get(line, ()):
-            if value and (name, value) not in listed:
-                listed.add((name, value))
-                phrases.append(describe_value(name, value))
+    for name, value in dict.fromkeys(reading for line in locations for reading in lines.pop(line, ())):
+        if value and listed.get(name) != value:
+            listed[name] = value
+            phrases.append(describe_value(name, value))
     return ", ".join(phrases)
 
 
@@ -165,6 +167,7 @@ class SourceDiff:
     """
 
     def __init__(self, path: Path, tree: ast.Module, imported: Sequence[tuple[Path, ast.Module]] = ()) -> None:
+        # A line in the copy names the shipped model (the machine) from which it was made.
         self.original = original_of(path, tree)
         self._original_file = str(self.original.path)
         self._file = str(path)
@@ -217,6 +220,7 @@ class SourceDiff:
                     for location in old_statement.locations
                 }
                 continue
+            # A pure deletion has no new statement, so it is filed under the statement before it.
             self._hunks |= dict.fromkeys(new or [in_copy[new_end - 1]], (old, new))
             for statement in new:
                 self._edits |= dict.fromkeys(statement.locations, statement)
@@ -320,7 +324,8 @@ class SourceDiff:
         """
         places: list[str] = []
         diff: list[str] = []
-        listed_values: set[tuple[str, str]] = set()
+        listed_values: dict[str, str] = {}
+        unlisted_lines = dict(lines)
         owners = [*dict.fromkeys(filter(None, map(self.owner_of, lines)))]
         for owner in owners:
             function = self._owned_by(owner)
@@ -336,13 +341,16 @@ class SourceDiff:
             ]
             if not edited_lines:
                 continue
+            # The first statement is the `def`. Mark it too, so that the caller does not quote this function again.
             quoted.update(edited_lines, function[0].locations)
             first_line = edited_lines[0]
+            # A place reads `mine.py:7-9`, or `mine.py:7` for a single line.
             places.append(f"{first_line.portable}-{edited_lines[-1].line}".removesuffix(f"-{first_line.line}"))
             if owner != owners[0]:
                 diff.append(f"In {owner}:")
             margin = min(statement.column for _, statement in changes)
             quoted_lines: list[SourceLocation] = []
+            # The last change is repeated only so that it has a successor to be paired with.
             for (sign, statement), (next_sign, _) in pairwise([*changes, changes[-1]]):
                 quoted.add(statement)
                 if statement.locations[0] in quoted_lines:  # statements may share a line, as in `a; b`
@@ -353,7 +361,7 @@ class SourceDiff:
                 quoted_lines = statement.locations + quoted_lines
                 if sign + next_sign == "-+":  # keep a line beside its replacement, and list the values below both
                     continue
-                if values := _describe_new_values(quoted_lines, lines, listed_values):
+                if values := _describe_new_values(quoted_lines, unlisted_lines, listed_values):
                     diff.append(f"{' ' * (statement.column - margin)}      where {values}")
         return places, diff
 
@@ -366,6 +374,7 @@ class SourceDiff:
         headers = {header for statement in added for header in self._enclosing_headers(statement)} - {function[0]}
         for statement in function:
             old, new = self._hunks.get(statement, ([], []))
+            # A statement's text begins with its node type. This leaves out an old `def`, as `added` does a new one.
             deletions = [("-", old_statement) for old_statement in old if not old_statement.text.startswith("Function")]
             if [statement] == new[:1]:
                 yield from deletions
@@ -414,11 +423,6 @@ class SourceDiff:
     def _add_direct_uses(self, names: frozenset[str]) -> frozenset[str]:
         """Return the names, and those that their definitions mention."""
         return names.union(*(statement.used_names for statement in self._statements if statement.owner in names))
-
-    def _add_all_uses(self, names: frozenset[str]) -> frozenset[str]:
-        """Return the names, and all that they use through any other names."""
-        expanded_names = self._add_direct_uses(names)
-        return names if expanded_names == names else self._add_all_uses(expanded_names)
 
     def _nearest_edits(self, start: Collection[str]) -> list[_Statement]:
         """Return the edits in the definitions of these names. If there is none, go on to what those use, and so on."""

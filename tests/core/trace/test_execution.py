@@ -10,10 +10,19 @@ from tidegauge.checker._core.trace.reason import reason_for, unmet_requirement
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.language.evaluate import apply, enabled, successors
 
+HELPER = """
+from tidegauge.model.plain import require
+
+def is_calm(state):
+    if state.net.vote.count() > 1:
+        return False
+    return True
+"""
 MODEL = """
 from typing import Annotated, Any
 from tidegauge.model.language import Messages
-from tidegauge.model.plain import Individual, Range, Struct, action, invariant, protocol, require
+from tidegauge.model.plain import Enum, Individual, Range, Struct, action, invariant, protocol, require
+from calm import is_calm
 
 class Node(Individual, count=3): ...
 
@@ -24,6 +33,7 @@ class State(Struct):
     net: Any = Messages(vote=Vote)
     total: Annotated[int, Range(0, 3)]
     voters: set[Node]
+    answer: Annotated[str, Enum("Answer", ("yes", "no"))]
 
 @action
 def vote(state: State, me: Node) -> None:
@@ -64,13 +74,61 @@ def is_crowded(state: State) -> bool:
 def negated(state: State) -> bool:
     return not is_crowded(state)
 
-model = protocol("model", variables=State, actions=[vote, count], invariants=[few, early, branch, negated])
+@invariant
+def merged(state: State) -> bool:
+    is_quiet = True
+    if state.total == 0:
+        is_quiet = state.net.vote.count() < 2
+    return is_quiet
+
+@invariant
+def long(state: State) -> bool:
+    return (
+        state.total == 0
+        and state.net.vote.count() < 2
+    )
+
+@invariant
+def imported(state: State) -> bool:
+    return is_calm(state)
+
+@action
+def shared_line(state: State) -> None:
+    größe = state.total; require(größe >= 0); require(größe < 4, state.answer == "no")
+    state.total = 0
+
+@action
+def inline(state: State) -> None:
+    answer = state.total
+    if answer < 4: require(answer >= 0, all(state.answer == "no" # a comment
+        for _ in Node))
+    state.total = 0
+
+@action
+def shadowed(state: State) -> None:
+    number = state.total + 7
+    require(number > 0)
+    require(any(number > 2 for number in [state.total]))
+    state.total = 0
+
+@action
+def shadowed_below(state: State) -> None:
+    number = state.total + 7
+    require(number > 0)
+    require(any(number > 2
+        for _, number in [(1, state.total)]))
+    state.total = 0
+
+actions = [vote, count, shared_line, inline, shadowed, shadowed_below]
+invariants = [few, early, branch, negated, merged, long, imported]
+model = protocol("model", variables=State, actions=actions, invariants=invariants)
 """
 
 
 @pytest.fixture(scope="module")
 def protocol(tmp_path_factory):
     folder = tmp_path_factory.mktemp("votes")
+    (folder / "calm.py").write_text(HELPER, encoding="utf-8")
     (folder / "model.py").write_text(MODEL, encoding="utf-8")
     (folder / "model.toml").write_text(
         'title = "Votes"\nprotocol = "model.py:model"\ninvariants = ["Few"]\n', encoding="utf-8"
@@ -100,6 +158,25 @@ def test_a_guard_is_quoted_by_its_false_argument_with_only_the_messages_in_fligh
     assert "voters" not in text
 
 
+@pytest.mark.parametrize(
+    ("action", "source"),
+    [("shared_line", 'state.answer == "no"'), ("inline", 'all(state.answer == "no" for _ in Node)')],
+)
+def test_a_guard_is_found_anywhere_on_its_line_and_has_only_its_own_values(protocol, two_votes, action, source):
+    (step,) = (step for step in protocol.steps if step.action == action)
+    assert unmet_requirement(protocol, step, two_votes).endswith(f"`{source}` is false: state.answer is yes")
+
+
+@pytest.mark.parametrize("action", ["shadowed", "shadowed_below"])
+def test_a_comprehension_variable_never_has_the_value_of_the_local_that_it_shadows(protocol, two_votes, action):
+    (step,) = (step for step in protocol.steps if step.action == action)
+    lines = {line.source(): values for line, values in Execution(protocol, step, two_votes).lines.items()}
+    assert ("number", "7") in lines["require(number > 0)"]
+    text = unmet_requirement(protocol, step, two_votes)
+    assert "number is 0" in text
+    assert "number is 7" not in text
+
+
 def test_a_missing_message_is_not_shown_as_a_formula(protocol, two_votes):
     assert "in flight" in unmet_requirement(protocol, parse_step(protocol, "count(m_sender=C)"), two_votes)
 
@@ -113,6 +190,9 @@ def test_a_missing_message_is_not_shown_as_a_formula(protocol, two_votes):
                 "early(…)",
                 "branch(…)",
                 "not is_crowded(state)",
+                "merged(…)",
+                "state.net.vote.count() < 2",
+                "imported(…)",
             ]
         )
     ),
