@@ -14,7 +14,7 @@ from tidegauge.checker._base.verdict import Stopped, Verdict
 from tidegauge.checker._decide.groups.bounded import BoundedCheck
 from tidegauge.checker._decide.groups.machine import MachineCheck
 from tidegauge.checker._decide.groups.rows import Row
-from tidegauge.checker._decide.methods import guessing, induction, learning, searches, walks
+from tidegauge.checker._decide.methods import guessing, induction, learning, sampling, searches, walks
 from tidegauge.checker._decide.methods.ruled_out import rule_out_smaller_bounds
 from tidegauge.checker._decide.outcome.bounded import build_bounded_outcome
 from tidegauge.checker._decide.plans import budgets
@@ -103,13 +103,18 @@ def test_the_walks_take_turns_with_the_learner_and_double(events):
 
 @pytest.mark.slow
 @pytest.mark.thorough
-def test_a_model_error_at_larger_bounds_is_reported_if_no_wider_proof_is_found(events):
+@pytest.mark.parametrize(("strictness", "is_sampled", "code"), [(1, True, 2), (1, False, 0), (2, False, 2)])
+def test_a_model_error_that_only_the_walks_meet_fails_only_a_new_project(
+    events, strictness, is_sampled, code, monkeypatch
+):
+    if not is_sampled:
+        instead_of(monkeypatch, sampling.sample_unless_cached, lambda *_: ())
     looks = action("look(replica: Replica)", "own.seen = len(own.log)")
-    project("", (*field("Broker", "seen: Annotated[int, Range(0, 3)]"), *looks), TWO)
+    project("", (*field("Broker", "seen: Annotated[int, Range(0, 3)]"), *looks), f"{TWO}\nstrictness = {strictness}")
     ended = tidegauge("check", FILE, "--workers=1", "--no-cache")
     assert 60_000 in events  # the first bounds still get their proof
-    assert ended.code == 2
-    assert "seen" in ended.err
+    assert ended.code == code
+    assert "seen" in ended.out + ended.err
 
 
 @pytest.mark.slow

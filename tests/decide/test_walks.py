@@ -152,6 +152,26 @@ def test_a_cluster_is_skipped_only_if_induction_holds_there(edit, has_cti, searc
     assert check.searched_clusters == searched_clusters
 
 
+@pytest.mark.parametrize(
+    ("edit", "searched_clusters"), [((), []), (OWN_INVARIANT, [(2, 2)])], ids=["unedited", "own-invariant"]
+)
+def test_a_cluster_may_need_a_search_although_no_action_is_edited(edit, searched_clusters, monkeypatch):
+    monkeypatch.setattr(KafkaBounds, "OTHER_CLUSTERS", [(2, 2)])
+    monkeypatch.setattr(MachineCheck, "written_lemmas_suffice", True)
+    monkeypatch.setattr(all_sizes_proof, "has_cti", lambda *_: None)
+    check, _ = make_check(edit)
+    clusters.search_other_clusters(check, 1, [])
+    assert check.searched_clusters == searched_clusters
+
+
+@pytest.mark.thorough
+@pytest.mark.parametrize(
+    ("name", "has_direction"), [("votes-commit-older-epoch", False), ("best-log-recovery-fix", True)]
+)
+def test_kafkas_lemmas_do_not_guide_a_design_that_elects_by_votes(name, has_direction):
+    assert make_check(redesign(name))[1].has_direction == has_direction
+
+
 @pytest.mark.thorough
 @pytest.mark.parametrize("seed", range(3))
 @pytest.mark.parametrize(

@@ -256,7 +256,7 @@ def design_of(spec: Spec, stopped: Stopped | None = None, any_size: Collection[s
 
 def attach_declarations(spec: Spec, findings: tuple[Difference | Caveat, ...]) -> Findings:
     """Return the findings together with the restrictions that the spec declares."""
-    subject = "your edit" if traits_of(spec.protocol_source).edits() else "custom code"
+    subject = "your edit" if spec._edits else "custom code"
     return Findings(findings, spec.document.data.get(RESTRICTS, ()), line_in_own_file(spec, RESTRICTS), subject)
 
 

@@ -141,12 +141,18 @@ def _guess_and_prove(
     if guesses is None or (guesses.gave_up and guesses.queries_used <= max_queries):
         guesses = _select_guesses(augmented, goals, auxiliaries.has_history, max_queries, check.compute_once(Walks))
         remember(cache, key, guesses)
+    _advance_walks(check.compute_once(Walks), min(guesses.queries_used, max_queries))  # also after a cache hit
     yield from check.compute_once(Walks).emit_violation()
     # Ignore cached lemmas that cost more than this budget, so that the result does not depend on the cache.
     if guesses.source and guesses.queries_used <= max_queries:
         auxiliaries = auxiliaries._replace(guesses=guesses.source)
         with suppress(*BOUNDS_ERRORS):
             yield from _prove_and_transfer(check, _augment(check, auxiliaries), auxiliaries, guesses.lemma_count)
+
+
+def _advance_walks(walks: Walks, queries_used: int) -> None:
+    if walks.turns and walks.has_direction:
+        walks.advance(_WALK_STATES_PER_QUERY << queries_used.bit_length())
 
 
 def _select_guesses(
@@ -168,8 +174,8 @@ def _select_guesses(
         want_time()
         if check.clock.observer.interrupted():
             raise LimitReached(Stopped.INTERRUPTED, "guessing lemmas")
-        if walks.turns and queries_used.bit_length() > (queries_used - amount).bit_length():
-            walks.advance(_WALK_STATES_PER_QUERY << queries_used.bit_length())
+        if queries_used.bit_length() > (queries_used - amount).bit_length():
+            _advance_walks(walks, queries_used)
             check.clock.observer.phase("guessing lemmas")
         if queries_used > max_queries or walks.trace:
             raise GaveUp

@@ -20,10 +20,12 @@ from tidegauge.checker._decide.groups.bounded import BoundedCheck, has_storable_
 from tidegauge.checker._decide.groups.group import RefutedElsewhere
 from tidegauge.checker._decide.groups.machine import MachineCheck
 from tidegauge.checker._decide.groups.spec_variants import BOUNDS_ERRORS, bounds_table_of, derive_spec, for_search_only
+from tidegauge.checker._decide.methods.induction import InductionAttempt
 from tidegauge.checker._decide.methods.replayer import Replayer
 from tidegauge.checker._decide.store import recall, remember
 from tidegauge.checker.options import QUICK
 from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec._internal.keys import STRICTNESS
 from tidegauge.model.errors import InternalError, ModelFault
 
 if TYPE_CHECKING:
@@ -65,12 +67,18 @@ class Walks:
         search.ceilings = bounds_table_of(check.spec).list_walk_ceilings(protocol)
         return search
 
+    @cached_property
+    def has_direction(self) -> bool:
+        """Kafka's lemmas guide the walks. That is not so in a design that elects by votes."""
+        return self.search.has_direction()
+
     def advance(self, max_states: int) -> None:
         """Continue up to `max_states` in all, unless the cache says that this has found nothing before."""
         if self.trace or self.check.options.depth:  # a walk may be of any length
             return
         max_states = self.check.cap_states(max_states)
-        key = self.staged.make_cache_key(__name__, max_states, self.seed)
+        lemma_key = InductionAttempt(self.check).cache_key(self.check.full_protocol)  # the lemmas guide the search
+        key = self.staged.make_cache_key(__name__, max_states, self.seed, lemma_key)
         if not recall(self.check.cache, key, bool):
             self.trace = self.search.advance(max_states, names_of(self.check.protocol.invariants))
             self.model_error = self.search.fault
@@ -122,7 +130,15 @@ def replay_at_least_bounds(check: MachineCheck, walks: Walks) -> BoundedCheck | 
     raise InternalError("a counterexample of the walks does not replay")
 
 
+def get_model_error(check: MachineCheck) -> ModelFault | None:
+    return check.base_check.compute_once(Walks).model_error
+
+
 def raise_model_error(check: MachineCheck) -> None:
-    """Raise the model error that the walks have met, if any, such as a counter that overflows in a longer run."""
-    if model_error := check.base_check.compute_once(Walks).model_error:
+    """Raise the model error that the walks have met, if any, such as a counter that overflows in a longer run.
+
+    Without `strictness = 2`, a verdict within bounds may stand, and its note then names the error.
+    """
+    model_error = get_model_error(check)
+    if model_error and check.spec.document.data.get(STRICTNESS) == 2:
         raise model_error

@@ -24,6 +24,7 @@ from tidegauge.checker._decide.groups.bounded import CHECK_ENDING_LIMITS
 from tidegauge.checker._decide.groups.machine import MachineCheck
 from tidegauge.checker._decide.methods.sizes.all_sizes_proof import prove_for_all_sizes
 from tidegauge.checker._decide.methods.sizes.clusters import SINGLE_CLUSTER_PREFIX
+from tidegauge.checker._decide.methods.walks import get_model_error
 from tidegauge.checker._decide.outcome.bounded import build_bounded_outcome
 from tidegauge.checker._decide.partial_results import current_results
 from tidegauge.checker.options import AUTO, QUICK
@@ -236,6 +237,8 @@ def _flag_too_small_bounds(check: MachineCheck, outcome: Outcome) -> Outcome:
 
 def _add_size_notes(check: MachineCheck, outcome: Outcome, sizes_note: str) -> Outcome:
     """Add the notes on sizes and clusters, and withdraw the warnings about actions that do run at larger bounds."""
+    if model_error := get_model_error(check):
+        sizes_note += f" A longer run has a model error: {model_error}"
     if check.searched_clusters and not check.warnings:
         clusters = listed([*map(str, sorted(check.searched_clusters))])
         sizes_note = f"{sizes_note} A short search found no loss with (replicas, min ISR) = {clusters}.".lstrip()

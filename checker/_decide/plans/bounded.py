@@ -172,6 +172,8 @@ _AFTER_INDUCTION: Final[Plan] = [
     GUESS_WITH_HISTORY,
     *_SEARCH_BEFORE_LEARNING,
     *SAMPLE_AND_LEARN_BRIEFLY,
+    # The learner needs no lemmas to find a bug, so here it goes before the longer searches.
+    Block([learning_row(budgets.THIRD_LEARNING)], when=[c.walks_lack_direction]),
     _WALKS,
     Row(
         "long search",

@@ -21,6 +21,7 @@ from tidegauge.checker._decide.methods.action_coverage import ActionCoverage
 from tidegauge.checker._decide.methods.failed_induction import is_machine
 from tidegauge.checker._decide.methods.last_counterexample import load_last_counterexample
 from tidegauge.checker._decide.methods.learning import LemmaLearning
+from tidegauge.checker._decide.methods.walks import Walks
 from tidegauge.checker._decide.plans import budgets
 from tidegauge.checker.options import SEARCH
 
@@ -217,6 +218,11 @@ def is_worth_a_long_search(check: BoundedCheck) -> bool:
 def may_have_deep_bug(check: BoundedCheck) -> bool:
     """It is a machine with an invariant left to prove, and nothing wrong is known or expected at its bounds."""
     return is_machine(check) and check.is_quick and can_sample(check) and not check.expected_violated
+
+
+def walks_lack_direction(check: BoundedCheck) -> bool:
+    """Ordinary runs refute several of Kafka's lemmas, which guide both the walks and the sampling."""
+    return may_have_deep_bug(check) and not check.compute_once(Walks).has_direction
 
 
 # Actions and witnesses

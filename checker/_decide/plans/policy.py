@@ -16,7 +16,6 @@ from functools import partial
 from typing import Final
 
 from tidegauge.checker._decide.groups.all_sizes import AllSizesCheck
-from tidegauge.checker._decide.groups.liveness import LivenessCheck
 from tidegauge.checker._decide.groups.rows import Block, EndOfStage, Plan, Row
 from tidegauge.checker._decide.methods import searches
 from tidegauge.checker._decide.methods.sizes import all_sizes_proof, interim_verdicts, liveness, subchecks
@@ -28,6 +27,7 @@ from tidegauge.checker._decide.plans.larger_bounds import (
     REPLAY_LAST_TRACE,
     SAMPLE_GROWING_BOUNDS,
     SAMPLE_PAST_CONSTANTS,
+    has_large_constant,
     is_undecided,
     written_lemmas_suffice,
 )
@@ -47,11 +47,6 @@ def has_liveness(check: AllSizesCheck) -> bool:
 
 def liveness_holds(check: AllSizesCheck) -> bool:
     return check.liveness_check.holds
-
-
-def may_have_threshold(check: LivenessCheck) -> bool:
-    """An action has a constant above 2, as in `offset > 5`, which small bounds may not reach."""
-    return check.largest_constant > 2
 
 
 def initial_search_specs(check: AllSizesCheck) -> Iterator[Spec]:
@@ -74,7 +69,7 @@ LIVENESS: Final = Row(
     when=[has_liveness],
     plan=[
         Row("small bounds", liveness.search_at_bounds, for_specs=liveness.searchable_specs, plan=[COMPLETE_BFS]),
-        Row("thresholds", liveness.flag_unreached_thresholds, when=[may_have_threshold]),
+        Row("thresholds", liveness.flag_unreached_thresholds, when=[has_large_constant]),
     ],
 )
 

@@ -52,6 +52,7 @@ def select_guesses(
     dropped. Raise `GaveUp` if the problem is too large.
     """
     system = TransitionSystem(protocol, certificate, BatchCircuit(cache), charge_work)
+    system.charges_propagations = True
     samples = np.hstack([batch.table for batch in SamplePool(system).renew(_SAMPLE_BLOCKS)])
     # The certificate names what induction has proved already. Of the rest, drop what a sampled state refutes.
     unproved = [*(lemma for lemma in protocol.lemmas if lemma.name not in certificate.names), *goals]

@@ -23,8 +23,10 @@ from tidegauge.checker._heuristics.learn.batch_circuit import Array, BatchCircui
 #: A query runs in slices, so that it can be interrupted.
 _MAX_SLICES: Final = 200
 _CONFLICTS_PER_SLICE: Final = 2_000
-#: A slice costs one unit of work, and one more for so many propagations. Those take most of the solver's time, and
-#: their number is the same on every computer.
+#: The first slice counts as one unit of work.
+_WORK_PER_EXTRA_SLICE: Final = 100
+#: With `charges_propagations`, so many of them cost one more unit. They take most of the time of a query about many
+#: guesses, and their number is the same on every computer.
 _PROPAGATIONS_PER_WORK_UNIT: Final = 50_000
 _add_clause: Final = pysolvers.minisatgh_add_cl
 
@@ -33,10 +35,15 @@ class CircuitSolver:
     """Encodes each gate as clauses when a query first uses it. `gates` has the circuit's gate for each SAT variable."""
 
     def __init__(
-        self, circuit: BatchCircuit, charge_work: Callable[[int], None], facts: Iterable[Literal] = ()
+        self,
+        circuit: BatchCircuit,
+        charge_work: Callable[[int], None],
+        facts: Iterable[Literal] = (),
+        charges_propagations: bool = False,
     ) -> None:
         self._circuit = circuit
         self._charge_work = charge_work
+        self._charges_propagations = charges_propagations
         self._propagations = 0
         self._wrapper = MinisatGH()
         self._sat = self._wrapper.minisat
@@ -96,12 +103,14 @@ class CircuitSolver:
     def is_satisfiable(self, query: Literal, activations: Iterable[int] = ()) -> bool:
         """Return whether the query can be true under the activation literals. Raise `GaveUp` if that is too hard."""
         assumptions = [self.encode(query), *activations]
-        for _ in range(_MAX_SLICES):
+        for slice_number in range(_MAX_SLICES):
+            self._charge_work(_WORK_PER_EXTRA_SLICE if slice_number else 1)
             pysolvers.minisatgh_cbudget(self._sat, _CONFLICTS_PER_SLICE)
             answer = pysolvers.minisatgh_solve_lim(self._sat, assumptions, 0, 0)
-            propagations = pysolvers.minisatgh_acc_stats(self._sat)["propagations"]
-            self._charge_work(1 + (propagations - self._propagations) // _PROPAGATIONS_PER_WORK_UNIT)
-            self._propagations = propagations
+            if self._charges_propagations:
+                propagations = pysolvers.minisatgh_acc_stats(self._sat)["propagations"]
+                self._charge_work((propagations - self._propagations) // _PROPAGATIONS_PER_WORK_UNIT)
+                self._propagations = propagations
             if answer is not None:
                 return bool(answer)
         raise GaveUp

@@ -120,6 +120,7 @@ class TransitionSystem:
         self.protocol = protocol
         self.circuit = circuit
         self.charge_work = charge_work
+        self.charges_propagations = False
         self.rng = np.random.default_rng(1)
         # This creates the inputs, so that the state stands for any values of the cells.
         self.state = state = arbitrary(protocol.cells, circuit)
@@ -153,7 +154,7 @@ class TransitionSystem:
         self.proved_facts = self.circuit.conjuncts(self.state.holds(certificate.invariant))
 
     def new_solver(self, facts: Iterable[Literal] = ()) -> CircuitSolver:
-        return CircuitSolver(self.circuit, self.charge_work, facts)
+        return CircuitSolver(self.circuit, self.charge_work, facts, self.charges_propagations)
 
     def encode_state(self, state: State | Array) -> Array:
         bits: Array = np.asarray(state)[self.cell_of_input] >= self._thresholds

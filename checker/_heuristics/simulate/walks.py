@@ -6,7 +6,10 @@ state that violates its invariant, or that satisfies its witness (a condition th
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
+from contextlib import suppress
+from functools import cache
+from itertools import accumulate
 from typing import TYPE_CHECKING
 
 from tidegauge.checker._core.search import Prepared
@@ -14,7 +17,7 @@ from tidegauge.checker._core.trace import Trace
 from tidegauge.checker.options import Options
 from tidegauge.model.errors import ModelFault
 from tidegauge.model.language.evaluate import apply, enabled, evaluate
-from tidegauge.model.language.protocol import Step
+from tidegauge.model.language.protocol import State, Step
 
 if TYPE_CHECKING:
     from tidegauge.checker._core.explore.core.random_walks import Ground
@@ -24,12 +27,36 @@ def without_idle(trace: Trace, steps: Sequence[Step]) -> Sequence[Step]:
     """Remove ever smaller chunks of steps, as in delta debugging, as long as the rest still reaches the trace's
     target.
     """
+
+    # The attempts share most of their states, so each is evaluated once.
+    @cache
+    def is_target(state: State) -> bool:
+        # A witness must become true, and an invariant false.
+        return bool(evaluate(trace.predicate.expr, state)) is trace.is_of_witness
+
+    @cache
+    def take_step(state: State, step: Step) -> State | None:
+        with suppress(ModelFault):  # without the removed steps, a value may leave its domain
+            if enabled(step, state):
+                return apply(trace.protocol, step, state)
+        return None
+
+    def cut_at_target(run: Sequence[Step]) -> Sequence[Step] | None:
+        """Return the steps up to the target, or None if a step cannot be taken or the target is never reached."""
+        states: Iterator[State | None] = accumulate(run, take_step, initial=trace.states[0])
+        for position, state in enumerate(states):
+            if state is None:
+                break
+            if is_target(state):
+                return run[:position]
+        return None
+
     chunk_size = max(1, len(steps) // 2)
     while True:
         chunk_start = 0
         length_before = len(steps)
         while chunk_start < len(steps):
-            remaining_steps = _prefix_reaching_target(trace, [*steps[:chunk_start], *steps[chunk_start + chunk_size :]])
+            remaining_steps = cut_at_target([*steps[:chunk_start], *steps[chunk_start + chunk_size :]])
             if remaining_steps is None:
                 chunk_start += chunk_size
             else:
@@ -37,25 +64,6 @@ def without_idle(trace: Trace, steps: Sequence[Step]) -> Sequence[Step]:
         if chunk_size == 1 and len(steps) == length_before:
             return steps
         chunk_size = max(1, chunk_size // 2)
-
-
-def _prefix_reaching_target(trace: Trace, steps: Sequence[Step]) -> Sequence[Step] | None:
-    """Return the steps up to the trace's target, or None if a step cannot be taken or the target is never reached."""
-    state = trace.states[0]
-    expr = trace.predicate.expr
-    # A witness must become true, and an invariant false.
-    target_value = trace.is_of_witness
-    for position, step in enumerate(steps):
-        if bool(evaluate(expr, state)) is target_value:
-            return steps[:position]
-        if not enabled(step, state):
-            return None
-        try:
-            state = apply(trace.protocol, step, state)
-        except ModelFault:
-            # Without the removed steps, this step takes a value out of its domain.
-            return None
-    return steps if bool(evaluate(expr, state)) is target_value else None
 
 
 def ground_of(prepared: Prepared, depth: int, seed: int, options: Options) -> Ground:

@@ -185,6 +185,9 @@ class SearchPass:
         self._counts[STORED_COUNT] = count
         return _STATES_PER_WALK_STEP * WALK_BATCH_STEPS
 
+    def average_false_lemmas(self) -> float:
+        return float((self._partitions[: self._counts[STORED_COUNT]] & FALSE_COUNT_MASK).mean())
+
     def list_shallowest(self) -> Any:
         """Return rows of a partition that has a false lemma, and the index of its shallowest state."""
         indices = np.flatnonzero(self._partitions[: self._counts[STORED_COUNT]])

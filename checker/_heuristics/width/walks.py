@@ -20,6 +20,7 @@ from typing import Final
 
 import numpy as np
 
+from tidegauge.checker._core.trace import Trace
 from tidegauge.checker._heuristics.width.search import WidthSearch, list_used_bits
 from tidegauge.checker._heuristics.width.search_pass import Path, SearchPass, load_width_kernels
 from tidegauge.checker._heuristics.width.tables import FALSE_COUNT_MASK
@@ -35,6 +36,8 @@ _BATCHES_PER_PASS: Final = 40
 _MAX_SPLIT_BITS: Final = 8
 #: A pass adds a start for each new set of false lemmas, and for so many of the known sets.
 _FURTHER_STARTS: Final = 10
+_MANY_FALSE_LEMMAS: Final = 1.5
+_SHRINKING_STATES: Final = 500_000
 
 
 class WalkSearch(WidthSearch):
@@ -44,6 +47,23 @@ class WalkSearch(WidthSearch):
     disturbances: Collection[str] = ()
     #: Each batch draws one of these. It has the highest value that a walk may give to some cells, by their numbers.
     ceilings: Sequence[Mapping[int, int]] = ({},)
+
+    def has_direction(self) -> bool:
+        """Whether a false lemma is a sign of a bug. It is not if several are false in a typical state."""
+        walks = SearchPass(self._compiled, load_width_kernels(self._options.kept()), self._base_settings)
+        walks.run_walks([8 if step.action in self.disturbances else 1 for step in self._protocol.steps], {})
+        return walks.average_false_lemmas() < _MANY_FALSE_LEMMAS
+
+    def _retry_from_prefixes(self, trace: Trace) -> Iterator[Trace]:
+        """Then search the trace's own steps for ever shorter runs, since a walk writes more records than it needs."""
+        best_trace: Trace | None
+        *_, best_trace = super()._retry_from_prefixes(trace)
+        while best_trace:
+            trace = self._tighten_trace(best_trace)
+            yield trace
+            search = WidthSearch(self._compiled, self._options, self._clock)
+            search._base_settings = replace(self._base_settings, steps=trace.steps, depth=len(trace.steps) - 1)
+            best_trace = search.advance(_SHRINKING_STATES, [trace.predicate.name])
 
     @cached_property
     def _batches(self) -> Iterator[tuple[SearchPass, int]]:

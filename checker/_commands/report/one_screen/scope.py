@@ -168,7 +168,7 @@ def method_text(outcome: Outcome) -> str:
         return f"replay of {outcome._account.replayed}: a shorter trace may exist"
     if outcome.method == SIZELESS:
         if any(invariant.trace for invariant in outcome.invariants):
-            return f"{SIZELESS}: growing bounds; a shorter trace may exist"
+            return f"{SIZELESS}: a shorter trace may exist"
         return f"{SIZELESS}: growing bounds, and induction"
     if outcome.method == QUICK and any(
         invariant.trace and not invariant.is_about_runs for invariant in outcome.invariants

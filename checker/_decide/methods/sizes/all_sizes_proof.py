@@ -26,6 +26,7 @@ from tidegauge.checker.spec._internal.guesses import NO_AUXILIARIES
 from tidegauge.checker.spec._internal.symbolic import protocol_for_induction
 from tidegauge.checker.spec.protocol_source import prints_aside
 from tidegauge.model.errors import ModelError
+from tidegauge.model.language.evaluate import evaluate
 
 
 def prove_for_all_sizes(check: AllSizesCheck, solver_budget: int | None, search_plan: Plan = ()) -> Iterator[Evidence]:
@@ -125,5 +126,6 @@ def has_cti(check: AllSizesCheck, spec: Spec, suspect_actions: Collection[str]) 
         tested_actions = present_suspects or actions_with_user_code(protocol) or protocol.action_named
         steps = [step for step in protocol.steps if step.action in tested_actions]
         hypothesis = (*protocol.lemmas, *protocol.selecting(spec.invariants).invariants)
-        return find_cti(protocol, hypothesis, steps) is not None
+        holds_initially = all(evaluate(claim.expr, state) for claim in hypothesis for state in protocol.initial)
+        return not holds_initially or find_cti(protocol, hypothesis, steps) is not None
     return None

@@ -127,7 +127,7 @@ def search_other_clusters(check: MachineCheck, max_states: int, search_plan: Pla
             spec = derive_spec(check.spec, bounds, check.invariant_names)
             if cluster == check.cti_cluster:
                 _search_and_warn(check, spec, cluster, _CTI_BUDGET_FACTOR * max_states, search_plan)
-            elif check.edits.actions() and not _is_inductive(check, spec):
+            elif not _is_inductive(check, spec):
                 _search_and_warn(check, spec, cluster, max_states, search_plan)
         if check.warnings:
             return
@@ -136,13 +136,15 @@ def search_other_clusters(check: MachineCheck, max_states: int, search_plan: Pla
 def _is_inductive(check: MachineCheck, spec: Spec) -> bool:
     """Whether a cheap test shows that induction holds at the bounds of this spec.
 
-    Unedited actions preserve Kafka's lemmas in every cluster, so only the edited actions are tested. Any other lemma
-    or invariant would have to be tested at every action, which takes longer than the walks.
+    Unedited actions preserve Kafka's lemmas in every cluster, so only the edited actions and the initial state are
+    tested. Any other lemma or invariant would have to be tested at every action, which takes longer than the walks.
     """
     protocol = check.base_check.protocol
     has_only_kafkas_claims = all(is_library_code(claim.place) for claim in (*protocol.lemmas, *protocol.invariants))
     if protocol._terms or not (check.written_lemmas_suffice and has_only_kafkas_claims):
         return False
+    if not (check.edits.actions() or check.edits.is_edited(check.edits.responsible_edit("initial", None))):
+        return True
     return all_sizes_proof.has_cti(check, spec, check.edits.actions()) is False
 
 
@@ -160,5 +162,5 @@ def _search_and_warn(check: MachineCheck, spec: Spec, cluster: tuple[int, int], 
         flags = flags_text({name: subcheck.bounds[name] for name in (*CLUSTER, *check.symbolic_bounds)})
         text = f"With {cluster_text(*cluster)}, {violation}: `{checking(check.spec)} {flags}`."
         check.warnings.append(Caveat(CaveatKind.OTHER_CLUSTER, text))
-    elif not walks.model_error:
+    elif not (walks.model_error or check.options.depth):  # there are no walks under a depth limit
         check.searched_clusters.append(cluster)
