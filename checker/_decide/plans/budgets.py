@@ -49,7 +49,7 @@ MAX_SAMPLE: Final = FixedBudget(20_000_000)
 
 # States of the random walks, in their first turn and in each other cluster
 FIRST_WALKS: Final = FixedBudget(8_000_000)
-BRIEF_WALKS: Final = FixedBudget(2_000_000)  # if a few guesses have proved the base bounds
+BRIEF_WALKS: Final = FixedBudget(5_000_000)  # if a few guesses have proved the base bounds
 CLUSTER_WALKS: Final = FixedBudget(500_000)
 
 # SAT queries of the lemma learner. The first four are running totals too.

@@ -58,7 +58,7 @@ class WalkSearch(WidthSearch):
         """Then search the trace's own steps for ever shorter runs, since a walk writes more records than it needs."""
         best_trace: Trace | None
         *_, best_trace = super()._retry_from_prefixes(trace)
-        while best_trace:
+        while best_trace is not None:
             trace = self._tighten_trace(best_trace)
             yield trace
             search = WidthSearch(self._compiled, self._options, self._clock)
