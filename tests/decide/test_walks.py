@@ -195,7 +195,7 @@ def test_three_turns_find_a_deep_bug_with_any_seed(name, seed):
 def test_a_loss_with_four_replicas_is_found_with_any_seed(seed):
     check, walks = make_check(redesign("replicas-several-join"), seed=seed)
     walks.specs = [check.spec._resized(check.bounds_table.in_cluster(4, 2, ()))]
-    assert walks.search.advance(budgets.CLUSTER_WALKS.amount, ["Durability"])
+    assert walks.search.advance(budgets.CLUSTER_WALKS.amount // 2, ["Durability"])
 
 
 @pytest.mark.thorough

@@ -40,6 +40,8 @@ class Walks:
     #: They run on the first of these that can be searched, or else at the check's own bounds.
     specs: Iterable[Spec] = ()
     seed: int = 0
+    #: The part of the budget that goes to plain sampling, which finds shallow bugs more reliably.
+    sampled_states: int = 0
     turns: int = 0
     trace: Trace | None = None
     model_error: ModelFault | None = None
@@ -65,6 +67,7 @@ class Walks:
         search = WalkSearch(compiled(protocol, None, check.options, check.clock), check.options, check.clock, self.seed)
         search.disturbances = check.edits.fault_model().find_disturbances(check.full_protocol)
         search.ceilings = bounds_table_of(check.spec).list_walk_ceilings(protocol)
+        search.sampled_states = self.sampled_states
         return search
 
     @cached_property
@@ -78,7 +81,7 @@ class Walks:
             return
         max_states = self.check.cap_states(max_states)
         lemma_key = InductionAttempt(self.check).cache_key(self.check.full_protocol)  # the lemmas guide the search
-        key = self.staged.make_cache_key(__name__, max_states, self.seed, lemma_key)
+        key = self.staged.make_cache_key(__name__, max_states, self.seed, self.sampled_states, lemma_key)
         if not recall(self.check.cache, key, bool):
             self.trace = self.search.advance(max_states, names_of(self.check.protocol.invariants))
             self.model_error = self.search.fault

@@ -50,7 +50,7 @@ MAX_SAMPLE: Final = FixedBudget(20_000_000)
 # States of the random walks, in their first turn and in each other cluster
 FIRST_WALKS: Final = FixedBudget(8_000_000)
 BRIEF_WALKS: Final = FixedBudget(5_000_000)  # if a few guesses have proved the base bounds
-CLUSTER_WALKS: Final = FixedBudget(500_000)
+CLUSTER_WALKS: Final = FixedBudget(1_000_000)  # half of these go to plain sampling
 
 # SAT queries of the lemma learner. The first four are running totals too.
 FIRST_LEARNING: Final = FixedBudget(6_000)

@@ -131,7 +131,7 @@ class WidthSearch:
 
     @cached_property
     def _batches(self) -> Iterator[tuple[SearchPass, int]]:
-        return islice(_run_passes(self._compiled, self._options.kept(), self._base_settings), self._batches_done, None)
+        return islice(run_passes(self._compiled, self._options.kept(), self._base_settings), self._batches_done, None)
 
     def _record_batch(self, search_pass: SearchPass, count: int) -> None:
         self.states = self.states + count
@@ -264,7 +264,7 @@ def _remove_detours(trace: Trace) -> Trace:
     return min(trace, direct_trace, key=_trace_complexity)
 
 
-def _run_passes(
+def run_passes(
     compiled_protocol: Prepared, disk_cache: Cache, settings: PassSettings
 ) -> Iterator[tuple[SearchPass, int]]:
     """Yield the batches of successive passes, each split by more random bits, until a pass has seen every state."""

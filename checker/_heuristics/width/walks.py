@@ -15,13 +15,13 @@ from collections import Counter, defaultdict
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
 from functools import cached_property
-from itertools import cycle, islice
+from itertools import cycle, islice, takewhile
 from typing import Final
 
 import numpy as np
 
 from tidegauge.checker._core.trace import Trace
-from tidegauge.checker._heuristics.width.search import WidthSearch, list_used_bits
+from tidegauge.checker._heuristics.width.search import WidthSearch, list_used_bits, run_passes
 from tidegauge.checker._heuristics.width.search_pass import Path, SearchPass, load_width_kernels
 from tidegauge.checker._heuristics.width.tables import FALSE_COUNT_MASK
 from tidegauge.model.language.protocol import State
@@ -47,6 +47,8 @@ class WalkSearch(WidthSearch):
     disturbances: Collection[str] = ()
     #: Each batch draws one of these. It has the highest value that a walk may give to some cells, by their numbers.
     ceilings: Sequence[Mapping[int, int]] = ({},)
+    #: The states of plain width search that come before the first walk.
+    sampled_states = 0
 
     def has_direction(self) -> bool:
         """Whether a false lemma is a sign of a bug. It is not if several are false in a typical state."""
@@ -67,6 +69,9 @@ class WalkSearch(WidthSearch):
 
     @cached_property
     def _batches(self) -> Iterator[tuple[SearchPass, int]]:
+        plain_batches = run_passes(self._compiled, self._options.kept(), self._base_settings)
+        yield from takewhile(lambda _: self.states < self.sampled_states, plain_batches)
+        del plain_batches  # to free its memory
         rng = np.random.RandomState(self._seed)
         starts = _Starts(rng)
         kernels = load_width_kernels(self._options.kept())

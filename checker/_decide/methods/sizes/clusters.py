@@ -39,7 +39,7 @@ if TYPE_CHECKING:
 
 SINGLE_CLUSTER_PREFIX: Final = "The proof is for one cluster"
 #: The cluster with a CTI is the likeliest to have a bug, so it gets this many times the budget of another.
-_CTI_BUDGET_FACTOR: Final = 8
+_CTI_BUDGET_FACTOR: Final = 6
 
 
 def prove_for_any_cluster(check: MachineCheck, solver_budget: int | None = None) -> Iterator[Evidence]:
@@ -149,8 +149,8 @@ def _is_inductive(check: MachineCheck, spec: Spec) -> bool:
 
 
 def _search_and_warn(check: MachineCheck, spec: Spec, cluster: tuple[int, int], max_states: int, plan: Plan) -> None:
-    """Run the plan and then the walks in another cluster, and add a warning for a violation."""
-    walks = Walks(check.base_check, [spec])
+    """Run the plan, sampling and the walks in another cluster, and add a warning for a violation."""
+    walks = Walks(check.base_check, [spec], sampled_states=max_states // 2)
     if walks.staged is check.base_check:  # the design cannot be built in this cluster
         return
     walks.staged.run_plan(plan).raise_if_stopped()
