@@ -44,7 +44,10 @@ from tidegauge.model.language._symbolic import Refused
 
 @dataclass
 class AllSizesCheck(Group):
-    """The check of a spec's invariants for all sizes. Its temporal properties are left to `liveness_check`."""
+    """The check of a spec's invariants for all sizes. Its temporal properties are left to `liveness_check`.
+
+    The base class runs plans, and collects their proofs and counterexamples in `evidence`.
+    """
 
     spec: Spec
     invariant_names: Sequence[str]
@@ -75,6 +78,7 @@ class AllSizesCheck(Group):
     @cached_property
     def symbolic_bounds(self) -> tuple[str, ...]:
         """The names of the bounds that may have any value in a proof for all sizes."""
+        # Numbers of crashes and losses that the user has stated stay fixed.
         return lifted_bounds(self.spec, fixed_fault_counts(self.spec))
 
     @property
@@ -88,6 +92,8 @@ class AllSizesCheck(Group):
 
         That is 5 for `offset > 5`, and also for `offset - 2 > 3`. None for code without a symbolic form."""
         with suppress(ModelError), self.clock.phase("staging"), prints_aside():
+            # The second argument has the bounds that stay fixed. `prints_aside` keeps the user's prints out of the
+            # report.
             form, _ = symbolic_form(with_fewest_replicas(self.spec), {*self.spec.all_bounds()} - {*SIZES})
             constants = (action.largest for action in form.actions())  # each is a number and its line
             return max(constants, key=lambda constant: constant[0])
@@ -152,6 +158,9 @@ class AllSizesCheck(Group):
 
     @property
     def verdicts(self) -> list[InvariantOutcome]:
+        """What the evidence shows for any value of the symbolic bounds. A proof at fixed bounds is inconclusive
+        here.
+        """
         if self.last_subcheck is None:
             return [InvariantOutcome(name, Verdict.INCONCLUSIVE) for name in self.invariant_names]
         scope = Scope.of_any(self.symbolic_bounds, self.spec)
@@ -197,6 +206,7 @@ class AllSizesCheck(Group):
         Its verdicts are shown to the user only if it has this check's rules, replicas and min ISR. Otherwise it is not
         about the user's question.
         """
+        # A subcheck needs no shortest trace, and cannot rely on a search that the command has made at other bounds.
         command = replace(self.command, compares_lengths=False, has_searched=False)
         subcheck = BoundedCheck.from_spec(spec, replace(self.options, method=method, **options), self.clock, command)
         # This is false in another cluster, and in a side search of which only the replayed counterexamples count.

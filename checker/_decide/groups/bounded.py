@@ -95,7 +95,7 @@ class BoundedCheck(Group):
     limiting_bounds: Collection[str] | None = None
     #: The notes on how the same machine was proved at other bounds.
     earlier_notes: Account | None = field(default=None, init=False)
-    #: Notes for the report, such as why a proof failed. Methods add them with `note`.
+    #: Notes for the report, such as why a proof failed. Methods add them with `update_notes`.
     notes: Account = field(default_factory=Account, init=False)
     _shared: dict[object, Any] = field(default_factory=dict, init=False)
 
@@ -104,6 +104,7 @@ class BoundedCheck(Group):
         """Build the spec's protocol, and return a check of it on which no method has run yet."""
         command = command or Command()
         with clock.phase("staging"):
+            # `window` gives each unbounded bound a number, so that the protocol is finite.
             full_protocol = spec.window().full_protocol()
             excused_actions = spec.never_enabled
             if command.judges_idle:  # the command verifies this list, so the list excuses nothing
@@ -120,6 +121,7 @@ class BoundedCheck(Group):
 
     def add_evidence(self, evidence: Evidence) -> None:
         """Add evidence. Raises `InternalError` if it is about another protocol or other bounds."""
+        # `RefutedElsewhere` only signals that another check has a counterexample, so its scope does not matter.
         if not isinstance(evidence, RefutedElsewhere):
             evidence.require_for(self.scope)
         super().add_evidence(evidence)
@@ -133,6 +135,7 @@ class BoundedCheck(Group):
 
     @cached_property
     def scope(self) -> Scope:
+        """The protocol and bounds that this check's evidence must be about."""
         return Scope.of(self.protocol, self.spec)
 
     @property
@@ -356,7 +359,7 @@ class BoundedCheck(Group):
         return key_of(code_hash(module), module, self.with_coverage_goals.content_hash, str(parameters))
 
     def update_notes(self, **changes: Any) -> None:
-        """Set fields of `account`, the notes for the report."""
+        """Set fields of the notes for the report."""
         self.notes = replace(self.notes, **changes)
 
     def compute_once(self, make: Callable[[BoundedCheck], _Shared]) -> _Shared:

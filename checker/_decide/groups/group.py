@@ -58,6 +58,7 @@ class Group:
     evidence: list[Evidence] = field(default_factory=list, init=False)
     #: The resource limit or Ctrl-C that has ended its plan, if any.
     limit: KeyboardInterrupt | None = field(default=None, init=False)
+    # The list of stages that a waiting user sees. Each `EndOfStage` in a plan ticks off one line.
     stages: Checklist = field(default_factory=Checklist, init=False)
     #: The rows that have been started.
     started_rows: list[Row] = field(default_factory=list, init=False)
@@ -107,6 +108,7 @@ class Group:
             while not self.limit and (to_the_end or not (self.is_refuted_elsewhere or self.is_over)):
                 if (row := next(rows, None)) is None:
                     break
+                # All groups of a check share this record, so a Ctrl-C that another group has caught stops this one too.
                 if current_results().is_interrupted:
                     raise KeyboardInterrupt
                 for evidence in self._run_row(row):

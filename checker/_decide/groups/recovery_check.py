@@ -53,9 +53,11 @@ _CACHING_MODULE: Final = "tidegauge.checker._decide.methods.recovery"
 
 def choose_recovery_bounds(spec: Spec, options: Options, clock: Clock) -> Spec:
     """Choose the bounds that the spec leaves open. Logs are longer than any number in its code, if affordable."""
+    # The spec leaves them open if its method is "all-sizes", or if the given bounds limit no log, epoch or crash.
     if spec.method != SIZELESS and not spec._is_unsized:
         return spec
     if not spec._edits:  # a machine has bounds of its own
+        # No plan runs on this check. It only supplies the table of bounds and the largest constant.
         check = AllSizesCheck(spec, (), options, clock, Command())
         bounds = check.bounds_table.for_recovery(check.largest_constant)
         spec = spec._resized({name: bounds[name] for name in check.symbolic_bounds})
@@ -105,6 +107,7 @@ class RecoveryCheck(Group):
 
     @cached_property
     def extended_protocol(self) -> Protocol:
+        # Staging runs the user's Python to get formulas. `sized_for_proofs` raises the limit on a state's size.
         with self.clock.phase("staging"), sized_for_proofs():
             return self.extended_spec.protocol()
 
@@ -133,6 +136,7 @@ class RecoveryCheck(Group):
                 unproved = [lemma for lemma in unproved if lemma.name not in auxiliary_proof.names]
             certificate = prove(unproved, given=auxiliary_proof)
             dropped_lemmas = [lemma for lemma in protocol.lemmas if lemma.name not in certificate.names]
+            # `_readings` returns the variants. `given` lets a proof assume what is already proved.
             if dropped_lemmas and protocol._readings():
                 return prove([*dropped_lemmas, *protocol._readings()], given=certificate)
             return certificate

@@ -23,6 +23,7 @@ BOUNDS_ERRORS: Final = (ModelError, SpecError, UsageError, TooWide)
 
 def bounds_table_of(spec: Spec) -> BoundsTable:
     """Return the table of bounds to try. The spec must be of a shipped protocol, or of a copy of one."""
+    # `traits_of` answers what depends on the kind of model. A custom protocol has no table.
     table = traits_of(spec.protocol_source).bounds_table()
     assert table is not None
     return table
@@ -54,4 +55,5 @@ def for_search_only(spec: Spec) -> Spec:
 
     It has no reachability goals. A machine is built without its shipped original, which only a report needs.
     """
+    # None keeps all actions.
     return replace(spec, protocol_source=traits_of(spec.protocol_source).for_induction(None), reachable=())

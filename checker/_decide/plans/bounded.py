@@ -1,13 +1,19 @@
 """The order of the searches and proofs in a check at fixed bounds. Read `BOUNDED`, near the end, first.
 
-The cheapest means come first: replays of stored runs, a short breadth-first search, and induction with the handwritten
-lemmas. If induction fails, there is either a bug or a missing lemma. So sampling for a bug alternates with guessing and
-learning lemmas, under growing budgets. Last, a search decides whatever is left, and finds the witnesses: the conditions
-that some run must reach.
+The cheapest means come first: replays of stored runs, a short breadth-first search (BFS), and induction with the
+handwritten lemmas. If induction fails, there is either a bug or a missing lemma. So looking for a bug alternates with
+looking for lemmas, under growing budgets. Last, a search decides whatever is left, and finds the witnesses: the
+conditions that some run must reach.
+
+Deep bugs are sought by sampling, a search that discards most states, and for a machine (a user's edited copy of a
+shipped state machine) also by random walks. Lemmas are guessed by filling in templates, or more slowly learned from
+sampled states. Rows "with history" let lemmas read extra variables that record past epochs.
 
 `Group.run_plan` runs a plan from the top. A `Row` has a label for the log, and a function that it calls with the
 `budget` and any nested `plan` if all conditions under `when` hold. A `Block` shares conditions among rows, and
-`EndOfStage` only shows progress. A machine is a user's edited copy of a shipped state machine.
+`EndOfStage` only shows progress. Most imported rows have conditions of their own, which skip them if they have nothing
+to do. Under `c.is_quick`, the first counterexample ends the plan. `c.exceeds_short_bfs` means that `SHORT_BFS` ran out
+of its budget, and `c.wants_counterexample` that an invariant is open and a trace of any length would do.
 """
 
 from __future__ import annotations
@@ -54,8 +60,9 @@ from tidegauge.checker._decide.plans.shared_rows import (
     sampling_row,
 )
 
-#: Samples a model with very many steps and variables, before anything is compiled for a breadth-first search. The rows
-#: are nested, so that the short search at the end still runs after a counterexample, to find a shortest one.
+#: Samples a model with very many steps and variables, before anything is compiled for a breadth-first search. A vast
+#: model is larger still, as with five replicas, and so starts at smaller bounds. The rows are nested, so that the short
+#: search at the end still runs after a counterexample, to find a shortest one.
 SAMPLE_HUGE_MODEL: Final = Row(
     "huge model",
     sampling.run_sampling_plan,
@@ -75,7 +82,8 @@ SAMPLE_HUGE_MODEL: Final = Row(
     ],
 )
 
-#: Replays, the proof of a design that is expected to hold, and brief searches for a bug.
+#: Replays, the proof of a design that is expected to hold, and brief searches for a bug. The "last" runs are the
+#: counterexamples of the user's previous check, and the known runs are shipped or listed in the spec.
 _CHEAP_ANSWERS: Final[Plan] = [
     Block(
         [
@@ -111,7 +119,8 @@ _WALKS: Final = Row("walks", walks.take_turn, when=[c.may_have_deep_bug], budget
 REPORT_FAILED_STEP: Final = Row("failed step", failed_induction.explain_failed_step, when=[c.has_failed_proof])
 
 #: Searches that come before the costly lemma learner. For a machine they also come before the failed step is explained,
-#: since most of its deep bugs cost less to find than that explanation.
+#: since most of its deep bugs cost less to find than that explanation. `TRIAL_BFS` has a larger budget than the short
+#: search, and `AFFORDABLE_BFS` goes further only if it is forecast to finish sooner than the learner.
 _SEARCH_BEFORE_LEARNING: Final[Plan] = [
     Block([REPORT_FAILED_STEP], when=[unless(is_machine)]),
     Block(
@@ -163,7 +172,8 @@ LEARN_DEAD_ACTION_LEMMAS: Final = Row(
     budget=budgets.DEAD_ACTION_LEARNING,
 )
 
-#: None of these rows runs if induction has proved everything, and every action was seen to run.
+#: None of these rows runs if induction has proved everything, and every action was seen to run. `EARLY_STUCK_SEARCH`
+#: samples for a state that cannot recover, since finding one takes seconds and spares the slow rows below.
 _AFTER_INDUCTION: Final[Plan] = [
     GUESS_BRIEFLY,  # this costs less than any search below
     Block([EARLY_STUCK_SEARCH], when=[c.has_invariant_to_prove]),
@@ -213,11 +223,14 @@ WITNESSES: Final = Block(
     ],
     when=[c.needs_only_witnesses, c.has_unreached_witnesses],
 )
+# A last BFS, for the invariants without a proof, the witnesses without a trace, and the temporal properties.
 SEARCH_REMAINDER: Final = Row(
     "remaining search", searches.search_remainder, when=[c.has_remainder], budget=budgets.remainder_search_states
 )
 
-#: Decides a spec's invariants and witnesses at its own bounds, and finds the actions that never run.
+#: Decides a spec's invariants and witnesses at its own bounds, and finds the actions that never run. `COVER_ACTIONS`
+#: sees which actions do run. It precedes induction, so that the same proof can show that the others never do.
+#: `c.looks_for_bugs` is false only for a command that has searched already.
 BOUNDED: Final[Plan] = [
     Block([COMPLETE_BFS], when=[c.asks_for_search]),  # this search ends the plan
     Block(_CHEAP_ANSWERS, when=[c.looks_for_bugs]),

@@ -4,6 +4,9 @@ A budget is a function from the running check to a number, which the plan passes
 states or solver queries and never seconds, so that no result depends on the computer. A hard query counts several
 times, according to the solver's own work. Most budgets are constants. The others balance a search against a proof by
 `check.size`: the model's steps times the scalar cells in its state.
+
+After a failed proof, a plan alternates between sampling, which is an incomplete search for deep bugs, and the learner,
+which infers missing lemmas. That is why both have a series of growing budgets.
 """
 
 from __future__ import annotations
@@ -47,7 +50,7 @@ LONG_SAMPLE: Final = FixedBudget(10_000_000)
 # A reachability goal gets the maximum too, so that its result does not depend on which sampling the cache has spared.
 MAX_SAMPLE: Final = FixedBudget(20_000_000)
 
-# States of the random walks, in their first turn and in each other cluster
+# States of the random walks, in their first turn and in each other cluster (number of replicas and min ISR)
 FIRST_WALKS: Final = FixedBudget(8_000_000)
 CLUSTER_WALKS: Final = FixedBudget(500_000)
 
@@ -92,6 +95,7 @@ def samples_in_proof_time(check: BoundedCheck) -> int:
 
 def next_walk_states(check: BoundedCheck) -> int:
     """Return the running total of the random walks after their next turn. Each turn doubles it."""
+    # `compute_once` returns the check's single `Walks` object, which counts the turns so far.
     return FIRST_WALKS.amount << check.compute_once(Walks).turns
 
 
@@ -119,6 +123,7 @@ def action_search_states(check: BoundedCheck) -> int | None:
     """
     assert check.spec is not None
     is_declared_dead = any(name in check.spec.never_enabled for name in check.compute_once(ActionCoverage).uncovered)
+    # `judges_idle` marks the gate, which verifies the spec's list of actions that never run.
     if check.command.judges_idle and (is_declared_dead or check.spec.method != QUICK):
         return check.options.max_states
     return max(1, affordable_bfs_states(check))

@@ -1,12 +1,18 @@
 """The last two phases of every check, which `driver.py` runs after the invariants. Read the two plans at the end first.
 
 `RECOVERY_PHASE` decides `Recoverability`: that no reachable state is stuck, with no way to recover once faults stop.
-`FINDINGS` looks for what a verdict of `holds` may hide.
+`FINDINGS` looks for what a verdict of `holds` may hide. Both add to a `Conclusion`, which holds the results so far and
+combines them in `build_outcome`.
 
 A `Row` has a label for the log, and a function that it calls with the nested `plan` if all conditions under `when`
 hold. So the first row of `FINDINGS` reads: if the check would pass, but the model limits its messages in flight, raise
-that limit by one and sample for a counterexample. The functions here are those conditions, and each docstring says when
-the condition is true. A machine is a user's edited copy of a shipped state machine.
+that limit by one and sample for a counterexample. A `Block` shares conditions among rows. The functions here are those
+conditions, and each docstring says when the condition is true. A machine is a user's edited copy of a shipped state
+machine, and only a machine has `spec._edits`.
+
+The nested plans use two kinds of search. `SHORT_BFS` and the longer `TRIAL_BFS` search breadth first, up to a fixed
+number of states. `SIDE_SAMPLING` and the longer `LONG_SAMPLING` get deeper by discarding most states, so they can find
+a bug but prove nothing.
 """
 
 from __future__ import annotations
@@ -105,6 +111,7 @@ def is_machine(conclusion: Conclusion) -> bool:
 
 def lacks_a_lemma(conclusion: Conclusion) -> bool:
     """A machine's induction has failed, and no other method has decided the invariants."""
+    # `failure` is the report's explanation of the failed proof, and is empty if there is none.
     return is_machine(conclusion) and bool(conclusion.build_outcome()._account.failure)
 
 
@@ -123,6 +130,7 @@ def limits_messages(conclusion: Conclusion) -> bool:
 
 def would_pass(conclusion: Conclusion) -> bool:
     """The invariants hold, as expected, and the user has not asked for one size by a query or a method."""
+    # `SIZELESS` is the method "all-sizes", and `is_about_runs` marks a property that is not an invariant.
     is_default_method = conclusion.spec.method in (SIZELESS, QUICK) and not (
         conclusion.options.method or conclusion.spec.queries
     )
@@ -157,12 +165,14 @@ def lists_runs(conclusion: Conclusion) -> bool:
     return any(expectation._run for expectation in conclusion.spec.expect.values())
 
 
-#: Where an invariant lacks a lemma, the check cannot pass, and a proof of recovery is likely to need that lemma too.
+#: `RECOVERY` looks for a stuck state and for a proof, and `BRIEF_RECOVERY` gives up on the proof sooner. That is enough
+#: where an invariant lacks a lemma: the check cannot pass, and a proof of recovery is likely to need that lemma too.
 _RECOVERY: Final[Plan] = [
     Row("brief recovery", stuck_states.decide_recovery, when=[lacks_a_lemma], plan=BRIEF_RECOVERY),
     Row("recovery", stuck_states.decide_recovery, when=[unless(lacks_a_lemma)], plan=RECOVERY),
 ]
-#: For a spec that selects `Recoverability`.
+#: For a spec that selects `Recoverability`. If it holds, the later rows ask whether that is due only to short logs or
+#: reliable messages. `STUCK_STATE_SEARCH` samples for a stuck state (a "stall"), and tries no proof.
 RECOVERY_PHASE: Final[Plan] = [
     Block(
         [
@@ -193,13 +203,16 @@ RECOVERY_PHASE: Final[Plan] = [
                 ],
                 plan=STUCK_STATE_SEARCH,
             ),
+            # Report comparisons such as `offset > 5` that the bounds of the proof are too small to trigger.
             Row("thresholds", stuck_states.record_unreached_thresholds, when=[recovery_holds, tests_vacuity]),
         ],
         when=[unless(was_aborted), unless(has_stopped_early)],
     )
 ]
 
-#: Decides at fixed bounds whether a shortcut of the original is safe, once its usual lemmas have failed.
+#: A shortcut is a simplification in the shipped machine that is safe only while certain states are unreachable. This
+#: plan decides at fixed bounds whether the edit reaches them, once the shortcut's usual lemmas have failed. It tries
+#: induction with all handwritten lemmas, and as a last resort learns new lemmas from sampled states.
 _SHORTCUT: Final[Plan] = [
     SHORT_BFS,
     INDUCTION,
@@ -216,12 +229,14 @@ FINDINGS: Final[Plan] = [
     ),
     Block(
         [
+            # An edit may lose no record only because it keeps a broker from crashing. Look for such a state.
             Row(
                 "blocked crash",
                 hidden_assumptions.search_for_blocked_crash,
                 when=[crash_reads_new_variable],
                 plan=[SHORT_BFS, Block(SIDE_SAMPLING, when=[exceeds_short_bfs])],
             ),
+            # Warn of what the edit assumes only at those larger bounds.
             Row(
                 "comparison at the verdict's bounds",
                 hidden_assumptions.compare_at_larger_bounds,
@@ -236,7 +251,9 @@ FINDINGS: Final[Plan] = [
         when=[wants_stuck_state_search, unless(is_violated), unless(was_aborted)],
         plan=STUCK_STATE_SEARCH,
     ),
+    # Warn of listed counterexamples that the check did not use.
     Row("unused runs", unused_runs.warn_of_unused_runs, when=[lists_runs]),
+    # Report where the user's code restricts the shipped rules, since fewer runs can hide a bug.
     Row("comparison with the original", hidden_assumptions.compare_with_original, when=[tests_vacuity]),
     Row("shortcuts", shortcuts.check_shortcuts, when=[tests_vacuity, is_machine, has_good_verdict], plan=_SHORTCUT),
 ]

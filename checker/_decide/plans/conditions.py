@@ -5,8 +5,10 @@ far just before that row would run. Each docstring says when its condition is tr
 keeps to what the user asked. Soundness never depends on a condition.
 
 A machine is a user's edited copy of a shipped state machine. The short search is the initial breadth-first search
-(BFS), with a small budget. A witness is a condition that some run must reach, and a stuck state violates
-`Recoverability`.
+(BFS), with a small budget, and sampling gets deeper by discarding most states. A witness is a condition that some run
+must reach, and a stuck state violates `Recoverability`.
+
+`check.compute_once(X)` returns the check's single `X`, in which earlier rows have left their progress.
 """
 
 from __future__ import annotations
@@ -56,6 +58,7 @@ def looks_for_bugs(check: BoundedCheck) -> bool:
 
 
 def wants_action_coverage(check: BoundedCheck) -> bool:
+    """The command reports actions that never run, since they may make a verdict vacuous."""
     return check.spec is not None and check.command.tests_vacuity
 
 
@@ -96,7 +99,7 @@ def has_last_stuck_run(check: Group) -> bool:
 
 
 def can_use_history(check: BoundedCheck) -> bool:
-    """It is a machine with new messages or variables, or its lemmas read the history."""
+    """It is a machine with new messages or variables, or its lemmas read the variables that record past epochs."""
     edits = check.edits
     return edits is not None and (edits.reads_history() or edits.can_use_history())
 
@@ -158,7 +161,7 @@ def is_proved(check: BoundedCheck) -> bool:
 
 
 def uses_inferred_lemmas(check: BoundedCheck) -> bool:
-    """The proof uses lemmas that the checker has guessed or learned."""
+    """The proof uses lemmas that the checker has guessed from templates or learned from sampled states."""
     return bool(check.notes.learned)
 
 
@@ -243,6 +246,7 @@ def has_unreached_witnesses(check: BoundedCheck) -> bool:
 
 def needs_only_witnesses(check: BoundedCheck) -> bool:
     """Nothing else needs a search. A query does, since it asks for a shortest trace."""
+    # `progress` has the temporal properties, which also need a search.
     return not (check.unproved_invariants or check.protocol.progress or check.queried_witnesses)
 
 

@@ -1,12 +1,12 @@
-"""The parts of the plans `MACHINE` and `POLICY` that go beyond the small bounds with which a check begins.
+"""The rows that look for a bug beyond the small bounds with which the plans `MACHINE` and `POLICY` begin.
 
-A proof with logs of three records says nothing of a line such as `if offset > 5`. So these rows try a proof for all
-sizes, and sample states at larger bounds from the protocol's `BoundsTable`. Those form a fixed growing series.
+A proof with logs of three records says nothing of a line such as `if offset > 5`. So these rows go through a fixed
+series of growing bounds, and run `BRIEF_SAMPLING` there: a search that gets deep by discarding most states. They skip
+bounds without a counterexample to induction (CTI), since no bug can exist where induction succeeds.
 
 If the conditions under `when` hold, a row calls its function once for each spec that `for_specs` gives, and the
 function runs the nested `plan` on that spec. So `GROW_WITH_FEWEST_REPLICAS` reads: at each of the growing bounds with a
-counterexample to induction (CTI), sample briefly with the fewest replicas, and keep a trace if it replays with all
-replicas.
+CTI, sample briefly with the fewest replicas, and keep a trace if it replays with all replicas.
 """
 
 from __future__ import annotations
@@ -51,6 +51,7 @@ def has_spare_replicas(check: AllSizesCheck) -> bool:
 def has_last_trace(check: AllSizesCheck) -> bool:
     """The project's last check violated an invariant, and a file has been edited since."""
     saved = load_last_counterexample(check.spec, check.options, check.command)
+    # A run to a stuck state is replayed by the check of recovery, and a run without bounds cannot be placed here.
     return saved is not None and not saved.ends_stuck and bool(saved.bounds)
 
 
@@ -60,6 +61,7 @@ def last_trace_specs(check: AllSizesCheck) -> Iterator[Spec]:
         yield check.spec_at({**check.bounds_table.SMALL, **saved.bounds})
 
 
+# The latest edit may not have fixed the previous counterexample, and replaying it costs less than any search.
 REPLAY_LAST_TRACE: Final = Row(
     "last trace's bounds",
     subchecks.run_subcheck,
@@ -68,7 +70,8 @@ REPLAY_LAST_TRACE: Final = Row(
     plan=[Row("last trace", replay_last_counterexample)],
 )
 
-# These two sample only at those of the growing bounds at which induction fails.
+# The fewest replicas are far cheaper, so they come first. A plan may reach these two rows after each failed step of a
+# proof, and `once` keeps them from running again.
 GROW_WITH_FEWEST_REPLICAS: Final = Row(
     "growing bounds, fewest replicas",
     subchecks.sample_fewest_replicas,

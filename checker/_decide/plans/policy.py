@@ -1,12 +1,13 @@
 """The order of the searches and proofs for a spec of the full Kafka model that leaves its bounds to the checker.
 
-Such a spec usually tests a user's log truncation policy. `chosen_bounds.py` runs `POLICY`, which is the place to start
-reading. It begins with a breadth-first search at bounds at which most wrong policies fail. Then it proves the
-invariants at small bounds, and then for all sizes. If that fails, it samples states at ever larger bounds.
+Such a spec usually tests a user's policy: the rule by which a follower truncates its log. `chosen_bounds.py` runs
+`POLICY`, which is the place to start reading. It begins with a breadth-first search (BFS) at the bounds `FIRST_LOOK`,
+at which most wrong policies fail. Then it proves the invariants at small bounds, and then for all sizes. If that fails,
+`SAMPLE_GROWING_BOUNDS` searches a sample of the states at ever larger bounds. Any counterexample ends the plan.
 
 A `Row` has a label for the log, and a function that it calls if all conditions under `when` hold. The function runs the
-nested `plan`, on each spec from `for_specs` if the row has that field. A `Block` shares conditions among rows, and
-`EndOfStage` only shows progress.
+nested `plan`, on each spec from `for_specs` if the row has that field. A `budget` limits its work. A `Block` shares
+conditions among rows, and `EndOfStage` only shows progress.
 """
 
 from __future__ import annotations
@@ -63,6 +64,7 @@ def specs_at_given_bounds(check: AllSizesCheck) -> Iterator[Spec]:
 
 
 _BOUNDED_BFS: Final[Plan] = [Row("first states", searches.search_large_model, budget=budgets.POLICY_BFS)]
+# The fewest replicas are far cheaper to search. A trace counts only if it replays with all replicas.
 _INITIAL_SEARCH: Final = Row(
     "first look", subchecks.search_fewest_replicas, for_specs=initial_search_specs, plan=_BOUNDED_BFS
 )
@@ -80,12 +82,16 @@ LIVENESS: Final = Row(
 
 #: Decides the invariants for any number of records and epochs. Only the proof for all sizes makes them hold.
 POLICY: Final[Plan] = [
+    # The two replays try the counterexample of the user's previous check, which the latest edit may not have fixed.
     REPLAY_LAST_TRACE,
     _INITIAL_SEARCH,
     REPLAY_LAST_STUCK_RUN,
+    # If the code has a number above 2, sample at larger bounds now, which is quicker than a failing proof.
     SAMPLE_PAST_CONSTANTS,
     EndOfStage(is_unrefuted),
     Block([LIVENESS, EndOfStage(liveness_holds)], when=[has_liveness]),
+    # See which actions run, try the handwritten lemmas, and find the witnesses (conditions that some run must reach).
+    # After a proof, a BFS looks for the witnesses that are still missing.
     Row(
         "small bounds",
         subchecks.check_small_bounds,
@@ -109,8 +115,10 @@ POLICY: Final[Plan] = [
         ],
         when=[written_lemmas_suffice],
     ),
+    # There is no proof for all sizes, so look for a state that cannot recover, and then for a violated invariant.
     Block([EARLY_STUCK_SEARCH, *SAMPLE_GROWING_BOUNDS], when=[is_undecided]),
-    # Try to learn the missing lemmas. They hold for one size, so this only adds to an inconclusive result.
+    # `BOUNDED` is the full plan for fixed bounds, which can learn missing lemmas from sampled states. They hold for one
+    # size, so this only adds to an inconclusive result.
     Row(
         "small bounds again",
         partial(subchecks.check_small_bounds, tests_vacuity=False),  # the first check there has tested that
@@ -122,7 +130,7 @@ POLICY: Final[Plan] = [
 
 # If the user gives bounds, one of these two plans looks for a bug before the check at those bounds.
 
-#: For bounds that leave the length of the logs open.
+#: For bounds that leave the length of the logs open. The second row samples at ever larger bounds.
 LONGER_LOGS: Final[Plan] = [_INITIAL_SEARCH, GROW_WITH_FEWEST_REPLICAS]
 #: For any other given bounds.
 FEWER_REPLICAS: Final[Plan] = [

@@ -33,6 +33,7 @@ REPLAY_KNOWN_RUNS: Final = Row("known runs", known_runs.replay_known_runs, when=
 SHORT_BFS: Final = Row("short search", searches.run_short_search, budget=budgets.SHORT_SEARCH_STATES)
 #: Searches for what is still open, and lets other rows follow if its budget runs out.
 TRIAL_BFS: Final = Row("trial search", searches.try_remainder, budget=budgets.TRIAL_BFS)
+# A longer search, which runs only if it is forecast to see every state in the time that learning lemmas would take.
 AFFORDABLE_BFS: Final = Row(
     "affordable search",
     searches.try_remainder,
@@ -52,6 +53,7 @@ REUSE_CACHED_LEMMAS: Final = Row("recalled lemmas", learning.reuse_cached_lemmas
 INDUCTION_WITH_HISTORY: Final = Row(
     "induction with history", guessing.prove_with_history, when=[guessing.reads_history, c.has_invariant_to_prove]
 )
+# `needs_lemmas` means that an invariant is left to prove, and that the model is large or a proof is asked for.
 _MAY_GUESS_WITHOUT_HISTORY: Final = (is_machine, c.needs_lemmas, c.unless(guessing.reads_history))
 #: Finds easy lemmas about a new message or variable. Only a proof without history can cover any number of replicas.
 GUESS_BRIEFLY: Final = Row(
@@ -97,6 +99,8 @@ def _build_sampling_plan(budget: FixedBudget) -> Plan:
     ]
 
 
+# Sampling gets deeper than a breadth-first search by discarding most states. These plans differ only in their budgets,
+# smallest first. The first is for side questions, such as whether an edit can block a crash.
 SIDE_SAMPLING: Final = _build_sampling_plan(budgets.SIDE_SAMPLE)
 BRIEF_SAMPLING: Final = _build_sampling_plan(budgets.SINGLE_SAMPLE)
 LONG_SAMPLING: Final = _build_sampling_plan(budgets.LONG_SAMPLE)
