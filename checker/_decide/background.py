@@ -45,6 +45,7 @@ def background_worker(
     is_wanted = is_useful and spec._expects_all_to_hold and not options.memory_limit
     try:
         if is_wanted and processes_for(options.workers) > 1 and has_room_for_workers():
+            # The 0 identifies the team's only task. The job may start no workers of its own.
             team.begin(0, (spec, replace(options, workers=1)))
         yield team
     finally:
@@ -62,6 +63,7 @@ def warm_cache(spec: Spec, options: Options) -> None:
     clock = options.clock(Stoppable())
     check = AllSizesCheck(spec, spec.invariants, options, clock, CHECK)
     with suppress(Exception), redirect_stderr(StringIO()):
+        # Starting the proof audits the encoding and proves the lemmas at small bounds. The returned attempt is not run.
         start_proof(
             check.spec_at(check.bounds_table.SMALL),
             check.symbolic_bounds,
@@ -81,6 +83,7 @@ def prove_recovery(spec: Spec, options: Options) -> InvariantOutcome | RecoveryN
     failure is dropped too.
     """
     plan = RECOVERY
+    # Only a user's edited copy of a shipped state machine has `_edits`.
     if spec._edits:
         plan = BRIEF_RECOVERY
     with suppress(TidegaugeError), redirect_stderr(StringIO()):
@@ -101,6 +104,7 @@ def collect_worker_proof(check: RecoveryCheck, team: Team) -> InvariantOutcome |
     """
     with check.clock.phase("proving recovery"):
         warn(check.extended_protocol._cautions)  # the worker has dropped these warnings
+        # `out_of_reach` finds comparisons such as `offset > 5` that the bounds are too small to trigger.
         if check.command.tests_vacuity:
             out_of_reach(check.base_check.spec or check.spec)  # the later vacuity check reuses this work
         return wait_for_proof(team)

@@ -55,6 +55,7 @@ def choose_sizes(spec: Spec, options: Options, command: Command) -> Sizes:
     is_default_question = not (spec.queries or options.method or needing_search(options))
     wants_all_sizes = is_default_question and spec.method == SIZELESS  # given bounds change `spec.method`
     if spec._edits:  # a machine
+        # `check` may stop at its first counterexample, and `gate` judges the actions that never run.
         is_check_or_gate = command.may_stop_early or command.judges_idle
         return Sizes.MACHINE if wants_all_sizes and has_invariants and is_check_or_gate else Sizes.BASE_ONLY
     if not (has_invariants or spec.queries):  # only temporal properties
@@ -63,6 +64,7 @@ def choose_sizes(spec: Spec, options: Options, command: Command) -> Sizes:
         return Sizes.ALL
     if is_default_question and spec._is_unsized:
         return Sizes.LONGER_LOGS
+    # A cheap search with fewer replicas saves time only if its counterexample may end the check.
     if is_default_question and command.may_stop_early and not spec.unbounded:
         return Sizes.FEWER_REPLICAS
     return Sizes.GIVEN
@@ -75,6 +77,7 @@ def resolve_method(spec: Spec, options: Options, command: Command) -> Options:
     elif needing_search(options):
         method = SEARCH
     elif spec.method == SIZELESS or (spec.method == QUICK and not command.may_stop_early):
+        # "all-sizes" is no method at fixed bounds, and `quick` would leave properties open that the command needs.
         method = AUTO
     else:
         method = spec.method

@@ -35,11 +35,14 @@ from tidegauge.model.language._internal.recovery import RECOVERABILITY, Recovery
 def run_all_phases(conclusion: Conclusion) -> None:
     """Run every plan of a check. The conclusion supplies the spec and options, and receives the results."""
     spec = conclusion.spec
+    # `_needs_lengths` means that the lengths of all traces will be recorded, so the first must not end the check.
+    # `judges_idle` marks `tidegauge gate`, and only a machine has `_edits`.
     expects_pass = spec._expects_all_to_hold and not conclusion.options._needs_lengths
     if conclusion.command.judges_idle and expects_pass and spec._edits:
         conclusion.command = replace(
             conclusion.command, may_stop_early=True
         )  # one counterexample fails a machine's gate
+    # The type tells the built-in property from a user's invariant of the same name.
     if RECOVERABILITY in spec.invariants and isinstance(spec.vocabulary().predicates[RECOVERABILITY], Recovery):
         _decide_with_recovery(conclusion)
     else:
@@ -96,6 +99,7 @@ def _decide_main_properties(conclusion: Conclusion, spec: Spec, options: Options
         current_results().announcer = Announcer(
             conclusion.clock.observer, conclusion.spec.invariants, sizes.tries_all_sizes
         )
+    # `BASE_ONLY` is a machine at just the bounds in its spec. That spec says "all-sizes", so it needs another method.
     if sizes is Sizes.BASE_ONLY:
         outcome = check_at_stated_bounds(
             replace(spec, method=QUICK), options, conclusion.clock, conclusion.command, recovery
@@ -107,10 +111,12 @@ def _decide_main_properties(conclusion: Conclusion, spec: Spec, options: Options
 
         outcome = check_at_chosen_bounds(sizes, spec, options, conclusion.clock, conclusion.command, recovery)
     if recovery and recovery.is_refuted:  # an early search has found a stuck state
+        # The report's notes (`_account`) must then describe how that state was found.
         conclusion.main_outcome = replace(outcome, _account=recovery.base_check.notes)
         conclusion.recovery_verdict = recovery.verdict_or_raise()
     elif recovery:
         conclusion.main_outcome = outcome
+        # Unless recovery was proved early, this is a placeholder until the second phase decides it.
         conclusion.recovery_verdict = recovery.proof or NOT_CHECKED
     else:
         conclusion.main_outcome = outcome

@@ -34,8 +34,10 @@ from tidegauge.model.language.protocol import Predicate
 if TYPE_CHECKING:
     from tidegauge.checker._core.prove.induction import InductionCertificate
 
+# `Aids` says what to add to a machine: the history variables, the source of guessed lemmas, or both.
 _HISTORY_ONLY: Final = Aids(has_history=True)
-#: While lemmas are selected, the random walks get so many states for each query, which is about a quarter of the time.
+#: Guessing is in vain if the design has a bug, so random walks look for one meanwhile. They get so many states for each
+#: query, which is about a quarter of the time.
 _WALK_STATES_PER_QUERY: Final = 2_000
 
 
@@ -56,11 +58,13 @@ def reads_history(check: BoundedCheck) -> bool:
 
 def prove_with_history(check: BoundedCheck) -> Iterator[Evidence]:
     """Try the handwritten lemmas, including those about the history variables, and guess nothing."""
+    # `compute_once` builds the augmented check only once for this check. The 0 is the number of guessed lemmas.
     return _prove_and_transfer(check, check.compute_once(_augment_with_history), _HISTORY_ONLY, 0)
 
 
 def guess_lemmas(check: BoundedCheck, max_queries: int) -> Iterator[Evidence]:
     """Guess lemmas that do not read the history."""
+    # Without history there is nothing to add yet, so the check serves as its own augmented check.
     return _guess_and_prove(check, check, NO_AUXILIARIES, max_queries)
 
 
@@ -121,6 +125,7 @@ def _prove_and_transfer(
     if augmented_proof is None or any(goal.name not in augmented_proof.names for goal in goals):
         return
     with check.clock.phase("proving invariants"), prints_aside():
+        # Carry over the lemmas and the claims that actions never run as well, since later proofs build on them.
         predicates = (*goals, *check.compute_once(ActionCoverage).dead_action_goals, *check.full_protocol.lemmas)
         certificate = erase_history(check.full_protocol, augmented.full_protocol, augmented_proof, predicates)
     if certificate and all(goal.name in certificate.names for goal in goals):
@@ -141,6 +146,7 @@ def _guess_and_prove(
     if guesses is None or (guesses.gave_up and guesses.queries_used <= max_queries):
         guesses = _select_guesses(augmented, goals, auxiliaries.has_history, max_queries, check.compute_once(Walks))
         remember(cache, key, guesses)
+    # The walks may have found a counterexample during the selection.
     yield from check.compute_once(Walks).emit_violation()
     # Ignore cached lemmas that cost more than this budget, so that the result does not depend on the cache.
     if guesses.source and guesses.queries_used <= max_queries:
@@ -168,6 +174,7 @@ def _select_guesses(
         want_time()
         if check.clock.observer.interrupted():
             raise LimitReached(Stopped.INTERRUPTED, "guessing lemmas")
+        # The bit length grows whenever the count passes a power of two.
         if walks.turns and queries_used.bit_length() > (queries_used - amount).bit_length():
             walks.advance(_WALK_STATES_PER_QUERY << queries_used.bit_length())
             check.clock.observer.phase("guessing lemmas")

@@ -70,6 +70,7 @@ def replay_mutant_stuck_runs(check: RecoveryCheck) -> Iterator[Evidence]:
             yield base_check.confirm_trace(
                 replay(base_check.protocol, recovery_of(base_check.protocol), end.start, end.steps), QUICK
             )
+            # Let the report say that the counterexample is a known run.
             base_check.update_notes(replayed=KNOWN)
 
 
@@ -82,6 +83,7 @@ def sample_for_stuck_state(check: RecoveryCheck, batches: int | None = None) -> 
 def finish_stuck_state_search(check: RecoveryCheck) -> Iterator[Evidence]:
     """Continue the search among sampled states to its end, and cache whether it was in vain."""
     yield from sample_for_stuck_state(check)
+    # `options.kept()` is the disk cache. A later check skips the search if the entry "look" is true.
     remember(check.options.kept(), key_of(check.protocol_key, "look"), not check.is_over)
 
 
@@ -92,6 +94,7 @@ def _reproduce_within_bounds(check: RecoveryCheck, trace: Trace) -> Iterator[Evi
     """
     from tidegauge.checker._heuristics.recovery.engine import RecoveryEngine
 
+    # Record the trace first, so that it survives a limit during the search. `QUICK` says that a shorter one may exist.
     check.stuck_beyond_bounds = Reached(Scope.of(trace.protocol, check.extended_spec), (trace.predicate,), trace, QUICK)
     base_protocol = check.base_check.protocol
     base_trace = None
@@ -150,6 +153,7 @@ def verify_cached_proof(check: RecoveryCheck) -> Iterator[Evidence]:
     from tidegauge.checker._heuristics.recovery.candidate_proof import CandidateProof
 
     if candidate := recall(check.options.kept(), check.protocol_key, CandidateProof):
+        # Restore the guessed lemmas and history variables (`Aids`) with which the candidate was verified.
         check.set_auxiliaries(recall(check.options.kept(), key_of(check.protocol_key, "aids"), Aids) or NO_AUXILIARIES)
         with suppress(RecoveryNotProved):
             yield _verify_candidate(check, candidate)
@@ -224,6 +228,7 @@ def _verify_candidate(check: RecoveryCheck, candidate: CandidateProof) -> Recove
     extended_protocol = check.extended_protocol
     lemmas = check.lemmas
     cache = check.options.kept()
+    # The candidate's own lemmas must be proved by induction before the proof of recovery may assume them.
     if learned_lemmas := restore_lemmas(extended_protocol, candidate.lemmas).lemmas:
         lemmas = extend_with_learned_lemmas(extended_protocol, (), lemmas, learned_lemmas, check.options, check.clock)
     with check.clock.phase("proving recovery"):
@@ -231,6 +236,7 @@ def _verify_candidate(check: RecoveryCheck, candidate: CandidateProof) -> Recove
             check.base_check.protocol, extended_protocol, lemmas, candidate.plans_in(extended_protocol), cache
         )
     remember(cache, key_of(check.protocol_key, "aids"), check.auxiliaries)
+    # The first key finds the proof for this very protocol, and the second offers it as a start after the next edit.
     for key in (check.protocol_key, check.project_key):
         remember(cache, key, candidate)
     return Recovers.of(certificate, check.base_check.spec, candidate.has_qualifying)

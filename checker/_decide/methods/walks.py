@@ -1,8 +1,12 @@
 """Looks for a machine's deep bugs with the random walks of `_heuristics/width/walks.py`. It never shows `holds`.
 
-A machine is a user's edited copy of a shipped state machine. It is staged and compiled once, at generous bounds unless
-the spec states its own, and the plans resume the walks there between their attempts at a proof. A counterexample is
-shortened, and counts only once it has been replayed. `sizes/clusters.py` runs the same walks in other clusters.
+A machine is a user's edited copy of a shipped state machine. It is staged (translated to formulas) and compiled once,
+at generous bounds unless the spec states its own. The plans, which order a check's searches and proofs, resume the
+walks there between their attempts at a proof. `sizes/clusters.py` runs the same walks with other numbers of replicas.
+
+A counterexample is shortened, and counts only once it has been replayed. The walks belong to `base_check`, the check at
+the spec's own bounds, which accepts no evidence from other bounds. So such a counterexample only stops that check, with
+the signal `RefutedElsewhere`. The enclosing `MachineCheck`, which is about all sizes, then adopts the trace.
 """
 
 from __future__ import annotations
@@ -59,8 +63,11 @@ class Walks:
         check = self.check
         assert check.spec
         assert check.edits
+        # The walks need only the invariants: no conditions to reach, and no proof of symmetry.
         protocol = self.staged.protocol.selecting(names_of(check.protocol.invariants), ())
         search = WalkSearch(compiled(protocol, None, check.options, check.clock), check.options, check.clock, self.seed)
+        # A walk seldom takes a disturbance, such as a crash. Ceilings keep it from using up the epochs or filling the
+        # logs.
         search.disturbances = check.edits.fault_model().find_disturbances(check.full_protocol)
         search.ceilings = bounds_table_of(check.spec).list_walk_ceilings(protocol)
         return search

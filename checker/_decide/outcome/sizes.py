@@ -47,6 +47,7 @@ def build_liveness_outcome(check: AllSizesCheck) -> Outcome:
     inconclusive = (
         InvariantOutcome(name, Verdict.INCONCLUSIVE, is_about_runs=True) for name in liveness.property_names
     )
+    # `unfinished` makes an outcome without statistics, and `is_about_runs` marks a property as temporal.
     return replace(unfinished((), stop_reason), invariants=tuple(inconclusive))
 
 
@@ -70,7 +71,9 @@ def build_all_sizes_outcome(check: AllSizesCheck) -> Outcome:
     advice = ""
     if stop_reason is Stopped.SOME_SIZES:  # neither a proof for all sizes nor a counterexample
         advice = _explain_partial_result(check)
+        # Drop the counts, which are about one size only, but keep the notes on the proof (`_account`).
         statistics = replace(unfinished((), stop_reason), _account=statistics._account)
+    # The report shows the bounds of a counterexample, and otherwise shows the symbolic bounds as unbounded.
     shown_spec = (
         statistics._spec
         if statistics._spec and Verdict.VIOLATED in verdicts
@@ -171,6 +174,8 @@ def _build_bounded_outcome(check: MachineCheck) -> Outcome:
         return outcome.with_reason(
             InconclusiveReason(ReasonKind.REQUEST, f"Larger sizes are open: {reason}", stop_reason)
         )
+    # Choose the reason why there is no proof for all sizes. `notes.learned` counts the lemmas that the checker has
+    # added. Unless they are `guesses` from templates, they were learned from sampled states.
     if base_check.unproved_invariants:
         reason = "The written lemmas do not prove the invariants, so there is no proof for all sizes."
     elif base_check.notes.learned and not base_check.notes.guesses:
@@ -226,6 +231,7 @@ def _flag_too_small_bounds(check: MachineCheck, outcome: Outcome) -> Outcome:
     if not (exceeds_bounds or check.opaque_line or fails_only_when_larger):
         return outcome
     constant, location = check.largest_constant_and_line or (0, None)
+    # False says that the goal was not reached.
     not_exercised = Exercise(
         False, _LONG_RUN_GOAL, _threshold=location.portable if location and constant >= smallest_bound else ""
     )

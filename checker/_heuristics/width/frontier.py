@@ -27,6 +27,7 @@ class Frontier:
         self._saved_expansion_counts: dict[int, int] = {}
         # For each level, a heap of its nonempty partitions as (states expanded, partition).
         self._levels: defaultdict[int, list[tuple[int, int]]] = defaultdict(list)
+        # The nonempty levels, in the order of their turns. These are the same lists as in `_levels`.
         self._round_robin: deque[list[tuple[int, int]]] = deque()
 
     @property
@@ -36,6 +37,7 @@ class Frontier:
     def add(self, partitions: Iterable[int], entries: Iterable[int]) -> None:
         for partition, entry in zip(partitions, entries, strict=True):
             partition_entries = self._entries[partition]
+            # An empty partition rejoins its level with its old count, so that running empty gains it no extra turns.
             if not partition_entries:
                 level = self._levels[partition & FALSE_COUNT_MASK]
                 if not level:

@@ -56,6 +56,7 @@ def _emit_operation(builder: Any, opcode: Opcode, registers: Any, operands: list
         return builder.load(builder.inttoptr(builder.add(registers, register), vector_type.as_pointer()), align=8)
 
     def broadcast(value: Any) -> Any:
+        # A vector made from None is all zeros, so this shuffle copies lane 0 to every lane.
         first_lane = builder.insert_element(_NUMBER_VECTOR(None), builder.trunc(value, _INT16), _INT32(0))
         return builder.shuffle_vector(first_lane, first_lane, _SHUFFLE_MASK(None))
 
@@ -63,6 +64,7 @@ def _emit_operation(builder: Any, opcode: Opcode, registers: Any, operands: list
     match opcode:
         case Opcode.IF_TRUTH:
             condition, then, otherwise = (load(operand, _BOOL_VECTOR) for operand in operands)
+            # This takes each bit from `then` where the condition's bit is set, and from `otherwise` elsewhere.
             return builder.xor(otherwise, builder.and_(condition, builder.xor(then, otherwise)))
         case Opcode.IF_NUMBER:
             # LLVM would take a vector of bits apart one by one. So each lane gets a copy of the 16-bit piece that holds
@@ -81,6 +83,7 @@ def _emit_operation(builder: Any, opcode: Opcode, registers: Any, operands: list
             operation = {Opcode.ADD: builder.add, Opcode.SUBTRACT: builder.sub, Opcode.MULTIPLY: builder.mul}[opcode]
             return operation(load(operand_a), load(operand_b))
         case Opcode.CONSTANT:
+            # Here the operand is the value itself, and not a register.
             return broadcast(operand_a)
         case Opcode.FIELD:
             # Extract a bit field, given a register, a shift and a mask. The field may continue in the next register,

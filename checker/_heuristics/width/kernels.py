@@ -1,13 +1,16 @@
 """The inner loops of width search, which reaches deep states by keeping only the states that show something new.
 
-They are written in a subset of Python that is translated to LLVM IR. `search_pass.py` calls `generate`, `classify` and
-`sift` by name, in this order, on each batch. `tables` holds sizes and the addresses of the shared arrays. A state is
-packed into `tables.words` words, and a batch's candidates follow the stored states in `tables.states`.
+They are written in a subset of Python that is translated to LLVM IR, where `@kernel` marks an entry point and `@part` a
+helper. `search_pass.py` calls `generate`, `classify` and `sift` by name, in this order, on each batch. In a batch of
+random walks, `walk` takes the place of `generate`, and every candidate is kept.
 
-In a batch of random walks, `walk` takes the place of `generate`, and every candidate is kept.
+`tables` holds sizes and the addresses of the shared arrays, and `read_word(address, index)` reads a 64-bit element. A
+state is packed into `tables.words` words, and a batch's candidates follow the stored states in `tables.states`.
+`call_expand` and `call_violated` call the compiled protocol, and `lowest` gives the position of the lowest set bit.
 
 A state's partition is the set of lemmas that are false in it. An atom says that a cell (one scalar of the state) has a
-certain value. For each partition and step, a row of bits records the atoms seen so far.
+certain value. For each partition and step, a row of bits records the atoms seen so far. For example, if a step has led
+to (x=1, y=1) and (x=2, y=2), then (x=1, y=2) is dropped and (x=3, y=1) is kept.
 """
 
 from __future__ import annotations
@@ -61,6 +64,7 @@ def _expand_state(tables: Any, parent: Any) -> Any:
     successor_count = call_expand(
         tables.expand, tables.states + 8 * tables.words * parent, tables.successors, tables.steps
     )
+    # Record only the first such state. Its index is stored plus one, so that 0 can mean none.
     if successor_count < 0 and read_word(tables.counts, FIRST_ERROR_STATE) == 0:
         write_word(tables.counts, FIRST_ERROR_STATE, parent + 1)
     return successor_count
@@ -97,6 +101,7 @@ def generate(tables: Any, parent_count: Any) -> Any:
 
 @part
 def _is_below_ceilings(tables: Any, state: Any) -> Any:
+    """Return whether no cell exceeds the highest value that a walk may give it. A mask of 0 ends the list."""
     ceiling = tables.ceilings
     while read_word(ceiling, _CEILING_MASK):
         value = read_word(state, read_word(ceiling, _WORD)) >> read_word(ceiling, _SHIFT)
@@ -121,6 +126,7 @@ def walk(tables: Any, random: Any) -> Any:
         least_delay = _NEVER
         for successor in range(_expand_state(tables, parent)):
             random = _mix_hash(random + _HASH_SEED)
+            # `allowed` holds each step's rarity here. A rarity of 0 gives no delay, which rules the step out.
             delay = (random & _LOW_HALF) * read_word(tables.allowed, read_16(tables.steps, successor))
             if delay and delay < least_delay:
                 mark = _store_successor(tables, parent, successor, end) + walk_number
@@ -133,6 +139,7 @@ def walk(tables: Any, random: Any) -> Any:
             parent = 0
             walk_number += 1
         else:
+            # Store the chosen successor again, since a rejected one may have overwritten it.
             mark = _store_successor(tables, parent, earliest, end) + walk_number
             write_word(tables.seen, mark & _WALK_SLOT_MASK, mark)
             write_word(tables.depths, end, depth + 1)
@@ -180,6 +187,7 @@ def sift(tables: Any, count: Any) -> Any:
     for candidate in range(count):
         link = read_word(tables.links, first_candidate + candidate)
         partition = read_word(tables.partitions, candidate)
+        # Copy each candidate to the next free place. Unless it turns out to be novel, the next one overwrites it.
         write_word(tables.links, first_candidate + novel_count, link)
         write_word(tables.partitions, novel_count, partition)
         row_key = _mix_hash(_mix_hash(partition + 1) + (link & STEP_MASK))
@@ -188,6 +196,7 @@ def sift(tables: Any, count: Any) -> Any:
             bits = read_word(tables.states, (first_candidate + candidate) * tables.words + word)
             write_word(tables.last, word, bits)
             write_word(tables.states, (first_candidate + novel_count) * tables.words + word, bits)
+            # States that differ in the bits of `split` get different rows, so that more of them are kept.
             row_key = _mix_hash(row_key ^ bits & read_word(tables.split, word))
             # Successive candidates differ in few cells, so toggle only the old and the new atom of each changed cell.
             changed_bits = previous_bits ^ bits
@@ -219,4 +228,5 @@ def sift(tables: Any, count: Any) -> Any:
 
 def source() -> str:
     """Return the loops as LLVM IR. They serve every protocol, and so are compiled only once."""
+    # The zeros are sample arguments, from which the translator takes the types.
     return text_of(dict.fromkeys((generate, walk, classify, sift), (SharedTables(*[0] * len(SharedTables._fields)), 0)))

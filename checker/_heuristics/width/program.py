@@ -47,6 +47,7 @@ class LemmaProgram:
     """
 
     def __init__(self, packing: Packing, conditions: Sequence[Expr]) -> None:
+        # `packing` says where each variable lies in a state's 64-bit words. Each word fills four registers.
         self.size = 4 * packing.words * NUMBER_REGISTER_BYTES
         self._packing = packing
         self._register_by_instruction: dict[tuple[int, ...], int] = {}
@@ -54,6 +55,7 @@ class LemmaProgram:
         self._false = self._constant(0)
         self._true = self._constant(-1)
         register_of: dict[Expr, int] = {}
+        # `walk` yields every subexpression once, after its arguments.
         for node in walk(conditions):
             register_of[node] = self._emit_node(node, [register_of[arg] for arg in node.args])
         self.results = np.array([register_of[condition] for condition in conditions], np.int64)
@@ -105,6 +107,7 @@ class LemmaProgram:
         """Emit the read of a state variable, which is packed as its distance from the lowest value of its domain."""
         position = self._packing.positions[node.value]
         low = self._packing.protocol.cells[node.value].domain.low
+        # For example, a field that starts at bit 37 of the state is in register 2, with a shift of 5.
         register, shift = divmod(64 * position.word + position.shift, 16)
         stored_value = self._emit(
             Opcode.FIELD, register * NUMBER_REGISTER_BYTES, shift, position.mask >> position.shift & 0xFFFF

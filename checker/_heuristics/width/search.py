@@ -69,6 +69,7 @@ class WidthSearch:
         self._protocol = protocol = compiled_protocol.protocol
         self._predicates = (*protocol.invariants, *protocol.witnesses)
         self._predicate_numbers = {predicate.name: number for number, predicate in enumerate(self._predicates)}
+        # For each predicate that was met, by its number: the initial state, and the steps from there.
         self._target_paths: dict[int, tuple[State, list[Step]]] = {}
         self._steps_taken = np.zeros(len(protocol.steps) + 1, np.int64)
 
@@ -90,6 +91,8 @@ class WidthSearch:
                     next_report = self.states + _REPORT_EVERY
                 self._record_batch(*batch)
                 self._check_limits()
+        # `replay` builds a trace from the path, and `confirmed` checks it with the evaluator, so the search is not
+        # trusted.
         with self._clock.phase("replaying", to_the_end=True):
             return confirmed(
                 replay(self._protocol, self._predicates[min(met_targets)], *self._target_paths[min(met_targets)])
@@ -121,6 +124,7 @@ class WidthSearch:
             lemmas = [lemma.expr for lemma in protocol.lemmas]
         program = LemmaProgram(self._compiled.packing, lemmas)
         all_targets = 2 ** len(self._predicates) - 1
+        # `--depth` counts states, and a pass counts steps. The empty tuple says that the first pass splits by no bits.
         depth = (self._options.depth or _DEFAULT_MAX_DEPTH) - 1
         return PassSettings(program, protocol.initial, protocol.steps, depth, all_targets, (), self._seed % 2**32)
 
@@ -131,6 +135,10 @@ class WidthSearch:
 
     @cached_property
     def _batches(self) -> Iterator[tuple[SearchPass, int]]:
+        """The paused search, which yields its current pass and the number of states in each batch.
+
+        After `release` it starts anew, and skips the batches that were already recorded.
+        """
         return islice(_run_passes(self._compiled, self._options.kept(), self._base_settings), self._batches_done, None)
 
     def _record_batch(self, search_pass: SearchPass, count: int) -> None:
@@ -191,6 +199,7 @@ class WidthSearch:
 
     def _tighten_trace(self, trace: Trace) -> Trace:
         """Remove needless steps, and then search breadth first among the remaining steps."""
+        # `without_idle` removes chunks of steps, as long as the rest still reaches the target.
         trace = confirmed(replay(trace.protocol, trace.predicate, trace.states[0], without_idle(trace, trace.steps)))
         packing = self._compiled.packing
         # With no lemmas and a split by all bits, every new state is kept and the shallowest is expanded first.
@@ -229,6 +238,7 @@ def _model_error_with_short_run(protocol: Protocol, start: State, steps: Sequenc
     """Return the model error at the end of a path, with a run that has no needless steps."""
     from tidegauge.checker._heuristics.learn.learner import in_domain_conditions
 
+    # Treat the error as a violated invariant, so that its run can be shortened like any counterexample.
     no_failure = Predicate("no step fails", Formula(Shape.STEPS, conjunction(in_domain_conditions(protocol))), None, "")
     trace = replay(protocol, no_failure, start, steps)
     return fault_after(replay(protocol, no_failure, start, without_idle(trace, steps)))
@@ -238,6 +248,7 @@ def _warn_of_send_error(protocol: Protocol, model_error: ModelFault) -> None:
     """Report an error in sending a message at once, since the check goes on until it knows whether a violation
     comes first.
     """
+    # `cell[0]` names the variable that was being written, and `networks` has the variables that hold messages.
     if model_error.where and model_error.cell and model_error.cell[0] in networks(protocol.variables):
         warn([Caution(model_error.where, model_error.message)])
 
@@ -256,6 +267,7 @@ def _remove_detours(trace: Trace) -> Trace:
                 if enabled(step, state):
                     state = apply(protocol, step, state)
                     remaining_steps.append(step)
+                    # The target is met where a witness is true, or where an invariant is false.
                     if bool(evaluate(trace.predicate.expr, state)) is trace.is_of_witness:
                         steps[position:] = remaining_steps
                         break
@@ -278,6 +290,7 @@ def _run_passes(
             return
         bit_count = len(settings.split_bits) * (2 if search_pass.expanded_count < _SMALL_PASS_STATES else 1) + 1
         split = rng.permutation(list_used_bits(compiled_protocol.packing))[:bit_count].tolist()
+        # Once there are too many sets of false lemmas, later passes tell states apart only by how many are false.
         by_count = settings.partition_by_count or search_pass.has_too_many_partitions
         settings = replace(
             settings, initial=all_initial, split_bits=split, seed=rng.randint(2**31), partition_by_count=by_count

@@ -67,6 +67,7 @@ _STATES_PER_WALK_STEP: Final = 4
 def load_width_kernels(disk_cache: Cache) -> LoadedObject:
     """Load the native loops, compiling them only if the cache lacks them."""
     cache_key = [code_hash(_KERNEL_MODULE)]
+    # The lambda supplies the LLVM IR on a cache miss, and the 1 is the level of optimisation.
     object_code, _ = kept_object(
         disk_cache, "loop", cache_key, lambda: importlib.import_module(_KERNEL_MODULE).source(), 1
     )
@@ -114,6 +115,8 @@ class SearchPass:
         self._partitions = np.empty_like(self._links)
         self._depths = arrays["depths"]
         self._depths[-1] = -1  # Initial states have the parent -1, and so get the depth 0.
+        # Each loop takes one array of integers: two functions of the compiled protocol, four sizes, the addresses of
+        # the arrays, and a last element that `_call_kernel` sets to a count or a seed.
         native = compiled_protocol.native
         addresses = {name: array.ctypes.data for name, array in arrays.items()}
         sizes = (
@@ -142,9 +145,12 @@ class SearchPass:
         """Run the pass, and yield the number of states that each batch evaluated."""
         count = len(self._settings.initial)
         parents = self._arrays["parents"]
+        # The initial states are the first batch. The link -1 says that they have no parent.
         self._states[:count] = np.array([*map(self._compiled.packing.pack, self._settings.initial)], np.uint64)
         self._links[:count] = -1
         while True:
+            # A nonzero result means that some state may meet a target: violate an invariant, or reach a sought
+            # condition.
             if self._call_kernel("classify", count):
                 self._record_targets(count)
             if self._settings.partition_by_count:
@@ -161,6 +167,7 @@ class SearchPass:
                 )
                 return
             parents[: len(entries)] = entries
+            # Strip the depths and tie breakers, which leaves the states' indices.
             parents &= 2**_INDEX_BITS - 1
             self.expanded_count += len(entries)
             count = self._call_kernel("generate", len(entries))
@@ -186,7 +193,11 @@ class SearchPass:
         return _STATES_PER_WALK_STEP * WALK_BATCH_STEPS
 
     def list_shallowest(self) -> Any:
-        """Return rows of a partition that has a false lemma, and the index of its shallowest state."""
+        """Return a pair for each partition that has a false lemma: the partition, and the index of its shallowest
+        state.
+
+        The random walks choose among these states where to start a pass.
+        """
         indices = np.flatnonzero(self._partitions[: self._counts[STORED_COUNT]])
         indices = indices[np.argsort(self._depths[indices], kind="stable")]
         partitions, first_positions = np.unique(self._partitions[indices], return_index=True)
@@ -257,6 +268,7 @@ def _allocate_arrays(compiled_protocol: Prepared, settings: PassSettings) -> dic
         "registers": settings.lemma_program.size // 8 + 8,
     }
     arrays: dict[str, Any] = {name: np.zeros(size, np.int64) for name, size in sizes.items()}
+    # Align the registers of the lemma interpreter with a cache line. Their eight spare words leave room for that.
     padding_words = -arrays["registers"].ctypes.data % _CACHE_LINE_BYTES // 8
     arrays["registers"] = arrays["registers"][padding_words:]
     arrays["allowed"][[step.number for step in settings.steps]] = 1
@@ -284,6 +296,7 @@ def _number_atoms(packing: Packing) -> tuple[Any, Any]:
     cells = np.zeros((packing.words, 64, 4), np.uint64)
     first_atoms = [0]
     for cell, position in zip(packing.protocol.cells, packing.positions, strict=True):
+        # The fields are the cell's shift and mask, its first atom, and a mask that makes very large values share atoms.
         cell_row = position.shift, position.mask, first_atoms[-1], min(2**position.bits, _MAX_ATOMS_PER_CELL) - 1
         cells[position.word, position.shift : position.shift + position.bits] = np.array(cell_row, np.uint64)
         first_atoms.append(first_atoms[-1] + min(cell.domain.high - cell.domain.low + 1, _MAX_ATOMS_PER_CELL))

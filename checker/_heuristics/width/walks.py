@@ -38,11 +38,18 @@ _FURTHER_STARTS: Final = 10
 
 
 class WalkSearch(WidthSearch):
-    """A search that alternates between a batch of walks and a short pass of width search. Do not `release` it."""
+    """A search that alternates between a batch of walks and a short pass of width search. Do not `release` it.
+
+    Width search keeps only the states that show a new value, and groups them into partitions by their false lemmas. The
+    base class draws from `_batches` until its budget is spent. Each item is a `SearchPass`, from which it reads any
+    counterexample, and the cost of the batch in states. It also supplies the compiled protocol and the default
+    settings.
+    """
 
     #: The actions that a walk seldom takes.
     disturbances: Collection[str] = ()
-    #: Each batch draws one of these. It has the highest value that a walk may give to some cells, by their numbers.
+    #: Each batch draws one of these. It has the highest value that a walk may give to some cells (scalars of the
+    #: state), by their numbers. That can leave an epoch for the width search to use, for example.
     ceilings: Sequence[Mapping[int, int]] = ({},)
 
     @cached_property
@@ -63,6 +70,7 @@ class WalkSearch(WidthSearch):
             if not starts.by_partition:
                 continue
             state, path = starts.choose()
+            # States that differ in these bits do not compete for being new, so each pass keeps different states.
             split_bits = rng.permutation(list_used_bits(self._compiled.packing))[
                 : rng.randint(_MAX_SPLIT_BITS)
             ].tolist()
@@ -87,6 +95,7 @@ class _Starts:
         self.by_partition: defaultdict[int, dict[int, tuple[State, Path]]] = defaultdict(dict)
 
     def collect_from(self, search_pass: SearchPass) -> None:
+        # The pass offers the shallowest state of each partition. A path is an initial state and a list of steps.
         for position, (partition, index) in enumerate(self._rng.permutation(search_pass.list_shallowest()).tolist()):
             if position < _FURTHER_STARTS or partition not in self.by_partition:
                 path = search_pass.path_to(index)
@@ -97,6 +106,7 @@ class _Starts:
 
         That keeps the few states with many false lemmas from being swamped by the others.
         """
+        # A partition is an integer whose low bits hold its number of false lemmas.
         false_count = self._rng.choice(sorted({partition & FALSE_COUNT_MASK for partition in self.by_partition}))
         partitions = (partition for partition in self.by_partition if partition & FALSE_COUNT_MASK == false_count)
         partition = min(partitions, key=self._uses.__getitem__)

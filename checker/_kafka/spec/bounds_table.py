@@ -1,11 +1,11 @@
 """The bounds at which the checker searches and proves a Kafka design, when the spec leaves them open.
 
-Small bounds hide bugs, and large bounds make a search too slow to find them. So the checker tries several sets of
-bounds, most of which raise only one thing: the logs, the leader epochs or the crashes. `losses` limits the crashes that
-lose records, and `COUNTS` names the two bounds `crashes` and `losses`.
+Small bounds hide bugs, and large bounds make a search too slow to find them. So each kind of search or proof gets
+bounds of its own. `log_size` limits one log, and `records` all records that are ever written. `losses` limits the
+crashes that lose records, and `COUNTS` names the two bounds `crashes` and `losses`.
 
-`largest_constant` is the largest number in the user's code, such as the 5 in `offset > 5`. A bound must be two
-above it for the code to matter.
+`largest_constant` is the largest number in the user's code, such as the 5 in `offset > 5`. A bound must be two above it
+for the code to matter, which is what `least_bound_above` returns.
 """
 
 from __future__ import annotations
@@ -70,6 +70,7 @@ class KafkaBounds:
     DEFAULT_LARGEST_CONSTANT: int = _MAX_RECORDS
 
     def fewest_replicas(self, spec_bounds: Bounds) -> Bounds:
+        """Return enough replicas for a leader with a follower and for the min ISR, but no more than the spec has."""
         return {"replicas": min(spec_bounds["replicas"], max(2, spec_bounds.get("min_insync", 0)))}
 
     def at_least(self, size: int) -> Bounds:
@@ -91,14 +92,20 @@ class KafkaBounds:
             yield dict.fromkeys(COUNTS, _MAX_CRASHES) | _log_bounds(size) | {"epochs": _MAX_EPOCHS}
 
     def for_walks(self, largest_constant: int) -> Iterator[Bounds]:
-        """Yield generous bounds, and then smaller ones for a design whose states would be too large."""
+        """Yield generous bounds for random walks, and then smaller ones for a design whose states would be too
+        large.
+        """
         size = min(max(least_bound_above(largest_constant), _WALK_LOG_SIZE), _MAX_RECORDS - 1)
         yield dict.fromkeys(COUNTS, _MAX_CRASHES) | {"log_size": size, "records": _MAX_RECORDS, "epochs": _WALK_EPOCHS}
         yield _FIRST_LOOK | _log_bounds(4)
         yield _FIRST_LOOK
 
     def list_walk_ceilings(self, protocol: Protocol) -> list[dict[int, int]]:
-        """Leave one epoch for the search that follows a walk, and keep the logs short in half of the batches."""
+        """Return the limits from which each batch of random walks draws one.
+
+        Each maps cells (scalars of the state, by number) to the highest value that a walk may give them. All leave one
+        epoch for the search that follows a walk, and half of them also keep the logs short.
+        """
         spare_epoch = {cell.number: cell.domain.high - 1 for cell in cells_of(protocol, "next_epoch")}
         lengths = [cell.number for cell in cells_of(protocol, "replicas.log")]
         short_logs = [spare_epoch | dict.fromkeys(lengths, length) for length in (1, 2, 3)]

@@ -46,6 +46,7 @@ def search_for_blocked_crash(conclusion: Conclusion, search_plan: Plan) -> None:
 
     Search at the spec's bounds, and then at bounds above the constants in the edit.
     """
+    # Any counterexample will do here, and the user's limits and folders are meant for the main search only.
     options = replace(conclusion.options, method=QUICK, depth=None, max_states=None, coverage=False)
     options = replace(options, scratch=None, checkpoint=None, resume=None, cluster=None)
     for spec in filter(None, (conclusion.spec, spec_above_edited_constants(conclusion.spec))):
@@ -55,7 +56,8 @@ def search_for_blocked_crash(conclusion: Conclusion, search_plan: Plan) -> None:
             # For each broker, the condition on a state under which the broker cannot crash.
             cannot_crash = edits.fault_model().crash_blocking_states()
             full_protocol = spec.full_protocol()
-        # The invariant that no broker is kept from crashing. A counterexample to it is the run that is looked for.
+        # The invariant that no broker is kept from crashing. A counterexample to it is the run that is looked for. It
+        # has no source line or description, and its check has no spec.
         goal = Predicate(ANY_CRASH, Formula(Shape.ATOM, ex.negate(ex.disjunction(cannot_crash.values()))), None, "")
         protocol = replace(full_protocol, invariants=(goal,), witnesses=(), progress=())
         search = BoundedCheck(protocol, full_protocol, None, options, conclusion.clock).run_plan(search_plan)
@@ -63,6 +65,7 @@ def search_for_blocked_crash(conclusion: Conclusion, search_plan: Plan) -> None:
             broker = next(name for name, condition in cannot_crash.items() if evaluate(condition, trace.states[-1]))
             run = "; ".join(run_of(trace)) or "the start"
             text = f"lets {broker}'s own variables rule out every crash of {broker}, after: {run}"
+            # A `Difference` of the kind `BLOCKS` reports that the edit forbids a step that the original allows.
             conclusion.notes.append(Difference(ANY_CRASH, BLOCKS, edits.crash_line(), text=text))
             return
         search.raise_if_stopped()
@@ -76,6 +79,7 @@ def unreported_scopes(conclusion: Conclusion) -> list[tuple[dict[str, int], set[
     """
     outcome = conclusion.build_outcome()
     shown_spec = outcome._spec or conclusion.spec
+    # `is_about_runs` marks temporal properties. `_bounds` pairs each name with a number, or with text for any size.
     holding_invariants = (
         verdict for verdict in outcome.invariants if verdict.verdict is Verdict.HOLDS and not verdict.is_about_runs
     )

@@ -37,6 +37,7 @@ _LOSS_ACTION_PREFIX: Final = "lose "
 
 def make_lossy_check(check: RecoveryCheck) -> RecoveryCheck | None:
     """Return a check in which the undeclared reliable messages can be lost, or None if no such check is needed."""
+    # Only a machine has `_edits`, and only a command that `tests_vacuity` asks what a verdict may hide.
     edits = check.spec._edits
     if edits and check.command.tests_vacuity and (kinds := _undeclared_reliable_kinds(check.spec)):
         lossy_spec = replace(check.spec, protocol_source=edits.with_lossy_messages(kinds))
@@ -62,6 +63,7 @@ def check_at_base_bounds(conclusion: Conclusion, plan: Plan) -> None:
     """Run the plan's searches and proofs with lossy messages at the spec's bounds, and record any problem."""
     kind_names = listed(_undeclared_reliable_kinds(conclusion.spec))
     try:
+        # If this check has been decided before, `decide_once` only repeats its answer.
         _record_stuck_state(conclusion, lossy_check_of(conclusion).decide_once(plan))
     except RecoveryNotProved as failure:
         message = f"Recovery is neither proved nor refuted if {kind_names} can be lost: {failure}."
@@ -95,6 +97,7 @@ def _replay_without_losses(conclusion: Conclusion, trace: Trace) -> InvariantOut
     steps = [step for step in compact.run_of(trace) if not step.startswith(_LOSS_ACTION_PREFIX)]
     run = {"start": trace.protocol.initial.index(trace.states[0]), "steps": steps}
     base_check = reliable_check.base_check
+    # The replay raises `TraceError` if a step is now disabled, or if the last state can recover.
     with suppress(TraceError), conclusion.clock.phase("replaying"):
         reliable_check.add_evidence(
             base_check.confirm_trace(
@@ -109,6 +112,7 @@ def _describe_assumption(spec: Spec, trace: Trace) -> Caveat:
     """Make the caveat that names the kinds of message that the trace loses, and says how to fix or declare that."""
     kinds = _undeclared_reliable_kinds(spec)
     loss_actions = [step.action for step in trace.steps if step.action.startswith(_LOSS_ACTION_PREFIX)]
+    # A loss action's name ends with the kind of its message. If no kind matches, name them all.
     lost_kinds = [name for name in kinds if any(action.endswith(f".{name}") for action in loss_actions)] or kinds
     how_to_declare = declaration_advice(
         RELIABLE, [*spec.document.data.get(RELIABLE, []), *lost_kinds], line_in_own_file(spec, RELIABLE)

@@ -38,6 +38,7 @@ from tidegauge.checker.spec.proof import SIZELESS
 from tidegauge.model.errors import ModelFault
 from tidegauge.model.language._internal.recovery import RECOVERABILITY
 
+# The placeholder verdict. `is_about_runs` sets the property apart from the invariants.
 NOT_CHECKED: Final = InvariantOutcome(RECOVERABILITY, Verdict.INCONCLUSIVE, is_about_runs=True, remark="not checked")
 
 
@@ -100,6 +101,7 @@ def record_unreached_thresholds(conclusion: Conclusion) -> None:
 def spec_above_edited_constants(spec: Spec) -> Spec | None:
     """Return a machine's spec with longer logs and more crashes, or None if no constant in its edit calls for them."""
     edits = spec._edits
+    # Only a machine has `_edits`, and only the method "all-sizes" (`SIZELESS`) lets the checker choose other bounds.
     if not edits or spec.method != SIZELESS:
         return None
     bounds = bounds_table_of(spec).for_stuck_states(edits.largest_number())
@@ -147,6 +149,7 @@ def find_stuck_state(spec: Spec, options: Options, clock: Clock, plan: Plan) -> 
     Return None if the protocol has no such property, or after an error or a limit.
     """
     with suppress(*RECOVERY_ERRORS):
+        # `_on_request` names the properties that are built only if selected. `window` gives unbounded bounds a number.
         if RECOVERABILITY in spec.vocabulary()._on_request:
             check = RecoveryCheck(spec.window(), options, clock).run_plan(plan)
             return check.verdict_or_raise() if check.is_refuted else None

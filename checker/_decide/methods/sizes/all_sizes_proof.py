@@ -1,7 +1,10 @@
 """Proves the invariants for all sizes and, if that fails, chooses the finite bounds at which to look for a bug.
 
 In a proof for all sizes, the log length, the number of epochs and similar bounds are symbolic. The plans in
-`plans/machine.py` and `plans/larger_bounds.py` call `prove_for_all_sizes` for that proof.
+`plans/machine.py` and `plans/policy.py` call `prove_for_all_sizes` for that proof. `start_proof` selects the lemmas at
+small bounds, and returns an attempt that gets a `certificate` if it succeeds. A `MachineCheck` is about a user's edited
+copy of a shipped state machine. There the proof also tries to show that the original's shortcuts (simplifications that
+rely on some states being unreachable) are still safe.
 
 `specs_with_cti` goes through a fixed series of growing bounds. Where the invariants and lemmas are inductive there can
 be no bug, and looking for a counterexample to induction (CTI) is much cheaper than a search. So only bounds with a CTI

@@ -115,6 +115,7 @@ def _record_cti(check: MachineCheck, attempt: AllSizesAttempt) -> None:
         check.single_cluster_reason = f"{SINGLE_CLUSTER_PREFIX}: in others, {action} might {consequence}."
         return
     check.single_cluster_reason = f"{SINGLE_CLUSTER_PREFIX}: with {cluster_text(*cluster)}, {action} may {consequence}."
+    # `IN_DOMAINS` claims that no value leaves its range. Its failure suggests no violation to search for.
     if broken_name != IN_DOMAINS:
         check.cti_cluster = cluster
 
@@ -127,6 +128,7 @@ def search_other_clusters(check: MachineCheck, max_states: int, search_plan: Pla
             spec = derive_spec(check.spec, bounds, check.invariant_names)
             if cluster == check.cti_cluster:
                 _search_and_warn(check, spec, cluster, _CTI_BUDGET_FACTOR * max_states, search_plan)
+            # `edits.actions()` has the actions that the user has changed or added.
             elif check.edits.actions() and not _is_inductive(check, spec):
                 _search_and_warn(check, spec, cluster, max_states, search_plan)
         if check.warnings:
@@ -141,19 +143,24 @@ def _is_inductive(check: MachineCheck, spec: Spec) -> bool:
     """
     protocol = check.base_check.protocol
     has_only_kafkas_claims = all(is_library_code(claim.place) for claim in (*protocol.lemmas, *protocol.invariants))
+    # `_terms` has the definitions in Kafka's lemmas that the user has replaced, which makes them other lemmas.
     if protocol._terms or not (check.written_lemmas_suffice and has_only_kafkas_claims):
         return False
     return all_sizes_proof.has_cti(check, spec, check.edits.actions()) is False
 
 
 def _search_and_warn(check: MachineCheck, spec: Spec, cluster: tuple[int, int], max_states: int, plan: Plan) -> None:
-    """Run the plan and then the walks in another cluster, and add a warning for a violation."""
+    """Run the plan and then random walks in another cluster, and add a warning for a violation.
+
+    `walks.staged` is the check of the machine in that cluster, which the plan and the walks share.
+    """
     walks = Walks(check.base_check, [spec])
     if walks.staged is check.base_check:  # the design cannot be built in this cluster
         return
     walks.staged.run_plan(plan).raise_if_stopped()
     if not walks.staged.violated_invariants:
         walks.advance(max_states)
+    # Report a walk's counterexample at the smallest bounds that it needs. Otherwise the plan may have found one.
     subcheck = replay_at_least_bounds(check, walks) or walks.staged
     if trace := next(map(subcheck.trace_to, subcheck.violated_invariants), None):
         violation = f"{trace.predicate.name} is violated in {steps_text(len(trace.steps))}"

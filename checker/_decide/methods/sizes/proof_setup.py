@@ -60,6 +60,8 @@ def start_proof(
         encodings = EncodingPair(System(form, options.kept()), protocol, bounds)
         return AllSizesAttempt(encodings, (*unknown_bounds,), spec.invariants, options, clock, solver)
 
+    # `sized_for_proofs` allows larger states than a search could store, and `prints_aside` sends the user's prints to
+    # standard error. With auxiliaries, this first attempt serves only the audit, and so needs no lemmas.
     with clock.phase("staging"), sized_for_proofs(), prints_aside():
         attempt = stage_attempt(spec, has_lemmas=auxiliaries == NO_AUXILIARIES)
         system = attempt.encodings.system

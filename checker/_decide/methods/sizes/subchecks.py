@@ -37,9 +37,11 @@ def search_fewest_replicas(check: AllSizesCheck, spec: Spec, plan: Plan, method:
     if traces := list(filter(None, map(subcheck.trace_to, subcheck.violated_invariants))):
         full_check = check.new_subcheck(spec)
         full_check.notes = subcheck.notes
+        # `carry_over` returns None if the replay fails. `QUICK` says that a shorter trace may exist.
         for trace in filter(None, map(Replayer(full_check.protocol).carry_over, traces)):
             full_check.add_evidence(full_check.confirm_trace(trace, QUICK))
         yield from check.adopt_evidence(full_check)
+    # A resource limit or a model error in the subcheck ends the parent check too.
     check.raise_if_aborted(subcheck)
 
 
@@ -56,6 +58,7 @@ def check_small_bounds(
 ) -> Iterator[Evidence]:
     """Run the plan at the bounds with which a proof for all sizes begins."""
     max_states = check.options.max_states or default_max_states
+    # `AUTO` lets a proof replace the search. The parent check also recognises this subcheck by that method.
     subcheck = check.new_subcheck(
         check.spec_at(check.bounds_table.SMALL), AUTO, max_states=max_states, reductions=False
     )
@@ -69,6 +72,8 @@ def check_small_bounds(
 
 def check_base_bounds(check: MachineCheck, plan: Plan) -> Iterator[Evidence]:
     """Run the plan at the machine's base bounds, with its random walks at generous bounds, and adopt the evidence."""
+    # The plan's rows share this one `Walks` object. A counterexample of the walks is at other bounds than the base
+    # check's, and so is adopted separately.
     check.base_check.compute_once(Walks).specs = check.generate_walk_specs()
     check.base_check.run_plan(plan)
     yield from adopt_violation(check)
@@ -83,7 +88,9 @@ def prove_at_fallback_bounds(check: MachineCheck, spec: Spec, plan: Plan) -> Ite
         check.fallback_check = check.base_check
         return
     with suppress(*BOUNDS_ERRORS):
+        # Only induction counts here, and any of the bounds may be blamed for a comparison that is never true.
         check.fallback_check = replace(check.new_subcheck(spec), needs_proof=True, limiting_bounds=None)
+        # The notes let the plan reuse the lemmas that were guessed at the base bounds.
         check.fallback_check.earlier_notes = check.base_check.notes
         yield from check.adopt_evidence(check.fallback_check.run_plan(plan))
 

@@ -28,6 +28,7 @@ _CACHE_KIND: Final = "outlines"
 
 def find_unedited_actions(spec: Spec, system: System, fixed_bounds: Collection[str]) -> set[str]:
     """Return the actions that equal the original's at any bounds. `system` is the spec's symbolic translation."""
+    # Only an edited copy of a shipped state machine has `_edits`, and so an original to compare with.
     edits = spec._edits
     if not edits:
         return set()
@@ -49,7 +50,7 @@ def find_unedited_actions(spec: Spec, system: System, fixed_bounds: Collection[s
 
 
 def _outline_original(spec: Spec, system: System, fixed_bounds: Collection[str], machine_id: str) -> SystemDigests:
-    """Translate the original in the same way as `system`, and return its outline. The outline is cached."""
+    """Translate the original in the same way as `system`, and return its digests, which are cached on disk."""
     cache = IN_USE.get()
     # The names belong in the key because they show whether the machine uses the hook `on_fetch`.
     action_names = sorted(action.name for action in system.actions)
@@ -59,6 +60,7 @@ def _outline_original(spec: Spec, system: System, fixed_bounds: Collection[str],
     )
     if cached_json := cache.load(_CACHE_KIND, key):
         return SystemDigests(*json.loads(cached_json))
+    # This is the shipped machine without the user's edits.
     source = traits_of(spec.protocol_source).without_code(spec.document)
     assert source is not None
     form, _ = symbolic_form(replace(spec, protocol_source=source, user_invariants=None), fixed_bounds)
