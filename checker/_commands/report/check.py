@@ -337,7 +337,8 @@ def found_lines(
         else:
             yield from wrapped(titles.get(name, name), width, margin="  ")
             yield from grid([cells], margin="    ")
-        yield from wrapped(scopes.get(name, ""), width, Style.FAINT, "    ")
+        if scopes.get(name, "") not in full_line.text:
+            yield from wrapped(scopes[name], width, Style.FAINT, "    ")
         yield from wrapped(f"with {limits}" if limits and name in skips else "", width, Style.FAINT, "    ")
         yield from wrapped(skips.get(name, ""), width, Style.WARNING, "    ")
 

@@ -343,5 +343,5 @@ def _describe_obstacle(
     elif user_lines:
         remarks = f" It may be waiting for {user_lines} to run."
     if unmet and kafka.takes(step, state):
-        remarks += " Kafka takes this step."
+        remarks += " The original takes this step."
     return text + remarks, remarks
