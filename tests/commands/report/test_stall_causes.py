@@ -55,7 +55,7 @@ model.after("fetch_nothing_if_matching", forget)"""
 @pytest.mark.sampled(1)
 @pytest.mark.parametrize(
     ("code", "line", "text"),
-    [(BARRED, 9, "Kafka takes"), (WAITS_FOR_ALL, 6, "returns {A, B}"), (FORGETS, 6, "high_watermark=1 (here 0)")],
+    [(BARRED, 9, "original takes"), (WAITS_FOR_ALL, 6, "returns {A, B}"), (FORGETS, 6, "high_watermark=1 (here 0)")],
 )
 def test_a_mechanism(code, line, text):
     design(code, tables=f'[expect]\n{NAME} = "holds"')
