@@ -103,7 +103,7 @@ def test_a_spec_that_is_not_there(name: str, expected: str) -> None:
 
 @pytest.mark.parametrize("name", ["my.py", "my.py:protocol"])
 def test_a_protocol_is_no_spec(name: str) -> None:
-    written("", "my.py")
+    written("size = 3\n", "my.py")
     problem = message(name)
     assert 'protocol = "my.py:name"' in problem
 
