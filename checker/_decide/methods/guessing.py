@@ -146,6 +146,7 @@ def _guess_and_prove(
     if guesses is None or (guesses.gave_up and guesses.queries_used <= max_queries):
         guesses = _select_guesses(augmented, goals, auxiliaries.has_history, max_queries, check.compute_once(Walks))
         remember(cache, key, guesses)
+    _advance_walks(check.compute_once(Walks), min(guesses.queries_used, max_queries))  # also after a cache hit
     # The walks may have found a counterexample during the selection.
     yield from check.compute_once(Walks).emit_violation()
     # Ignore cached lemmas that cost more than this budget, so that the result does not depend on the cache.
@@ -153,6 +154,11 @@ def _guess_and_prove(
         auxiliaries = auxiliaries._replace(guesses=guesses.source)
         with suppress(*BOUNDS_ERRORS):
             yield from _prove_and_transfer(check, _augment(check, auxiliaries), auxiliaries, guesses.lemma_count)
+
+
+def _advance_walks(walks: Walks, queries_used: int) -> None:
+    if walks.turns and walks.has_direction:
+        walks.advance(_WALK_STATES_PER_QUERY << queries_used.bit_length())
 
 
 def _select_guesses(
@@ -175,8 +181,8 @@ def _select_guesses(
         if check.clock.observer.interrupted():
             raise LimitReached(Stopped.INTERRUPTED, "guessing lemmas")
         # The bit length grows whenever the count passes a power of two.
-        if walks.turns and queries_used.bit_length() > (queries_used - amount).bit_length():
-            walks.advance(_WALK_STATES_PER_QUERY << queries_used.bit_length())
+        if queries_used.bit_length() > (queries_used - amount).bit_length():
+            _advance_walks(walks, queries_used)
             check.clock.observer.phase("guessing lemmas")
         if queries_used > max_queries or walks.trace:
             raise GaveUp
