@@ -1,11 +1,13 @@
 """Runs the three phases of a check in order, for `check.decided`.
 
-1. Decide the invariants and temporal properties.
-2. Decide `Recoverability`, if the spec selects it: once faults stop, the partition can always recover.
-3. Look for findings that qualify the verdicts, such as an assumption that the spec does not declare.
+Suppose that a spec selects `Durability` and `Recoverability` (once faults stop, the partition can always recover). The
+first phase decides `Durability`, as it would any invariant or temporal property. The second decides `Recoverability`,
+which has methods of its own. The third looks for warnings to print with the verdicts, such as an undeclared assumption.
+The first two overlap: another process may prove recovery meanwhile, and the first phase may already find a stuck state,
+from which there is no recovery.
 
-Each phase runs a plan, which is a list of searches and proofs, and leaves its results in the `Conclusion`. A machine is
-a user's edited copy of a shipped state machine.
+The `Conclusion` carries the request in and the results out. Its `command` says what the calling command wants, and
+`run_plan` runs a list of searches and proofs. A machine is a user's edited copy of a shipped one-file model of Kafka.
 """
 
 from __future__ import annotations
@@ -35,9 +37,10 @@ from tidegauge.model.language._internal.recovery import RECOVERABILITY, Recovery
 def run_all_phases(conclusion: Conclusion) -> None:
     """Run every plan of a check. The conclusion supplies the spec and options, and receives the results."""
     spec = conclusion.spec
-    # `_needs_lengths` means that the lengths of all traces will be recorded, so the first must not end the check.
-    # `judges_idle` marks `tidegauge gate`, and only a machine has `_edits`.
+    # Any counterexample means failure if all properties should hold, unless the run is to record each trace's length.
     expects_pass = spec._expects_all_to_hold and not conclusion.options._needs_lengths
+    # Test whether the CI command `tidegauge gate` (which sets `judges_idle`) is checking a machine (which has
+    # `_edits`).
     if conclusion.command.judges_idle and expects_pass and spec._edits:
         conclusion.command = replace(
             conclusion.command, may_stop_early=True
@@ -65,6 +68,7 @@ def _decide_with_recovery(conclusion: Conclusion) -> None:
     with background_worker(
         prove_recovery, strongest_check.spec, conclusion.options, is_useful=len(conclusion.spec.invariants) > 1
     ) as team:
+        # If a worker was really started, let the second phase wait for its proof.
         if team.busy:
             strongest_check.wait_for_worker = partial(collect_worker_proof, strongest_check, team)
         _decide_main_properties(conclusion, *spec_and_options)
@@ -72,10 +76,7 @@ def _decide_with_recovery(conclusion: Conclusion) -> None:
 
 
 def _exclude_recovery(conclusion: Conclusion) -> tuple[Spec, Options]:
-    """Return the spec and options for everything but `Recoverability`.
-
-    If only reachability goals and action coverage are left, the method is `auto`, since they need no complete search.
-    """
+    """Return the spec and options for the first phase, which checks everything but `Recoverability`."""
     spec = conclusion.spec
     if spec.unbounded:
         message = f"{RECOVERABILITY} is decided within bounds, not for unbounded {listed(spec.unbounded)}"
@@ -84,8 +85,11 @@ def _exclude_recovery(conclusion: Conclusion) -> tuple[Spec, Options]:
     remaining_spec = replace(
         spec, invariants=other_names, expect={name: spec.expect[name] for name in other_names if name in spec.expect}
     )
+    # Keep the user's method if there is another property, a query, a count, or a flag that needs a complete search.
     if other_names or spec.queries or spec.counts or needing_search(conclusion.options):
         return remaining_spec, conclusion.options
+    # All that is left is to show that certain states are reached and that actions run. That needs no complete search,
+    # so let the checker pick the method, at the bounds of the recovery check.
     return choose_recovery_bounds(remaining_spec, conclusion.options, conclusion.clock), replace(
         conclusion.options, method=AUTO
     )
@@ -95,11 +99,13 @@ def _decide_main_properties(conclusion: Conclusion, spec: Spec, options: Options
     """Decide every property but `Recoverability`, at the sizes that the spec calls for."""
     recovery = conclusion.recovery
     sizes = choose_sizes(spec, options, conclusion.command)
+    # Show each verdict to the waiting user as soon as it is known.
     if conclusion.command.announces:
         current_results().announcer = Announcer(
             conclusion.clock.observer, conclusion.spec.invariants, sizes.tries_all_sizes
         )
-    # `BASE_ONLY` is a machine at just the bounds in its spec. That spec says "all-sizes", so it needs another method.
+    # The first two cases use just the bounds in the spec, and otherwise the checker picks bounds. With `BASE_ONLY`, a
+    # machine's spec asks for all sizes, so its method is replaced by one for fixed bounds.
     if sizes is Sizes.BASE_ONLY:
         outcome = check_at_stated_bounds(
             replace(spec, method=QUICK), options, conclusion.clock, conclusion.command, recovery
@@ -121,6 +127,7 @@ def _decide_main_properties(conclusion: Conclusion, spec: Spec, options: Options
     else:
         conclusion.main_outcome = outcome
     conclusion.tried_all_sizes = sizes.tries_all_sizes
+    # Tell the owner of an old spec how to get a stronger verdict.
     if sizes is Sizes.STATED and outcome.verdict is Verdict.HOLDS and _is_legacy_machine(spec):
         conclusion.notes.append(Caveat(CaveatKind.SIZES, f'For all sizes, write method = "{SIZELESS}" in the spec.'))
     current_results().is_interrupted |= outcome.was_interrupted  # a search catches Ctrl-C itself

@@ -1,6 +1,13 @@
-"""Defines the variants of the Kafka model. A variant is one choice for each feature, such as `controller="kraft"`.
+"""Defines the versions of Kafka's protocol that a spec can name, such as "kraft/kafka-4".
 
-The default of every feature is what the published model of KIP-320 does, so a named variant lists only what it changes.
+The model has a switch, called a feature, for each behaviour in which versions differ. A `Variant` is one choice for
+every switch. The defaults are what the published model of KIP-320 does, so a named variant lists only what it changes.
+For example, `named_variant("brokers/kip-320").changed({"truncation": "none"})` is KIP-320 with followers that never cut
+their logs.
+
+`SHIPPED_FEATURES` describes each switch. Its first choice is the default, and a choice may require certain choices of
+other switches. `feature._unmet(chosen)` returns a requirement that is not met, and `feature.check` raises an error for
+it. Creating a variant runs these checks.
 """
 
 from __future__ import annotations
@@ -23,6 +30,7 @@ def _with_features(cls: Class) -> Class:
     for name, feature in SHIPPED_FEATURES.items():
         metadata = {key: getattr(feature, key) for key in ("choices", "doc", "needs", "choice_needs")}
         cls.__annotations__[name] = "str"
+        # "own" says whether a user may supply a function in place of the listed choices.
         setattr(cls, name, field(default=feature.choices[0], metadata={**metadata, "own": feature.custom is not None}))
     return cls
 
@@ -40,13 +48,16 @@ class Variant(Features):
     def __post_init__(self) -> None:
         chosen = {name: getattr(self, name) for name in SHIPPED_FEATURES}
         for name, feature in SHIPPED_FEATURES.items():
-            # A choice that only came with a named variant gives way if its prerequisites are no longer met.
+            # `Inherited` marks a choice that a named variant gained after tidegauge 0.2.0. The caller did not ask for
+            # it, so in a conflict it falls back to the default, and is no error.
             if isinstance(chosen[name], Inherited) and feature._unmet(chosen):
                 chosen[name] = feature.choices[0]
                 object.__setattr__(self, name, chosen[name])
         for feature in SHIPPED_FEATURES.values():
             feature.check(chosen)
+        # Refuse a truncation rule that reads what followers cannot see in this variant: whole logs, or epoch caches.
         want_usable(self.truncation, self.truncates, self.uses_epoch_caches)
+        # Followers truncate by epoch caches exactly in those variants in which leaders track their fetch offsets.
         if self.uses_epoch_caches != self.has_positions:
             what = f"synchrony={self.synchrony} cannot be combined with truncates={self.truncates}"
             instead = "synchrony=position and truncates=by-asking or on-fetch require each other"
@@ -55,21 +66,23 @@ class Variant(Features):
     @property
     def is_shipped(self) -> bool:
         """Whether it has no custom rule or truncation policy."""
+        # A custom choice names a Python file, so it contains that file's suffix.
         return not any(SUFFIX in choice for choice in dataclasses.astuple(self))
 
     def changed(self, features: dict[str, Any]) -> Variant:
-        """This variant with some choices replaced. Messages and operations that these rule out are switched off, unless
-        they are among them. Raises `UsageError` for an unknown feature or choice."""
+        """Return this variant with some choices replaced. Raise `UsageError` for an unknown feature or choice."""
         for name in features:
             if name not in SHIPPED_FEATURES:
                 raise UsageError(f"there is no feature {name!r}", key=name, instead=nearest(name, SHIPPED_FEATURES))
         chosen = {name: getattr(self, name) for name in SHIPPED_FEATURES} | features
+        # If the changes rule out one of the newer features (`HIDEABLE`), reset it, unless the caller has set it too.
         for name, feature in SHIPPED_FEATURES.items():
             if name in HIDEABLE and name not in features and feature._unmet(chosen):
                 chosen[name] = feature.choices[0]
         return dataclasses.replace(self, **chosen)
 
 
+# What the published models from before KIP-320 share.
 _UNFENCED: Final = {"synchrony": "leader", "truncation_fencing": "none", "isr_expansion": "high-watermark"}
 
 #: Brokers as they are: epoch caches, positions learned from fetches, acknowledged records, and all of KIP-320.
@@ -93,8 +106,11 @@ _KAFKA_3: Final = {
     "commit_allowed": "min-insync",
     "crash": "power",
 }
+# With eligible leader replicas (KIP-966).
 _WITH_ELR: Final = {**_KAFKA_3, "restart": "leaves-isr-and-elr"}
 
+# `AS_RELEASED` adds a behaviour of the releases that no KIP describes: a re-elected leader may keep its followers' old
+# offsets. `MESSAGES` adds to that the releases' messages, as steps of their own.
 NAMED_VARIANTS: Final[dict[str, Variant]] = {
     "published/truncate-to-high-watermark": Variant(truncation="high-watermark", **_UNFENCED),
     "published/kip-101": Variant(truncation="published-kip-101", **_UNFENCED),

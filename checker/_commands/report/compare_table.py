@@ -1,7 +1,17 @@
 """Lays out the table of `tidegauge compare`, with a row for each spec and a column for each property.
 
-It tries each `Form` in turn, and takes the most explicit one that fits the terminal. A cell is a `Piece`, which is a
-pair of a text and its style.
+Property names are long and terminals are narrow, so `fitting_table` takes the first `Form` that fits: an ordinary
+table, a table with stacked headings, or a list. Stacked headings look like this, where `9†` is a counterexample of nine
+steps with one crash:
+
+    Agreement ───────┐
+    Durability ┐     │
+    spec       │     │
+    kip-101    9†    holds
+
+A `Row` is a spec with the outcome of its check. The `_build_*` functions turn rows into columns of cells, and the
+`_lay_out_*` functions turn those into lines. A cell is a `Piece`, a pair of a text and its style. Bounds and rules that
+all rows share are left out, since the report prints them above the table.
 """
 
 from __future__ import annotations
@@ -117,6 +127,7 @@ def _lay_out_table(rows: Sequence[Row], form: Form, width: int) -> list[Line]:
     # Once the table must be split, keep the results and the sizes in separate parts.
     if len(parts) > 1:
         parts = [*_split_columns(results, room), *_split_columns(sizes, room)]
+    # Put a blank line between the parts. Only the last part has the notes on each row's rules.
     return [
         line for part in parts for line in (BLANK, *_lay_out_stacked(rows, labels, part, width, part is parts[-1]))
     ][1:]
@@ -133,6 +144,7 @@ def _lay_out_wide(rows: Sequence[Row], columns: Sequence[_Column], width: int) -
 
 
 def _split_columns(columns: Sequence[_Column], room: int) -> list[list[_Column]]:
+    """Divide the columns, in order, into groups that each fit into `room` characters."""
     parts: list[list[_Column]] = []
     for column in columns:
         if not parts or sum(member.width + 1 for member in (*parts[-1], column)) > room:
@@ -145,20 +157,24 @@ def _lay_out_stacked(
     rows: Sequence[Row], labels: _Column, columns: Sequence[_Column], width: int, with_rules: bool
 ) -> Iterator[Line]:
     """Each heading has a line of its own that leads to its column, so that none is abbreviated."""
+    # `starts` counts from the left margin, which must hold the labels and let each heading end before its column.
     starts = [sum(column.width + 1 for column in columns[:index]) for index in range(len(columns))]
     needed = (len(column.heading) + 1 - start for column, start in zip(columns, starts, strict=True))
     margin = max(labels.width + 2, len(labels.heading) + 1, *needed)
+    # Long headings may have pushed the table past the edge. If so, make two tables of it.
     if len(columns) > 1 and margin + starts[-1] + columns[-1].width > width:
         yield from _lay_out_stacked(rows, labels, columns[: len(columns) // 2], width, with_rules=False)
         yield BLANK
         yield from _lay_out_stacked(rows, labels, columns[len(columns) // 2 :], width, with_rules)
         return
+    # Print the headings, the last column's first, so that no heading crosses the bar of another.
     bars = "".join(f"{BAR:{column.width + 1}}" for column in columns).rstrip()
     for column, start in zip(reversed(columns), reversed(starts), strict=True):
         rule = "─" * (margin + start - len(column.heading) - 1)
         yield Line(((column.heading, Style.HEADING), faint(f" {rule}┐{bars[start + 1 :]}")))
     yield Line((faint(f"{labels.heading:{margin}}{bars}"),))
     for number, row in enumerate(rows):
+        # Omit a spec that has nothing in these columns.
         if any(column.cells[number] for column in columns):
             *cells, last = (
                 (column.cell(number)[0].ljust(column.width + 1), column.cell(number)[1]) for column in columns
@@ -177,6 +193,7 @@ def _lay_out_as_list(rows: Sequence[Row], width: int) -> Iterator[Item]:
 
 
 def _align_items(items: Sequence[Item], margin: str = "") -> list[Line]:
+    """Align the rows of cells into columns, and leave the full-width lines between them as they are."""
     cells = iter(grid([item for item in items if isinstance(item, list)], margin=margin))
     return [next(cells) if isinstance(item, list) else item for item in items]
 
@@ -185,6 +202,7 @@ def _align_items(items: Sequence[Item], margin: str = "") -> list[Line]:
 
 
 def _build_label_column(rows: Sequence[Row]) -> _Column:
+    """Label the rows by the values that `--vary` gave them, or else by name, with a shared folder as the heading."""
     folder = _find_common_folder(rows)
     if folder and all(row.spec.varied for row in rows):
         return _Column(", ".join(rows[0].spec.varied), [plain(", ".join(row.spec.varied.values())) for row in rows])
@@ -207,6 +225,7 @@ def _build_result_column(rows: Sequence[Row], name: str, form: Form) -> _Column:
 
 
 def _build_bound_columns(rows: Sequence[Row]) -> Iterator[_Column]:
+    """Yield a column for each bound that differs between rows, unless `--vary` has put it in the labels."""
     bounds_by_row = [row.spec.stated_bounds() for row in rows]
     stated = {*shared_bounds(rows), *rows[0].spec.varied}
     for name in dict.fromkeys(name for bounds in bounds_by_row for name in bounds if name not in stated):
@@ -221,10 +240,12 @@ def _build_states_column(rows: Sequence[Row]) -> _Column:
 
 
 def _format_rules(rows: Sequence[Row], row: Row, width: int) -> list[Line]:
-    """The rules that neither the row's name nor the table's heading gives, and the mark of a replayed row."""
+    """Return the note below a row: rules that are stated nowhere else, and whether a stored run gave the result."""
     spec = row.spec
     stated = {*shared_changes(rows), *row.spec.varied}
     changes = rules_of({name: rule for name, rule in spec.changed_features.items() if name not in stated})
+    # A shipped spec (which has a `section`) or a row of `--vary` lists only what flags changed. Others list their own
+    # rules too.
     texts = (
         changes if spec.section or spec.varied else rules_text(spec),
         REPLAYED if row.outcome._account.replayed else "",

@@ -1,7 +1,13 @@
-"""TLA+ as text, for the export: identifiers, strings and comments that no input can break, and a small pretty-printer.
+"""Writes TLA+ text for the export: identifiers, strings and comments that no input can break, and a pretty-printer.
 
-Expressions are built from `Box`es, each with a one-line form and a form of several rows. Layout matters in TLA+, since
-the column of a bullet decides which conjunction or disjunction a line belongs to.
+Layout matters in TLA+, since the column of a bullet (a leading "and" or "or" sign) decides which list a line belongs
+to. So an expression is first built as a tree of `Box`es, and `Box.text` breaks the lines once the columns are known.
+For example, `infix(Box("a"), "+", Box("b"), SUM).text()` is `a + b`. Too near the right margin it becomes:
+
+    a
+      + b
+
+`row`, `stack` and `hanging` are the basic layouts. The functions after them build TLA+ constructs.
 """
 
 from __future__ import annotations
@@ -35,7 +41,7 @@ OPEN, JUNCTION, NEGATION, RELATION, SETS, RANGE, SUM, PRODUCT, ATOM = range(9)
 def claim_identifier(text: str, taken: set[str]) -> str:
     """Return an unused identifier that resembles the text, and add it to `taken`."""
     stem = re.sub(r"\W", "_", _to_ascii(text), flags=re.ASCII).strip("_")[:80]
-    # WF_ and SF_ mean fairness
+    # A name must begin with a letter, and not with WF_ or SF_, which TLA+ reads as fairness operators.
     stem = stem if re.match(r"(?![WS]F_)[A-Za-z]", stem) else f"x{stem}"
     name = stem
     number = 1
@@ -61,6 +67,7 @@ def format_comment(text: str, indent: str = "", hang: str = "") -> list[str]:
     """Wrap text as comment lines, with a space in each sequence that the TLA+ parser would act on, such as `(*`."""
     lines = []
     for paragraph in re.split(r"\n\s*\n", text.strip()):
+        # Break up comment brackets, Unicode escapes, and the four dashes or equals signs that delimit a module.
         plain = re.sub(
             r"\((?=\*)|\*(?=\))|\\(?=u)|---(?=-)|===(?==)", r"\g<0> ", _to_ascii(" ".join(paragraph.split()))
         )
@@ -79,11 +86,14 @@ class Box(NamedTuple):
 
     Every row begins in the box's own column, so nothing inside can end a bulleted list around it."""
 
+    # empty if the expression must take several lines
     flat: str
     rows: Sequence[Sequence[Box | str]] = ()
+    # the precedence of its outermost operator
     level: int = ATOM
 
     def as_operand(self, level: int) -> Box:
+        """Add parentheses if the expression binds more loosely than `level`."""
         return self if self.level >= level else row("(", self, ")")
 
     def text(self, column: int = 0, after: int = 0) -> str:
@@ -94,28 +104,34 @@ class Box(NamedTuple):
         for parts in self.rows:
             line = " " * column
             for index, part in enumerate(parts):
+                # A nested box starts where the line now ends, and must leave room for what follows, such as ")".
                 trailing_width = sum(len(piece) for piece in parts[index + 1 :] if isinstance(piece, str))
                 if parts is self.rows[-1]:
                     trailing_width += after
                 line += part if isinstance(part, str) else part.text(len(line) - line.rfind("\n") - 1, trailing_width)
             lines.append(line)
+        # The caller has already filled the first line up to `column`.
         return "\n".join(lines)[column:]
 
 
 def _join_flat(parts: Iterable[Box | str], separator: str = "") -> str:
+    """Join the one-line forms of the parts, or return "" if some part has none."""
     texts = [part if isinstance(part, str) else part.flat for part in parts]
     return separator.join(texts) if all(texts) else ""
 
 
 def row(*parts: Box | str, level: int = ATOM) -> Box:
+    """Put the parts side by side, with no line break between them."""
     return Box(_join_flat(parts), [parts], level)
 
 
 def stack(*parts: Box, level: int = ATOM) -> Box:
+    """Separate the parts by spaces if they fit on a line, and otherwise put them one below the other."""
     return Box(_join_flat(parts, " "), [[part] for part in parts], level)
 
 
 def hanging(head: Box, body: Box, level: int = OPEN) -> Box:
+    """Put the body after the head if it fits, and otherwise indent it on the next line."""
     return Box(_join_flat((head, body), " "), [[head], ["  ", body]], level)
 
 
@@ -151,6 +167,8 @@ def quantify(sign: str, sets: Mapping[str, Box], body: Box) -> Box:
 
 
 def bullets(sign: str, parts: Sequence[Box], is_tall: bool = False) -> Box:
+    """Join the parts by "and" or "or": on one line, or as a bulleted list if that is too long or `is_tall` is set."""
+    # An empty conjunction is true, and an empty disjunction is false.
     if not parts:
         return Box("TRUE" if sign == "/\\" else "FALSE")
     if len(parts) == 1:

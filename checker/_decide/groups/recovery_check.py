@@ -1,14 +1,16 @@
-"""The state of the check of `Recoverability`: from every reachable state, steps without faults can lead to recovery.
+"""Holds the shared data and the verdict of one check of `Recoverability`: once faults stop, Kafka can always recover.
 
-A counterexample is a run to a stuck state. `driver.py` creates a `RecoveryCheck`, and runs a plan on it: a list of the
-searches and proofs in `methods/recovery.py`.
+A counterexample is a run to a stuck state, such as one in which no leader can ever be elected. `driver.py` creates a
+`RecoveryCheck`, and `decide_once` runs a plan on it: a list of the searches and proofs in `methods/recovery.py`. They
+take their inputs from the cached properties here. Their results collect in the inherited list `evidence`, from which
+`judged` derives the verdict. `run_early` lets some of them run ahead of their turn.
 
-Recovery may take further elections, so a state in the last epoch that the bounds allow would look stuck. The check
-therefore works in an extended protocol, which has spare epochs. A proof about the extended protocol counts only if that
-protocol has every run of the spec's own (`why_uncovered`).
+Recovery may take further elections. If the spec allows three epochs, a leaderless state in the third would look stuck
+only because of that bound. The check therefore works in an extended protocol, which has spare epochs. A proof about it
+counts only if it has every run of the spec's own protocol (`why_uncovered`).
 
-A machine is a user's edited copy of a shipped state machine. Auxiliaries are the guessed lemmas and history variables
-that the checker adds to prove a machine's invariants.
+A proof needs lemmas, which are facts about all reachable states. For a machine (a user's edited copy of a shipped
+model), the checker may have guessed further lemmas and added variables that record the past. These are the auxiliaries.
 """
 
 from __future__ import annotations
@@ -82,6 +84,7 @@ class RecoveryCheck(Group):
     #: A stuck state that needs the spare epochs, and so is no evidence about the spec's own bounds.
     stuck_beyond_bounds: Reached | None = field(default=None, init=False)
     auxiliaries: Aids = field(default=NO_AUXILIARIES, init=False)
+    # The verdict or error that `decide_once` repeats.
     _decision: InvariantOutcome | Exception | None = field(default=None, init=False)
 
     # What its methods share
@@ -148,6 +151,7 @@ class RecoveryCheck(Group):
 
         with sized_for_proofs():
             augmented = add_auxiliaries(self.extended_spec, self.auxiliaries).full_protocol()
+        # Keep the last round's certificate (its record of what is proved), and then remove the added variables from it.
         *_, certificate = certificates(augmented, augmented.invariants, self.options, self.clock)
         lemmas_by_name = {lemma.name: lemma for lemma in (*certificate.proved, *self.extended_protocol.lemmas)}
         return erase_history(self.extended_protocol, augmented, certificate, lemmas_by_name.values())
@@ -196,7 +200,11 @@ class RecoveryCheck(Group):
         return self.is_over and self._judge_evidence().verdict is Verdict.VIOLATED
 
     def _judge_evidence(self) -> InvariantOutcome:
-        """Judge the evidence. The scope counts as chosen by the checker, so that the verdict names its bounds."""
+        """Return the verdict so far: from a stuck run in spare epochs, else from an adopted proof, else from
+        `evidence`.
+
+        A scope is the set of runs that a verdict is about. Marking it `is_chosen` makes the verdict state its bounds.
+        """
         if stuck_run := self.stuck_beyond_bounds:
             return judged(replace(stuck_run.scope, is_chosen=True), stuck_run.goals[0], [stuck_run])
         if self.adopted_proof:

@@ -1,12 +1,18 @@
-"""The rows that look for a bug beyond the small bounds with which the plans `MACHINE` and `POLICY` begin.
+"""Schedules the searches for bugs that appear only in a model larger than the one with which a check begins.
 
-A proof with logs of three records says nothing of a line such as `if offset > 5`. So these rows go through a fixed
-series of growing bounds, and run `BRIEF_SAMPLING` there: a search that gets deep by discarding most states. They skip
-bounds without a counterexample to induction (CTI), since no bug can exist where induction succeeds.
+Suppose that a user's code goes wrong under `if offset > 5`. With logs of three records that line never runs, and every
+invariant holds. So the check goes through a fixed series of growing bounds. At each, it first asks a solver whether one
+step can lead from a good state to a bad one (a counterexample to induction, or CTI). If not, no bug exists at that
+size. Otherwise it runs `BRIEF_SAMPLING`, a search that gets deep by discarding most states.
 
-If the conditions under `when` hold, a row calls its function once for each spec that `for_specs` gives, and the
-function runs the nested `plan` on that spec. So `GROW_WITH_FEWEST_REPLICAS` reads: at each of the growing bounds with a
-CTI, sample briefly with the fewest replicas, and keep a trace if it replays with all replicas.
+Nothing runs in this module. A check follows a plan, which is a list of `Row`s, and these rows are parts for such lists.
+`Row(label, function, when=…, for_specs=…, plan=…)` means:
+
+    if all(condition(check) for condition in when):
+        for spec in for_specs(check):
+            function(check, spec, plan)    # runs the nested plan on the resized spec
+
+A `Block` puts rows under a further condition. `check` holds the user's spec and the results so far.
 """
 
 from __future__ import annotations
@@ -51,13 +57,15 @@ def has_spare_replicas(check: AllSizesCheck) -> bool:
 def has_last_trace(check: AllSizesCheck) -> bool:
     """The project's last check violated an invariant, and a file has been edited since."""
     saved = load_last_counterexample(check.spec, check.options, check.command)
-    # A run to a stuck state is replayed by the check of recovery, and a run without bounds cannot be placed here.
+    # Skip a run that ends where the cluster cannot recover, since the check of recovery replays it. Also skip a run
+    # that was saved without bounds, since the size at which to replay it is unknown.
     return saved is not None and not saved.ends_stuck and bool(saved.bounds)
 
 
 def last_trace_specs(check: AllSizesCheck) -> Iterator[Spec]:
     """Yield the spec at the bounds of the last check's counterexample."""
     if saved := load_last_counterexample(check.spec, check.options, check.command):
+        # A bound that was not saved keeps the small value with which checks begin.
         yield check.spec_at({**check.bounds_table.SMALL, **saved.bounds})
 
 
@@ -70,8 +78,8 @@ REPLAY_LAST_TRACE: Final = Row(
     plan=[Row("last trace", replay_last_counterexample)],
 )
 
-# The fewest replicas are far cheaper, so they come first. A plan may reach these two rows after each failed step of a
-# proof, and `once` keeps them from running again.
+# The fewest replicas are far cheaper, so they come first. A trace found there counts if it replays with all replicas. A
+# plan may reach these two rows after each failed step of a proof, and `once` keeps them from running again.
 GROW_WITH_FEWEST_REPLICAS: Final = Row(
     "growing bounds, fewest replicas",
     subchecks.sample_fewest_replicas,

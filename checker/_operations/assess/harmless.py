@@ -1,8 +1,14 @@
-"""Allowlists of the variables and settings that cannot affect those which `assess` models, such as acks and min ISR.
+"""Decides whether `tidegauge assess` may ignore a setting or an environment variable in a deployment's files.
 
-The file readers pass everything else that they find to the checks here. What no list allows goes to `inputs.unclear`,
-which keeps `--require` from passing, while `inputs.note` only informs the user. The lists come from reading
-kafka-run-class.sh, the start scripts of Kafka's images and Strimzi's kafka_run.sh.
+`assess` judges a cluster by a few modelled settings, such as acks and min ISR. Other lines can undermine that
+judgement, so the file readers pass them here. There are three outcomes, recorded in `inputs`:
+
+    TZ=UTC                          harmless, so nothing is recorded
+    metric.reporters=com.acme.Foo   `inputs.note` tells the user that the plug-in's code was not read
+    log.dirs=/dev/shm/kafka         `inputs.unclear` warns, and keeps `--require` from passing
+
+For a Kafka node, whatever no list here allows is unclear. The lists come from reading kafka-run-class.sh, the start
+scripts of Kafka's images and Strimzi's kafka_run.sh.
 """
 
 from __future__ import annotations
@@ -30,7 +36,8 @@ IN_MEMORY_PATH: Final = re.compile(r"(?:/dev|/run|/var/run)(?:/|$)")
 VOLATILE_NAME: Final = re.compile(
     r"(?<![a-z])(?:z?ram|mem|shm)(?:disk|fs|dir)?(?![a-z])|memory|tmpfs|ephemeral|scratch"
 )
-#: A value that a script or a properties file would take for more than one.
+#: A value that a script or a properties file would take for more than one, as when it has a flag after a space, a line
+#: break or a final backslash.
 MULTIPLE_VALUES: Final = re.compile(r"\s--?[a-z]|(?<!\\)[\n\r]|\\\\\n|\\\Z|\\n[ \w]{0,40}+[.\\][\w.\\]{0,99}+ *+[=:]")
 #: How the settings of Apache Kafka's nodes and topics begin (3.9 to 4.3), and then those of plug-ins and the images.
 KAFKA_SETTING_PREFIX: Final = re.compile(
@@ -54,6 +61,7 @@ _HARMLESS_VARIABLE: Final = re.compile(
 _JVM_VARIABLE: Final = re.compile(r"\w+_OPTS|\w+_OPTIONS|EXTRA_ARGS")
 #: The JVM overwrites the file that it logs to.
 _JVM_LOG: Final = r"(?:[^:\s]*(?:\.(?:log(?:\.%\w)?|out|txt)|/gc[\w%-]*)|(?:file=)?(?:/dev/)?(?:std(?:out|err)|null))"
+# The harmless JVM options: memory sizes, logging, tuning, well-known system properties and monitoring agents.
 _JVM_OPTION: Final = re.compile(
     r"-(?:server|ea|name|loggc|verbose\S*|X(?:m[snx]|ss|share)\S*|-add-\w+=\S+"
     rf"|Xlog(?::[^:\s]*(?::{_JVM_LOG}?(?::\S*)?)?)?|(?:Xloggc:|XX:ErrorFile=){_JVM_LOG}"
@@ -73,6 +81,7 @@ _METRICS_SETTING: Final = re.compile(
 )
 #: Kafka's own topics and timers, which are not assessed.
 _INTERNAL: Final = re.compile(r"(?:offsets|transaction|share|rlmm|remote|confluent)\.|unclean.leader.election.interval")
+# A `name=value` that names a Java class from outside Apache, Kafka and Strimzi.
 _PLUGIN: Final = re.compile(r"[^=]*(?:class|classes|class.name|reporters)=(?:.*,)? *+(?!org.apache|kafka|io.strimzi)\w")
 #: Schema Registry's default, so stating it changes nothing (read in SchemaRegistryConfig and KafkaStore).
 _REGISTRY_DEFAULT: Final = ("SCHEMA_REGISTRY_KAFKASTORE_TOPIC_REPLICATION_FACTOR", "3")
@@ -84,6 +93,8 @@ _HARMLESS_CONFLUENT_SETTING: Final = re.compile(
 
 def check_variable(inputs: Inputs, name: str, text: str, where: SourceLocation, *, are_properties: bool) -> None:
     """Check an environment variable of a node. With `are_properties`, its image writes KAFKA_ variables to a file."""
+    # JVM options are judged one by one. Any other variable needs an allowed name, and a value that cannot smuggle in a
+    # second setting. An id, a port, a host name or a log folder must also be a single word.
     if _JVM_VARIABLE.fullmatch(name):
         if not are_safe_jvm_options(text):
             inputs.unclear(where, "these options of the JVM may load code or replace Kafka's arguments")
@@ -106,6 +117,7 @@ def check_setting(inputs: Inputs, name: str, text: str, where: SourceLocation, i
     # The callers deal with modelled settings and their misspellings.
     if match_setting_name(name, (*NODE_SETTINGS, *NON_NODE_SETTINGS)):
         return
+    # Confluent's settings have a narrower list. A placeholder, such as `${NAME}`, could stand for anything.
     is_known = (
         _HARMLESS_CONFLUENT_SETTING.match(name)
         if name.startswith("confluent.")
@@ -125,6 +137,7 @@ def check_setting(inputs: Inputs, name: str, text: str, where: SourceLocation, i
     elif _PLUGIN.match(f"{name}={text}"):
         inputs.note(where, _PLUGIN_NOTE)
     elif not _INTERNAL.match(name) or _METRICS_SETTING.match(name):
+        # What is left may embed a client's setting, such as a reporter's acks. Kafka's internal topics are exempt.
         check_client(inputs, name, text, where)
 
 
@@ -138,11 +151,14 @@ def compare_client(inputs: Inputs, name: str, text: str, where: SourceLocation) 
     """Note an application's value that is neither the nodes' default nor acks=all. Call it after reading all nodes."""
     is_isr = re.search(r"(?i)(?:in.?sync.?replicas|min.?isr)$", name)
     key = MIN_ISR if is_isr else DEFAULT_REPLICATION
+    # A min ISR or replication factor is harmless if a node's own configuration (`static`) has the same value. If no
+    # node sets it, Kafka's default of 1 applies.
     harmless_values = {node.values[key].text for node in inputs.static if key in node.values} or {"1"}
     # A replication factor of -1 asks for the brokers' default.
     if re.search(r"(?i)(?:factor|(?:topic|sink).?replicas)$", name):
         harmless_values.add("-1")
     elif not is_isr:
+        # Of the other settings, only acks has a harmless value: "all", which is also spelled -1.
         harmless_values = {"all", "-1"} if name.lower().endswith("acks") else set()
     if text.strip().lower() in harmless_values:
         return
@@ -156,12 +172,15 @@ def compare_client(inputs: Inputs, name: str, text: str, where: SourceLocation) 
 
 def check_grace_period(inputs: Inputs, period: Tree) -> None:
     """Note a grace period so short that a stopping node may be killed. Compose's default is ten seconds."""
+    # Zero in any unit is unclear. A period of 1 to 9 seconds, or up to 9999 ms, only gets a note.
     if match := re.fullmatch(r"(0)[a-z]*|[1-9]s?|\d{1,4}ms", period.text or ""):
         (inputs.unclear if match[1] else inputs.note)(period.where, _SHUTDOWN_NOTE)
 
 
 def note_image(inputs: Inputs, image: str, where: SourceLocation) -> None:
     """Note a pinned, mirrored or retagged image. It is no reason to stop, since no file shows what any tag holds."""
+    # The three alternatives are a tag with a digest, a version with an unknown suffix, and a path with a registry or
+    # prefix other than docker.io and quay.io.
     if re.search(
         r":[^/@]+@|kafka:[\d.]+-(?!kafka|debian|rc)|^(?!(?:docker|quay)\.io/[^/]+/[^/]+$)[^/]*[/}][^/]+/", image
     ):

@@ -1,8 +1,17 @@
-"""Draws a partition's logs for the reports of `disk`: as they are on disk, and as truncated under a given leader.
+"""Draws a partition's logs for the reports of `tidegauge disk`: as they are on disk, and after a given broker is
+elected.
 
-The result is a `Timeline`, so that the renderers of counterexamples can show it. Each frame has a lane (a row) for each
-broker, and each cell of a lane is a block of offsets, such as 0–499, with its epoch. A `Leading` is the predicted
-result of electing one broker, and its `cuts` are the offsets to which the followers truncate.
+Real logs are too long to draw record by record. So all are cut into blocks at the same offsets, wherever something
+changes in any of them. If two brokers agree on 500 records and then differ, the picture is roughly:
+
+    1   [0–499 e0] [500–599 e1 ≠]
+    2   [0–499 e0] [500–599 e0 ≠]
+
+Here e0 is epoch 0. A second picture, for the election of broker 1, says that broker 2 "truncates to 500".
+
+The result is a `Timeline`, so that the renderers of counterexamples can show it. A `Frame` is one picture, a `Lane` is
+a broker's row, and a `Badge` is a label on that row. The `Partition` has the logs as read from disk. The `Diagnosis`
+has the predictions: a `Leading` for each possible leader, whose `cuts` say where the followers truncate.
 """
 
 from __future__ import annotations
@@ -55,6 +64,7 @@ class _Drawer:
 
     @cached_property
     def _ranks(self) -> Ranks:
+        """The sorted offsets at which blocks begin or end, and the sorted epochs of all logs."""
         return self.partition.ranks
 
     @cached_property
@@ -72,6 +82,7 @@ class _Drawer:
     def draw_on_disk(self, broker: int) -> DrawnLane:
         """Draw a broker's log, with its high watermark and its roles according to the controller."""
         replica = self.partition.replicas[broker]
+        # Fill the row up to the log's first record. Records below this offset were removed on purpose.
         deleted_below = self.partition.starts[broker]
         absent_cells = (
             _DELETED if offset < deleted_below else _MISSING for offset in self.offsets if offset < replica.start
@@ -83,11 +94,13 @@ class _Drawer:
         return DrawnLane(Lane(str(broker), cells, self._marks(broker), tuple(self._badges(broker))))
 
     def _draw_block(self, broker: int, block: Block) -> CellText:
+        """Label a block with its offsets and epoch, or as missing if it is a hole in the log."""
         last_offset = block.end - 1
         text = f"{block.start:,}" if block.start == last_offset else f"{block.start:,}–{last_offset:,}"
         replicas = self.partition.replicas
         if not replicas[broker].holds(block.start, block.end):
             return _MISSING
+        # Mark the block if another log is long enough to have it, but diverges from this log before the block ends.
         peers = [peer for peer in replicas if peer != broker and replicas[peer].log.end >= block.end]
         differs = any(self.partition.same_until(broker, peer) < block.end for peer in peers)
         mark, meaning = (PARTED, "differs between replicas") if differs else ("", "")
@@ -101,6 +114,7 @@ class _Drawer:
 
     def _badges(self, broker: int) -> Iterator[Badge]:
         if self.diagnosis.history:
+            # The partition's latest state in the controller's metadata. ELR stands for eligible leader replicas.
             registration = self.diagnosis.history[-1].registration
             if registration.leader == broker:
                 yield Badge("leader", Role.LEADER)
@@ -109,6 +123,7 @@ class _Drawer:
         replica = self.partition.replicas[broker]
         if replica.is_absent or broker in self.diagnosis.offline:
             yield Badge("empty" if replica.is_absent else "offline", Role.STALE)
+        # Prefer the prediction of how the shutdown will count. Without one, go by what the disk says.
         is_clean = self.diagnosis.clean.get(broker, replica.clean_stop is not None)
         yield Badge("clean shutdown") if is_clean else Badge("unclean shutdown", Role.STALE)
 

@@ -1,8 +1,14 @@
 """Builds the summary with which both reports of `tidegauge disk` open: counts, risks, backups and the start plan.
 
-Each partition that is at risk (the weight `WORRY`) or inconclusive is listed once, under its main cause. The cause
-comes from the partition's `Diagnosis`: `judgements` are the findings, `leading` has the result of electing each broker,
-`whole` names the brokers with all committed records, and `spans` are ranges of records with the brokers that hold them.
+That command reads the disks of a stopped cluster, and predicts what a restart would lose. A partition may have many
+problems, but the summary lists it once, under its main cause. If broker 2 has lost its copy of orders-0 and could still
+become leader, orders-0 appears under "At risk (1): an empty replica can be elected". `cause_of` picks that cause,
+`worst_first` orders the partitions, and `sections` assembles the text.
+
+The input has a `Diagnosis` for each partition. Its `judgements` are the problems found, each with a sentence and a
+kind. A kind weighs `WORRY` (at risk), `INCONCLUSIVE` or `REMARK` (for information). Its `leading` says for each broker
+what would be lost if that broker led. The judgements of the `Findings` themselves concern the whole cluster, and any
+above a remark means that the input is incomplete.
 """
 
 from __future__ import annotations
@@ -55,6 +61,7 @@ class Cause(NamedTuple):
 
 def counts_text(findings: Findings) -> str:
     counts = Counter(diagnosis.weight for diagnosis in findings.partitions)
+    # No partition is called healthy if the input is incomplete.
     is_complete = heaviest(findings.judgements) is Weight.REMARK
     labels = "at risk", "inconclusive", "healthy" if is_complete else "without findings"
     parts = ", ".join(f"{counts[weight]:,} {label}" for weight, label in zip(Weight, labels, strict=True))
@@ -67,24 +74,31 @@ def cause_of(found: Diagnosis) -> Cause:
     Ranks 0 to 5 are ways to lose records. Other findings rank from 6 on, in the order of `KINDS`.
     """
     worst = min(found.judgements, key=lambda judgement: kinds.KINDS.index(judgement.kind), default=None)
+    # `starts` says who may be elected, depending on which brokers are started. Keep the winners that lose records.
     losing_elections = [election for election in found.leaders(found.starts) if election.loses]
     # `LASTING` is the damage that replication does not repair.
     damage = "".join(f" {judgement.text}" for judgement in found.judgements if judgement.kind in kinds.LASTING)
-    # a move between disks is unfinished, and this has the diagnosis after finishing it
+    # A replica was being moved between disks. `_finished[1]` is the diagnosis as it would be after finishing that move.
     if found._finished:
         return _cause_with_move(found, found._finished[1], {election.leader for election in losing_elections}, damage)
+    # Some range of committed records is held by no broker. Quote the worst problem too, if it is about that absence.
     if lost_ranges := ranges_of(span for span in found.spans if span.is_committed and not span.holders):
         explanation = f" {worst.text}" if worst and worst.kind in (kinds.NO_FOLDER, kinds.NOWHERE) else ""
         return Cause(
             0, "Committed records are in no given log", f"{sentence(ranges_text(lost_ranges))}{explanation}{damage}"
         )
+    # Every committed record survives somewhere, but no single broker has them all.
     if found.leading and not found.whole:
         return Cause(2, "No replica has all committed records", f"{sentence(_describe_record_holders(found))}{damage}")
+    # No election loses anything, or a log has a hole, which replication does not fill. Report that problem itself. A
+    # partition that is on no disk (`NO_FOLDER`) ranks among the losses.
     if worst and (not losing_elections or worst.kind is kinds.HOLE):
         rank = 1 if worst.kind is kinds.NO_FOLDER else 6 + kinds.KINDS.index(worst.kind)
         return Cause(rank, worst.kind.title, worst.text)
+    # From here on, the risk is that the wrong broker is elected. Look for the most specific reason.
     brokers = {election.leader for election in losing_elections}
     text = sentence(lacks_text(losing_elections))
+    # Such a broker is affected by eligible leader replicas (ELR) having been switched off while in use.
     for judgement in found.judgements:
         if judgement.kind is kinds.LEFTOVER_ELR and brokers.intersection(judgement.brokers):
             return Cause(6 + kinds.KINDS.index(judgement.kind), judgement.kind.title, f"{text} {judgement.text}")
@@ -96,7 +110,10 @@ def cause_of(found: Diagnosis) -> Cause:
 
 
 def _cause_with_move(diagnosis: Diagnosis, after_move: Diagnosis, losing_brokers: set[int], damage: str) -> Cause:
-    """A loss that finishing the move would not prevent comes first."""
+    """Return the cause for a partition with an unfinished move between disks, which Kafka calls a future log.
+
+    The move is the cause if finishing it gives some broker all committed records. Otherwise the remaining loss is.
+    """
     moves = (judgement for judgement in diagnosis.judgements if judgement.kind is kinds.FUTURE_LOG)
     text = " ".join(
         move.text + (" It can then be elected." if move.brokers[0] in losing_brokers else "") for move in moves
@@ -173,6 +190,7 @@ def _group_rows(rows: Sequence[tuple[str, str]], full: bool, max_rows: int = _MA
     items = [
         Item(text, tuple(names[:_MAX_NAMES]), more=len(names[_MAX_NAMES:])) for text, names in names_by_text.items()
     ]
+    # Count the partitions in the rows that are cut off. A row without partitions counts as one.
     hidden_count = sum(len(item.partitions) + item.more or 1 for item in items[max_rows:])
     return [*items[:max_rows], Item(f"And {hidden_count:,} more; see --verbose.")] if hidden_count else items
 
@@ -182,11 +200,14 @@ def _instruction_items(instructions: Iterable[Instruction]) -> list[Item]:
 
 
 def _plan_sections(findings: Findings, commands: Commands, full: bool) -> Iterator[Section]:
+    """Yield the steps for restarting the cluster, what they lose, and what copying folders saves."""
     plan = findings.repair or findings.plan  # a repair is a better plan that first copies folders
     is_complete = heaviest(findings.judgements) is Weight.REMARK
+    # The plan is provisional if input is missing, such as the directories of some brokers (`not_given`).
     title = "Start plan" if is_complete and not plan.not_given else "Provisional start plan"
     if findings.left_out:
         title += f", ignoring {count_text(findings.left_out, 'other partitions')} (run without --topic)"
+    # No particular order is called for. Promise nothing for `undecided` partitions, which may lose more than is known.
     if not plan.steps:
         if is_complete and not plan.undecided:
             yield Section(title, [Item("Start the nodes in any order. No record known to be committed is lost.")])
@@ -194,6 +215,7 @@ def _plan_sections(findings: Findings, commands: Commands, full: bool) -> Iterat
             yield Section(title, [Item("None for the partitions above. For the others, any start order will do.")])
         return
     yield Section(title, _instruction_items(commands.steps()), is_numbered=True)
+    # List the known losses, then discarded records that may have been acknowledged, then the undecided partitions.
     items = _group_rows([(loss.partition, sentence(loss_text(loss))) for loss in plan.losses], full)
     undecided = set(plan.undecided)
     items = items or [Item(f"No record known to be committed{', with these reservations:' if undecided else '.'}")]
@@ -204,10 +226,12 @@ def _plan_sections(findings: Findings, commands: Commands, full: bool) -> Iterat
         if diagnosis.name in undecided
     )
     items += _group_rows([(name, f"Undecided. {text}") for name, text in reasons if text], full)
+    # The controller still takes some stopped brokers for alive.
     if plan.unfenced and any(not loss.is_certain for loss in plan.losses):
         items.append(Item("Once the brokers are fenced, disk may find a better plan."))
     if not is_complete:
         items.append(Item("The input is incomplete, so other losses cannot be ruled out."))
+    # Without a known loss, the first item says so, and any further item is a reservation.
     if plan.losses:
         weight = Weight.WORRY
     else:
@@ -232,11 +256,13 @@ def _also_loses(plan: Plan, loss: Loss) -> bool:
 
 def _explain_undecided(diagnosis: Diagnosis, plan: Plan) -> str:
     """Say why a partition is undecided, unless the plan's list of possibly acknowledged records says it all."""
+    # Skip the doubts that choosing a leader removes. Of the others, quote the first, and all damage to the logs.
     unsettled = [judgement for judgement in diagnosis.judgements if judgement.kind not in kinds.SETTLED_BY_ELECTION]
     reasons = [judgement.text for judgement in unsettled if judgement.kind.weight is Weight.INCONCLUSIVE]
     damage_texts = [
         judgement.text for judgement in unsettled if judgement.kind in (*kinds.LASTING, kinds.SAME_EPOCH, kinds.AHEAD)
     ]
+    # The doubt about a switched-off ELR remains, unless the plan requests an election for this partition.
     if diagnosis.name not in plan.elect_after:
         damage_texts += [judgement.text for judgement in diagnosis.judgements if judgement.kind is kinds.LEFTOVER_ELR]
     is_explained = any(not loss.is_committed for loss in plan.losses_by_partition.get(diagnosis.name, ()))

@@ -1,8 +1,13 @@
-"""A TCP proxy in front of every Kafka node, with which `tidegauge lab` holds messages until a trace's step needs them.
+"""A TCP proxy in front of every Kafka node, with which `tidegauge lab` makes real brokers follow a counterexample.
 
-Signals alone cannot order single fetches, or keep a running broker from reading the metadata log. The relay delays and
-drops messages, shortens metadata responses at a batch boundary and repeats heartbeats. It can close a connection and
-deliver its request later. It never invents a message.
+A counterexample needs its messages in an exact order, which pausing processes cannot achieve. Suppose that a step says
+"broker 2 fetches from broker 1, and the response is lost". The fetch is waiting here, and `held(FETCH, 2, 1)` returns
+it as an `Exchange`. Setting `forward` lets broker 1 answer. Setting `dropped` and then `deliver` closes the connection
+in place of the response.
+
+Each connection has a thread, in which `_respond` sorts the requests. Replica fetches and AlterPartition requests wait
+in `_hold`. Heartbeats and fetches of the metadata log obey the switches in the broker's `Link`, which the lab sets from
+its own thread. The relay delays, drops, shortens and repeats messages, but never invents one.
 """
 
 from __future__ import annotations
@@ -45,19 +50,22 @@ class Heartbeat:
 
 @dataclass(slots=True)
 class Link:
-    """A broker's connection to the controller. It receives the metadata log below `metadata_limit`, if that is set.
-    While the session is `kept`, the last heartbeat is repeated, so that only a step of the trace can end it.
-    Heartbeats up to `ended_epoch` come from a process that has been replaced. `_repeated` is repeated in place
-    of a later heartbeat that the controller must not see yet. A broker that `_asked_to_stop` gets no response until it
-    `_may_stop`."""
+    """The switches that decide what one broker and the controller hear of each other."""
 
     heartbeats_pass: bool = True
+    # Whether the relay repeats the last heartbeat, so that the session lasts until a step of the trace ends it.
     kept: bool = False
+    # If set, the broker receives only the metadata records below this offset.
     metadata_limit: int | None = None
+    # The broker's latest heartbeat, whether or not it was forwarded.
     heartbeat: Heartbeat | None = None
+    # Heartbeats up to this broker epoch come from a process that has been replaced, and are dropped.
     ended_epoch: int = -1
+    # An older heartbeat to repeat instead, while the controller must not yet hear of a failed disk.
     _repeated: Heartbeat | None = field(default=None, kw_only=True)
+    # Whether a heartbeat that asks for a controlled shutdown has reached the controller.
     _asked_to_stop: bool = field(default=False, kw_only=True)
+    # Whether the broker may get the response to that heartbeat, and so go on with its shutdown.
     _may_stop: bool = field(default=False, kw_only=True)
 
 
@@ -93,6 +101,7 @@ class Relay:
         self.links = {node: Link() for node in targets if node != CONTROLLER}
         self.holding = True
         self.failure = ""
+        # The only broker that the lab's consumer may talk to for now, and whether it has sent a fetch there.
         self._consumer_reaches: int | None = None
         self._consumer_fetched = False
         self._targets = targets
@@ -149,10 +158,12 @@ class Relay:
                     wire.send_frame(client, response)
 
     def _respond(self, frame: bytes, client: socket.socket, server: socket.socket, receiver: int) -> bytes | None:
+        """Forward, hold or drop one request. Return the response for its sender, or None to leave it waiting."""
         request = Decoder(frame)
         # the header: API key, version and correlation id
         key, version, _ = map(request.number, "hhi")
         client_id = request.take(max(request.number("h"), 0))
+        # Disconnect the lab's consumer from every broker but the one from which the trace has it read.
         if client_id == CLIENT_ID.encode() and self.holding:
             if receiver != self._consumer_reaches:
                 raise ConnectionAbortedError
@@ -172,6 +183,7 @@ class Relay:
         return _round_trip(server, frame)
 
     def _forward_metadata_fetch(self, link: Link, frame: bytes, version: int, server: socket.socket) -> bytes:
+        """Forward a fetch of the metadata log, and cut from the response what the broker must not know yet."""
         # A limit raised during the round trip must not apply: the response may have only some of the batches below it.
         earlier_limit = link.metadata_limit
         response = _round_trip(server, frame)
@@ -182,6 +194,7 @@ class Relay:
         return shortened
 
     def _hold(self, exchange: Exchange, frame: bytes, server: socket.socket) -> bytes:
+        """Wait for the lab's permission twice: to forward the request, and to return the response."""
         self._exchanges.append(exchange)
         try:
             self._await(exchange.forward, exchange)
@@ -194,11 +207,16 @@ class Relay:
             exchange.ended = True
 
     def _await(self, event: threading.Event, exchange: Exchange) -> None:
+        """Wait for the event, or until the relay lets everything through. Abort if it closes, or the sender hangs up.
+
+        An abandoned request is meant to arrive late, so it keeps waiting even without a sender or after `open`.
+        """
         while (self.holding or exchange._abandoned) and not event.wait(_POLL_SECONDS):
             if self._closed.is_set() or (_has_hung_up(exchange.client) and not exchange._abandoned):
                 raise ConnectionAbortedError
 
     def _keep_session(self, link: Link) -> None:
+        """Resend a broker's heartbeat every second while its link is `kept`, so that its session does not expire."""
         while not self._closed.wait(_REPEAT_SECONDS):
             heartbeat = link._repeated or link.heartbeat
             if link.kept and heartbeat and not heartbeat.wants_fence:
@@ -219,6 +237,7 @@ def _forward_heartbeat(link: Link, request: Decoder, frame: bytes, server: socke
         return None
     response = _round_trip(server, frame)
     link._asked_to_stop |= bool(wants_shutdown)
+    # Withhold the answer to a request for shutdown until the lab lets the broker stop.
     return response if link._may_stop or not wants_shutdown else None
 
 

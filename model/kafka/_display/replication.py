@@ -1,7 +1,16 @@
 """Describes the steps of leaders and followers in a printed trace.
 
-Each function gets the states before and after a step, and the action's arguments. `describe_*` returns a sentence, and
-`draw_*` the arrows and notes of a sequence diagram. The helper `cut` words a follower's truncation.
+Each function gets the states before and after a step, and the action's arguments. `describe_X` returns a sentence for
+the action X, such as "B becomes follower of A in epoch 1 and keeps its log." `draw_X` returns the arrows and notes of a
+sequence diagram. The helper `cut` supplies phrases such as "truncates nothing (log end 2)".
+
+Many functions look alike, because versions of the model divide a follower's work into different actions:
+
+    become_follower, replicate   it truncates as soon as it learns of a leader, and then copies records
+    adopt_leader, truncate       it keeps its log at first, and truncates in a later step
+    follow, ask_and_truncate     it asks the leader where its last epoch ends, and truncates by the answer
+    fetch_*                      a fetch and its response are one step, with an action for each outcome
+    send_fetch, receive_*        they are two steps, between which the response waits in `answers[leader]`
 """
 
 from __future__ import annotations
@@ -25,8 +34,9 @@ from tidegauge.model.language._internal.network import Dropped
 from tidegauge.model.language.sequence_diagram import Drawn, Message, Note
 from tidegauge.model.language.show import Snapshot
 
-#: Gives the epoch that a follower requests from a leader, and the epoch and end offset of the response. A protocol that
-#: only borrows Kafka's actions has none.
+#: The states do not show what was said within a step. Given a state, a follower and a leader, this recomputes the epoch
+#: asked about, and the epoch and end offset of the response. It is None in a protocol that only borrows Kafka's
+#: actions, whose texts then omit these numbers.
 Lookup: TypeAlias = Callable[[Snapshot, str, str], Sequence[int]] | None
 
 
@@ -307,6 +317,7 @@ def _draw_diverging(before: Snapshot, follower: str, leader: str, asked_epoch: i
     return request, cache  # a late response starts at the note, and must not leave before the request arrives
 
 
+# The functions that are given a `_lookup` when Kafka's model is built.
 WITH_LOOKUP: Final = (
     *(describe_ask_and_truncate, describe_fetch_diverging, describe_send_fetch),
     *(draw_ask_and_truncate, draw_fetch_diverging, draw_send_fetch),

@@ -1,9 +1,15 @@
 """Sends, discards and queries messages when a model runs with unknown bounds, for proofs for all sizes and for TLA+.
 
-Each kind of message is a table: nested maps from its key fields to a slot, which holds the number of copies and the
-other fields (the payload). A `per_pair` kind has a short list of slots for each sender and receiver. The base classes
-in `_internal/message_values` visit every slot, which is impossible if the number of keys is unknown. These subclasses
-build terms with quantifiers instead. `term_of` converts a value to its term, and `wrap` converts back.
+The network has a table for each kind of message. If a kind has the key fields `sender` and `epoch`, then
+`table[sender][epoch]` is a slot, with the number of copies in flight and the other fields (the payload). A `per_pair`
+kind instead has a short list of slots for each sender and receiver.
+
+To answer "is there a message from A?", the base classes (imported as `cells`) visit A's slot for every epoch. That is
+impossible if the number of epochs is unknown. These subclasses build the formula "for some epoch e, table[A][e].copies
+> 0" instead.
+
+Such a formula is a `Term`, a tree made by `t.node(operator, type, *operands)`. `t.choose` is if-then-else, and
+`t.lowest(kind.slot)` is an empty slot. `wrap` gives a term Python's operators and attributes, and `term_of` unwraps it.
 
 Each `table_after_…` function maps a whole table to a new one, so that the export to TLA+ can give the operation a name.
 """
@@ -40,6 +46,8 @@ def table_after_send(
 
 
 def table_after_discard(kind: Kind, table: Term, keys: Sequence[Term]) -> Term:
+    """Remove one copy of the message at these keys. Removing the last copy also clears the payload."""
+
     def remove_copy(slot: Term) -> Term:
         copies = wrap(slot).copies
         empty = t.lowest(kind.slot)
@@ -99,6 +107,7 @@ def _update_nested(table: Term, keys: Sequence[Term], change: Callable[[Term], T
 
 
 def _is_in_domain(domain: Scalar, value: object) -> Term:
+    """Return the condition that the value is among those that a key field allows."""
     key = term_of(value, domain)
     keys = every(domain)
     # A parameter or loop variable that ranges over exactly this domain needs no test.
@@ -126,9 +135,10 @@ class KindValue(cells.KindValue):
         return wrap(term_of(fields[name], self._kind.keys[name]), self._kind.keys[name])
 
     def _quantify(self, is_all: bool, fields: Fields, body: Callable[[Keys], Any]) -> Any:
-        """Quantify `body` over every key field that `fields` does not fix."""
+        """Return the condition that `body` holds for all (or else for some) of the slots whose keys match `fields`."""
 
         def quantify_keys(names: list[str], keys: Keys) -> Any:
+            # `keys` has the keys so far, and `names` the fields still to do. Each gets its given value or a quantifier.
             if not names:
                 return body(keys)
             if names[0] in fields:
@@ -145,8 +155,9 @@ class KindValue(cells.KindValue):
     def _apply_over_key(
         self, name: str, body: Callable[[Any], Any], site: Any
     ) -> Iterator[tuple[list[loops.Loop], Term]]:
-        """Yield the body's condition for a variable of one key field or, if the body needs its value, for each
-        value.
+        """Call `body` with a variable for one key field, and yield that variable's loop with the resulting condition.
+
+        If the body's Python needs a concrete key, yield a condition for each value instead, with no loop to quantify.
         """
         # The last argument identifies this loop, so that a second run can unroll it.
         for loop, _, condition in loops.apply_over_range(every(self._kind.keys[name]), body, (site.__code__, name)):
@@ -170,6 +181,8 @@ class KindValue(cells.KindValue):
         def holds(chosen_keys: Fields) -> Any:
             return keys_are_valid & body(tuple(self._key(name, {**fields, **chosen_keys}) for name in self._kind.keys))
 
+        # Add up a count over the last free key for each combination of the others. With no free key, the dummy `[None]`
+        # tests the one selected slot.
         for keys in product(*(list(domains[name]) for name in free_keys[:-1])):
             last_domain: Any = domains[free_keys[-1]] if free_keys else [None]
             if isinstance(last_domain, Range) and loops.enumerate_range(every(last_domain)) is not None:
@@ -187,7 +200,7 @@ class KindValue(cells.KindValue):
         )
 
     def _check_and_convert(self, keys: Keys, payload: Fields) -> list[Term]:
-        """Check the keys of a new message, and give the terms of its payload."""
+        """Make it a model error if a new message's keys are out of range, and return its payload as terms."""
         kind = self._kind
         symbolic_draft().check(
             self._are_keys_valid(dict(zip(kind.address, keys, strict=True))), "sends a key outside its domain"
@@ -195,6 +208,8 @@ class KindValue(cells.KindValue):
         return [term_of(value, kind.slot.fields[name]) for name, value in payload.items()]
 
     def _remove(self, fields: Fields) -> None:
+        """Discard one copy of each message whose keys and payload match `fields`."""
+
         def discard_slot(table: Term, inner: list[Term], keys: Keys) -> tuple[Term, Term]:
             return table_after_discard(self._kind, table, inner), term_of(self._payload_matches(keys, fields))
 
@@ -251,6 +266,8 @@ class PairsValue(cells.PairsValue, KindValue):
 
 
 class MessagesValue(RecordValue):
+    """The network variable as a model's code sees it, with an attribute for each kind of message."""
+
     def __getattr__(self, name: str) -> Any:
         # This raises an error if there is no such kind.
         self._table(name)

@@ -1,12 +1,15 @@
-"""Custom code that moves a leader's high watermark commits records, and Kafka then answers their producers.
+"""Makes a user's assignment to a leader's high watermark count as a commit, as it would in Kafka.
 
-A variable `own` is the state of one replica. `state.visible[offset]` is the record first committed at an offset.
+Invariants read a history of commits. `state.visible[offset]` is the first record committed at an offset, and
+`state.acknowledged[record]` is the offset that its producer was told. Kafka's own action updates these by calling
+`rules.producer.committed`. If a user's code just raises the high watermark from 1 to 3, the history misses two records,
+and their loss could go unnoticed. So this module wraps that action, and reports offsets 1 and 2 after it.
 
-Kafka's own action reports each commit to `rules.producer.committed`, which updates the history that invariants read. A
-user's assignment would bypass that, so this module wraps the action and reports the offsets that were passed.
+`record_own_commits` picks the actions while the model is built, `_recording` wraps one, and `_commit_from` reports.
 
-Actions are staged, which means run on symbolic values. With fixed bounds, that gives a `Protocol`. The symbolic form
-has unknown bounds, for proofs, and `symbolic_draft()` is then the record of the step so far.
+Actions run on symbolic values to produce formulas, which is called staging. A `Truth` is thus a formula, and `only_if`
+and `where` take the place of `if`. Proofs for all sizes leave even the log's size unknown. Only then does
+`symbolic_draft()` return an object, which collects the step's assignments and the conditions to be proved.
 
 Source: Partition.checkEnoughReplicasReachOffset (4.3.1, read), which compares offsets and does not ask what moved them.
 """
@@ -45,8 +48,11 @@ class _Before(NamedTuple):
 
 
 def record_own_commits(model: Model, staged: Protocol | None = None) -> bool:
-    """Extend the actions in which, as `staged` shows, a user's line assigns a high watermark. False if there are none.
-    For the symbolic form there is no `staged`: every action is extended, and looks at its own assignments."""
+    """Wrap the actions that may run a user's assignment to a high watermark, and return whether there are any.
+
+    `staged` has the model's formulas at fixed bounds, which show those actions. Without it, every action is wrapped.
+    """
+    # Leave a model alone if it does not track acknowledgements, or must behave as in tidegauge 0.4.
     if model.features.acks == "unobserved" or model.rules[SELECTED].is_as_in_0_4:
         return False
     names = _moving(staged) if staged else {*map(name_of, model.parts)}
@@ -58,8 +64,10 @@ def record_own_commits(model: Model, staged: Protocol | None = None) -> bool:
 
 
 def _moving(staged: Protocol) -> set[str]:
-    # A path is like ("replicas", "A", "high_watermark"). A place `is_ours` if it is a line of tidegauge itself.
+    """Return the names of the actions in which a line of the user's assigns a high watermark."""
+    # Find each replica's high watermark. Its path is like ("replicas", "A", "high_watermark"), and `[::2]` skips "A".
     marks = {cell.number for cell in staged.cells if cell.path.names[::2] == _HIGH_WATERMARK}
+    # An assignment counts even if a later one overwrites it. `place` is its line, which `is_ours` if in tidegauge.
     return {
         step.action
         for step in staged.steps
@@ -69,6 +77,10 @@ def _moving(staged: Protocol) -> set[str]:
 
 
 def _is_moved() -> bool:
+    """Return whether a user's line has assigned a high watermark, or a whole replica, in the current step.
+
+    With fixed bounds the answer is always yes, since `_moving` has already picked the action.
+    """
     draft = symbolic_draft()
     paths = (_HIGH_WATERMARK, _HIGH_WATERMARK[:1])
     return not draft or any(
@@ -77,6 +89,8 @@ def _is_moved() -> bool:
 
 
 def _recording(action: ActionFunction) -> ActionFunction:
+    """Return an action that runs the given action, and then reports the commits that it left unreported."""
+
     @functools.wraps(action.function)
     def record_commits(state: State, *parameters: Any, **keywords: Any) -> Any:
         """A custom rule for acknowledging may count its calls, so it hears of each offset once."""
@@ -87,9 +101,11 @@ def _recording(action: ActionFunction) -> ActionFunction:
             calls.append((current_path_condition(), offset))
             producer.committed(state, record, offset, enough)
 
+        # Run the action with a spy on `committed`, which notes each offset with the condition of its call.
         watched = {"producer": replace(producer, committed=committed)}
         with with_rules(**watched):
             result = action.function(state, *parameters, **(keywords | watched if "producer" in keywords else keywords))
+        # `run_handler` calls a function as part of this step, and lets it overwrite the step's assignments.
         for replica, old in before if _is_moved() else ():
             if not is_same(old.high_watermark, state.replicas[replica].high_watermark):
                 run_handler(_commit_from, state, replica, old, calls)
@@ -106,14 +122,17 @@ def _before(state: State, replica: Replica) -> _Before:
 
 
 def _has_enough(state: State, leader: Replica) -> Truth:
+    """Return whether the leader counts min.insync.replicas in its ISR, including those that it has asked to add."""
     isr = maximal_isr(state, leader) if features.has_proposals else state.replicas[leader].isr
     return is_enough_for(state, leader, isr, bounds.min_insync)
 
 
 def _commit_from(state: State, leader: Replica, old: _Before, calls: list[tuple[Truth, Number]]) -> None:
+    """Report each offset from the replica's `old` high watermark up to its new one as committed, if it is a leader."""
     own, committed = state.replicas[leader], rules.producer.committed
     led = old.leads & (own.leader_epoch == old.epoch)  # a crash or a new epoch fails the waiting requests
     log, leads = own.log, led | presumes_leadership(state, leader)
+    # The step may also change the ISR. To acknowledge a record, enough replicas before or after the step will do.
     enough = (led & old.has_enough) | _has_enough(state, leader)
 
     def is_passed(offset: Number | int) -> Truth:
@@ -127,9 +146,11 @@ def _commit_from(state: State, leader: Replica, old: _Before, calls: list[tuple[
         with only_if(is_due(offset)):
             committed(state, log[offset].id, offset, enough)
 
+    # These are two built-in rules: `see` updates `visible`, and the other updates `acknowledged` too.
     if committed not in (see, see_and_acknowledge):
-        # A user's rule must be called for each offset. With unknown bounds, `run_turns` can do that only if no call
-        # reads what an earlier one assigned. Failing that, the proof must show that the step passes a single offset.
+        # Any other rule must be called for each offset. That is easy if the log's size is known, or if the step just
+        # adds 1. Otherwise `run_turns` tries to express the whole loop as one formula, which works only if no call
+        # reads what an earlier one assigned.
         offsets: Any = log.offsets
         if not (draft := symbolic_draft()):
             for offset in offsets:
@@ -137,12 +158,12 @@ def _commit_from(state: State, leader: Replica, old: _Before, calls: list[tuple[
         elif is_same(own.high_watermark, old.high_watermark + 1):
             commit(old.high_watermark)
         elif not run_turns(draft, offsets.over, commit):
-            # The audit refuses a step that passes a second offset, but sees only small sizes.
+            # As a last resort, report one offset, and oblige the proof to show that there is never a second.
             is_single = all_of(~is_due(index) | (index == old.high_watermark) for index in offsets)
             draft.check(term_of(is_single), Presumed("commits several offsets"))
             commit(old.high_watermark)
         return
-    # The shipped rules, for all offsets at once.
+    # The effect of those two rules is known, so apply it to all offsets at once. An offset keeps its first record.
     state.visible = state.visible.mapped(
         lambda index, seen: where(is_passed(index) & (seen == none), log[index].id, seen)
     )
