@@ -1,11 +1,20 @@
-"""Checks a spec that leaves its bounds to the checker (`method = "all-sizes"`), and builds its `Outcome`.
+"""Runs a check for which the user has left the model's size to the checker (`method = "all-sizes"`).
 
-`driver.py` calls `check_at_chosen_bounds` with the case that `choose_sizes` has selected. Each case creates a check,
-runs a plan (a list of searches and proofs) on the check, and merges the outcomes if there are several. Invariants can
-be proved for all sizes, but temporal properties need every state, so they are checked apart at small bounds.
+A search needs bounds, such as three epochs, but the user wants an answer for any size. Invariants can be proved for all
+sizes. Temporal (liveness) properties need a graph of every state, and so small bounds. A spec with one of each thus
+takes two checks, which are merged into one `Outcome`: say, "the invariant holds for all sizes, and the temporal
+property at these bounds". Despite its name, `invariants` in a spec or an outcome lists both kinds.
 
-A machine is a user's edited copy of a shipped state machine, and its base bounds are the bounds in its spec. `recovery`
-is the check of `Recoverability`. That check has its turn later, but a plan may use it to look for a stuck state early.
+`driver.py` calls `check_at_chosen_bounds`, which hands over according to what the user has brought:
+
+    _check_policy                 the built-in Kafka model, to be decided for all sizes
+    _check_at_given_bounds        the same, but flags or a query ask for one size
+    _check_machine                an edited copy of a one-file Kafka model (a "machine")
+    _check_machine_and_liveness   such a copy with temporal properties
+
+A check object collects results. Its `run_plan` runs a list of searches and proofs, such as `POLICY`. After that,
+`is_refuted` says that a bug was found, and `limit` holds any timeout or other interruption. A machine's base bounds are
+those in its spec. The method `QUICK` stays at fixed bounds, and may end at the first counterexample.
 """
 
 from __future__ import annotations
@@ -45,7 +54,10 @@ from tidegauge.model.errors import ModelFault
 def check_at_chosen_bounds(
     sizes: Sizes, spec: Spec, options: Options, clock: Clock, command: Command, recovery: RecoveryGroup | None
 ) -> Outcome:
-    """Decide a spec at the sizes that `choose_sizes` has selected."""
+    """Check a spec in the way that `choose_sizes` has selected.
+
+    `recovery` is the later check that the cluster can recover from faults. A plan may use it to look for a bug early.
+    """
     # `spec.invariants` names all selected properties, and `progress` names the temporal properties.
     invariant_names = [name for name in spec.invariants if name not in spec.vocabulary().progress]
     if sizes is Sizes.MACHINE and len(invariant_names) < len(spec.invariants):
@@ -54,12 +66,14 @@ def check_at_chosen_bounds(
         return _check_machine(spec, options, clock, command, recovery)
     # An announced check tells the waiting user each verdict as soon as it is known.
     check = AllSizesCheck(spec, invariant_names, options, clock, command, recovery=recovery, is_announced=True)
+    # The spec has only temporal properties.
     if sizes is Sizes.LIVENESS:
         return build_liveness_outcome(check.run_plan([LIVENESS]))
     if sizes is Sizes.ALL:
         return _check_policy(check)
     # The remaining cases end at the spec's own bounds, unless a search at other bounds finds a bug or meets a limit.
     if sizes is Sizes.LONGER_LOGS:
+        # The user's bounds, such as `--replicas 2`, leave the length of logs open, so try longer logs first.
         check.run_plan(LONGER_LOGS)
         if check.is_refuted or check.limit:
             return build_all_sizes_outcome(check)
@@ -118,11 +132,14 @@ def _check_machine_and_liveness(
     release has created must still pass when larger sizes stay undecided.
     """
     base_outcome = check_at_stated_bounds(replace(spec, method=QUICK), options, clock, command, recovery)
+    # Larger sizes are worth trying only if every invariant holds at the base bounds.
     if any(prop.verdict is not Verdict.HOLDS for prop in base_outcome.invariants if prop.name in invariant_names):
         return base_outcome
+    # A temporal property is violated, and this command needs only one counterexample.
     if base_outcome.verdict is Verdict.VIOLATED and command.may_stop_early:
         return base_outcome
-    is_older_project = spec.document.data.keys().isdisjoint((DURABLE, RELIABLE))  # newer projects have these keys
+    # keys that only newer spec files have
+    is_older_project = spec.document.data.keys().isdisjoint((DURABLE, RELIABLE))
     try:
         larger_outcome = _check_machine(
             replace(spec, invariants=tuple(invariant_names)), options, clock, command, recovery
@@ -133,7 +150,8 @@ def _check_machine_and_liveness(
         return base_outcome._with_findings(
             Caveat(CaveatKind.SIZES, f"Larger sizes are not decided: {model_error.what}")
         )
-    # An older project keeps the verdict of its base bounds, if larger sizes would only make the verdict weaker.
+    # An older project keeps the verdict of its base bounds, with a warning, if larger sizes are undecided or an
+    # invariant holds there without being put to the test (`unexercised`).
     is_weaker = larger_outcome.verdict is Verdict.INCONCLUSIVE or any(
         prop.unexercised for prop in larger_outcome.invariants
     )
@@ -151,7 +169,8 @@ def _check_machine_and_liveness(
     invariants = (*larger_outcome.invariants, *temporal_verdicts)
     if larger_outcome.verdict is Verdict.VIOLATED:
         return replace(larger_outcome, invariants=invariants)
-    # Reservations are reasons why a result is inconclusive. `_noted` has caveats, and `_account` notes for the report.
+    # Keep both checks' reasons for being inconclusive. The warnings (`_noted`) come from the larger sizes. The report's
+    # notes (`_account`) come from the base bounds, except for which simplifications of the model were shown to be safe.
     reasons = (*base_outcome.reservations, *larger_outcome.reasons)
     notes = replace(base_outcome._account, safe_shortcuts=larger_outcome._account.safe_shortcuts)
     return replace(
@@ -168,6 +187,8 @@ def _check_at_given_bounds(check: AllSizesCheck, tries_fewer_replicas: bool) -> 
     smaller_check = replace(check, spec=spec)
     if tries_fewer_replicas:
         smaller_check.run_plan(FEWER_REPLICAS)
+    # A bug with fewer replicas is reported from the search that found it. Otherwise run the real check, if limits
+    # allow.
     if smaller_check.last_subcheck and smaller_check.is_refuted:
         outcome = build_bounded_outcome(smaller_check.last_subcheck, QUICK)
     elif smaller_check.limit:
@@ -176,6 +197,7 @@ def _check_at_given_bounds(check: AllSizesCheck, tries_fewer_replicas: bool) -> 
         outcome = check_at_stated_bounds(spec, check.options, check.clock, check.command, check.recovery)
     if not check.liveness_check.property_names:
         return outcome
+    # Add the temporal properties. After Ctrl-C, or with no time, memory or disk left, they stay undecided.
     stop_reason = outcome.explored.stopped
     if stop_reason and stop_reason in CHECK_ENDING_LIMITS:
         liveness = unfinished(check.liveness_check.property_names, stop_reason)

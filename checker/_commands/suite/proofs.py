@@ -1,7 +1,12 @@
-"""Runs the inductive proofs that a spec asks for under `[certify]`, as part of the gate (the CI check in `gate.py`).
+"""Runs the proofs that a spec asks for under `[certify]`, as part of `tidegauge gate`, the check for CI.
 
-A spec may ask for a proof at fixed bounds, for all sizes, or both. The result is one finding, which passes only if
-every proof succeeds.
+A spec (a TOML file that describes a check) may ask to prove its invariants at fixed bounds, such as three epochs, or
+for all sizes, or both. `judge_proof` returns one `Finding`, an entry of the gate's report, whose text is its `fact`.
+That is either "proved by induction (…): Durability", or "no inductive proof (…)" with the command that shows why.
+
+Proofs are slow, so a success is cached. The key hashes the checker's source, the spec and the user's Python files that
+the spec names (`spec.code`). Those files may load others, so the entry holds a hash of the model that they built, and
+counts only if that hash still matches.
 """
 
 from __future__ import annotations
@@ -28,11 +33,16 @@ from tidegauge.model.errors import ExitCode, TidegaugeError
 _PROVED: Final = "proved"
 
 
+# `snapshot` reads each of the user's files only once, so the cache key and the proof see the same version.
 @snapshot()
 def judge_proof(spec: Spec, options: Options) -> tuple[Finding, ExitCode]:
-    """The finding, and the exit code of an error. Only a proof that succeeded is cached."""
+    """Run each requested proof, and return the first failure or else one finding for all the successes.
+
+    The exit code reports only errors, such as a broken model. It is `PASSED` even if no proof was found.
+    """
     request = spec.proof
     facts = []
+    # The third choice of symmetry, "audit", compares two searches, and a proof would refuse it.
     options = replace(options, workers=1, symmetry="off" if options.symmetry == "off" else "on")
     scopes = []  # for each proof, whether it is for all sizes
     if request is None or request.is_bounded:
@@ -48,20 +58,24 @@ def judge_proof(spec: Spec, options: Options) -> tuple[Finding, ExitCode]:
 
 
 def _run_proof(spec: Spec, options: Options, all_sizes: bool) -> tuple[Finding, ExitCode]:
+    """Run one proof, unless the cache shows that it has succeeded before."""
     from tidegauge.checker._decide.proofs.request import choose_proof
 
     # `choose_proof` returns the spec to prove, and the prover for fixed bounds or for all sizes.
     proof_spec, certify = choose_proof(spec, all_sizes, {})
     cache = options.kept()
+    # These are the bounds for whose every value the proof must hold.
     symbolic_bounds: tuple[str, ...] = ()
     if all_sizes and spec.proof:
-        symbolic_bounds = lifted_bounds(proof_spec, spec.proof.kept)  # the `kept` bounds stay fixed
+        # all but those that the spec keeps fixed
+        symbolic_bounds = lifted_bounds(proof_spec, spec.proof.kept)
     mode = " ".join((_PROVED, options.symmetry, *symbolic_bounds))
     key = cheap_key(proof_spec, mode)
-    # A protocol's hash does not show what custom code does beyond its bounds, so such a proof is not cached.
-    content = b"" if all_sizes and proof_spec.code else _fingerprint_protocol(proof_spec)
+    # The hash is of the model at one size, and the user's code may do anything at other sizes. So its proof for all
+    # sizes gets an empty fingerprint, which turns caching off.
+    fingerprint = b"" if all_sizes and proof_spec.code else _fingerprint_protocol(proof_spec)
     method_text = "induction"
-    if not content or recall(cache, key, bytes) != content:
+    if not fingerprint or recall(cache, key, bytes) != fingerprint:
         try:
             certification = certify(proof_spec, options, Stoppable(), diagnose=False)
         except TidegaugeError as error:
@@ -70,6 +84,7 @@ def _run_proof(spec: Spec, options: Options, all_sizes: bool) -> tuple[Finding, 
         if certification.stopped is Stopped.INTERRUPTED:
             raise KeyboardInterrupt
         if not certification.is_proved:
+            # If every claim is proved, what failed is the proof that no variable leaves its declared range.
             names = listed([claim.name for claim in certification.unproved] or ["the range of every value"])
             why = f"run `tidegauge certify{' --all-sizes' if all_sizes else ''}` to see why {names} could not be proved"
             return unproved(
@@ -77,10 +92,11 @@ def _run_proof(spec: Spec, options: Options, all_sizes: bool) -> tuple[Finding, 
                 certification.stopped.text if certification.stopped else why,
                 sizes_text(proof_spec, symbolic_bounds),
             )
-        if certification._learned:  # not cached, since learned lemmas are proved again on every run
+        # the prover inferred helper invariants, which are proved again on every run
+        if certification._learned:
             method_text = "induction with learned lemmas"
-        elif content:
-            remember(cache, key, content)
+        elif fingerprint:
+            remember(cache, key, fingerprint)
     fact = f"proved by {method_text} ({sizes_text(proof_spec, symbolic_bounds)}): {listed(proof_spec.invariants)}"
     return Finding(About.SPEC, "proof", Kind.PASSED, fact, spec.place(CERTIFY)), ExitCode.PASSED
 

@@ -1,12 +1,19 @@
-"""Implements `tidegauge certify` at fixed bounds. The proof for all sizes (`all_sizes.py`) reuses the parts.
+"""Implements `tidegauge certify` at fixed bounds: proves invariants by induction, or tells the user why that fails.
 
-`certify_within_bounds` tries induction, and after a failure looks both for missing lemmas and for a real bug. Its
-result is a `Certification`, which has a `Claim` with the status of each invariant and lemma. After a failure it also
-has a counterexample to induction (CTI), and after a proof any signs that the proof is vacuous.
+Induction shows that the claims (the invariants, and helper invariants called lemmas) hold initially and survive every
+step. Suppose that x starts at 0 and grows by 2. The claim `x != 5` is true, but the step from x = 3 breaks it. That
+step is a counterexample to induction (CTI), and the claim is "not inductive" until a lemma says that x is even. The
+claim `x != 4` is "false", since a real run breaks it. So after a failure, this file looks both for lemmas and for a
+real run.
 
-Most functions here take the `Certification` so far and return it with more added. So a resource limit or Ctrl-C at any
-point still gives what is known by then. `check.full_protocol` is the protocol with all its properties, and
-`check.notes` has the notes that its searches and proofs have left for the report.
+`certify_within_bounds` is the entry point, and `certification` orders the work. Most other functions take the report so
+far, a `Certification`, and return it with more added, so that a timeout or Ctrl-C still gives what is known.
+`all_sizes.py` reuses them.
+
+The work is done by a `BoundedCheck`. Its `run_plan` runs a list of searches and proofs, which leave their results in
+`check.evidence` and details for the report in `check.notes`. `check.protocol` is the model with the selected
+invariants, and `check.full_protocol` has all properties. A `certificate` is the prover's raw result: which claims it
+proved, and which it had to give up (`dropped`).
 """
 
 from __future__ import annotations
@@ -92,8 +99,10 @@ def certification(found: Certification, check: BoundedCheck, diagnose: bool) -> 
 
     The diagnosis comes between the attempts, since it may show that the long attempt is useless.
     """
+    # Show the waiting user a checklist of the stages.
     tell_plan(check.clock.observer, "… Proof within bounds\n· If it fails: the cause, and a longer attempt")
     check.run_plan(plans.SHORT_ATTEMPT_TO_DIAGNOSE if diagnose else plans.SHORT_ATTEMPT)
+    # Fetch the result of the induction that the plan has just run. This does not prove anything again.
     certificate = check.compute_once(InductionAttempt).certificate
     if certificate is None:  # a counterexample or a limit came first
         return add_counterexamples(found, check)
@@ -103,6 +112,7 @@ def certification(found: Certification, check: BoundedCheck, diagnose: bool) -> 
         return _add_stop_reason(update_certification(found, check.full_protocol, certificate, check.evidence), check)
 
     interim_report = current_report()
+    # A failed lemma needs no diagnosis if all the invariants were proved without it.
     if diagnose and not interim_report.is_proved and not _proves_invariants(check):
         tell_plan(check.clock.observer, "✗ Proof within bounds\n… The cause, and a longer attempt")
         interim_report = diagnose_failures(interim_report, check, certificate)
@@ -140,8 +150,8 @@ def diagnose_failures(report: Certification, check: BoundedCheck, certificate: I
     protocol = check.full_protocol
     clock = check.clock
     try:
-        # A machine is a user's edited copy of a shipped state machine. Many shipped lemmas may fail in it at once, so
-        # it gets a review of those that matter. Otherwise, find the dropped claim that made the others fail.
+        # In a user's edited copy of a built-in model (a machine), many built-in lemmas may fail at once, so report
+        # those that matter. Otherwise, find the one claim whose failure made the others fail.
         if failed_induction.is_machine(check) and not check.violated_invariants:
             return _add_review(report, check, certificate)
         cause = root_cause(certificate, protocol.lemmas, check.protocol.invariants)
@@ -186,13 +196,19 @@ def add_counterexamples(report: Certification, check: BoundedCheck) -> Certifica
 
 
 def add_vacuity_warnings(report: Certification, check: BoundedCheck) -> Certification:
-    """Add the user's actions that never run, and comparisons such as `offset > 5` that the bounds cannot trigger."""
+    """Warn if the proof may have succeeded only because part of the user's code never takes effect.
+
+    The signs are actions that never run, and comparisons such as `offset > 5` that the bounds cannot trigger.
+    """
     spec = report.spec
-    # `any_size` names the bounds that the proof leaves open, and `spec.code` has the user's Python files.
+    # The search for unused actions can use the proof's bounds only if states are small enough to store, and the proof
+    # left no bound open (`any_size`).
     has_same_bounds = check.is_searchable and not report.any_size
+    # Without Python files of the user's, there is nothing to warn of.
     if not spec.code:
         return report
     with check.clock.phase("staging", to_the_end=True):
+        # Only the bounds that the proof keeps fixed can put a comparison out of reach.
         thresholds = out_of_reach(spec, {*spec.all_bounds()} - {*report.any_size})
         report = replace(
             report, _thresholds=tuple(f"{name} {threshold.text}." for name, threshold in thresholds.items())
@@ -235,6 +251,7 @@ def update_certification(
         holds = judged(scope, predicate, proofs, up_to_errors=True).verdict is Verdict.HOLDS
         if holds or name not in dropped:
             return Claim(name, Status.PROVED if holds else Status.UNKNOWN, summary)
+        # Name the step that broke the claim, if the prover recorded one.
         step_number = dropped[name].step
         step = "" if step_number is None else step_text(protocol, protocol.steps[step_number])
         return Claim(name, _STATUS_BY_DROP_REASON[dropped[name].reason], summary, step)

@@ -1,9 +1,17 @@
-"""Checks that the settings which `strimzi.py` reads from Kubernetes resources are really those in effect.
+"""Flags anything in Strimzi's Kubernetes resources that could make the cluster differ from what they say.
 
-A custom image, a paused reconciliation or a stale status could make the cluster differ from its spec. So every field,
-annotation and condition must be on an allowlist here. Anything else goes to `inputs.unclear`, which keeps `assess
---require` from passing. The lists come from reading Strimzi for Kafka 4.3.1: the classes of its API, KafkaSpecChecker,
-KafkaPool and BatchingTopicController.
+`tidegauge assess` judges from settings such as min.insync.replicas (the "modelled" settings) whether Kafka can lose
+data. But a resource may say `min.insync.replicas: 2` and also have `strimzi.io/pause-reconciliation: "true"`, so that
+the brokers may never have got that value. Such an annotation is reported as "not understood", and so is every field,
+annotation and status condition that is not on an allowlist here.
+
+`strimzi.py` calls `check_resource` for the resources whose settings it reads, and `check_other_kind` for the rest. Both
+add remarks for the report to `inputs`: `note` only informs, while `unclear` also keeps `assess --require` from passing.
+A `Tree` is a YAML value at the line `where`. It has `text` if it is a scalar, `items` if a list, and `pairs` if a
+mapping. A missing key gives an empty, false tree, so lookups can be chained.
+
+The lists come from reading Strimzi for Kafka 4.3.1: the classes of its API, KafkaSpecChecker, KafkaPool and
+BatchingTopicController.
 """
 
 from __future__ import annotations
@@ -72,15 +80,17 @@ _ANNOTATION: Final = re.compile(
     r"|argocd\.argoproj\.io/sync-options=(?!.*Force=true).*"  # which deletes the resource and creates it again
     r"|[^=]*/(?:resource-policy|prune|compare-options)=.*"
 )
-#: After these Strimzi still applies all of the spec that is read.
+#: The warnings in a status despite which Strimzi applies all the settings that `assess` reads.
 _HARMLESS_WARNINGS: Final = (
     *("KafkaKRaftControllerNodeCount", "KafkaInterBrokerProtocolVersionInKRaft", "KafkaLogMessageFormatVersionInKRaft"),
     *("DeprecatedFields", "DeprecatedObjects", "QuotasPluginConflict", "PvcResizingWarning"),
 )
+# Each of these warnings is accepted only if the resource leaves that setting out.
 _WARNINGS_HARMLESS_IF_UNSET: Final = {
     "KafkaDefaultReplicationFactor": DEFAULT_REPLICATION,
     "KafkaMinInsyncReplicas": MIN_ISR,
 }
+# The kinds of resource that change no topic, setting or storage.
 _INERT_KINDS: Final = re.compile(
     r"Kafka(?:User|Rebalance|Access)|Namespace|(?:External|Sealed)Secret|Service(?:Account)?|Ingress|\w*Route"
     r"|(?:Cluster)?(?:Role(?:Binding)?|Issuer)|Certificate|NetworkPolicy|(?:Pod|Service)Monitor|PrometheusRule"
@@ -90,7 +100,9 @@ _INERT_KINDS: Final = re.compile(
 _INERT_API_GROUPS: Final = (
     r"v1|.*\b(?:k8s|strimzi|openshift|istio|coreos|bitnami|cert-manager|secrets|traefik|policy)\b.*"
 )
+# A line break could start another line in the properties file. JAAS configurations are exempt.
 _MULTILINE_VALUE: Final = re.compile(r"(?![\w.]*jaas\.config=).*[\n\r]")
+# Finds `name=value` or `name: value` in a file of any format.
 _PAIR: Final = re.compile(r"""(?<![\w.-])([\w.-]++)["']?[ \t]*+[=:][ \t]*+["']?([\w$-]++)""")
 #: By container, what only tunes an operator or concerns users (TopicOperatorConfig and UserOperatorConfig, read).
 _TUNING_VARIABLE: Final = re.compile(
@@ -142,6 +154,7 @@ def _check_values(inputs: Inputs, spec: Tree) -> None:
                 if not re.fullmatch(IMAGE if key == "image" else r"(?:.*/)?strimzi/(?:kafka|operator)[:@].*", text):
                     inputs.unclear(leaf.where, "this image is not Strimzi's, and may configure Kafka otherwise")
             elif key == "cruiseControl":
+                # If this mentions a modelled setting, it is compared with the brokers' value once all files are read.
                 check_client(inputs, f"cruise.control.{name}", text, leaf.where)
             elif MODELLED_NAME.search(pair := f"{name}={text}") or (key != "template" and _MULTILINE_VALUE.match(pair)):
                 inputs.unclear(leaf.where, "this names a modelled setting outside config, or has a line break")
@@ -163,6 +176,7 @@ def check_other_kind(inputs: Inputs, resource: Tree) -> None:
         ):
             letters = re.sub(r"[^A-Za-z0-9+/]", "", value.text or "")  # it may be base64
             decoded = base64.b64decode(f"{letters}{'A' * (-len(letters) % 4)}").decode("latin-1")
+            # Look for settings in the entry itself, in its value as a file, and in the decoded value.
             for name, text in _PAIR.findall(f"{key}={value.text}\n{value.text}\n{decoded}"):
                 if MODELLED_NAME.search(name):
                     check_client(inputs, name, text, value.where)
@@ -181,6 +195,7 @@ def check_other_kind(inputs: Inputs, resource: Tree) -> None:
 
 
 def _walk_scalars(tree: Tree, name: str = "") -> Iterator[tuple[str, Tree]]:
+    """Yield every scalar at any depth, with the nearest key above it."""
     if tree.text is not None:
         yield name, tree
     for key, values in (tree.pairs or {name: tree.items or []}).items():
@@ -188,6 +203,10 @@ def _walk_scalars(tree: Tree, name: str = "") -> Iterator[tuple[str, Tree]]:
 
 
 def _check_fields(inputs: Inputs, tree: Tree, allowed_fields: str, kind: str, parent: str = "") -> None:
+    """Flag each key that is not among the space-separated `allowed_fields`, and then check the nested values.
+
+    `kind` is the kind of the whole resource, and `parent` is the key that `tree` is under.
+    """
     for where in tree.unknown_keys(allowed_fields):
         inputs.unclear(where, "this field may change the settings, or shows that they are not in effect")
     nested_keys = {*_ALLOWED_FIELDS, "spec", "env", "volumeMounts", "javaSystemProperties", "-XX"}
@@ -203,11 +222,13 @@ def _check_fields(inputs: Inputs, tree: Tree, allowed_fields: str, kind: str, pa
             elif key == "env" and (child["name"].text or "").startswith("STRIMZI_CRUISE_CONTROL_"):
                 inputs.unclear(child.where, "this variable may keep a new replication factor from being applied")
             elif key == "env" and not _TUNING_VARIABLE.fullmatch(f"{parent} {child['name'].text}"):
+                # A value from elsewhere, such as a Secret, is unknown, so a placeholder stands in for it.
                 text = "$X" if child["valueFrom"] else child["value"].text or ""
                 check_variable(inputs, child["name"].text or "", text, child.where, are_properties=False)
             elif key == "volumeMounts" and not normalise_path(child["mountPath"].text or "").startswith("/mnt"):
                 inputs.unclear(child.where, "this mount may replace the log or the configuration")
             elif key in ("javaSystemProperties", "-XX"):
+                # Spell the options as on Java's command line, to reuse the allowlist for KAFKA_OPTS.
                 flags = [f"-XX:{name}={child[name].text}" for name in child.mapping()]
                 text = " ".join(flags) if key == "-XX" else f"-D{child['name'].text}={child['value'].text}"
                 check_variable(inputs, "KAFKA_OPTS", text, child.where, are_properties=False)
@@ -227,6 +248,7 @@ def _find_unapplied_signs(resource: Tree) -> Iterator[Tree]:
         *_HARMLESS_WARNINGS,
         *(reason for reason, name in _WARNINGS_HARMLESS_IF_UNSET.items() if not config[name]),
     ]
+    # A warning about the metadata version is accepted if the status states the version in effect.
     if status["kafkaMetadataVersion"]:
         harmless_reasons.append("KafkaMetadataVersion")
     for condition in status["conditions"].sequence():
@@ -237,6 +259,8 @@ def _find_unapplied_signs(resource: Tree) -> Iterator[Tree]:
     yield from (state for state in [status["kafkaMetadataState"]] if state.text not in (None, "KRaft"))
     observed_generation = status["observedGeneration"]
     generation = metadata["generation"]
+    # Kubernetes raises `generation` at each edit, so a mismatch means that the operator has not seen the last edit.
+    # Otherwise, a resource must be ready if it has any field that only a live cluster fills in.
     if generation and observed_generation.text != generation.text:
         yield observed_generation or generation
     elif not is_ready and (sign := generation or metadata["uid"] or observed_generation or status["conditions"]):
@@ -250,6 +274,8 @@ def _is_watched(resource: Tree, kafkas: Sequence[Tree]) -> bool:
     label = metadata["labels"]["strimzi.io/cluster"].text
     for kafka in (cluster for cluster in kafkas if cluster["metadata"]["name"].text == label):
         watched_namespace = is_topic and kafka["spec"]["entityOperator"]["topicOperator"]["watchedNamespace"].text
+        # The two namespaces are equal, or at least one is not stated.
         if len({watched_namespace or kafka["metadata"]["namespace"].text, metadata["namespace"].text} - {None}) < 2:
             return True
+    # If the user gave no Kafka resource to compare with, any label will do.
     return bool(label) and not kafkas

@@ -1,8 +1,17 @@
-"""Parses env files, and turns `KAFKA_*` variables into broker properties as Kafka's container images do.
+"""Works out a containerised broker's settings from its environment variables, for `tidegauge assess`.
 
-For example, Apache's and Confluent's images read min.insync.replicas from KAFKA_MIN_INSYNC_REPLICAS, and Bitnami's from
-KAFKA_CFG_MIN_INSYNC_REPLICAS. `compose.py` and `inputs.py` call this for `assess`. The rules were read in
-KafkaDockerWrapper, Confluent's kafka.properties.template, Bitnami's libkafka.sh for 4.0 and the Compose specification.
+The answer depends on the image. `KAFKA_MIN_INSYNC_REPLICAS=2` gives min.insync.replicas=2 in Apache's and Confluent's
+images. Bitnami's ignores it and wants KAFKA_CFG_MIN_INSYNC_REPLICAS, so there the user gets a note instead.
+
+`parse_env` reads the variables, `to_properties` converts them, and `build_node` keeps the broker settings that the
+assessment depends on (`NODE_SETTINGS`). `NON_NODE_SETTINGS`, such as acks, matter too, but a broker does not have them.
+`read_env_file` runs all three steps for a lone env file, while `compose.py` handles Compose services.
+
+`inputs` collects the settings and remarks from all the user's files. `Values` maps each name to a `Setting`, which is a
+text with its file and line. An `Unknown` setting is an error unless the user supplies it with --set.
+
+The rules were read in KafkaDockerWrapper, Confluent's kafka.properties.template, Bitnami's libkafka.sh for 4.0 and the
+Compose specification.
 """
 
 from __future__ import annotations
@@ -50,6 +59,7 @@ _BITNAMI_ALIASES: Final = (
     *("log.flush.interval.ms", "log.retention.bytes", "log.retention.hours", "offsets.topic.replication.factor"),
     *("transaction.state.log.min.isr", "transaction.state.log.replication.factor"),
 )
+# One entry of an env file: a blank line, a comment, or a name with an optional quoted or bare value.
 _ASSIGNMENT: Final = re.compile(
     r"""[ \t]*(?:\#.*|(?:export[ \t]+)?(?P<name>[\w.\[\]-]+)[ \t]*(?:[=:](?:
         [ \t]*(?:"(?P<double>(?:[^"\\]|\\[\s\S])*+)"|'(?P<single>(?:[^'\\]|\\[\s\S])*+)')[ \t]*(?:\#.*)?
@@ -105,6 +115,7 @@ def parse_env(text: str, file: str, is_raw: bool = False) -> Values:
 
 
 def has_node_keys(variables: Mapping[str, Setting]) -> bool:
+    """Whether a variable such as KAFKA_NODE_ID shows that these belong to a broker or controller, not a client."""
     return any(_property_name(name) in _NODE_ONLY_KEYS for name in variables)
 
 
@@ -115,7 +126,9 @@ def read_env_file(inputs: Inputs, text: str, file: str) -> None:
         message = "this is an env file without the KAFKA_ variables of a broker"
         raise add_example_commands(UsageError(message, where=SourceLocation(file, 1), instead=ASK_CLUSTER))
     node = build_node(inputs, to_properties(inputs, variables, None))
+    # Remember in which file and syntax these settings are written.
     inputs._origins.append(Origin(Syntax.ENV, SourceLocation(file, 0), choose_prefix(variables, None)))
+    # If the file is clearly a node's, it counts as that node's static configuration.
     if has_node_keys(variables):
         check_node(inputs, variables)
         inputs.static.append(node)
@@ -124,6 +137,7 @@ def read_env_file(inputs: Inputs, text: str, file: str) -> None:
         if (name := match_setting_name(_property_name(env_var.name), NON_NODE_SETTINGS)) and name != ACKS:
             message = f"a broker ignores {name}, and nothing shows that this env file is a broker's"
             raise add_example_commands(UsageError(message, where=env_var.where, instead=ASK_CLUSTER))
+    # Keep the broker settings without tying them to any node, and treat the other variables as a client's.
     inputs.fragments.append(node.values)
     check_application(
         inputs, {name: env_var for name, env_var in variables.items() if _property_name(name) not in NODE_SETTINGS}
@@ -154,9 +168,11 @@ def to_properties(inputs: Inputs, variables: Mapping[str, Setting], image: Image
                 correct_name = choose_prefix(key_by_variable, image) + key.upper().replace(".", "_")
                 inputs.note(where, f"{image.value}'s image ignores this variable; it takes {correct_name}")
         else:
+            # In Bitnami's image two variables can give the same property, and then they must agree.
             if key in NODE_SETTINGS and key in settings and not isinstance(settings[key], Unknown):
                 _require_equal(settings[key], setting, key)
             settings[key] = setting
+            # Tell the user of a relevant setting that has no effect, because it is misspelt or is not a broker's.
             if key not in NODE_SETTINGS and (real_name := match_setting_name(key, _MODELLED_SETTINGS)):
                 inputs.note(
                     where,
@@ -168,11 +184,12 @@ def to_properties(inputs: Inputs, variables: Mapping[str, Setting], image: Image
 
 
 def build_node(inputs: Inputs, settings: Values) -> Node:
-    """Raises `UsageError` for a broker in ZooKeeper mode."""
+    """Return the node's relevant settings, id and roles. Raises `UsageError` for a broker in ZooKeeper mode."""
     texts = {name: setting.text.strip() for name, setting in settings.items()}
     if texts.get(_ZOOKEEPER) and not texts.get(ROLES):
         raise zookeeper_mode_error(settings[_ZOOKEEPER].where)
     inputs.not_modelled.update(name for name in settings if name in NOT_MODELLED)
+    # An id or role such as `${ID}` is not known yet, so it counts as absent.
     literal_texts = {name: text for name, text in texts.items() if not is_placeholder(text)}
     values = {name: settings[name] for name in NODE_SETTINGS if name in settings}
     return Node(
@@ -181,6 +198,7 @@ def build_node(inputs: Inputs, settings: Values) -> Node:
 
 
 def check_node(inputs: Inputs, variables: Mapping[str, Setting]) -> None:
+    """Flag each variable of a node that is not known to be harmless, both as a variable and as a property."""
     for name, env_var in variables.items():
         check_variable(inputs, name, env_var.text, env_var.where or SourceLocation("", 0), are_properties=True)
         if key := _property_name(name):
@@ -207,6 +225,7 @@ def _property_name(name: str) -> str:
 
 
 def _require_prefixes_agree(variables: Mapping[str, Setting], key_by_variable: Mapping[str, str]) -> None:
+    """Refuse KAFKA_X and KAFKA_CFG_X with different values, since an unknown image could read either."""
     first_values: Values = {}
     for name, key in key_by_variable.items():
         if key in NODE_SETTINGS:

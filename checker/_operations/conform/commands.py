@@ -1,8 +1,15 @@
-"""Lists the commands that Kafka's brokers can be given next, each with the states to which it may lead in the model.
+"""Lists what to try next when `tidegauge conform` runs Kafka's real broker classes side by side with the model.
 
-`brokers.Replication` tries them all. A command and a step of the model are paired by a name, such as "fetch B". To
-replay is to apply a record of the controller, which the model calls `quorum`. `likeness` reads the model's variables,
-and `real` is the state of Kafka's brokers.
+For example, if B follows a leader, `moves` has an entry "fetch B". It holds the command `{"do": "fetch", "broker": 1,
+...}` for the real code, and the states that the model can reach by a fetch of B. `brokers.Replication` sends each
+command, and checks that the real brokers then match the model. Commands and the model's steps are listed separately and
+paired by such names, so a command is tried even where the model says that nothing can happen.
+
+There is no real controller. The model's controller, whose variables are under `quorum`, makes the decisions, and a
+"replay" command tells a real broker of a decision, as the metadata log would.
+
+A state of the model is a flat tuple. `likeness.value(state, "replicas", "B", "leader")` reads the number
+`replicas[B].leader` from it, and `likeness.members` reads a set of brokers. `real` has a dict for each real broker.
 """
 
 from __future__ import annotations
@@ -29,18 +36,23 @@ class Move:
 
 
 def moves(likeness: Likeness, state: State, real: Brokers, steps: Sequence[tuple[Step, State]]) -> dict[str, Move]:
-    """By name, the controller's steps and every command for a broker. A command without a step of the model must change
-    nothing. `steps` are the model's enabled steps."""
+    """Return by name the controller's steps and every command for a broker.
+
+    `steps` has each step that the model can take from `state`, with the state after it.
+    """
     outcomes: dict[str, list[State]] = {}
     moves_by_name: dict[str, Move] = {}
+    # Group the brokers' steps by command. A step of the controller changes only the model, and needs no command.
     for step, after in steps:
         if name := _name_command_for_step(step):
             outcomes.setdefault(name, []).append(after)
         elif step.action not in HIDDEN:
             moves_by_name[step_text(likeness.protocol, step)] = Move(None, (after,))
+    # Every command also tells the real code which brokers the controller has fenced.
     fenced = likeness.members(state, "quorum", "fenced")
     for name, command in _list_commands(likeness, state, real, outcomes):
-        # An AlterPartition response ("answer") corresponds to the same step as replaying the record.
+        # An AlterPartition response ("answer") is the same step of the model as a replay. If the model has no step for
+        # a command, the only allowed result is the unchanged state.
         model_states = outcomes.get(name.replace("answer", "replay"), [state])
         moves_by_name[name] = Move({**command, "fenced": fenced}, tuple(model_states))
     return moves_by_name
@@ -68,6 +80,7 @@ def _name_command_for_step(step: Step) -> str:
 def _list_commands(
     likeness: Likeness, state: State, real: Brokers, outcomes: Collection[str]
 ) -> Iterator[tuple[str, dict[str, Any]]]:
+    """Yield the name and the command for all that a broker can do in the role that it believes it has."""
     for broker in range(likeness.bounds.replicas):
         name = NAMES[broker]
         leader = likeness.value(state, "replicas", name, "leader")
@@ -75,6 +88,7 @@ def _list_commands(
             yield from _list_leader_commands(likeness, state, broker, outcomes)
         elif leader != NOBODY:
             yield f"fetch {name}", {"do": "fetch", "broker": broker, "answered": True}
+            # The leader handles this fetch, but the follower gets no response.
             yield f"fetch {name} in vain", {"do": "fetch", "broker": broker, "answered": False}
         # A broker may learn of any newer election. The model's `requests` has the leader and ISR of each epoch.
         for epoch in range(real[broker]["leader_epoch"] + 1, likeness.value(state, "next_epoch")):
@@ -86,16 +100,20 @@ def _list_commands(
 def _list_leader_commands(
     likeness: Likeness, state: State, leader: int, outcomes: Collection[str]
 ) -> Iterator[tuple[str, dict[str, Any]]]:
+    """Yield what a leader can do. `outcomes` has the names of the commands for which the model has a step."""
     name = NAMES[leader]
     bounds = likeness.bounds
     record = likeness.value(state, "next_record")
+    # Write only while the finite model has a record id and a place in the log left.
     if record < bounds.records and likeness.value(state, "replicas", name, "log", "length") < bounds.log_size:
         yield f"write {name}", {"do": "write", "broker": leader, "record": record}
     yield f"shrink {name}", {"do": "shrink", "broker": leader}
+    # The controller has made a change that this leader has yet to learn of.
     if f"replay {name}" in outcomes:
         epoch = likeness.value(state, "quorum", "leader_epoch")
         isr = likeness.members(state, "quorum", "isr")
         yield f"replay {name}", _build_replay_command(leader, leader, epoch, isr)
+        # If the new ISR is what the leader asked for, the news may also come as the response to its request.
         if isr == likeness.members(state, "replicas", name, "proposal", "isr"):
             yield f"answer {name}", {"do": "answer", "broker": leader}
 

@@ -1,9 +1,14 @@
-"""One partition as `tidegauge disk` found it: its replicas, and the points (`partings`) at which their logs diverge.
+"""Compares the copies of one partition that `tidegauge disk` has read from the brokers' log directories.
 
-Real epochs and offsets are large, but the rules of replication only compare them. So they can be replaced by their
-ranks: if the only offsets that matter are 0, 500 and 730, these become 0, 1 and 2. The offsets between two neighbours
-form one block. `truncation.py` and `as_spec.py` pass these small numbers to the Kafka model, and `pictures.py` draws
-the blocks. `Replica.vouched` is the stored high watermark, capped at the log's end.
+`compared` builds a `Partition`, which records for each pair of brokers where their logs begin to differ (a `Parting`).
+
+The Kafka model can then say what a restart would truncate, but it handles only small numbers. Replication only compares
+offsets and epochs, so each can be replaced by its rank. Suppose that two logs end at 730 and differ from 500 on. The
+offsets 0, 500 and 730 become 0, 1 and 2, and each log becomes two blocks, of which the first is shared. `truncation.py`
+and `as_spec.py` pass these numbers to the model, and `pictures.py` draws the blocks.
+
+A `Replica` is one broker's copy. Its `start` is the first offset that it serves, and `intended_start` the offset below
+which records were deleted on purpose, not lost. `vouched` is its stored high watermark, capped at the log's end.
 """
 
 from __future__ import annotations
@@ -64,6 +69,7 @@ class Partition:
     number: int
     replicas: Mapping[int, Replica]
     partings: Mapping[tuple[int, int], Parting]
+    # How the topic discards old records.
     cleanup: Cleanup = DELETE_ONLY
 
     @property
@@ -71,22 +77,30 @@ class Partition:
         """By broker, the offset below which some replica deleted its records on purpose, or moved them to remote
         storage.
         """
+        # With tiered storage, whatever lies below the local log is taken to be in remote storage.
         tiered = self.cleanup.tiered
         own_starts = {
             broker: replica.start if tiered else replica.intended_start for broker, replica in self.replicas.items()
         }
         if len(set(own_starts.values())) == 1:
             return own_starts
+        # Replicas delete independently, so take for each broker the furthest deletion that applies to its records.
         return {
             broker: max(self._shared_deletion_end(broker, peer, start) for peer, start in own_starts.items())
             for broker in own_starts
         }
 
     def _shared_deletion_end(self, broker: int, peer: int, start: int) -> int:
-        """Return how far the records that `peer` has deleted below `start` can have been those of `broker`."""
+        """Return the offset below which the records of `broker` can be those that `peer` has deleted below `start`.
+
+        If `peer` has deleted up to 100 but the logs diverge at 80, that is 80: the later records of `broker` are
+        different ones.
+        """
+        # The logs still agree after the deleted part, so all of that part was shared.
         if broker == peer or self.same_until(broker, peer) > start:
             return start
-        # A log that agrees with `peer` up to there shows what the deleted records were.
+        # The deleted records cannot be compared. But a third log that agrees with `peer` up to `start` shows what they
+        # were, so diverging from that log counts as diverging from `peer`.
         agreeing_brokers = (
             candidate
             for candidate in self.replicas
@@ -129,6 +143,7 @@ class Partition:
         return Ranks(tuple(sorted(offsets)), tuple(sorted({epoch for epoch, _ in starts})))
 
     def side(self, broker: int, ranks: Ranks) -> Side:
+        """Return the epoch cache, log end and high watermark that the broker will have once started, as ranks."""
         replica = self.replicas[broker]
         return Side(
             tuple((ranks.epoch(epoch), ranks.offset(start)) for epoch, start in loaded_epochs(replica)),

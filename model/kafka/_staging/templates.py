@@ -1,7 +1,14 @@
-"""Generates the starter file of `tidegauge new --rule`.
+"""Generates the starter file of `tidegauge new --rule`, with which a user replaces one decision of the Kafka model.
 
-Some features of the Kafka model, such as `election`, accept a user's rule: a function, an action, or a bundle (a
-dataclass of functions). The starter file defines a rule called `ours` that delegates to a shipped rule, ready to edit.
+Such a decision, like whom to elect, is a feature, and the code that makes it is a rule. The starter file defines a rule
+`ours` that only calls a built-in rule, so it works before it is edited. For a built-in `f(state, replica)`, `rule_text`
+gives the imports and, apart from a docstring:
+
+    def ours(state, replica):
+        return f(state, replica)
+
+Two other shapes of rule need other text: a whole step of the model, marked `@action` (`_action_text`), and a dataclass
+of several functions, called a bundle (`_bundle_text`).
 """
 
 from __future__ import annotations
@@ -17,8 +24,11 @@ from tidegauge.model.kafka.registry import SHIPPED_FEATURES
 from tidegauge.model.kafka.variant import Variant
 from tidegauge.model.language.marks import ActionFunction
 
+# The features that accept a user's rule. In each entry, `rules` has the built-in rules by name, `example` names the
+# rule to start from, and `takes` lists a rule's parameters, or its fields if it is a bundle.
 MECHANISMS: Final = {name: feature.custom for name, feature in SHIPPED_FEATURES.items() if feature.custom is not None}
 
+# This import lets the user's file apply ordinary `if`, `and` and `or` to the model's state.
 _PLAIN: Final = "from tidegauge.model.plain import *  # this file is plain Python"
 
 #: The modules from which custom code imports the shipped functions of `_protocol`.
@@ -41,33 +51,38 @@ def _find_public_module(function: Any, feature: str) -> str:
 
 
 def rule_of(variant: Variant, feature: str) -> Any:
-    """The rule that a variant names for a feature. Raises `ModelError` for an error in a custom one."""
+    """Return the rule that a configuration of the model selects for a feature.
+
+    A user's rule is loaded from its file, and an error in it raises `ModelError`.
+    """
     choice = getattr(variant, feature)
     kind = MECHANISMS[feature]
     if is_user_rule(choice):
         return load_rule(kind, choice)
     shipped = kind.rules[choice]
-    # `as_imported` gives the action as users import it, with its rules as keywords. "" stands for either controller.
+    # Wrap an action as it is when a user imports it. The empty string leaves the model's kind of controller as it is.
     return as_imported(shipped, "") if isinstance(shipped, ActionFunction) else shipped
 
 
 def rule_text(feature: str) -> str:
-    """A file with `ours`, which is the shipped example of that mechanism under another name."""
+    """Return the source of the starter file for a feature."""
     mechanism = MECHANISMS[feature]
     example = mechanism.rules[mechanism.example]
     if mechanism.bundle is not None:
         return _bundle_text(mechanism.bundle, mechanism.takes, example, feature)
     function = example.function if isinstance(example, ActionFunction) else example
-    head = f"from {_find_public_module(function, feature)} import {function.__name__}\n{_PLAIN}"
+    imports = f"from {_find_public_module(function, feature)} import {function.__name__}\n{_PLAIN}"
     doc = f'"""{(inspect.getdoc(function) or feature).splitlines()[0]}"""'
     if isinstance(example, ActionFunction):
-        return _action_text(as_imported(example, ""), head, doc)
+        return _action_text(as_imported(example, ""), imports, doc)
     parameters = ", ".join(mechanism.takes)
-    return f"{head}\n\n\ndef ours({parameters}):\n    {doc}\n    return {function.__name__}({parameters})\n"
+    return f"{imports}\n\n\ndef ours({parameters}):\n    {doc}\n    return {function.__name__}({parameters})\n"
 
 
 def _bundle_text(bundle: type, parts: tuple[str, ...], example: Any, feature: str) -> str:
+    """Return a file with `ours = Bundle(field=function, ...)`, filled with the example's functions."""
     functions = {part: getattr(example, part) for part in parts}
+    # Write one import line for each module, with the class before the functions and no name twice.
     modules = sorted({_find_public_module(member, feature) for member in (bundle, *functions.values())})
     members = sorted((bundle, *functions.values()), key=lambda member: (not isinstance(member, type), member.__name__))
     names_by_module = {
@@ -80,9 +95,10 @@ def _bundle_text(bundle: type, parts: tuple[str, ...], example: Any, feature: st
 
 
 def _action_text(example: ActionFunction, head: str, doc: str) -> str:
-    """An action takes the mechanisms that it asks for by name."""
+    """Return a file whose action calls the example, and has the same fairness. `head` has the imports."""
     function = example.function
     fair = f'(fair="{example.fairness.value}")' if example.fairness else ""
+    # An action receives other rules through keyword-only parameters, so `ours` must declare them and pass them on.
     rule_names = [
         name
         for name, parameter in inspect.signature(function).parameters.items()

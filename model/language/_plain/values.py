@@ -1,12 +1,16 @@
-"""Merges the values of two branches into one, and translates between Python's `None` and the language's `none`.
+"""Lets a model use ordinary Python values, such as None and tuples, in branches that depend on the state.
 
-A model in plain Python runs once for all states, through both branches of an `if`. `merge_branches(test, a, b)` then
-builds the value of `a if test else b`. Two numbers become one symbolic number, and two tuples are merged part by part.
-Values without a common form, such as a number and None, are kept side by side in an `Either`.
+The checker turns a user's function into formulas by running it on placeholders for the state, through both branches of
+each `if`. After `x = 1 if up else 2`, `merge_branches` makes x the one formula `where(up, 1, 2)`. No formula can stand
+for `None if up else 2`, so that gives `Either(up, None, 2)`, which keeps the cases apart.
 
-The state stores an absent number (`none`) as the code just below its range, usually -1, while Python tells None from
--1. So values are split into "is it None?" and the number when they are read, and checked when they are stored. Adding 0
-turns an optional number into an ordinary one. `is_symbolic` is true of values in a run with unknown bounds.
+The placeholders are `Truth` (a bool), `Number`, `Member` (a name, such as a replica) and `Composite` (a container). A
+domain is a declared type: `Range` for integers, or `Option` if None is allowed. Placeholders have two implementations,
+and `is_symbolic` and `symbolic_draft()` detect the one for proofs in which the model's bounds are unknown.
+
+The state stores None as `none`, the integer just below the range, usually -1. Python must not confuse the two, so
+`split_none` separates them on reading, and `convert_for_storing` checks them on writing. `refuse` rejects the user's
+code outright, while `fail_if` records an error only for the states that meet a condition.
 """
 
 from __future__ import annotations
@@ -81,6 +85,7 @@ def choose(test: Any, then: Callable[[], Any], otherwise: Callable[[], Any]) -> 
     then_value = run_if(test, then)
     else_value = run_if(negated(test), otherwise)
     if then_value is else_value is DISABLED:
+        # Neither branch can finish, so the step cannot be taken on this path.
         require_condition(False)
     if then_value is DISABLED:
         return else_value
@@ -136,6 +141,7 @@ def split_none(value: Any) -> tuple[Any, Any]:
     if isinstance(value, Either) and value.then is None:
         return value.test, value.otherwise
     if isinstance(value, Number) and _is_option(value):
+        # Adding 0 turns an optional number into an ordinary one.
         return fold_condition(value == none), value + 0
     if isinstance(value, SetValue | MapValue) and not is_symbolic(value):
         keys = value._domain.element if isinstance(value, SetValue) else value._domain.key
@@ -184,6 +190,7 @@ def parts_of(value: Any) -> list[Any] | None:
 
 
 def with_parts(template: Any, parts: list[Any]) -> Any:
+    """Return a container like `template` with these contents. This is the inverse of `parts_of`."""
     if isinstance(template, dict):
         return dict(zip(template, parts, strict=True))
     return type(template)(parts) if type(template) in (tuple, list) else type(template)(*parts)
@@ -203,6 +210,7 @@ def is_reference(value: Any) -> bool:
 
 def merge_branches(test: Any, then: Any, otherwise: Any) -> Any:
     """Return the value of `then if test else otherwise`."""
+    # There is nothing to merge if the test is a constant, which this turns into a bool, or if the sides are equal.
     test = fold_condition(test)
     sides = then, otherwise
     if then is otherwise or isinstance(test, bool):
@@ -214,6 +222,7 @@ def merge_branches(test: Any, then: Any, otherwise: Any) -> Any:
     if any(isinstance(side, Member) for side in sides) and any(side is None for side in sides):
         # A member's none cannot be mistaken for a number, so it needs no `Either`.
         return _where_unrecorded(test, *(none if side is None else side for side in sides))
+    # Merge "is it None?" and the values separately, so that the result has at most one case for None, at the top.
     then_cases, else_cases = map(split_none, sides)
     then_is_none, then = then_cases
     else_is_none, otherwise = else_cases
@@ -236,6 +245,7 @@ def _merge_conditions(test: Any, then: Any, otherwise: Any) -> Any:
         test_outcome if type(side) is type(test) and is_same(test, side) else side
         for side, test_outcome in ((then, True), (otherwise, False))
     )
+    # Move a constant side to `then`. `True if t else b` is `t or b`, and `False if t else b` is `not t and b`.
     if isinstance(otherwise, bool):
         test = negated(test)
         then, otherwise = otherwise, then
@@ -253,6 +263,7 @@ def _merge_non_null(test: Any, then: Any, otherwise: Any) -> Any:
         return merge_branches(test, then, otherwise)
     if all(is_number(side) and not isinstance(side, Truth | bool) for side in sides):
         return _merge_numbers(test, then, otherwise)
+    # Python containers with the same keys or length are merged element by element.
     if type(then) is type(otherwise) and (then_parts := parts_of(then)) is not None:
         else_parts = parts_of(otherwise) or []
         if [*then] == [*otherwise] if isinstance(then, dict) else len(then_parts) == len(else_parts):
@@ -278,6 +289,8 @@ def _have_same_domain(value: Any, other: Any) -> bool:
 
 
 def _merge_numbers(test: Any, then: Any, otherwise: Any) -> Any:
+    """Return one number for `then if test else otherwise`, without a conditional if none is needed."""
+    # `c if x == c else x` is just x, whichever branch has the constant.
     for holds, constant, value in ((test, then, otherwise), (negated(test), otherwise, then)):
         is_default = isinstance(constant, int) and type(value) is Number and not is_symbolic(test)
         if is_default and holds.expr is ex.equal(value.expr, ex.constant(constant)):
@@ -288,6 +301,7 @@ def _merge_numbers(test: Any, then: Any, otherwise: Any) -> Any:
 
 def _where_unrecorded(test: Any, then: Any, otherwise: Any) -> Any:
     """Call `where` without recording a branch. Coverage lists the user's `if`, and not each value that it chooses."""
+    # `where` appends to the list of branches of the function being run, so remove what it adds.
     choices = getattr(drafts[-1], "choices", [])
     choice_count = len(choices)
     choice = where(test, then, otherwise)
@@ -310,11 +324,13 @@ def to_language_value(value: Any) -> Any:
     if value is None:
         return none
     if isinstance(value := collapse_for_reading(value), Either) and value.then is None:
+        # Only numbers and names have a code for None. For any other type, being None here is an error.
         if not isinstance(value.otherwise, Number | Member | int) or isinstance(value.otherwise, bool):
             return to_language_value(unwrap_optional(value))
         # With unknown bounds, none is always stored as -1.
         is_symbolic_number = symbolic_draft() and is_number(value.otherwise)
         return _where_unrecorded(value.test, -1 if is_symbolic_number else none, value.otherwise)
+    # A function may be passed on only if it was rewritten to run both branches of its `if` statements.
     if callable(value) and not is_rewritten(value):
         refuse("this function is not plain Python", "Call it, or pass a lambda")
     if isinstance(value, Opaque):
@@ -348,6 +364,7 @@ def convert_for_storing(value: Any, domain: object, is_part: bool = False) -> An
         case Range(low=int(low)), _ if is_part and low >= 0:
             return to_language_value(value)  # None is outside the range, which the step reports
         case _, Composite() if not symbolic_draft():
+            # A container of the model is copied as raw integers, so these must mean the same on both sides.
             _require_same_encoding(content._domain, domain)
     return to_language_value(unwrap_optional(value) if isinstance(domain, Range) else value)
 
@@ -376,6 +393,7 @@ def concrete(value: Any, instead: str = _USE_COMPARISONS) -> Any:
     """
     if isinstance(value, Scalarlike):
         scalar: Any = value
+        # Look at the placeholder's formula. If that is a literal, decode it.
         node, domain = (scalar._term, scalar._term.domain) if is_symbolic(value) else (value.expr, value.domain)
         if node.op in (t.Op.CONSTANT, ex.Op.CONSTANT):
             return None if fold_condition(is_none(value)) else domain.to_json(node.value)

@@ -1,19 +1,20 @@
-"""Tries to prove each state-space reduction that a model declares, so that `stage.py` can apply those that are sound.
+"""Decides which of a model's hints for shrinking a search are safe, so that `stage.py` can apply only those.
 
-The proofs run in this order:
+For example, a model may declare that some variable can be reset while its broker is down, so that states which differ
+only there are searched once. If a restart reads that variable, the hint could hide a bug. Its result is then "refuted",
+and the search does without it. `prove_reductions` returns such a result for each hint in `declared`, in this order:
 
-1. Lemmas, which the other proofs assume.
-2. Late steps (partial-order reduction), which the search skips because they could as well have come earlier.
-3. Normalisers (dead-variable reduction), which reset values that nothing will read.
-4. Refunds, which give back an unused unit of a bound, such as an epoch. `declared.budgets` has them for each bound.
+    lemmas        facts about every reachable state, which the other proofs assume
+    late steps    steps to skip, since they could as well have come before the previous step
+    normalisers   resets of values that nothing will read, as in the example
+    refunds       renumberings: if only epochs 0 and 2 are in use, 2 becomes 1, and another election fits
 
-The order matters, since each proof is about the search that the earlier reductions leave: a normaliser must preserve
-which steps are late, and a refund must commute with the normalisers. Normalisers and refunds are lists of guarded
-updates (`passes`), which have the same form as steps.
+The order matters, since each proof is about the search that the earlier hints leave. The proofs themselves are SAT
+queries in the neighbouring files.
 
-`prove_inductive` finds the largest inductive subset of some lemmas. Its result has their `names` and their conjunction
-(`invariant`). It also says whether values provably stay `in_domains`, and whether sequences stay in `normal_form`, with
-the lowest value in unused slots. A `ReductionResult` means "proved" unless it is given another `Finding`.
+The `passes` of a normaliser or refund are its conditional assignments. They have the form of the model's steps, so a
+lemma can be proved to survive them by adding them as steps. `declared.budgets` groups the refunds by the bound that
+they free, and is unrelated to the solver's `budget`.
 """
 
 from __future__ import annotations
@@ -39,9 +40,10 @@ from tidegauge.model.language.reductions import Declared
 def prove_reductions(
     protocol: Protocol, declared: Declared, group: Group, budget: int, cache: Cache = NO_CACHE
 ) -> tuple[ReductionResult, ...]:
-    """Try to prove each declaration, and return the results.
+    """Return for each hint whether it is proved, refuted or unknown.
 
-    `group` must be proved for the protocol. `budget` is in solver conflicts for each obligation.
+    `group` has the permutations, as of replicas, that are already proved to be symmetries of the protocol. `budget`
+    limits the solver's conflicts in each query.
     """
     try:
         return tuple(_prove_in_order(protocol, declared, group, budget, cache))
@@ -53,18 +55,21 @@ def _prove_in_order(
     protocol: Protocol, declared: Declared, group: Group, conflicts: int, cache: Cache
 ) -> Iterator[ReductionResult]:
     """Yield the results in order. Each proof assumes only the lemmas and reductions that were proved before it."""
-    # Refunds count as steps, or a lemma could rest on the very bound that they remove.
+    # Lemmas must survive refunds too, or a lemma could be true only because of the bound that refunds remove.
     refunds = [step for budget in declared.budgets for step in budget.passes]
     symmetry = not (group.is_trivial or refunds)  # a refund belongs to no action, so no permutation maps it to another
+    # Find the largest set of lemmas that hold initially and survive each step. `lemmas.invariant` is their conjunction.
     lemmas = prove_inductive(
         _with_extra_steps(protocol, refunds), declared.lemmas, conflicts, symmetry=symmetry, cache=cache
     )
+    # A result without a `Finding` means "proved". A failure names where the lemma broke.
     yield from (ReductionResult(name, "lemma") for name in lemmas.names)
     for lemma in lemmas.dropped:
         finding = Finding.UNKNOWN if lemma.reason is Reason.UNKNOWN else Finding.REFUTED
         about = "the initial states" if lemma.step is None else (*protocol.steps, *refunds)[lemma.step].action
         yield ReductionResult(lemma.name, "lemma", finding, about)
-    # Every later proof assumes well-formed states. Without that, a reduction could hide the model's error.
+    # Every later proof assumes that values stay in their declared ranges, and that unused slots of sequences hold the
+    # lowest value. Without that, a reduction could hide the model's error.
     if not (lemmas.in_domains and lemmas.normal_form):
         yield from _unknown_results(declared, "a value that may leave its domain")
         return
@@ -89,7 +94,7 @@ def _prove_in_order(
 
     if declared.budgets:
         passes = [step for normaliser in proved_normalisers for step in normaliser.passes]
-        # Refunds apply to normalised states, of which fewer lemmas hold.
+        # Refunds apply after the resets, so their proof may assume only the lemmas that survive those resets.
         remaining_lemmas = prove_inductive(
             _with_extra_steps(searched_protocol, [*passes, *refunds]), lemmas.proved, conflicts, cache=cache
         )

@@ -1,12 +1,19 @@
-"""Crashes that break the storage contract, as `conform crashes` finds them on Kafka's classes.
+"""Optional crashes that damage a log in ways that the model otherwise rules out, to show what each would cost.
 
-Each choice adds one kind of crash, to show what it costs. They do not cover all that Kafka's recovery can do, so an
-invariant that holds with one says nothing about Kafka. Those that replace a log need fixed bounds.
+The model normally assumes a storage contract: a crash leaves a prefix of the log, with a leader epoch cache that fits
+it. `tidegauge conform crashes` finds exceptions in Kafka's real classes, and a spec adds one by setting
+`storage_fault`:
 
-A variable `own` is the state of one replica. `features` has the spec's choice of Kafka's behaviours.
+    segment-hole         the log [a, b, c] comes back with a gap in place of b
+    lagging-epoch-file   the log was truncated, but the epoch cache comes back as it was before
+    undone-truncation    [a, b] was truncated to [a], but comes back as [a, b]
 
-The contract is what the model otherwise assumes: a crash leaves a prefix of the log, with an epoch cache that fits it.
-Each action here damages the log or the cache, and then calls the ordinary `lose_power` with the length to keep.
+`install` adds the chosen crash as an `@action`, a step that may happen whenever its `require` holds. The step damages
+one replica's variables (`own`), and then calls the ordinary `lose_power` with the length to keep. The last two faults
+need a variable for what is on disk, which the callbacks registered with `model.on` keep up to date.
+
+These faults do not cover all that Kafka's recovery can do, so an invariant that holds with one says nothing about
+Kafka. Those that replace a log need fixed bounds.
 
 Source: LocalLog.roll and truncateTo, LeaderEpochFileCache.truncateFromEndAsyncFlush, LogLoader.recoverLog,
 LogSegment.recover (4.3.1, read and run).
@@ -29,6 +36,7 @@ from tidegauge.model.kafka.core.state import Offset, Replica, State
 from tidegauge.model.language import Map, Number, Option, action, any_of, record, require, where
 from tidegauge.model.language._internal.sizeless import in_turn
 
+# The setting's name, its choices, its help text, and the other settings that a fault requires.
 FEATURES: Final = (
     Feature(
         "storage_fault",
@@ -45,7 +53,11 @@ FEATURES: Final = (
 
 
 def _lose_power_with(state: State, replica: Replica, entries: Sequence[object], length: Number) -> None:
-    """Handlers see the new log as a truncation and appends, and then a power loss that keeps it."""
+    """Crash the replica, and leave it with the first `length` of these entries as its log.
+
+    Other parts of the model follow the log through callbacks, which `hook` and `announce` run. So the change is
+    presented to them as events that they know: a truncation to nothing, appends, and a power loss.
+    """
     own = state.replicas[replica]
     own.log.truncate(0)
     hook("truncate", own)
@@ -65,6 +77,7 @@ def lose_power_after_roll(state: State, replica: Replica, offset: Offset) -> Non
     """A segment loses its last record, and the next segment survives. An unused record id stands for the hole."""
     log = state.replicas[replica].log
     require(offset < bounds.log_size, log.has(offset), state.next_record < bounds.records)
+    # The model's logs cannot have gaps, so put in a record that no other log has.
     entries = [
         record(id=where(index == offset, state.next_record, log[index].id), epoch=log[index].epoch)
         for index in log.offsets
@@ -78,6 +91,7 @@ def write_epoch_file(state: State, replica: Replica) -> None:
 
 
 def start_on_disk(state: State) -> None:
+    # In the initial state, the disk agrees with memory.
     write = write_epoch_file if features.storage_fault == "lagging-epoch-file" else settle_on_disk
     for replica in in_turn(state.replicas):
         write(state, replica)
@@ -119,6 +133,7 @@ def lose_power_after_truncation(state: State, replica: Replica) -> None:
     old = own.written_back
     # The disk must hold a record that the log has since dropped or replaced.
     require(any_of(old.has(index) & (~own.log.has(index) | (old[index] != own.log[index])) for index in old.offsets))
+    # Recovery scans the restored records, and adds a cache entry for each epoch above the cache's latest.
     for index in old.offsets:
         is_newer = old.has(index) & (old[index].epoch > epoch_cache.latest(own.epoch_cache))
         own.epoch_cache = where(

@@ -1,14 +1,21 @@
-"""Extends the safety proof to delayed fetch requests: one that the leader will serve counts like a recorded offset.
+"""Helper invariants (lemmas) for proving that Kafka keeps committed records even if fetch requests are delayed.
 
-The follower may have moved on before the leader even starts the epoch. The leader's log is then still open, but it can
-only serve the request with records that some log has today.
+A leader takes a fetch at offset 5 as evidence that the follower has records 0 to 4, and may commit them. If the request
+was delayed, the follower may since have moved to a newer epoch and truncated. A proof by induction starts from any
+state that the lemmas allow, so they must rule out requests that no follower could have sent.
 
-In a pair of brokers, `ahead` is the leader and `behind` the follower. A broker's `floor` is the oldest epoch in which
-it may still act, and `state.visible[offset]` is the record first committed at an offset.
+The first four lemmas tie messages in flight to the logs. The last three cover an "early" fetch, sent to a broker that
+has yet to learn of its election. That broker's log may still change, but it can only serve the request with records
+that some log has today. So the lemmas try each broker's log (`source`) in its place.
 
-A broker `can_serve` a fetch if its log has the record with which the follower's ended. It `may_start` an epoch that it
-was elected for and has yet to adopt, and `may_succeed` an epoch if it could lead a later one. It is `intact` if no
-crash or reassignment may have taken records, and `stored` has the records that a leader may count.
+Each function builds a formula about one state. `ahead` is the leader and `behind` the follower. `state.requests` ranges
+over the epochs, and `state.visible[offset]` is the record first committed there. A `Broker` offers:
+
+    floor               the oldest epoch in which it may still act
+    stored              the records of its log that a leader may count as replicated
+    can_serve(fetch)    its log has the record with which the sender's log ended
+    may_start(epoch)    it was elected for the epoch, and may yet begin to lead it
+    may_succeed(epoch)  it could lead a later epoch
 """
 
 from __future__ import annotations
@@ -32,6 +39,8 @@ from tidegauge.model.language._internal.sizeless import is_symbolic, listed, num
 @lemma
 def late_fetches_trail_their_broker(state: State, *, rules: Rules) -> Truth:
     """A delayed fetch is of an epoch that its follower has reached, and names a last epoch unless the log was empty."""
+    # A slot without an epoch holds no request. The last two conditions each have an exception: an empty log may name an
+    # epoch that has no records, and a log whose records retention has deleted may name none.
     return all_of(
         implies(
             fetch.epoch.is_some,
@@ -72,6 +81,8 @@ def _reaches(broker: Broker, epoch: Epoch, end: Offset) -> Truth:
 @lemma
 def responses_come_from_leaders(state: State, *, rules: Rules) -> Truth:
     """A diverging epoch in flight is from a leader that has started the epoch, and lacks the follower's last record."""
+    # `diverges_at` is -1 unless the response tells the follower to truncate. Then either the logs really differ, or the
+    # follower's epoch cache ends with an epoch in which it wrote nothing (`has_leftover`).
     return all_of(
         implies(
             response.diverges_at >= 0,
@@ -88,7 +99,8 @@ def responses_come_from_leaders(state: State, *, rules: Rules) -> Truth:
 
 
 def _still_holds(behind: Broker, fetch: LateFetch) -> Truth:
-    """The follower has not left the fetch's epoch or lost records since, as far as that matters."""
+    """The fetch can still be accepted, and its sender has neither left that epoch nor lost records since."""
+    # A fetch from before the sender's restart matters only if the sender could still become leader.
     is_relevant = ~fetch.restarted | behind.may_succeed(fetch.epoch)
     return all_of(behind.may_arrive(fetch), behind.floor == fetch.epoch, behind.intact, is_relevant)
 
@@ -112,6 +124,7 @@ def late_fetches_describe_followers(state: State, *, rules: Rules) -> Truth:
 
 
 def _names_empty_epoch(state: State, fetch: LateFetch, rules: Rules) -> Truth:
+    """The fetch's last epoch is one in which no log has a record, and nobody can write one any more."""
     everyone = each_broker(state, rules)
     return any_of((fetch.last_epoch == epoch) & is_empty_epoch(everyone, epoch) for epoch in state.requests)
 
@@ -119,6 +132,7 @@ def _names_empty_epoch(state: State, fetch: LateFetch, rules: Rules) -> Truth:
 @lemma
 def early_fetches_describe_followers(state: State, *, rules: Rules) -> Truth:
     """Until the leader starts the epoch, a follower has just the log with which it sent its delayed fetch."""
+    # The follower's log ends as the request says: it has every record below the fetch offset, and none from there on.
     return all_of(
         implies(
             _still_holds(behind, fetch) & ahead.may_start(fetch.epoch),
@@ -141,6 +155,7 @@ def _could_commit(
     everyone: list[tuple[Replica, Broker]], epoch: Epoch, view: View, source: Broker, offset: int
 ) -> Truth:
     """A leader that started the epoch with this view, and with the log that `source` has, could commit the offset."""
+    # The leader's ISR must be large enough, and each replica that it waits for must be able to fetch past the offset.
     fetch = [implies(view.members.has(name), broker.may_fetch(epoch, source, offset)) for name, broker in everyone]
     return view.is_enough & all_of(fetch)
 
@@ -154,8 +169,11 @@ def successors_get_early_commits(state: State, *, rules: Rules) -> Truth:
         # The view says whether the epoch's leader can commit once it starts, and which `members` it will wait for.
         view, is_unstarted = committing_view(state, epoch, rules), _is_unstarted(everyone, epoch)
         successors = [(name, broker, broker.may_succeed(epoch)) for name, broker in everyone]
-        # SAT is faster with one goal for each offset, and z3 with one premise for all replicas.
+        # The premise "the epoch has not started" means the same outside or inside the loop over offsets. It goes where
+        # it is faster: outside for z3, which is used if the bounds are unknown (`is_symbolic`), and inside for SAT.
         outside, inside = (is_unstarted, True) if is_symbolic(is_unstarted) else (True, is_unstarted)
+        # The leader must wait for a possible successor that can still fetch in this epoch. A successor that has moved
+        # on must already have the record.
         offsets = all_of(
             implies(
                 inside & _could_commit(everyone, epoch, view, source, offset),
