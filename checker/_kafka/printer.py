@@ -1,16 +1,20 @@
 """Prints the source of the Kafka model as it runs for one spec, for `tidegauge show`.
 
-The model is configurable. It branches on features, calls replaceable functions (rules), and announces events (hooks) to
-the handlers that extensions install. A reader of one variant wants none of that indirection. So this printer is a small
-partial evaluator: a test of a feature gives way to the branch that is taken, a call of a rule names the chosen
-function, and `hook(...)` becomes the calls of its handlers.
+The model is configurable. It branches on settings (features), calls replaceable functions (rules), and announces events
+(hooks) to the handlers that extensions install. A reader of one spec wants none of that indirection:
 
-The values come from watching the model while it is staged, that is, run on symbolic states. Each observed call of a
-function is a `CallContext`, with the values of its names and the rules then in force (`mechanisms`). An expression is
-constant if it names only features and rules, and has the same value in every context.
+    as written                                    as printed, with clean elections and no ELR
+    if features.has_elr: ...                      nothing
+    rules.succession.follows(state, successor)    from_isr(state, successor)
+    hook("elect", state, successor)               a call of each handler of that event
 
-One call may come to several functions, such as an action and its handlers. These callees are listed in order, each with
-the number of arguments that it takes, or None for all.
+To learn what such names stand for, the caller first runs the model on symbolic states (stages it), and records each
+call as a `CallContext`. That has the values of the local `names`, and a dict of the rules then in force (`mechanisms`).
+The printer evaluates pieces of source in all contexts of a function, and rewrites a piece if they agree.
+
+The base class walks the syntax tree. It asks `constant_value` which branches to drop, and `render_statement` and
+`render_expression` for the text of the rest. One call may run several functions, such as an action and its handlers.
+`expand_call` lists these callees in order, each with the number of arguments that it takes, or None for all.
 """
 
 from __future__ import annotations
@@ -55,6 +59,7 @@ from tidegauge.model.language.marks import ActionFunction, PredicateFunction
 _PLUMBING_PATTERN: Final = re.compile(r"model/kafka/(_staging/|_extension/|hooks\.py|truncation/policy\.py:[_<])")
 #: Methods of a truncation policy that are written out where they are called, so that a fetch reads as one piece.
 _INLINED_METHODS: Final = (Policy.epoch_asked_by.__code__, Policy.fetch_check.__code__)
+# The global objects through which the model reads its configuration.
 _CONFIGURATION_GLOBALS: Final = (
     context.features,
     context.rules,
@@ -77,7 +82,7 @@ class KafkaPrinter(Pruner):
     `listing` has all observed functions, by a key of file, line and name. `called` is this function's entry there.
     """
 
-    # a call that ends every step in which it runs
+    # The model calls this at the end of a step, to note which restarted brokers are back in the ISR.
     final_calls = ((note_rejoined, "state, before"),)
 
     def __init__(self, listing: Listing, called: CalledFunction, node: Definition) -> None:
@@ -89,10 +94,12 @@ class KafkaPrinter(Pruner):
             child.id for child in descendants if isinstance(child, ast.Name) and isinstance(child.ctx, ast.Store)
         }
         assigned_names |= {child.name for child in descendants if isinstance(child, ast.FunctionDef)}
+        # A local would hide a function of the same name, so such a function is printed with its file as a prefix.
         self.shadowing_names = self.locals = self.locals | assigned_names
         # A function requests a rule by having a keyword-only parameter of that name.
         requested_rules = {parameter.arg for parameter in node.args.kwonlyargs} - {*_PER_STEP_RULES}
         self.contexts = _distinct_contexts(called.contexts, {*requested_rules, *code.co_freevars}, assigned_names)
+        # These locals hold configuration and not state, so a test of them can be decided while printing.
         self.setting_names = {
             name
             for call in self.contexts
@@ -160,6 +167,7 @@ class KafkaPrinter(Pruner):
         if not self.rewrites(code.co_filename) or isinstance(node, ast.Lambda):
             return super().print_function()
         text = "\n".join(self.prune_function(node))
+        # A truncation policy's methods are printed as plain functions.
         text = text.replace("self, ", "", 1) if code.co_qualname.startswith("Policy.") else text
         tree: Any = ast.parse(text).body[0]
         body_start = 0 if ast.get_docstring(tree) is None else 1
@@ -177,6 +185,7 @@ class KafkaPrinter(Pruner):
         code = compile(ast.Expression(node), "", "eval")
         values: list[Any] = []
         for call in self.contexts:
+            # The expression reads a local whose value was not recorded.
             if not names_in(node) & self.locals <= call.names.keys():
                 return []
             # Features and rules are looked up in the step that is being staged (the top draft), so imitate one.
@@ -207,6 +216,8 @@ class KafkaPrinter(Pruner):
             if name in self.setting_names or id(self._lookup_global(name)) in map(id, _CONFIGURATION_GLOBALS)
         }
         calls = {ast.unparse(child.func) for child in ast.walk(node) if isinstance(child, ast.Call)}
+        # The expression must name a setting. It may call nothing but the tests for handlers, and its other names must
+        # be global functions, as when a rule is compared with one.
         reads_only_settings = (
             setting_names
             and calls <= _HANDLER_QUERIES
@@ -275,7 +286,7 @@ class KafkaPrinter(Pruner):
                     return []
                 return [indent + note]
             case ast.Expr(ast.Call(ast.Name("hook" | "announce" as kind), [name, *arguments], keywords)):
-                # Only the events before a given initial state run fewer handlers.
+                # `announce` runs only users' handlers. Take the longest list, as events before a given start run fewer.
                 callees = max(self.values_of(name, _hook_callees if kind == "hook" else _custom_hook_callees), key=len)
                 lines = [indent + line for line in self._format_calls(callees, arguments, keywords)]
                 guard_lines = [
@@ -333,6 +344,7 @@ class KafkaPrinter(Pruner):
             case ast.Name(name) if name in self.inlined_arguments:
                 return self.inlined_arguments[name]
             case ast.Attribute(ast.Name("chosen"), name) if name in _BOUND_NAMES:
+                # `chosen.min_insync` is the spec's value of a bound, which a reader knows as `bounds.min_insync`.
                 return f"bounds.{name}"
             case ast.Attribute(ast.Name("bounds"), name) | ast.Name(name) if name in _BOUND_NAMES:
                 self._note_override(node, name)
@@ -360,6 +372,7 @@ class KafkaPrinter(Pruner):
 
     def _note_override(self, node: ast.expr, bound: str) -> None:
         """Add a comment if custom code gives this bound another value here than the spec does."""
+        # A bare name means the bound only if it is a keyword-only parameter, which the model fills in.
         if isinstance(node, ast.Attribute) or bound in (parameter.arg for parameter in self.definition.args.kwonlyargs):
             # `PASSED` has the rules that a caller passed in place of the model's, and `SELECTED` the spec's choices.
             installed_rules = (call.mechanisms for call in self.contexts)
@@ -388,6 +401,7 @@ class KafkaPrinter(Pruner):
             tuple(getattr(_unwrap_callable(callee), "__code__", None) for callee, _ in callees)
             for callees in callee_lists
         ]
+        # Every callee must be Python code outside the modelling language, the standard library and the plumbing.
         is_printable = all(code and is_client_file(code.co_filename) for group in codes for code in group)
         is_printable = is_printable and not any(
             self.is_plumbing(function_key(code)) for group in codes for code in group if code
@@ -414,9 +428,12 @@ class KafkaPrinter(Pruner):
         names = [" then ".join(self._format_function_name(callee) for callee, _ in callees) for callees in callee_lists]
         source_name = ast.unparse(node)
         if len(self._unique_callees(node)) == 1:
+            # Take the only function of the only list. If the source already calls it by its name, in its own file, it
+            # needs no prefix.
             code = callee_lists[0][0][0].__code__
             is_direct_name = code.co_filename == self.called.code.co_filename and code.co_name == source_name
             return source_name if is_direct_name and source_name not in self.shadowing_names else names[0]
+        # A call of a shipped object's method is left without a comment.
         if not all(
             inspect.ismethod(callee) and not is_custom(callee.__func__)
             for callees in callee_lists
@@ -429,6 +446,7 @@ class KafkaPrinter(Pruner):
         """Return a function's name, prefixed by its file's if a variable or another function has the same name."""
         code = self._calls_observed(function).code
         self.needs.append(function_key(code))
+        # Turn the file's name into an identifier that is neither a keyword nor a local.
         file = re.sub(r"\W|^(?=\d)", "_", Path(code.co_filename).stem)
         if iskeyword(file) or file in self.shadowing_names:
             file += "_py"
@@ -442,6 +460,7 @@ class KafkaPrinter(Pruner):
         """Return the observed calls of a function. If staging never reached it, assume its caller's rules."""
         function = _unwrap_callable(function)
         if (key := function_key(function.__code__)) not in self.listing.called:
+            # Make up the names that a call would have seen: its defaults, its closure, and the rules that it requests.
             defaults = {**(function.__kwdefaults__ or {}), "self": getattr(function, "__self__", None)}
             closure = inspect.getclosurevars(function).nonlocals if self.rewrites(key[0]) else {}
             keyword_names = inspect.getfullargspec(function).kwonlyargs
@@ -461,6 +480,7 @@ class KafkaPrinter(Pruner):
         return bool(printed and printed.is_needless)
 
     def _has_custom_handlers(self) -> bool:
+        """Whether any handler is attached before or after an action, or a user's handler to an event."""
         rules = self.contexts[0].mechanisms
         return bool(rules.get(handlers.OF_ACTIONS)) or any(map(is_custom, chain(*rules.get("hooks", {}).values())))
 
@@ -484,6 +504,7 @@ def _distinct_contexts(contexts: Iterable[CallContext], rules: set[str], assigne
             for name, value in call.names.items()
             if name not in assigned and (name in rules or is_dataclass(value)) and _may_be_rule(value)
         }
+        # Two calls are alike if they see the very same objects. `PASSED` has the rules that a caller has overridden.
         effective_rules = {**call.mechanisms, **call.mechanisms.get(PASSED, {})}
         key = (
             *(id(value) for value in effective_rules.values() if not isinstance(value, dict | list)),
@@ -505,6 +526,7 @@ def _has_no_calls(node: ast.expr) -> bool:
 
 
 def _unwrap_callable(function: Any) -> Any:
+    """Return the function whose source stands for a `partial`, or for a user's callable object."""
     function = function.func if isinstance(function, partial) else function
     return function.__call__ if is_custom(type(function).__call__) else function
 

@@ -1,10 +1,18 @@
-"""Helpers for users who write lemmas about their edited copy of the one-file Kafka model, called a machine.
+"""Helps users to prove their edited copy of the one-file Kafka model (a machine) safe. docs/proofs.md is the guide.
 
-Kafka's safety proof (the argument) is stated in a few terms, such as `electable`. A design that changes who may be
-elected can redefine that term with `@restates`, and so reuse the proof. This module also exports facts about past
-leader epochs, and two ready-made lemmas. docs/proofs.md is the guide.
+Kafka's safety proof, the argument, consists of lemmas that are stated in a few named conditions, its terms. A design
+that also elects standby replicas can redefine one term, and so reuse those lemmas:
 
-List a restated term or a lemma under `protocol(lemmas=[…])`. Lemmas are proved before use, and change no property.
+    @restates("electable")
+    def electable(state, replica):
+        return in_kafka("electable", state, replica) or state.replicas[replica].is_standby
+
+The other exports are building blocks for the user's own lemmas, and two ready-made lemmas. List a restated term or a
+lemma under `protocol(lemmas=[…])`. Lemmas are proved before use, and change no property.
+
+In the state, `quorum` is the controller, and `requests[epoch]` has the leader that it named for an epoch.
+`acknowledged[record]` is the offset at which a record was acknowledged, and `visible[offset]` is the record that was
+first committed there. Either may be None.
 """
 
 from __future__ import annotations
@@ -60,6 +68,7 @@ def restates(term: str) -> Callable[[Callable[..., Any]], Any]:
     """Mark a function as the machine's own form of a term, such as `@restates("electable")`. Raises `ModelError` for
     an unknown term, or the wrong number of parameters."""
     place = _in_user_code(inspect.currentframe())
+    # `_TERMS` has each term's parameters after the state. The term is callable if the user wrote a bare `@restates`.
     if callable(term) or term not in [*_TERMS]:
         instead = nearest(str(term), _TERMS) if not callable(term) else 'Name the term, as in @restates("electable")'
         raise ModelError("@restates names no term of Kafka's argument", where=place, instead=instead)
@@ -74,7 +83,10 @@ def restates(term: str) -> Callable[[Callable[..., Any]], Any]:
 
 
 def _rules_for(name: str) -> _Rules:
-    """Return the rules with which a machine's lemma is staged. Raises `ModelError` anywhere else."""
+    """Return the proof's settings, with the restated terms, for the lemma that is now being turned into a formula.
+
+    Raises `ModelError` if the helper `name` was called from anywhere else.
+    """
     rules = _draft_of(name).mechanisms.get("rules")
     if not isinstance(rules, _Rules):
         place = _in_user_code(inspect.currentframe())
@@ -91,6 +103,10 @@ def in_kafka(term: str, state: Any, *arguments: Any) -> Any:
     if len(arguments) != len(_TERMS[term]):
         instead = f'Write in_kafka("{term}", state, {", ".join(_TERMS[term])})'
         raise ModelError(f"{term} has other parameters", where=place, instead=instead)
+    # An empty `_Terms` hides the user's definitions. In Kafka, a replica is electable if it is in the ISR, in an ISR
+    # request that may still be accepted, or eligible. A leader can commit if its ISR has min ISR members, and waits for
+    # those in its ISR or proposed for it. The `starts_` terms ask the same of the ISR with which an epoch was
+    # announced. `counts`, that a record is safe from truncation, is always true.
     rules = _replace(_rules_for("in_kafka"), terms=_Terms())
     forms: dict[str, Callable[..., Any]] = {
         "electable": lambda replica: _Broker(state, replica, rules).is_candidate,
@@ -105,6 +121,7 @@ def in_kafka(term: str, state: Any, *arguments: Any) -> Any:
 
 def first_committed(state: Any, offset: Any) -> Any:
     """The id of the record that a high watermark first passed at this offset, or -1 if none has."""
+    # The call only refuses a use outside a lemma. Below, `+ 0` turns None into -1.
     _rules_for("first_committed")
     return maximum(where(at == offset, state.visible[at] + 0, -1) for at in state.visible)
 
@@ -140,6 +157,8 @@ def watermarks_cover_acknowledged_records(state: Any) -> Truth:
 def acknowledged_records_have_one_offset(state: Any) -> Truth:
     """A record that is acknowledged or in a log was written, and has one offset. Acknowledged ones differ in that."""
     known, logs = state.acknowledged, [state.replicas[each].log for each in state.replicas]
+    # In order: an acknowledged record was written; no two were acknowledged at one offset; a log has such a record only
+    # at that offset; a record in a log was written; and a record has the same offset wherever it occurs.
     return all_of(
         (implies(known[record].is_some, record < state.next_record) for record in known),
         (implies(known[one].is_some & (known[one] == known[other]), one == other) for one in known for other in known),

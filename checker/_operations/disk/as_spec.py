@@ -1,9 +1,14 @@
 """Writes the spec of `disk --spec`, whose initial state is one real partition as it was found on stopped brokers.
 
-`tidegauge check` can then explore every order of restarts and elections. To keep the model small, each block of offsets
-that no replication rule can tell apart becomes one record, as does the history that all logs share. Epochs and offsets
-become their ranks, so that offsets 0, 500 and 730 become 0, 1 and 2. The replicas become A, B and C in the order of the
-assignment. `Replica.vouched` is the stored high watermark, capped at the log's end.
+`tidegauge check` can then explore every order of restarts and elections. Real logs are far too long for that, so each
+block of offsets that no replication rule can tell apart becomes one record. Suppose that brokers 4 and 7 share the
+offsets below 500, where their high watermarks are, and broker 4 goes on to 730. They become the replicas A, with two
+records, and B, with one. The offsets 0, 500 and 730 become their ranks 0, 1 and 2. Epochs are renumbered likewise.
+
+The input is a `Diagnosis`, which has all that was read from the disks. Its `partition` has each broker's log, and
+`partition.ranks` lists the offsets and epochs that matter. Its `rules` are the topic's likeliest election settings. A
+`Registration` is the controller's record of the partition, with the leader, the in-sync replicas (ISR) and the eligible
+leader replicas (ELR).
 """
 
 from __future__ import annotations
@@ -34,7 +39,7 @@ from tidegauge.model.kafka.releases import CURRENT
 from tidegauge.model.language.domains import individual_name
 
 INVARIANTS: Final = ("NoAcknowledgedLoss", "NoDivergenceBelowHighWatermark")
-#: If no replica can lead, nothing is lost, and the result is vacuous.
+#: Some run must reach a working leader. If no replica can lead, nothing is lost, and the result is vacuous.
 REACHABLE: Final = ("LeaderAtWork",)
 #: How many more leader epochs may follow once every broker has been fenced, and how many more records.
 EPOCHS = 2
@@ -50,6 +55,7 @@ def disk_spec(diagnosis: Diagnosis) -> str:
         raise _refusal(diagnosis, "it could not be analysed", "Run without --spec to see why")
     if rules is None:
         raise _refusal(diagnosis, "its metadata is missing", "Add the controllers' directories")
+    # Take the controller's newest record. Every broker that it names must be an assigned replica.
     registration = diagnosis.history[-1].registration
     if not {*registration.isr, *registration.elr, *registration.last_known, registration.leader} <= {
         *registration.replicas,
@@ -69,10 +75,12 @@ def disk_spec(diagnosis: Diagnosis) -> str:
         replica.is_absent for replica in partition.replicas.values()
     ):
         raise _refusal(diagnosis, "its records are already lost", _NO_SPEC_ADVICE)
+    # The `judgements` are the findings that `disk` reports for the partition.
     if diagnosis.offline or any(judgement.kind in (HOLE, CORRUPT) for judgement in diagnosis.judgements):
         raise _refusal(diagnosis, "a log has a hole, is corrupt or is offline", _NO_SPEC_ADVICE)
     if any(judgement.kind is LEFTOVER_ELR and judgement.brokers for judgement in diagnosis.judgements):
         raise _refusal(diagnosis, "it still has an ELR, although ELR is off", _NO_SPEC_ADVICE)
+    # Keep only the assigned replicas, in the order of the assignment, which gives them the names A, B and C.
     assigned_partition = replace(
         partition, replicas={broker: partition.replicas[broker] for broker in registration.replicas}
     )
@@ -83,6 +91,7 @@ def disk_spec(diagnosis: Diagnosis) -> str:
         [f"{individual_name(number)} is broker {broker}" for number, broker in enumerate(registration.replicas)]
     )
     spec = Spec(diagnosis.name, source, invariants=INVARIANTS, reachable=REACHABLE)
+    # Where the disks leave a setting open, the spec says which value it assumes.
     assumed = settings_text(rules, [other_rules for other_rules, _ in diagnosis.alternatives])
     return spec_text(spec, f"{diagnosis.name} as it was found: {names}{assumed and f'; assuming {assumed}'}", {})
 
@@ -94,11 +103,13 @@ def _refusal(diagnosis: Diagnosis, reason: str, instead: str) -> UsageError:
 def _choose_variant(rules: Rules) -> tuple[str, Variant]:
     """Return the name and the rules of the Kafka model under the topic's settings."""
     base = restart_variant(rules.elr)
+    # Translate Kafka's setting for unclean elections into the model's features.
     features, _ = split_settings({UNCLEAN_ELECTION: str(rules.unclean)}, {}, base)
     return merged_name(CURRENT.variant_name(rules.elr)), base.changed(features)
 
 
 def _choose_bounds(initial: Initial, rules: Rules) -> Bounds:
+    """Return bounds that fit the initial state, with room for a few more records and elections."""
     # Fencing the brokers that the controller still believes alive can take one leader epoch each.
     fencing_epochs = 0 if initial.leader is None else len(initial.replicas) - len(initial.fenced)
     return Bounds(
@@ -116,6 +127,7 @@ def _choose_bounds(initial: Initial, rules: Rules) -> Bounds:
 def _build_initial_state(
     diagnosis: Diagnosis, partition: Partition, registration: Registration, rules: Rules
 ) -> Initial:
+    """Cut the logs into blocks, and describe the replicas and the controller with a record for each block."""
     offsets = _choose_record_boundaries(diagnosis, partition)
     logs = {broker: partition.blocks(broker, Ranks(offsets, ())) for broker in partition.replicas}
     # `loaded_epochs` is the epoch cache as a broker would have it after loading the log.
@@ -125,11 +137,13 @@ def _build_initial_state(
     cached_epochs = {epoch for cache in caches.values() for epoch, _ in cache}
     logged_epochs = {block.epoch for log in logs.values() for block in log}
     ranks = Ranks(offsets, tuple(sorted({registration.leader_epoch, *cached_epochs, *logged_epochs})))
-    contents = sorted({_record_key(block) for log in logs.values() for block in log})
+    # A record's id in the model is its index in this list, so equal blocks on different brokers get the same id.
+    record_keys = sorted({_record_key(block) for log in logs.values() for block in log})
 
     def build_replica(broker: int) -> InitialReplica:
+        # `vouched` is the stored high watermark, capped at the log's end. A clean shutdown matters only with an ELR.
         return InitialReplica(
-            log=tuple((contents.index(_record_key(block)), ranks.epoch(block.epoch)) for block in logs[broker]),
+            log=tuple((record_keys.index(_record_key(block)), ranks.epoch(block.epoch)) for block in logs[broker]),
             high_watermark=ranks.offset(max(partition.replicas[broker].vouched, offsets[0])),
             epoch_cache=tuple((ranks.epoch(epoch), ranks.offset(start)) for epoch, start in caches[broker]),
             clean=rules.elr and diagnosis.clean[broker],
@@ -139,13 +153,14 @@ def _build_initial_state(
         _build_controller_state(diagnosis.unfenced, registration, rules),
         replicas=tuple(map(build_replica, registration.replicas)),
         leader_epoch=ranks.epoch(registration.leader_epoch),
-        committed=tuple(contents.index(content) for content in _list_committed_records(diagnosis, logs)),
+        committed=tuple(record_keys.index(record_key) for record_key in _list_committed_records(diagnosis, logs)),
     )
 
 
 def _build_controller_state(unfenced: Sequence[int], registration: Registration, rules: Rules) -> Initial:
     """Return the controller's part of the state, except for the leader epoch."""
     has_leader = registration.leader != NO_LEADER
+    # Kafka stores the last known leader as a list. It counts only with an ELR, and while nobody leads.
     last_leaders = registration.last_known if rules.elr and not has_leader and len(registration.last_known) == 1 else ()
     positions = {broker: number for number, broker in enumerate(registration.replicas)}
     return Initial(
@@ -165,6 +180,7 @@ def _record_key(block: Block) -> tuple[int, int]:
 
 def _list_committed_records(diagnosis: Diagnosis, logs: Mapping[int, Sequence[Block]]) -> list[tuple[int, int]]:
     """List the committed records. Diverged logs can each have their own at the same offset."""
+    # A block is committed if it overlaps a committed range of records that its broker holds.
     return sorted(
         {
             _record_key(block)
@@ -192,6 +208,7 @@ def _choose_record_boundaries(diagnosis: Diagnosis, partition: Partition) -> tup
     if any(span.is_committed and span.start < common_start for span in diagnosis.spans):
         raise _refusal(diagnosis, "its logs diverge below a log start offset", _NO_SPEC_ADVICE)
     shared_end = _find_shared_end(partition, common_start)
+    # `vouched` is a replica's high watermark, and `diagnosis.committed` is the end of the committed offsets.
     watermarks = {replica.vouched for replica in replicas}
     candidates = {*partition.ranks.offsets, diagnosis.committed}
     return (
@@ -208,6 +225,8 @@ def _find_shared_end(partition: Partition, common_start: int) -> int:
     """Return the offset up to which all replicas have the same records and the same epoch entries."""
     brokers = partition.replicas
     shared_end = min(partition.same_until(broker, peer) for broker in brokers for peer in brokers)
+    # Compare the epoch entries below that offset, both as stored and as a broker would load them. If any differ, no
+    # history counts as shared.
     epoch_lists = [epochs for replica in brokers.values() for epochs in (replica.epochs, loaded_epochs(replica))]
     starts = (common_start, *(offset for offset in partition.ranks.offsets if offset > common_start))
     distinct_prefixes = {

@@ -10,6 +10,7 @@ from tidegauge.model.language.evaluate import successors
 from tidegauge.model.language.protocol import Protocol, State, Step
 from tidegauge.model.language.show import Snapshot, sentence, snapshot
 
+# The actions in which a follower may truncate its log, and the prefixes of those in which it sends a request.
 _TRUNCATING = ("follow", "become_follower", "truncate", "ask_and_truncate", "fetch_diverging", "receive_divergence")
 _REQUESTS = ("fetch_", "send_fetch", "send_diverging_fetch", "ask_and_truncate")
 
@@ -37,10 +38,13 @@ def mistake(safe: Protocol, step: Step, before: State, after: State | None, actu
         return "", ""
     actual_replica = actual.replicas[follower]
     safe_replica = snapshot(safe, after).replicas[follower]
+    # Name the records that only the actual log still has, and those that only the safe log still has.
     kept_ids, lost_ids = (
         " and ".join(record.id for record in longer.log[len(shorter.log) :])
         for longer, shorter in ((actual_replica, safe_replica), (safe_replica, actual_replica))
     )
+    # `truncating` says that a follower has yet to finish truncating, and not every model has it. The step is early if
+    # the actual follower is done while the safe follower is not.
     is_early = getattr(safe_replica, "truncating", False) and not getattr(actual_replica, "truncating", False)
     if is_early and step.action == "follow":
         fault = f"truncates {lost_ids}" if lost_ids else f"keeps {follower}'s log"
@@ -52,6 +56,7 @@ def mistake(safe: Protocol, step: Step, before: State, after: State | None, actu
 
 
 def _explain_refused_request(safe: Protocol, step: Step, before: State, follower: str, leader: str) -> tuple[str, str]:
+    """Return the two texts of `mistake` for a request that was served, although the safe protocol refuses it."""
     # What the safe protocol can do instead between the same two brokers shows why it refuses.
     enabled_steps = {
         safe_step.action: (safe_step, next_state)

@@ -1,7 +1,13 @@
 """Defines features: the settings of the Kafka model, such as `crash=power`, that a spec or `--set` chooses.
 
-A mechanism (a shipped or user-written part of the model) declares each `Feature` with its choices and their
-prerequisites. `Features` holds the choices of one variant, and answers questions that depend on several of them.
+Not all settings go together. For example, `isr_messages=separate` needs "controller=kraft with
+request_check=partition-epoch", so a spec that combines it with ZooKeeper gets an error that says so. Each part of the
+model (a mechanism) declares its settings as `Feature` objects, whose `check` tests this. Some features choose a
+function (a rule), and also accept a user's own, written `my_rule.py:its_name`.
+
+A variant is a choice for every feature. The model reads it through `Features`, as in `features.crash == "power"`. The
+properties of that class name the tests that several parts share. They mostly count a user's rule in, since it may
+behave like any shipped choice.
 """
 
 from __future__ import annotations
@@ -65,11 +71,13 @@ class Feature:
     def _unmet(self, chosen: Mapping[str, Any]) -> Sequence[str]:
         """Alternatives of which this feature's choice needs one, and none is chosen; empty if it fits."""
         choice = chosen[self.name]
+        # The default choice is exempt from the feature's general needs, but not from those that are listed for it.
         general_needs = () if choice == self.choices[0] else self.needs
         requirements = (general_needs, self.choice_needs.get(OWN if is_user_rule(choice) else choice, ()))
         return next((needs for needs in requirements if needs and not any(_is_met(need, chosen) for need in needs)), ())
 
     def _is_custom(self, choice: str) -> bool:
+        """Whether the choice names user code that this feature accepts. For `truncation`, that is a whole file."""
         return is_user_policy(choice) if self.name == "truncation" else self.custom is not None and is_user_rule(choice)
 
 
@@ -82,6 +90,8 @@ def rule_feature(
     gives: tuple[tuple[type, ...], str] = CONDITION,
 ) -> Feature:
     """A feature whose choices are functions of the parameters in `takes`, and which accepts a custom one."""
+    # The first rule is both the default, and the example from which `tidegauge new --rule` starts. `gives` has the
+    # types that a rule may return, and their name in words.
     return Feature(
         name, tuple(rules), doc, needs, custom=RuleKind(rules, next(iter(rules)), tuple(takes.split()), gives)
     )
@@ -104,11 +114,13 @@ class Features:
 
     @property
     def uses_epoch_caches(self) -> bool:
+        # In both modes a follower finds where to truncate from the offsets at which leader epochs start.
         return self.truncates in ("by-asking", "on-fetch")
 
     @property
     def has_positions(self) -> bool:
         """Leaders track the fetch offset of each follower."""
+        # `synchrony` is the rule by which a leader decides that a follower has caught up.
         return self.synchrony == "position" or is_user_rule(self.synchrony)
 
     @property
@@ -119,11 +131,13 @@ class Features:
     @property
     def elects_others(self) -> bool:
         """Another replica may be elected as soon as the ELR is empty."""
+        # The ELR is the set of eligible leader replicas. These rules fall back on the last leader or the longest log.
         return self.has_last_leader or self.election == "longest-log"
 
     @property
     def assigned_may_lead(self) -> bool:
         """A replica that is added to a leaderless partition may be elected at once."""
+        # If removing a replica only takes it out of the ISR, it may still be in the ELR when it is added again.
         stays_eligible = self.has_eligible_replicas and self.removal == "leaves-isr"
         return stays_eligible or self.election in ("unclean", "longest-log") or is_user_rule(self.election)
 
@@ -150,6 +164,8 @@ class Features:
     @property
     def unused_bounds(self) -> tuple[str, ...]:
         """Bounds that no shipped mechanism reads."""
+        # Min ISR matters to producers' acknowledgements, to advancing the high watermark, to the ELR, and to the
+        # assumption that few brokers stop uncleanly. It is unused only if the variant has none of these.
         gates_commit = self.commit_allowed != "always" or self.has_eligible_replicas
         unused = {
             "crashes": self.crash == "none",

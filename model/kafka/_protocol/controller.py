@@ -1,15 +1,20 @@
-"""The controller (`state.quorum`) stores the ISR and ELR, fences brokers whose heartbeats stop, and elects leaders.
+"""Kafka's controller: it stores the in-sync replicas (ISR), fences brokers whose heartbeats stop, and elects leaders.
 
-Under KRaft, one partition change both removes a broker from the ISR and elects its successor. A change that keeps the
-leader has only a new partition epoch. Kafka only compares those, so the model keeps the results of comparing.
-With separate ISR messages:
+Suppose that A leads with ISR {A, B}, min ISR is 2, and A's session expires. Under KRaft the single step
+`fence_leader_and_elect(A, B)` fences A, shrinks the ISR to {B}, and begins a leader epoch with B as leader. If the spec
+has eligible leader replicas (ELR), A becomes one. Each other outcome, such as that nobody can succeed A, has an action
+of its own. The actions share `store_isr`, `elect` and `enter_epoch`. ZooKeeper's are at the end.
 
-- A request names the controller's partition epoch while `proposal.stands`, or while it is in `quorum.late_copies`.
-- A leader is at the controller's partition epoch while it has no `unread` record.
+`state.quorum` is the controller's state, and `state.requests[epoch]` is what it tells brokers about a leader epoch.
+`require` says when a step is possible, and `where(c, a, b)` is `a if c else b` for a condition on the state.
 
-Within a leader epoch only a request of a leader without unread records adds to the ISR. Each further unread record
-therefore has a smaller ISR, or the same. Repetitions are merged, which lets a leader be up to date sooner than Kafka's,
-and so one slot for each replica is enough for any number of partition epochs.
+Kafka numbers all changes with a partition epoch, and refuses a leader's ISR request (AlterPartition) that names an old
+number. The model stores only the results of such comparisons. With `isr_messages=separate`, where retries, responses
+and metadata records are separate steps, these are:
+
+    proposal.stands      a leader's pending request names the current partition epoch
+    quorum.late_copies   the followers that delayed requests, which name it too, would add or remove
+    state.unread         the metadata records that a leader has yet to apply; without any, it is up to date
 
 Source: ReplicationControlManager and PartitionChangeBuilder, Kafka 3.9 to 4.x; TopicDelta.localChanges (4.3.1, read);
 KIP-631, KIP-841, KIP-966. For ZooKeeper, `ControllerShrinkIsr` and `ControllerElectLeader` in KafkaReplication.tla.
@@ -71,6 +76,7 @@ def is_down(state: State, replica: Replica) -> Truth | bool:
     return ~state.replicas[replica].up if features.has_crashes else False
 
 
+# A fairness condition takes the parameters of its action, which is why the next two have some that they ignore.
 def leader_is_down(state: State, replica: Replica, successor: Replica) -> Truth | bool:
     return is_down(state, replica)
 
@@ -82,6 +88,8 @@ def nobody_leads(state: State, replica: Replica) -> Truth:
 # The partition. With `has_elr_switch`, an operator can turn the ELR off, which sets `quorum.elr_off`.
 
 
+# Set the ISR, update the ELR to match, and invalidate pending ISR requests. Elections also call this with the ISR
+# unchanged, for those other effects. `chosen.min_insync` is the spec's min ISR.
 @rule("membership.store")
 def store_isr(state: State, isr: SetValue) -> None:
     quorum, before = state.quorum, copy_of(state.quorum.isr)
@@ -90,7 +98,10 @@ def store_isr(state: State, isr: SetValue) -> None:
         kept = quorum.eligible.union(before.minus(isr)).minus(isr)
         if features.has_elr_switch:
             is_full = is_enough(state, isr, chosen.min_insync)
+            # Reaching min ISR empties the ELR. But if min ISR fell while the ELR was off, the ELR lasts until the ISR
+            # really changes.
             is_emptied = is_full & (isr != before) if keeps_stale_elr() else is_full
+            # While the ELR is off, nobody joins it, and the last member stays in the ISR.
             quorum.eligible = where(quorum.elr_off, quorum.eligible.minus(isr), where(is_emptied, set(), kept))
             quorum.isr = where(quorum.elr_off, where(isr.is_empty, before, isr), isr)
         else:
@@ -125,17 +136,23 @@ def enter_epoch(state: State, leader: Any, isr: Any) -> None:
     state.next_epoch = epoch + 1
     if features.isr_messages == "separate":
         _outdate_requests(state)
+    # If an operator can change min ISR, begin to track its lowest value since the start of this epoch.
     if features.min_insync_change == "any":
         state.first_min_insync[epoch] = state.quorum.min_insync
     if features.has_elr_switch:  # a last known leader outlasts elections without ELR, but no epoch with it and a leader
         quorum.last_leader = where(quorum.elr_off | quorum.leader.is_none, quorum.last_leader, none)
 
 
+# One slot for each replica is enough for any number of unread records. Within a leader epoch, only a request of an
+# up-to-date leader adds to the ISR, so each further record has a smaller ISR or the same. Repetitions are merged, which
+# lets a leader be up to date sooner than Kafka's.
 def new_partition_epoch(state: State, when: Truth | bool = True) -> None:
     """Earlier requests become invalid. Unless the leader has lost its place, it gets a record with the current ISR."""
     _outdate_requests(state, when)
     quorum = state.quorum
     slots = records_of(state, quorum.leader_epoch)
+    # Put the record in the first free slot, or merge it with the newest record if that has the same ISR. `is_due` stays
+    # true until the record has found its slot.
     is_due = when & quorum.isr.has(quorum.leader)
     for slot, later in zip_longest(slots, slots[1:]):
         if features.min_insync_change == "any":
@@ -233,6 +250,7 @@ def unfence_and_elect_another(state: State, replica: Replica, successor: Replica
     require(replica != successor)
     require(state.quorum.leader == none)
     _unfence(state, replica)
+    # `follows` says whether a replica may be elected. If this one may, `unfence_and_elect` takes the step.
     require(~rules.succession.follows(state, replica))
     store_isr(state, state.quorum.isr)
     elect(state, successor)
@@ -279,6 +297,7 @@ def elect_by_hand(state: State, replica: Replica) -> None:
     store_isr(state, alone)
     enter_epoch(state, replica, state.quorum.isr)
     finish_election(state, replica)
+    # This election breaks an assumption of the safety proof. A model that tracks those assumptions notes or forbids it.
     assumption.break_clause(state, "elr")
 
 
@@ -292,6 +311,8 @@ def elect(state: State, successor: Replica) -> None:
     finish_election(state, successor)
 
 
+# The new leader leaves the ELR, and the last known leader is forgotten. With an ELR switch, `enter_epoch` does the
+# latter.
 @event("elect")
 def finish_election(state: State, successor: Replica) -> None:
     if features.has_eligible_replicas and features.controller == "kraft":
@@ -320,6 +341,8 @@ def note_last_leader(state: State, replica: Replica) -> None:
 def hand_over(state: State, successor: Successor) -> None:
     """A leader epoch begins. The leader stays unless it has left the ISR or may be without its log directory."""
     quorum, leader = state.quorum, state.quorum.leader
+    # Who leads depends on the state, so both conditions try each replica's name. `must_stay` says that the leader is
+    # still fit to lead, and `stays` that it is in the ISR and is the given successor.
     must_stay = any_of(
         (leader == name) & quorum.isr.has(name) & ~_may_be_offline(state, name) for name in state.replicas
     )
@@ -337,6 +360,7 @@ def hand_over(state: State, successor: Successor) -> None:
         enter_epoch(state, successor, quorum.isr)
 
 
+# Whether the controller has to elect somebody. A candidate whose log directory has failed does not force an election.
 def has_successor(state: State) -> Truth:
     if features.offline_replicas == "unfenced":
         return any_of(rules.succession.follows(state, name) & ~_may_be_offline(state, name) for name in state.replicas)
@@ -404,6 +428,7 @@ def from_longest_log_of_all(state: State, replica: Replica) -> Truth:
     return from_eligible(state, replica) | is_longest
 
 
+# The rule for each value of the feature `election`.
 FOLLOWS: Final[dict[str, Callable[[State, Replica], Truth]]] = {
     "clean": from_isr,
     "unclean": from_anywhere,
@@ -418,6 +443,7 @@ def _nobody_is_eligible(state: State) -> Truth:
     return state.quorum.isr.is_empty & state.quorum.eligible.is_empty
 
 
+# Whether the broker replies when the controller asks for the end of its log.
 def _answers(state: State, replica: Replica) -> Truth:
     return is_active(state, replica) & state.replicas[replica].up
 
@@ -451,6 +477,7 @@ def controller_shrinks_isr(state: State, replica: Replica) -> None:
     leads = quorum.leader == replica
     require(leads | quorum.isr.has(replica))
     others = quorum.isr.without(replica)
+    # `last_stays` is false with an ELR, where the ISR may become empty.
     stays = leads & quorum.isr.is_just(replica) & rules.membership.last_stays
     decide(state, where(leads, none, quorum.leader), where(stays, quorum.isr, others))
     announce("leaderless", state, replica, when=leads)

@@ -1,28 +1,29 @@
-"""Summarises a loop of unknown length as terms without recursion, so that a solver can reason about it.
-
-After a loop, each value is that of the last turn (iteration) that assigned it. Take this loop:
+"""Turns a `for` loop of unknown length into formulas without a loop, so that a proof can cover all sizes.
 
     for i in range(n):
         if log[i].epoch == e:
             state.end = i + 1
 
-It sets `end` to k + 1 for the largest k that passes the test, and leaves `end` alone if there is none. That works only
-if no turn reads what an earlier turn assigned. `_plain/flow` calls `run_turns` for a user's `for` statement in a proof
-for all sizes. The `Draft` holds the state as a term, with the guard and the error checks so far.
+This becomes "`end` is k + 1 for the largest k that passes the test, and unchanged if there is none". That works only if
+no turn (iteration) reads what an earlier turn assigned.
 
-A first turn suggests the parts of the state that the loop assigns. A second begins with an unknown in each part,
-and stands for every turn, for these reasons:
+Running a user's code computes no values. It builds expression trees (terms) in a `Draft`, which has the `state` so far,
+the `writes` to it, the conditions of `require` (`guard`), and those that rule out errors (`checks`). A path is a tuple
+of field names and keys that leads to a part of the state.
 
-1. A part is the same place in every turn. Its keys are terms over the state before the loop, without the loop's
-   variable: `replicas[leader].positions` is a part, but `replicas[each].positions` is cut to `replicas`.
-2. The second turn assigns nothing outside the parts. By induction no turn does, so each begins in the state before
-   the loop, with some values in the parts.
-3. A read through another key, such as `replicas[each].positions`, is a choice on whether the keys are equal. So it
-   mentions the unknown of every part that it may reach.
-4. If a turn changes a map or a set only at its own number, no earlier turn has changed it there. Reading it there
-   gives the value from before the loop.
+`run_turns` runs the body twice, with a variable for `i`. The first run finds the parts that it assigns. The second
+begins with an unknown U in each part, and here gives `end = i + 1 if log[i].epoch == e else U`. From that,
+`_value_after_loop` derives the final value. If U is left in a final value, a guard or a check, the loop is refused.
 
-The loop is accepted only if no unknown is left in its guards, its checks and the values that it assigns.
+The second run stands for every turn, for these reasons:
+
+    1. A part is the same place in every turn, as its keys depend only on the state before the loop. For example,
+       `replicas[leader].positions` is a part, but `replicas[i].positions` is cut to `replicas`.
+    2. The run assigns nothing outside the parts. By induction no turn does, so only the parts differ between turns.
+    3. A read through another key becomes an `if` on whether the keys are equal. So it mentions the unknown of every
+       part that it may reach.
+    4. If a turn changes a map or a set only at `i`, no earlier turn has changed it there. Reading it there gives
+       the value from before the loop.
 """
 
 from __future__ import annotations
@@ -56,9 +57,10 @@ def run_turns(draft: Draft, over: Term, body: Callable[[Any], None]) -> bool:
     assigned_paths = [write.path for write in draft.writes[write_count:]]
     replacing_writes = [write for write in draft.writes[write_count:] if write.replaces is not t.FALSE]
     restore()
-    # A term's `free` has the variables that it mentions.
+    # Cut each path at its first key that mentions the loop's variable. A term's `free` has its variables.
     paths = _outermost_prefixes(assigned_paths, lambda selector: key not in selector.free)
-    if any(draft.overlap(*pair) is not t.FALSE for pair in combinations(paths, 2)):  # one unknown must hold both
+    # two parts may be one place
+    if any(draft.overlap(*pair) is not t.FALSE for pair in combinations(paths, 2)):
         paths = _outermost_prefixes(assigned_paths, lambda selector: selector.op is Op.CONSTANT)
     # A `SO_FAR` term is the unknown: whatever the earlier turns have left in the part.
     unknowns = {path: t.node(Op.SO_FAR, draft.read_path(before_loop, path).domain, key, value=path) for path in paths}
@@ -66,10 +68,11 @@ def run_turns(draft: Draft, over: Term, body: Callable[[Any], None]) -> bool:
     for path, unknown in unknowns.items():
         draft.state = draft._replace_at(draft.state, path, unknown)
     body(wrap(key))
+    # Give up if the second run has assigned anything outside the parts (reason 2).
     if not all(any(write.path[: len(path)] == path for path in paths) for write in draft.writes[write_count:]):
         restore()
         return False
-    private_reads = {}  # the entries and members that only this turn assigns
+    private_reads = {}  # maps `unknown[key]` to its value before the loop, where reason 4 applies
     for path, unknown in unknowns.items():
         if isinstance(unknown.domain, Map | Set) and _changes_only(key, draft.read_path(draft.state, path), unknown):
             read = t.entry if isinstance(unknown.domain, Map) else t.has
@@ -85,8 +88,10 @@ def run_turns(draft: Draft, over: Term, body: Callable[[Any], None]) -> bool:
         path: _value_after_loop(draft, loop, values_after_turn[path], unknown, draft.read_path(before_loop, path))
         for path, unknown in unknowns.items()
     }
+    # An unknown that is left means that a turn depends on an earlier turn.
     if any(term.op is Op.SO_FAR and term.value in unknowns for term in t.walk([*conditions, *final_values.values()])):
         return False
+    # Apply the summary. The guard and the checks must hold in every turn.
     loop_guard, *check_conditions = (quantify_loops(Op.ALL, [loop], condition) for condition in conditions)
     draft.checks += [check._replace(holds=holds) for check, holds in zip(new_checks, check_conditions, strict=True)]
     draft.require(wrap(loop_guard))
@@ -135,6 +140,8 @@ def _value_after_loop(draft: Draft, loop: Loop, after_turn: Term, unknown: Term,
         # `PUT` is a map with one entry changed, and has the operands (map, key, value).
         entry_loop = draft.opened(every(domain.key if isinstance(domain, Map) else domain.element), None)
         entry_key = entry_loop.variable
+        # If every turn just does `map[i] = value`, entry k is the value from turn k, or the old entry if there is no
+        # such turn.
         if after_turn.op is Op.PUT and after_turn.args[:2] == (
             unknown,
             key,
@@ -149,6 +156,7 @@ def _value_after_loop(draft: Draft, loop: Loop, after_turn: Term, unknown: Term,
                 draft, loop, *(_read_at_key(term, entry_key, unknown) for term in (after_turn, unknown, before_loop))
             )
         return entry_loop.closed(Op.MAPPED if isinstance(domain, Map) else Op.FILTER, domain, final_entry)
+    # The part is a single value. Find the last turn that assigns it, which is -1 if none does.
     assigns, value = _split_assignment(after_turn, unknown, before_loop)
     last_turn = loop.closed(Op.LARGEST, t.INTEGER, t.choose(assigns, key, t.constant(-1)))
     # A counter does read earlier turns. If it grows by 1 in consecutive turns, their number gives its final value. Its
@@ -160,7 +168,8 @@ def _value_after_loop(draft: Draft, loop: Loop, after_turn: Term, unknown: Term,
         and _is_increment(after_turn.args[1], unknown, key)
     ):
         later_turns = t.arithmetic(Op.SUBTRACT, last_turn, key)
-        # `first(test, value, default)` gives the value in the first turn that passes the test.
+        # Take the first turn that passes the test, and add its own 1 to the old value plus 1 for each later turn.
+        # `first(test, value, default)` gives the value in that turn.
         return loop.first(
             after_turn.args[0],
             t.substitute(after_turn.args[1], {unknown: t.arithmetic(Op.ADD, before_loop, later_turns)}),
@@ -183,6 +192,7 @@ def _is_interval(condition: Term, key: Term) -> bool:
 def _is_increment(value: Term, unknown: Term, key: Term) -> bool:
     """Return whether the value is `unknown + 1`, or the minimum of that and a limit."""
     parts = value.args if value.op is Op.MINIMUM else (value,)
+    # Exactly one operand may vary between turns, and `split_offset` must split it into the unknown and 1.
     return [t.split_offset(operand) for operand in parts if key in operand.free] == [(unknown, 1)]
 
 
@@ -192,6 +202,8 @@ def _read_at_key(container: Term, key: Term, unknown: Term) -> Term:
         case Op.IF, (test, then, otherwise):
             return t.choose(test, _read_at_key(then, key, unknown), _read_at_key(otherwise, key, unknown))
         case Op.PUT, (base, changed_key, value):
+            # Where the keys are equal, `unknown[changed_key]` is `unknown[key]`. Written in that way, it is recognised
+            # as this entry's previous value.
             return t.choose(
                 t.equal(key, changed_key),
                 t.substitute(value, {t.entry(unknown, changed_key): t.entry(unknown, key)}),

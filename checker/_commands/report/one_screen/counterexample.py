@@ -1,7 +1,15 @@
-"""Prints a counterexample in the short reports of `check` and `gate`: what fails, the steps, and their cause.
+"""Prints a counterexample in the short reports of `check` and `gate`.
 
-Several properties often fail by the same steps (`same_story`), which are then shown once. The cause names the step at
-which things went wrong, and may quote the user's edit as a diff. A `Timeline` is the trace prepared for display.
+A check has a trace for each violated property, but the report has room only for the first. Properties that fail by the
+same steps (`same_story`) are reported with it. For a lost record, `counterexample_lines` prints a table of the steps,
+and then a paragraph such as "Cause: step 5 truncates m0, which B should keep". `failure_lines` says which replica lacks
+the record at the end, and `command_lines` says how to see more. `scenario_lines` does the like for the test runs that a
+spec lists.
+
+Other modules do the analysis, and this one chooses what to print. A `Timeline` has a frame for each state, with a
+sentence on the step that led there and the variables that changed. A `Reason` says which part of a property is false at
+the end. A `Cause` blames an earlier step, or the user's edit of the model. `stored` has the files of the saved traces,
+by name.
 """
 
 from __future__ import annotations
@@ -30,6 +38,7 @@ from tidegauge.model.language._internal.messages import networks
 
 def failure_lines(spec: Spec, traces: Sequence[Trace], width: int) -> Iterator[Line]:
     """What is wrong at the end of the first trace, for each property that it is the counterexample of."""
+    # With its spec attached, a trace can be explained by comparing the user's rules with Kafka's.
     same_traces = [replace(trace, _spec=spec) for trace in traces if same_story(trace, traces[0])]
     timeline = without_diagram(same_traces[0], spec.name)
     for trace in same_traces:
@@ -45,6 +54,7 @@ def counterexample_lines(spec: Spec, traces: Sequence[Trace], width: int) -> Ite
     cause = next(filter(None, map(cause_of, same_traces)), None)
     # For a stuck state, the table goes on with an attempt to recover, which shows where that fails.
     timeline = replace(with_recovery_attempt(without_diagram(trace, spec.name), trace), cause=cause)
+    # The first row says who leads at the start. Abridging leaves out what the logs beside a sentence already show.
     opening = traits_of(spec.protocol_source).abridge_sentence(timeline._opening)
     yield from step_table(timeline, [opening, *_describe_steps(spec, trace, timeline)], width)
     if cause:
@@ -69,6 +79,8 @@ def scenario_lines(spec: Spec, outcome: Outcome, stored: Mapping[str, Path], wid
 def _format_cause(cause: Cause, width: int) -> list[Line]:
     """The heading and its paragraphs."""
     texts: Sequence[str]
+    # A cause has `steps` if it blames an edit, and then its paragraphs may be lines of a diff. Any other cause is one
+    # paragraph: its sentences if they are clear alone, or else `texts`, which adds the values involved.
     if cause.steps:
         texts = cause.paragraphs
     else:
@@ -89,16 +101,21 @@ def _without_common_end(text: str, diff: Sequence[str], width: int) -> str:
 
 
 def _describe_steps(spec: Spec, trace: Trace, timeline: Timeline) -> Iterator[str]:
-    """A step without a sentence of its own lists what it changes, except for messages, which it names anyway."""
+    """Yield the text for each step's row in the table."""
     traits = traits_of(spec.protocol_source)
-    messages = networks(trace.protocol.variables)
+    network_variables = networks(trace.protocol.variables)
     for frame, step in zip_longest(timeline.frames[1:], trace._with_recovery_attempt.steps):
         if step and trace.protocol.action_named[step.action].describe is None and not trace.protocol._edited_step:
+            # Neither the action nor a comparison with the shipped model words this step, so list what it changes.
+            # Messages are left out, since the step's text names them anyway.
             changes = [
-                f"{change.path}={change.after}" for change in frame.changes if change.path.split(".")[0] not in messages
+                f"{change.path}={change.after}"
+                for change in frame.changes
+                if change.path.split(".")[0] not in network_variables
             ]
             yield " → ".join(filter(None, (frame.sentence, ", ".join(changes))))
         elif timeline.cause and timeline.cause.step == frame.number and not timeline.cause.steps:
+            # This is the one step that the cause blames, so its sentence stays whole.
             yield frame.sentence
         else:
             yield traits.abridge_sentence(frame.sentence)
@@ -110,25 +127,29 @@ def _explain_failure(spec: Spec, trace: Trace, timeline: Timeline, width: int, i
     """
     name = trace.predicate.name
     reason = trace.reason()
+    # Shorten each replica's phrase, and group equal phrases, as in "each of A and B has m0 e0 at offset 0".
     replicas_by_loss: dict[str, list[str]] = {}
     for replica, loss in describe_log_damage(replace(timeline, reason=reason), trace):
         replicas_by_loss.setdefault(loss.replace(", which was ", ", ").replace("diverges:", "has"), []).append(replica)
     lost = "; ".join(
         f"{'each of ' if len(names) > 1 else ''}{listed(names)} {loss}" for loss, names in replicas_by_loss.items()
     )
-    # Only built-in invariants have a `gloss`, and for them the lost records say enough.
+    # Only built-in invariants have a stock explanation (`gloss`), and for them the lost records say enough.
     if lost and gloss(spec, trace.predicate):
         yield from wrapped(f"{lost[0].upper()}{lost[1:]}." if is_alone else f"{name} fails: {lost}.", width)
         return
+    # The run ends in a state from which it cannot recover, and `ending` says what can never happen from there.
     if trace._stall:
         yield from wrapped(timeline.ending if is_alone else f"{name} fails. {timeline.ending}", width)
         return
+    # Otherwise name the failing case, such as a replica and an offset, and add labelled rows of detail.
     case = reason.bindings_text and f" for {reason.bindings_text}"
     yield from wrapped(f"{name} fails{case}{lost and f': {lost}'}. {timeline.ending}", width)
     values = ", ".join(f"{reading.path}={reading.value}" for reading in reason.readings)
     is_shipped = trace.predicate.place and trace.predicate.place.is_ours
     parts = [("Required", trace.predicate.summary)]
-    # A reason `_is_quoted` if it has the text of the source. Otherwise the condition and its values get separate rows.
+    # Only a user's own property gets its file and line (`where`). If `comparison` already quotes the source with its
+    # values, that one row is enough. Otherwise the condition and its values get separate rows.
     if reason._is_quoted and not is_shipped:
         parts += [(reason.where, reason.comparison)]
     else:
@@ -136,12 +157,13 @@ def _explain_failure(spec: Spec, trace: Trace, timeline: Timeline, width: int, i
             parts += [("Failing", f"{reason.condition} in {reason.where}")]
         if not (lost and is_shipped):
             parts += [("False", reason.condition if reason._is_quoted else reason.comparison), ("Values", values)]
+    # For a deadlock, `missing` says what each action lacks. For liveness, `counterexample_lines` prints it.
     for label, text in (*parts, *(("Disabled", step) for step in reason.missing if not trace.is_about_runs)):
         yield from wrapped(text and f"{label}: {text}", width, Style.FAINT, "  ")
 
 
 def command_lines(spec: Spec, traces: Sequence[Trace], stored: Mapping[str, Path], width: int) -> Iterator[Line]:
-    """Each command stays on one line, so that it can be copied."""
+    """Suggest commands that draw the first trace and print the others. Each stays on one line, for copying."""
     if first_path := stored.get(traces[0].predicate.name):
         others = [trace.predicate.name for trace in traces if not same_story(trace, traces[0])]
         explain_commands = [explaining(spec, stored[name]) for name in others if name in stored]

@@ -1,15 +1,18 @@
 """The messages of a breadth-first search that is spread over several processes, the members of a Ray cluster.
 
-The visited set is divided by hash into shards, which the members own. Each round of the search expands a few pieces,
-which are ranges of consecutive states of a level. The threads of all members are numbered from 0, as lanes. A round has
-three messages, all plain data:
+No member has all visited states. They are divided by hash into shards, each with one owner, and only that owner can say
+whether a state is new. The search goes in rounds. Each round expands a few pieces, which are ranges of consecutive
+states at the current depth. The work is done by the members' threads, called lanes and numbered across the cluster.
 
-    Parcel     from a lane to a member: the successors for that member's shards, in a bucket for each shard
-    Answer     the reply, which says which of those states were new
-    Arranged   from a member to the coordinator, once its new states are appended to the next level
+Suppose that a lane generates the successors s, t and u, which all hash to one shard of member 1:
 
-`member.py` builds them. A state meets a predicate if it violates an invariant or reaches a sought condition. A faulty
-step assigns a value outside its domain, which ends the search.
+    Parcel     The lane sends member 1 an array (a bucket) for each of that member's shards, here [s, t, u].
+    Answer     Member 1 has seen t before, and replies with the indices of the new states, [0, 2].
+    Arranged   The lane's member appends s and u to the next level, and reports its counts to the coordinator.
+
+`member.py` builds the messages. They say where each state came from, so that `in_order` can restore the order of a
+search with one thread. They also carry two kinds of finding. A state has `met` a predicate if it violates an invariant
+or reaches a sought condition. A `faulty` step assigns a value outside its variable's range, which ends the search.
 """
 
 from __future__ import annotations
@@ -109,6 +112,7 @@ def in_order(lanes: Sequence[Parcel]) -> tuple[list[Part], Part | None]:
     parts = sorted(
         Part(piece, lane, index) for lane, parcel in enumerate(lanes) for index, piece in enumerate(parcel.pieces)
     )
+    # A lane stops at a faulty step, so only its last part can have one.
     faulty_parts = {(lane, len(parcel.pieces) - 1) for lane, parcel in enumerate(lanes) if parcel.faulty}
     first_faulty_part = next((part for part in parts if (part.lane, part.place) in faulty_parts), None)
     if first_faulty_part is None:

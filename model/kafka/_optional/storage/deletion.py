@@ -1,10 +1,16 @@
-"""What retention, compaction and batches share. `_protocol/logs.py` says what deletion means for the invariants.
+"""Lets Kafka's invariants tell a record that was deleted on purpose from a record that was lost.
 
-A variable `own` is the state of one replica. `features` has the spec's choice of Kafka's behaviours.
+Suppose that the acknowledged record m0 is at offset 0, and retention moves a log's start to 1. That replica no longer
+has m0, yet `NoAcknowledgedLoss` must still hold. The model leaves m0's entry in the log, so that offsets do not shift.
+The replaceable function `is_stored` now says False for that entry, and m0 joins `state.deleted_records`, the set of
+records that the invariants excuse.
 
-A log keeps an entry for each deleted record, and each of these features narrows the function `is_stored` to hide such
-entries. The invariants excuse the records in `state.deleted_records`. The ledger is the history of each acknowledged
-record's offset (`state.acknowledged`) and of the record first committed at each offset (`state.visible`).
+The features for retention, compaction and batches call `allow_deletion` to set this up. A step that deletes calls
+`note_deleted`. The checks of consumers use `accounts_for` and `skips_only_deleted`.
+
+`own` is always the state of one replica, and `features` has the spec's settings. Two variables record history:
+`state.acknowledged[record]` is the offset at which a record was acknowledged, or none, and `state.visible[offset]` is
+the record that was first committed there.
 """
 
 from __future__ import annotations
@@ -26,35 +32,40 @@ from tidegauge.model.language.marks import PredicateFunction
 IsStored: TypeAlias = Callable[[State, Replica, Number | int], Truth]
 
 
-#: These mechanisms are judged by the ledger, and some apply a fetch response in the step that sends it.
+#: Prerequisites for these features, of which a spec needs one from the tuple. Under `WITH_LEDGER` the model keeps the
+#: two history variables. `UNDELAYED` is for features that apply a fetch response in the step that sends it.
 WITH_LEDGER: Final = ("synchrony=position with acks=all", "synchrony=position with acks=1")
 UNDELAYED: Final = ("fetch_answers=arrive", "fetch_answers=may-be-lost")
 
 
+# This is `is_stored` before any feature has narrowed it: every entry of the log counts.
 def is_in_log(state: State, replica: Replica, offset: Number | int) -> Truth:
     return state.replicas[replica].log.has(offset)
 
 
 def note_deleted(state: State, own: ReplicaState, offset: int, is_allowed: Truth) -> None:
+    """Add the replica's record at this offset, if it has one, to the excused records, provided that `is_allowed`."""
     deleted = state.deleted_records
     state.deleted_records = where(is_allowed & own.log.has(offset), deleted.including(own.log[offset].id), deleted)
 
 
 def record_fetch(model: Model) -> Any:
-    """The action with which a follower gets one record."""
+    """Return the action with which a follower gets one record. Which action that is depends on the spec."""
     if model.features.fetch_answers == "may-be-late":
         return model.get("receive_record")
     return model.get("fetch_record_if_matching" if model.features.truncates == "on-fetch" else "fetch_record")
 
 
+# The invariants call this as `_may_lack`, to ask whether a replica is excused for not having a committed record.
 def _is_deleted(state: State, _replica: Replica, _offset: Number | int, record: Number) -> Truth:
     return all_of(state.deleted_records.has(record))
 
 
 def is_deleted_at(state: State, own: ReplicaState, offset: Number | int) -> Truth:
-    """What a log with a start offset had at an offset was deleted on purpose. Below its start, a follower may have
-    kept the entry of a discarded record in place of the committed one."""
+    """Whether the record that belongs at this offset of the replica's log was deleted on purpose."""
     entry = own.log[offset].id
+    # Below its log start, a follower may have kept the entry of a record that was never acknowledged, in place of the
+    # committed record. Then it is enough that the committed record was deleted.
     is_discarded = (offset < own.log_start) & state.acknowledged[entry].is_none
     return any_of(state.deleted_records.has(entry), is_discarded & state.deleted_records.has(state.visible[offset]))
 
@@ -63,14 +74,17 @@ def accounts_for(state: State, leader: Replica, offset: Number, written: Number,
     """The leader has the record that a consumer read at an offset, or it was deleted on purpose and not replaced."""
     own = state.replicas[leader]
     has_entry = own.log.has(offset) & (own.log[offset].id == written)
+    # Without retention the entry must be there. With batches of several records, it must also still be stored.
     if features.retention == "none":
         return has_entry & is_stored(state, leader, offset) if features.batches != "one-record" else has_entry
+    # An entry of another record shows a replacement, unless it is below the log start, where entries do not count.
     is_deleted = state.deleted_records.has(written) & (has_entry | (offset < own.log_start))
     return any_of(has_entry & is_stored(state, leader, offset), is_deleted)
 
 
 def skips_only_deleted(state: State, leader: Replica, position: Number) -> Truth:
     """Everything between a consumer's position and its leader's log start was deleted on purpose."""
+    # Who leads depends on the state, so each replica is tried. Without retention there is nothing to test.
     return all_of(
         implies((leader == each) & (position <= offset) & (offset < own.log_start), is_deleted_at(state, own, offset))
         for each, own in ((replica, state.replicas[replica]) for replica in state.replicas)
@@ -80,8 +94,8 @@ def skips_only_deleted(state: State, leader: Replica, position: Number) -> Truth
 
 
 def _with_deletion(stated: PredicateFunction) -> PredicateFunction:
-    # Return the invariant in a form that excuses deleted records. `REGROUPED` has equivalent formulas for some
-    # invariants, in the shape by which stored checkpoints are identified.
+    # Return the invariant in a form that excuses deleted records. A stored checkpoint is identified by the exact shape
+    # of its formulas, so `REGROUPED` supplies an equivalent formula in that shape for some invariants.
     return excusing_deleted(stated, REGROUPED.get(stated.function.__name__, stated), _is_deleted)
 
 
@@ -92,6 +106,7 @@ no_visible_rollback = _with_deletion(core.no_visible_rollback)
 weak_isr = _with_deletion(core.weak_isr)
 strong_isr = _with_deletion(core.strong_isr)
 quiet_replicas_agree = _with_deletion(liveness.quiet_replicas_agree)
+# The properties that read logs, and so must know about deletion.
 _READ_LOGS: Final = """NoAcknowledgedLoss NoDivergenceBelowHighWatermark OnlyCommittedIsRead NoVisibleRollback WeakIsr
     StrongIsr QuietReplicasAgree LossIsCertain"""
 
@@ -109,7 +124,10 @@ def record_deleted(state: State) -> Truth:
 
 
 def allow_deletion(model: Model) -> None:
-    """Called by each mechanism that removes records, before it wraps `is_stored`."""
+    """Add `is_stored` and `deleted_records` to a model that is being built, and make its invariants excuse deletions.
+
+    Each feature that removes records calls this before it narrows `is_stored`. Only the first call has an effect.
+    """
     if "is_stored" in model.rules:
         return
     model.provide(is_stored=is_in_log, _may_lack=_is_deleted)
@@ -118,6 +136,7 @@ def allow_deletion(model: Model) -> None:
     # These invariants are added only if a spec selects them. Each list has the invariant first, and then its lemmas.
     for parts in model._on_request.values():
         parts[0] = _with_deletion(parts[0])
+    # `parts` has the actions and properties that are already added. A user's own version of a property is left alone.
     for part in list(model.parts):
         if isinstance(part, PredicateFunction) and part.name in _READ_LOGS.split() and not is_custom(part.function):
             model.replace(part, _with_deletion(part))
