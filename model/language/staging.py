@@ -1,12 +1,18 @@
-"""Builds a `Protocol` from a model's Python functions, by running them on symbolic values. This is called staging.
+"""Turns a model's Python functions into a `Protocol`, the formulas that searches and provers work on.
 
-The state is flattened into scalars, called cells or leaves. Each action runs once for every choice of its parameters,
-on a `Draft` that holds an expression for each cell. `require` adds to the guard. An assignment replaces a cell's
-expression, so a later read sees it (sequential updates, as in Murphi). Thus `require(state.n < 3); state.n += 1` gives
-a step with the guard `n < 3` and the update `n := n + 1`. Properties run in the same way, but may only read.
+The functions are run on expressions instead of values, which is called staging. For example, the action
+`require(state.n < 3); state.n += 1` gives a step with the guard `n < 3` and the update `n := n + 1`.
 
-Keyword-only parameters receive mechanisms, which are Python objects given to `protocol(...)` by name. A function that
-may read a missing entry runs a second time, with an unknown (a gap) for each such read, on which nothing may depend.
+Behind `state` is a `Draft`, the record of one such run. It holds an expression for each scalar of the state (a cell, or
+leaf). `require` adds to its guard. An assignment replaces a cell's expression, so a later read sees it, as in Murphi.
+Keyword-only parameters receive mechanisms, which are Python objects given to `protocol(...)` by name.
+
+`protocol` is the entry point. `_stage_action` runs an action once for every choice of its arguments. `_stage_condition`
+runs a property, which may only read. `_stage_initial` runs on constants, and so gets concrete states.
+
+A read such as `state.nodes[state.leader]` finds no entry if there is no leader. The draft lists such reads in `reads`,
+and the function then runs again with `shows_gaps`, where a missing entry is a special unknown, a gap. `want_no_gap`
+raises an error if the result depends on one, which means that the author has not ruled that case out.
 """
 
 from __future__ import annotations
@@ -104,6 +110,7 @@ class _StagingContext:
     def new_draft(self, shows_gaps: bool = False, checks_sent_keys: bool = False) -> Draft:
         cells = list(self.cells)
         if self.has_after:
+            # Append a second set of cells, numbered after the first, for the state after the step.
             cells += map(ex.shifted(self.cells, len(self.cells)).__getitem__, self.cells)
         draft = Draft(cells, shows_gaps, self.staged)
         draft._record = self.record
@@ -285,12 +292,14 @@ def _stage_action(stage: _StagingContext, function: ActionFunction) -> tuple[Act
         argument_texts = {
             parameter.name: parameter.domain.show(code) for parameter, code in zip(parameters, arguments, strict=True)
         }
+        # If only some steps are wanted, spell this one as a trace does, such as `write(leader=A)`, to look it up.
         labels = map("=".join, omit_default_arguments(argument_texts, messages).items())
         if stage.only is not None and f"{name}({', '.join(labels)})" not in stage.only:
             continue
         draft = stage.new_draft()
         if _run_action(stage, draft, body, parameters, arguments) and draft.has_unproved_send():
-            # Only such a step gets the tests, which would change the content hash of a step that needs none.
+            # The step may send a message with a key field that is out of range, so run it again with tests for that.
+            # Other steps get no such tests, which would needlessly change their content hash.
             draft = stage.new_draft(checks_sent_keys=True)
             _run_action(stage, draft, body, parameters, arguments)
         if not draft.is_ruled_out:
@@ -413,6 +422,7 @@ def _defer_reductions(
     lemmas = [
         _require_decorator(entry, PredicateFunction, marks) for entry in declared if not isinstance(entry, Reduction)
     ]
+    # Reductions are Python functions too. Give them the means to stage one as an action, or as a condition.
     stager = Stager(
         stage.staged.cells,
         {action.name: action for action in stage.staged.actions},
@@ -480,6 +490,7 @@ def _stage_liveness(stage: _StagingContext, marked: PredicateFunction) -> Livene
         problem = f"{function.__name__} is marked with {marked.role.value} but listed as a liveness property"
         raise ModelError(problem, where=definition(function), instead="Mark it with @progress or @always_reachable")
     source = (definition(function), inspect.getdoc(function) or "")
+    # A formula may be a conjunction of several claims. The first stands for the property, and carries the others.
     first_conjunct, *other_conjuncts = (
         LivenessProperty(marked.name, conjunct.goal, *source, conjunct.course, conjunct.premise, conjunct.undisturbed)
         for conjunct in claim.conjuncts

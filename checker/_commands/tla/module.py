@@ -1,8 +1,15 @@
-"""Assembles the TLA+ module and the TLC configuration of a spec, section by section, for `export.py`.
+"""Writes a spec as a TLA+ module, with a configuration for the model checker TLC. `export.py` calls it.
 
-The input is a `Form`: the protocol as terms (expression trees) with unknown bounds, in which each action has cases with
-a guard and updates. Each term gets its helper calls back, is simplified and lowered to what TLA+ can say, and is
-printed as a `Box` of text. The declarations are written last, since they leave out names that nothing uses.
+For example, an action `tick` with `require(state.n < 3); state.n += 1` becomes the definition `Tick`, a conjunction of
+`n < 3`, `n' = n + 1` and UNCHANGED for the other variables.
+
+The input is a `Form`, which runs the model's Python to get expression trees, called terms. It gives each action as one
+or more cases, each with a guard and the variables' new values. `Module` works in three phases:
+
+    1. `_rewrite…` prepares the terms. Running the Python has inlined its helper functions, so `insert_calls` puts
+       the calls back. `simplify` drops tests that are known to hold, and `lower` leaves only operations of TLA+.
+    2. `_print…` lays out each definition as a `Box`, a piece of text that breaks into lines if it is too wide.
+    3. `render_files` adds the declarations. They come last, since they leave out names that nothing has used.
 """
 
 from __future__ import annotations
@@ -84,6 +91,7 @@ class Module:
     def __init__(self, form: Form, least: Mapping[str, int], invariants: Sequence[PredicateFunction]) -> None:
         self.form = form
         self.least = least
+        # These relate a state to the next one, so TLC must check them as properties of the form [][...]_vars.
         self.step_invariants = [prop.name for prop in invariants if compares_states(prop.function)]
         self.helpers = Helpers(skipped={part.function.__name__ for part in form.functions})
         # Translating runs the model's Python, and each helper function called meanwhile may become a TLA+ operator.
@@ -91,11 +99,14 @@ class Module:
             self.start = form.initial()
             self.actions = form.actions()
             self.invariants = [_translate_invariant(form, prop) for prop in invariants]
+        # These extra invariants make TLC report what would otherwise pass silently, such as an overwritten message.
         self.checks = build_send_checks(self.actions, {prop.name for prop in self.invariants})
         # Helpers are tried in the order of `ranked`, so this gives the message operators priority.
         self.helpers.ranked[:0] = build_message_operators(form.variables)
         self.rewriter = Rewriter(self.helpers)
         self.facts = Facts(form.variables)
+        # `globals` gives out unique top-level names, by keys such as ("variable", "log"), and notes which get printed.
+        # A `Scope` prints terms, and picks local names that shadow no others, as TLA+ demands.
         self.globals = Globals({*_LIBRARY, *_STANDARD_NAMES.split(), *_RESERVED_NAMES.split()}, self.helpers.labels)
         self.scope = Scope(self.globals, self.globals.taken)
         self.sorts = self._collect_sorts()
@@ -121,6 +132,7 @@ class Module:
         return {scalar.sort: scalar for scalar in scalars if isinstance(scalar, d.Enum | d.Scalarset)}
 
     def _name_globals(self) -> None:
+        """Reserve the top-level TLA+ names. If two things want the same name, the earlier one gets it."""
         declare = self.globals.declare_name
         for invariant in (*self.invariants, *self.checks):
             declare(("invariant", invariant.name), invariant.name)
@@ -135,6 +147,7 @@ class Module:
             declare(("domain", sort), to_camel_case(sort))
             for code in domain.codes() if isinstance(domain, d.Scalarset) else ():
                 declare(("member", sort, code), domain.show(code))
+        # Let an integer range be printed by the model's name for it. It is looked up by its two limits.
         for source_name, domain in self.form.domains.items():
             if isinstance(domain, d.Range) and term_of(domain.low) is not t.constant(-1):
                 self.globals.ranges.setdefault(
@@ -205,6 +218,7 @@ class Module:
                 facts = facts.assuming(build_domain_test(domain, variable), True)
         conditions = split_conjuncts(self.helpers.insert_calls(t.both(*case.guard)))
         values = {name: self.helpers.insert_calls(value) for name, value in case.updates.items()}
+        # Mark the large terms that occur several times, so that all their uses are rewritten alike.
         rewriter.note_shared_terms([*conditions, *values.values()])
         for condition in conditions:
             for conjunct in split_conjuncts(rewriter.simplify(condition, facts)):
@@ -213,6 +227,7 @@ class Module:
         values = {name: rewriter.simplify(value, facts) for name, value in values.items()}
         rewriter.note_shared_terms(values.values())
         values = {name: rewriter.lower(value, facts) for name, value in values.items()}
+        # Drop an update that gives a variable its own old value, so that the variable is listed as UNCHANGED.
         return guard, {name: new for name, new in values.items() if (new.op, new.value) != (Op.STATE, name)}
 
     def _rewrite_helpers(self, roots: list[Term]) -> dict[Helper, Term]:
@@ -248,6 +263,11 @@ class Module:
         )
 
     def _print_message_set(self, variable: str, kind: Kind) -> str:
+        """Define the set of the messages of one kind that are in flight.
+
+        The model stores them in a table, with a slot for each key (such as sender and receiver) that counts its copies.
+        The set is the union of the slots whose count is positive.
+        """
         keys, slot, message = build_generic_message(self.form.variables, variable, kind)
         scope = self.scope.bind_names({key: key.value.text for key in keys})
         slot_contents = s.stack(
@@ -276,11 +296,13 @@ class Module:
         return scope, {scope.named[term]: self._print_type(parameter.domain) for term, parameter in variables.items()}
 
     def _print_step(self, scope: Scope, guard: list[Term], updates: dict[str, Term], prime: str = "'") -> Box:
+        """Print one case as a conjunction, with a LET for large or repeated terms. Init passes an empty `prime`."""
         names = {variable: self.globals.names["variable", variable] for variable in self.form.variables}
         unchanged = [name for variable, name in names.items() if variable not in updates]
 
         def body(inner: Scope) -> Box:
             parts = [inner.print_term(condition) for condition in guard]
+            # `as_operand` adds parentheses if a value binds less tightly than the given level. An IF gets none.
             for variable, value in updates.items():
                 parts.append(
                     hanging(
@@ -358,9 +380,11 @@ class Module:
 
     def is_listed(self, sort: str) -> bool:
         """Whether the module, and not the configuration, lists the members."""
+        # If a definition mentions a member by name, the configuration is no longer free to choose the set.
         return isinstance(self.sorts[sort], d.Enum) or not self.globals.used.isdisjoint(self._members(sort))
 
     def print_sets(self) -> list[str]:
+        """Define the sets whose members the module lists, and the named integer ranges that it uses."""
         names = self.globals.names
         lines = []
         for sort, domain in self.sorts.items():

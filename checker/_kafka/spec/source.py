@@ -1,12 +1,17 @@
-"""`KafkaSource`, the description of one configuration of the Kafka model, as read from a spec or a stored trace.
+"""`KafkaSource`, the recipe for one configuration of the Kafka model, as read from a spec or a stored trace.
 
-The model has features, such as `election`, and a `Variant` chooses a rule for each. A spec names a shipped variant, and
-may change features and bounds. It may also bring the user's own code: a rule (`file.py:function`), a log truncation
-policy (`file.py`), or mechanisms, which add state and actions. The checker derives changed copies of a source, and
-calls `protocol()` to stage one, which builds its steps and properties.
+The model has switches, called features, and a `Variant` chooses a rule for each. For example, a spec may name the
+variant `brokers/kip-320`, and set `truncation = "mine.py"`. Its source has that variant's rules, but the user's file
+decides where followers truncate. Users may also bring other rules (`file.py:function`), and mechanisms, which are
+extensions that add state and actions.
 
-Some variants model a request and its arrival as separate steps. If those messages would bypass the user's code, the
-model falls back to merged steps, unless the user has chosen the feature explicitly.
+`kafka_source` reads a spec, as a `Table` of TOML values that knows their lines. `kafka_source_of` reads a trace. The
+`with_…` methods return changed copies. `protocol()` stages the model: it runs its Python to build steps and properties.
+
+Two things complicate this. First, some variants send and deliver a request in separate steps, which may bypass the
+user's code. The model then falls back to one merged step, unless the user has chosen the feature explicitly. Second,
+the bound `losses` limits the crashes that lose records, but under some crash rules its default of 0 means "no limit". A
+user who writes 0 means "none", so several methods detect that misunderstanding.
 """
 
 from __future__ import annotations
@@ -90,6 +95,7 @@ class KafkaSource:
 
     @property
     def features(self) -> dict[str, str]:
+        """The choices that differ from the named variant, or from the defaults of the user's mechanisms."""
         return differences(self.rules, named_variant(self.name)) | self.mechanisms.changes
 
     @property
@@ -146,6 +152,7 @@ class KafkaSource:
         }
 
     def vocabulary(self) -> Vocabulary:
+        """Return the names that a spec may refer to, such as those of the invariants."""
         if self.mechanisms.paths:  # what they add may depend on the bounds
             return vocabulary_of(self.protocol())
         return kafka_vocabulary(self.variant, _keep=self._stated)
@@ -170,6 +177,7 @@ class KafkaSource:
         """
         self._require_size()
         arguments = self.variant, self.size, self.initial, self.mechanisms.paths, self.mechanisms.chosen
+        # Without the user's files, nothing on disk can make a protocol out of date.
         if not self.code and not self._as_in_0_4:
             return kafka(*arguments)
         stated_messages = self._stated.intersection(MESSAGES)
@@ -193,8 +201,10 @@ class KafkaSource:
 
         They differ only if a program made the source, since loading a spec already decides the fallback.
         """
+        # Nothing can change if the fallback is already decided, or there is no user's code or no message to merge.
         if self == self._fitted or not (self.code and optional_messages(self.rules, self._stated)):
             return self
+        # Stage it only to learn which features fell back and why, so allow states that are too large for a search.
         with sized_for_proofs(), prints_aside():
             staged = self.protocol()
         fallback = (*self._conflict, *staged._conflict)
@@ -206,6 +216,7 @@ class KafkaSource:
             if name not in current_bounds:
                 raise UsageError(f"there is no bound {name!r}", instead=nearest(name, current_bounds))
         size = Bounds(**{**current_bounds, **changes})
+        # Refuse to change a bound that these rules ignore. `owner` names the spec in that error.
         require_use_for([name for name in _find_useless_bounds(size, self.rules) if name in changes], self, owner)
         # A bound that a change of features has left unused goes back to its default.
         default_values = {name: getattr(Bounds(), name) for name in self.rules.unused_bounds}
@@ -262,6 +273,8 @@ class KafkaSource:
         source = self.with_features(changes)
         rules = source.rules
         epoch_fencing = "leader-epoch"
+        # Fencing rejects a request from another leader epoch. If followers learn where to truncate from fetches, and
+        # those are still fenced, it is pointless to relax the fencing of truncation requests.
         is_loosened = rules.truncation_fencing not in (epoch_fencing, self.rules.truncation_fencing)
         if is_loosened and rules.truncates == "on-fetch" and rules.fetch_fencing == epoch_fencing:
             raise UsageError(
@@ -286,6 +299,7 @@ class KafkaSource:
         keeps_user_rule = any(_is_user_code(rule) for name, rule in asdict(self.rules).items() if name not in changes)
         folder = self.folder if keeps_user_rule else Path()
         new_rules = {name: _make_relative_to(folder, rule) for name, rule in changes.items()}
+        # `setting` applies each change to Kafka's rules, or to the user's mechanism that has this feature.
         rules, mechanisms = self.mechanisms.setting(self.rules, new_rules)
         source = replace(self, rules=rules, folder=folder, mechanisms=mechanisms, _stated=self._stated.union(changes))
         # Forget why a feature fell back if it is now set, and add the messages that the new rules switch off.
@@ -294,6 +308,7 @@ class KafkaSource:
         return source.validated() if any(map(_is_user_code, new_rules.values())) else source
 
     def with_bounds_table(self, table: Table) -> KafkaSource:
+        """Apply a spec's table of bounds. Unlike `with_bounds`, report each error at its line, which `blaming` adds."""
         table.want_only(self.bounds())
         size = self.size
         for name in table.values:
@@ -365,6 +380,7 @@ def kafka_source(top: Table) -> KafkaSource:
         raise top.error(f"there is no variant {shown(name)}", VARIANT, instead=nearest(name, NAMED_VARIANTS))
     rules, mechanisms = _parse_rules(top, name)
     stated_features = top.values.get(FEATURES, {})
+    # Note the separate messages that were asked for but that other features rule out, each with the reason.
     fallback = tuple(ruled_out(asdict(named_variant(name)) | stated_features, rules))
     source = KafkaSource(name, rules, folder=_find_user_folder(top), mechanisms=mechanisms)
     return replace(source, _stated=frozenset(stated_features), _conflict=fallback)

@@ -1,10 +1,15 @@
-"""Model-checks each group of topics in each failure scenario, and finds the settings that prevent each loss.
+"""Tells an operator which failures can lose acknowledged records, and which settings would prevent that.
 
-The command calls `assess`. A scenario is checked for Kafka as released, and again with the known bugs fixed, which
-shows what the settings alone allow. Then the bugs are switched on one at a time. The results form a table of `Cell`s.
+Topics with the same durability settings form a group. A scenario is a kind of failure, such as a power loss. `assess`
+fills a table with a `Cell` for each group and scenario. For example, a cell may say that a group with acks=1 loses a
+record in an election. Its `Fix` is the smallest change to stricter settings that is shown to be safe.
 
-A `Decider` answers each question. `_without_search` asks it for a cheap answer only: from earlier evidence, a replay
-or, if allowed, a proof. `Answer._loss` is the counterexample, if any. ELR is eligible leader replicas (KIP-966).
+A `_GroupAssessor` checks three versions of Kafka. "As released" has the release's modelled bugs. With the bugs fixed, a
+loss is due to the settings alone. With one bug at a time, a loss can be blamed on that bug.
+
+Each question becomes a `Spec` (rules and bounds) for the `Decider`, which remembers its answers. Its `decide` may run a
+long search. Its `_without_search` only uses earlier answers, replays known losses and, with `proves`, tries a proof. It
+returns None if those fail. `Answer._loss` is the counterexample, if any. ELR is eligible leader replicas (KIP-966).
 """
 
 from __future__ import annotations
@@ -87,6 +92,7 @@ class BugResult:
             return "current-settings"
         if self.bug.needs_elr:
             return "no-elr"
+        # The search for a fix has either found safe settings, or shown that all stricter settings lose data too.
         if first_cell and first_cell.fix and (first_cell.fix.answer or first_cell.fix.is_conclusive):
             return "stricter-settings" if first_cell.fix.answer else "none"
         return "unknown"
@@ -266,11 +272,13 @@ class _GroupAssessor:
     def decide_cell(
         self, scenario: Scenario, bug: KnownBug | None = None, trial_settings: Durability | None = None
     ) -> Cell:
+        """Check a scenario with all bugs fixed except `bug`. `trial_settings` are a candidate fix to check instead."""
         settings = trial_settings or self.group.settings
         name = f"{bug.name}-bug-{scenario.name}" if bug else scenario.name
         spec = self._name_and_show_spec(
             spec_for(self.release, settings, scenario, bug), name, ", trying a fix" if trial_settings else ""
         )
+        # First try to prove a spec with more failures or bugs, since that one proof would answer several questions.
         covering_spec = None if self.decider._knows(spec) else self._find_covering_spec(settings, scenario, bug)
         answer = (
             self.decider._without_search(replace(covering_spec, name=spec.name), proves=True) if covering_spec else None
@@ -352,6 +360,7 @@ class _GroupAssessor:
         ]
         if trigger_scenario not in safe_scenarios:
             return BugResult(bug, reason=f"{trigger_scenario.name} is not known to be safe without it")
+        # Every scenario includes elections, so a bug that needs nothing else may show in any of them.
         return BugResult(
             bug,
             tuple(
@@ -369,6 +378,8 @@ class _GroupAssessor:
             if cell.answer.verdict is Verdict.HOLDS:
                 yield cell
                 continue
+            # A later scenario is listed only if its loss is not just that of elections, and this bug gets a cheap
+            # answer.
             if scenario is scenarios[0]:
                 cell = self.decide_cell(scenario, bug)
             elif cell._by_elections or not (loss_cell := self._replay_with_bug(scenario, bug)):
@@ -390,6 +401,7 @@ class _GroupAssessor:
         """Look for a fix for each loss. A bug that needs ELR gets none, since turning ELR off is known to avoid it."""
 
         def add_fix(cell: Cell, bug: KnownBug | None = None) -> Cell:
+            # For a bug, only the scenario that triggers it gets a fix.
             if not cell.answer._loss or (bug and (bug.needs_elr or cell.scenario.name != TRIGGERS[bug].scenario)):
                 return cell
             return self.announce(replace(cell, fix=self._find_fix(cell.scenario, bug)), bug)
@@ -423,6 +435,7 @@ class _GroupAssessor:
         for settings in stricter(self.group.settings, self.release):
             if min_isr not in (None, settings.min_isr):
                 continue
+            # Settings that still lose data by elections alone cannot be safe in any scenario.
             if self.cells[_ELECTIONS].answer._loss and self._loses_by_elections(settings):
                 continue
             answer = self.decide_cell(scenario, bug, settings).answer

@@ -1,7 +1,16 @@
-"""Decides for `assessment.py` whether a spec can lose an acknowledged record, by the cheapest method that works.
+"""Decides for `assessment.py` whether a spec (Kafka's rules and bounds) can lose an acknowledged record.
 
-It tries earlier answers, a replay of stored runs, an inductive proof from the model's lemmas, and then a full check. A
-loss is always a counterexample replayed on that spec's rules. "No loss" is always an inductive proof or a complete
+`tidegauge assess` asks many similar questions, so a `Decider` tries the cheapest method first:
+
+    1. An earlier answer. If a spec is safe with two crashes, the same spec with one crash is safe too.
+    2. A replay of runs that are known to lose a record under other settings.
+    3. An inductive proof from the model's lemmas.
+    4. A full check, which may search millions of states.
+
+`decide` goes through all four, and `_without_search` stops after the second or third. Each picks a `_try_…` method,
+which `_run_within_limits` guards against limits and Ctrl-C, and `_run_cached` skips if its answer is on disk.
+
+A loss is always a counterexample replayed on that spec's rules. "No loss" is always an inductive proof or a complete
 search, of that spec or of a spec that only adds crashes, epochs or operations. It also covers the stronger invariants
 `Durability` and `Agreement`, and assumes nothing about unclean stops.
 """
@@ -72,6 +81,7 @@ class Answer:
 
     @property
     def _loss(self) -> Loss | None:
+        """The violated invariant and the steps that lead there, or None if no loss was found."""
         return self._kept or (Loss(self.trace.predicate.name, run_of(self.trace)) if self.trace else None)
 
     def _build_trace(self) -> Trace:
@@ -89,11 +99,13 @@ class Decider:
 
     def __init__(self, options: Options, observer: Observer, *, _reuses: bool = False) -> None:
         self.stopped: Stopped | None = None
+        # the cache on disk
         self._store = options.kept() if _reuses else None
         self._needs_traces = True  # if false, a replay builds only the steps of the model that it tries
         self._options = replace(options, max_states=options.max_states or MOST_STATES, fail_fast=True)
         self._observer = observer
         self._answers: dict[object, Answer] = {}
+        # The cheap attempts that gave no answer, so that `_without_search` does not repeat them.
         self._failed_attempts: set[object] = set()
 
     def decide(self, spec: Spec) -> Answer:
@@ -136,6 +148,7 @@ class Decider:
             if self.stopped is None and (answer := self._run_cached(method, spec)) is not None:
                 return answer
         except KeyboardInterrupt as interruption:
+            # A limit on time or memory is also raised as a `KeyboardInterrupt`.
             if (stopped := reason_of(interruption)) not in _FINAL_STOPS:
                 return Answer(Verdict.INCONCLUSIVE, spec, reason=stopped.text)
             self.stopped = stopped
@@ -148,6 +161,7 @@ class Decider:
         """
         if self._store is None:
             return method(spec)
+        # The runs to replay are part of the key, since a replay that failed may succeed with further runs.
         key = answer_key(replace(spec, name=""), self._options, method.__name__, repr(self._candidate_runs()))
         if (cache_entry := recall(key, self._store)) is not None:
             if not cache_entry:
@@ -157,9 +171,11 @@ class Decider:
                 verdict, spec.changed(ONE_RECORD) if has_one_record else spec, method_name, _kept=loss, _is_cached=True
             )
         answer = method(spec)
+        # The `Trace` object is not cached, so keep the contents of its trace file with the steps.
         if answer and answer.trace and answer._loss:
             answer = replace(answer, _kept=replace(answer._loss, document=to_document(answer.trace, answer.spec)))
         if answer:
+            # The bounds differ only if the loss was found with `ONE_RECORD`.
             remember(key, (answer.verdict, answer.spec.bounds != spec.bounds, answer.method, answer._loss), self._store)
         elif method != self._try_all_methods:
             remember(key, (), self._store)
@@ -180,6 +196,7 @@ class Decider:
         with clock.phase("replaying"):
             trace = replayed(protocol.selecting(spec.invariants, spec.reachable), replicas, runs)
         answer = Answer(Verdict.VIOLATED, spec, "replay", trace) if trace else None
+        # A trace of a partial model cannot be saved, so keep only its steps.
         return replace(answer, trace=None, _kept=answer._loss) if answer and not self._needs_traces else answer
 
     def _try_replay_or_proof(self, spec: Spec) -> Answer | None:
@@ -188,6 +205,8 @@ class Decider:
         """
         if (answer := self._try_replay(spec)) or _is_unprovable(spec):
             return answer
+        # Run a check whose plan has induction as its only entry. The plan returns a limit that it hits, so raise that
+        # here.
         check = BoundedCheck.from_spec(replace(spec, expect={}), self._options, self._options.clock(self._observer))
         if limit := check.run_plan([Row("induction", partial(prove_by_induction, max_rounds=1))]).limit:
             raise limit
@@ -211,6 +230,7 @@ class Decider:
         return None if self.stopped or is_hopeless or would_repeat else self._run_full_check(spec)
 
     def _candidate_runs(self) -> list[Run]:
+        """Return the runs to replay: the shipped ones, then those that searches for earlier questions have found."""
         searched_runs = (
             answer._loss.run for answer in self._answers.values() if answer.method == SEARCH and answer._loss
         )
@@ -242,6 +262,7 @@ def _has_all_runs_of(wide: Spec, narrow: Spec) -> bool:
     """Whether `wide` has every run of `narrow`, because crashes, elections and operations are optional."""
     wide_bounds = wide.all_bounds()
     narrow_bounds = narrow.all_bounds()
+    # `wide` may allow more crashes, losses and epochs. All other bounds must be equal.
     if wide_bounds != {
         **narrow_bounds,
         **{name: max(wide_bounds[name], narrow_bounds[name]) for name in _FAULT_BOUNDS},
@@ -249,6 +270,7 @@ def _has_all_runs_of(wide: Spec, narrow: Spec) -> bool:
         return False
     wide_rules = wide.all_features()
     narrow_rules = narrow.all_features()
+    # The rules must be equal too, except for those about an operation that `narrow` never performs.
     irrelevant = {
         name
         for feature, off, dependents in _OPTIONAL_OPERATIONS

@@ -35,6 +35,9 @@ class Likeness:
     def __init__(self, protocol: Protocol, bounds: Bounds) -> None:
         self.protocol = protocol
         self.bounds = bounds
+        # A model's state is a flat tuple of integers. This maps a path, such as ("replicas", "A", "leader"), to its
+        # index. Kafka numbers its brokers, and `NAMES` has the model's letter for each. `NOBODY` (-1) is any missing
+        # value.
         self._cells = {cell.path.names: cell.number for cell in protocol.cells}
 
     def value(self, state: State, *path: str) -> int:
@@ -64,6 +67,8 @@ class Likeness:
             return replica
         replica_path = ("replicas", NAMES[broker])
         others = [other for other in range(self.bounds.replicas) if other != broker]
+        # Only a leader has these: the first offset of its epoch, its ISR, the ISR that it has asked the controller for,
+        # and each follower's last fetch offset.
         return replica | {
             "epoch_start": value("epoch_start"),
             "isr": self.members(state, *replica_path, "isr"),
@@ -86,23 +91,31 @@ class Likeness:
         ]
 
     def _drop_tolerated(self, state: State, number: int, model: Broker, real: Broker) -> tuple[Broker, Broker]:
-        """Both sides without the accepted differences."""
+        """Return both descriptions of broker `number`, without the four differences that the module's docstring
+        lists.
+        """
         if real["leader"] != number:
+            # Kafka's broker does not lead. Drop the epochs that start at its log's end, and so have no records.
             nonempty_epochs = [entry for entry in real["epoch_cache"] if entry[1] < len(real["log"])]
             real = real | {"epoch_cache": nonempty_epochs}
         elif model["leader"] == number:
+            # It leads on both sides. Clear the fetch offsets outside the ISR that the model has forgotten.
             forgotten_followers = [other for other, offset in model["positions"].items() if offset == NOBODY]
             cleared_positions = {other: NOBODY for other in forgotten_followers if int(other) not in model["isr"]}
             real = real | {"positions": real["positions"] | cleared_positions}
+            # Ignore a request for another ISR that only Kafka has sent, if the controller will refuse it.
             if not model["proposal"] and not self._would_controller_accept(state, number):
                 real = real | {"proposal": []}
+        # Only Kafka's broker knows that nobody leads. Compare just the log's fields, by dropping the model's others.
         if real["leader"] == NOBODY:
             nonempty_epochs = [entry for entry in model["epoch_cache"] if entry[1] < len(model["log"])]
             model = {name: model[name] for name in _LOG_FIELDS} | {"epoch_cache": nonempty_epochs}
         return model, real
 
     def _would_controller_accept(self, state: State, leader: int) -> bool:
-        """The controller would apply a request of this leader."""
+        """Whether this broker agrees with the controller on the leader, epoch and ISR, so that its request would
+        apply.
+        """
         quorum = (self.value(state, "quorum", "leader"), self.value(state, "quorum", "leader_epoch"))
         replica_path = ("replicas", NAMES[leader])
         has_current_isr = self.members(state, *replica_path, "isr") == self.members(state, "quorum", "isr")

@@ -1,8 +1,14 @@
 """Reads one broker's replica of one partition from disk, as Kafka will see it after loading and recovery.
 
-`inventory.py` calls `read_replica` for `tidegauge disk`. Only batch headers are kept, summed up as a `Log`, together
-with the epoch cache and the checkpoints. A `Tail` is the invalid rest of a segment file. The rules follow Kafka's
-LogLoader, LogSegment.recover and LeaderEpochFileCache.
+`tidegauge disk` must know which records a stopped broker will have once it starts, which may be fewer than its files
+hold. Suppose that a crashed broker has segment files for offsets 0-99 and 100-199, and an invalid batch at offset 80.
+If the first file was not yet flushed, Kafka truncates there and deletes the second, so the `Log` ends at 80. After a
+clean shutdown Kafka checks nothing, so the log ends at 200, with a hole from 80 to 100.
+
+`read_replica` is the entry point. It combines the broker's checkpoint files with `read_log`, which sums up the batch
+headers. `loaded_epochs` predicts the epoch cache, Kafka's list of the offsets at which each leader epoch starts. A
+`Tail` is the invalid rest of a segment file. The rules follow Kafka's LogLoader, LogSegment.recover and
+LeaderEpochFileCache.
 """
 
 from __future__ import annotations
@@ -117,9 +123,11 @@ class Replica:
 
     def highest_epoch(self, offset: int) -> int:
         """Return an upper bound on the epoch at an offset below the log end, even if that record is gone."""
+        # Epochs never decrease along a log, so the next surviving batch gives a bound.
         index = bisect_right(self.log.epoch_ends, offset)
         if index < len(self.log.epoch_ends):
             return self.log.epochs[index][0]
+        # No batch follows, so ask the epoch cache about the log's end. If it has no entry, there is no bound.
         end_epochs = (epoch_at(self.epoch_cache, end_offset) for end_offset in (self.log.end - 1, self.log.end))
         return next((epoch for epoch in end_epochs if epoch >= 0), sys.maxsize)
 
@@ -129,6 +137,7 @@ class Replica:
         if self.epoch_cache:
             cache_start = self.epoch_cache[0][1]
         else:
+            # Without a cache, nothing excuses a late start of a log that has batches.
             cache_start = 0 if self.log.epochs else self.log.start
         return max(min(self.log.start, cache_start), self.log_start or 0)
 
@@ -212,6 +221,7 @@ def read_log(
     for number, (base, file) in enumerate(segments):
         next_base = segments[number + 1][0] if number + 1 < len(segments) else None
         tail = scan.read_segment(base, file, checksum)
+        # Kafka notices the damage only after a crash, in a segment that is the last or reaches past the recovery point.
         if tail and recover_from is not None and (next_base is None or next_base > recover_from):
             torn_tail = tail
             break
@@ -230,6 +240,7 @@ def read_log(
         suspect=tuple(scan.suspect),
         corrupt=tuple(corrupt),
         digest=scan.digest,
+        # The first epoch has no predecessor, so the first entry is dropped.
         epoch_ends=(*scan.previous_epoch_ends, scan.last_batch_end)[1:],
         thinned=scan.thinned,
     )
@@ -240,13 +251,16 @@ class _LogScanner:
     """Collects the fields of a `Log`, one segment at a time."""
 
     cleanup: Cleanup
+    # the offset at which the next batch should start
     end: int
     epochs: list[tuple[int, int]] = field(default_factory=list)
     holes: list[tuple[int, int]] = field(default_factory=list)
     suspect: list[tuple[int, int]] = field(default_factory=list)
     disorder: Disorder | None = None
     has_gaps: bool = False
+    # the previous segment ended in invalid bytes
     after_damage: bool = False
+    # the previous segment was a .swap file, the output of compaction
     after_swap: bool = False
     digest: int = 0
     previous_epoch_ends: list[int] = field(default_factory=list)
@@ -258,12 +272,14 @@ class _LogScanner:
         tails: list[Tail] = []
         # A gap after damage is a certain hole, and a gap after a .swap file is the work of compaction.
         is_gap_explained = self.after_damage or self.after_swap
+        # Any other gap between segments is suspect if it reaches beyond where compaction is known to have got.
         if self.cleanup.compacted and not is_gap_explained and base > max(self.end, self.cleanup.cleaned):
             self.suspect.append((self.end, base))
         self._skip_to(base)
         self.after_damage = False
         last_epoch = self.epochs[-1][0] if self.epochs else -1
         for batch in batches(file, tails, checksum):
+            # Most batches just continue the previous one. Any other goes backwards, leaves a gap or starts an epoch.
             if batch.epoch != last_epoch or batch.base_offset != self.end:
                 if self.disorder is None and (batch.epoch < last_epoch or batch.base_offset < self.end):
                     self.disorder = Disorder(file, batch.base_offset, batch.epoch, last_epoch)
@@ -281,6 +297,9 @@ class _LogScanner:
         return tails[0] if tails else None
 
     def _skip_to(self, offset: int) -> None:
+        """Move over missing offsets. They are a hole if they follow damage, or if compaction cannot have removed
+        them.
+        """
         if offset > self.end:
             if self.after_damage or not (self.cleanup.compacted or offset <= self.cleanup.cleaned):
                 self.holes.append((self.end, offset))
@@ -289,7 +308,12 @@ class _LogScanner:
 
 
 def _loaded_segments(folder: Path) -> list[tuple[int, Path]]:
-    """`.swap` files replace the segments that they cover, unless a `.cleaned` file shows that they are incomplete."""
+    """Return the first offset and the file of each segment that Kafka will load.
+
+    Compaction writes `.cleaned` files, renames them to `.swap`, and then replaces the old segments. If it was
+    interrupted, the `.swap` files replace the segments that they cover, unless a `.cleaned` file shows that they are
+    incomplete.
+    """
     names = os.listdir(folder)  # noqa: PTH208  # most files are indexes, and need no Path
     files = [(int(match[1]), match[0]) for match in map(_LOG_FILE.fullmatch, names) if match]
     segments = {base: folder / name for base, name in files if name.endswith(".log")}
@@ -330,6 +354,7 @@ def _recover_epoch_cache(cached: Epochs, recovered: Epochs, log_start: int, log_
     entries: list[tuple[int, int]] = []
     newest_epoch = max((epoch for epoch, _ in cached), default=-1)
     for epoch, start in (*cached, *(entry for entry in recovered if entry[0] > newest_epoch)):
+        # Both epochs and offsets must increase, so a new entry displaces the entries that contradict it.
         while entries and (entries[-1][0] >= epoch or entries[-1][1] >= start):
             entries.pop()
         entries.append((epoch, start))

@@ -1,8 +1,12 @@
-"""Reorders a counterexample so that it postpones nothing that Kafka does at once, and `tidegauge lab` can force it.
+"""Reorders a counterexample so that `tidegauge lab` can make real brokers follow it.
 
-For example, the model may advance the high watermark many steps after a fetch, which no real leader can be made to do.
-A depth-first search looks for an order that obeys Kafka's rules, and the result is replayed in the model. The rules
-were read in Kafka 4.3.1's Partition:
+The model may postpone what Kafka does at once. A trace may say "B fetches, C is fenced, A advances the high watermark",
+but a real leader advances while it serves the fetch. The last two steps must then change places.
+
+`rescheduled` keeps a trace that Kafka can already follow. Otherwise it pools the trace's steps with some extra ones,
+and searches depth first for an order that still violates the property. `_list_next_steps` says what Kafka allows next,
+and `_extend_run` takes a step. States are read as JSON, in which `quorum` is the controller. To shrink or expand is to
+remove or add members of the ISR (in-sync replicas). These rules were read in Kafka 4.3.1's Partition:
 
     - A leader asks to add a follower while serving its fetch, unless its metadata has the follower as fenced.
     - It advances the high watermark only in the events of `_ADVANCING`, and when a fetch offset changes.
@@ -80,15 +84,18 @@ def _add_helper_steps(search: _Search, texts: Sequence[str]) -> Iterator[str]:
         action, arguments = search.parse_step(text)
         nearby_steps = [text]
         if action in SHRINKS:
+            # Kafka would remove every lagging follower, so let those that are to stay fetch before the shrink.
             for name in _find_lagging_followers(state_json, arguments):
                 fetches = ("fetch_nothing_if_matching", "send_fetch", "receive_nothing")
                 nearby_steps[-1:-1] = [f"{fetch}(follower={name}, leader={arguments['leader']})" for fetch in fetches]
         elif action == "propose_expansion":
+            # Kafka asks only while serving an unfenced follower. Offer a fetch first, and lift any fencing meanwhile.
             name = arguments["follower"]
             fetches = ("send_fetch", "fetch_nothing_if_matching", "fetch_unanswered")
             nearby_steps[:0] = [f"{fetch}(follower={name}, leader={arguments['leader']})" for fetch in fetches]
             if name in state_json["quorum"]["fenced"]:
                 nearby_steps = [f"unfence(replica={name})", *nearby_steps, f"fence(replica={name})"]
+        # Models differ in their actions for a fetch, so keep the steps that this one has.
         yield from (step for step in nearby_steps if step in search.steps)
 
 
@@ -121,6 +128,7 @@ class _Search:
         self.trace = trace
         self.steps = {step_text(trace.protocol, step): step for step in trace.protocol.steps}
         self._named: dict[str, fitting.Step] = {}
+        # Only a trace with a shrink needs followers to time out for lagging.
         self._has_lag_timer = any(step.action in SHRINKS for step in trace.steps)
         start: ModelState = to_json(trace.protocol, trace.states[0])
         fenced = frozenset(pair for leader in start["replicas"] for pair in _pair_with_inactive(start, leader))
@@ -132,6 +140,7 @@ class _Search:
         return self._named[text]
 
     def accepts(self, texts: Sequence[str]) -> bool:
+        """Whether Kafka can take the steps in exactly this order, and they end in the violation."""
         run = self._start
         for text in texts:
             if text not in self._list_next_steps(run, [text]):
@@ -174,6 +183,7 @@ class _Search:
                 and expansion in available_steps
             ):
                 optional_steps = [expansion]
+        # If the last event makes a leader advance its high watermark, no unrelated step may come first.
         advance = f"advance_high_watermark(leader={run.advancing})"
         if run.advancing and self._is_enabled(run, advance) and not _is_waiting_for_follower(run, run.advancing):
             return [*optional_steps, advance]
@@ -203,13 +213,16 @@ class _Search:
         metadata_read = metadata.find_metadata_read(
             json_states, [self.parse_step(earlier_text) for earlier_text in texts]
         )
+        # To ask for a follower that it took for fenced, the leader must have read the latest metadata.
         if action == "propose_expansion" and (arguments["leader"], arguments["follower"]) in run.fenced:
             metadata_read = arguments["leader"], len(texts)
         fenced = run.fenced
+        # Replace that leader's view of the fenced brokers by the controller's at the step that it has read up to.
         if metadata_read:
             fenced = frozenset(pair for pair in fenced if pair[0] != metadata_read[0]) | _pair_with_inactive(
                 json_states[metadata_read[1]], metadata_read[0]
             )
+        # The chance to advance the high watermark lasts only until the event that gave it is over.
         advancing = run.advancing if action in _PART_OF_PREVIOUS_EVENT else None
         if action in _ADVANCING or (action in SERVED_FETCHES and _moves_offset(json_states, arguments)):
             advancing = arguments["leader"]
@@ -218,7 +231,12 @@ class _Search:
         return _Run(state, json_states, texts, fenced, caught_up, advancing, is_violated)
 
     def _update_caught_up(self, pairs: _Pairs, step: fitting.Step, state: ModelState) -> _Pairs:
-        """Without the lag timer, having been in the ISR at any time is recent enough."""
+        """Return the (leader, follower) pairs in which the leader counts the follower as recently caught up after a
+        step.
+
+        A served fetch adds a pair. If followers can time out, it must be a fetch at the log's end. A pair ends when the
+        leader asks to remove the follower or starts a new epoch, or when the follower goes down.
+        """
         action, arguments = step
         if action in SERVED_FETCHES:
             leader_state = state["replicas"][arguments["leader"]]
@@ -241,6 +259,7 @@ def _moves_offset(states: Sequence[ModelState], fetch: Mapping[str, Any]) -> boo
 
 
 def _is_waiting_for_follower(run: _Run, leader: str) -> bool:
+    """Whether an unfenced, recently caught-up follower holds back the high watermark, by not having fetched past it."""
     leader_state = run.json_states[-1]["replicas"][leader]
     awaited = (name for pair_leader, name in run.caught_up - run.fenced if pair_leader == leader)
     return any((leader_state["positions"][name] or 0) <= leader_state["high_watermark"] for name in awaited)

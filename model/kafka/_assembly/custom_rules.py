@@ -1,8 +1,15 @@
 """Adapts the Kafka model when a user's function replaces one of its rules, such as the rule for elections.
 
-The shipped actions are tailored to the shipped rules. A custom crash must also be counted against the bounds, a custom
-election rule may need further actions that elect, and a custom ISR update must start a partition epoch.
-`replication.install` and `operations.install` call this module while they assemble a model.
+The shipped actions are tailored to the shipped rules. Suppose that a user's rule elects by the length of the logs. A
+replica may then become electable in a step that holds no election. The partition would stay leaderless, and the check
+would miss every later loss. So this module sees what the rule reads, and adds the action `elect_when_possible`.
+
+`install` adapts crashes and elections. `fit_to_messages` is called later, and deals with delayed messages.
+
+Both change a `Model`, the protocol under construction. It has the spec's choices in `features`, and the actions and
+properties so far in `parts`. `_rule(name)` returns the current function for a rule. A user can name a function in the
+spec, which `is_user_rule` detects, or replace one from an extension that is installed later. To notice the latter, the
+code remembers the rule, and compares it in a callback in `model.deferred`, which runs after all extensions.
 """
 
 from __future__ import annotations
@@ -41,11 +48,13 @@ from tidegauge.model.user_code import definition
 
 
 def install(model: Model) -> None:
+    # These are the spec's choices, together with flags that are derived from them.
     features = model.rules[SELECTED]
     if is_user_rule(features.crash):
         # A rule that does not count its crashes needs no bound `crashes`, and a stated 0 is refused.
         limits = {"limits_crashes": bool(model.bounds.crashes > 0), "limits_losses": features.limits_losses}
         model.replace(model._rule("crash"), _add_crash_counting(model._rule("crash"), **limits))
+    # `succession.follows` is the election rule: whether a replica may lead now that nobody else does.
     model.deferred.append(functools.partial(_add_elections, model, model._rule("succession.follows")))
     if is_user_rule(features.election) and features.restart == "leaves-isr":
         # A rule that elects from the ISR only needs the last member to stay in it, as without the ELR.
@@ -60,6 +69,7 @@ def _add_crash_counting(crash: ActionFunction, *, limits_crashes: bool, limits_l
         logs = [(state.replicas[replica].log, state.replicas[replica].log.length) for replica in state.replicas]
         crashes_left = state.crashes_left
         result = crash.function(state, *parameters, **rules)
+        # If the counter still holds the same expression, the user's function has not counted this crash.
         if limits_crashes and is_same(state.crashes_left, crashes_left):
             require(crashes_left > 0)
             state.crashes_left = crashes_left - 1
@@ -75,7 +85,10 @@ def _add_crash_counting(crash: ActionFunction, *, limits_crashes: bool, limits_l
 
 
 def _combine_with_election(restart: ActionFunction) -> ActionFunction:
-    """A restart that empties the ELR elects a waiting replica in the same change."""
+    """Return an action that runs a custom restart and then elects a leader, in one step.
+
+    A restart may empty the ELR (eligible leader replicas), and thereby let a waiting replica lead at once.
+    """
 
     def choose(state: State, successor: Replica) -> None:
         require(state.quorum.leader == none)
@@ -83,12 +96,14 @@ def _combine_with_election(restart: ActionFunction) -> ActionFunction:
 
     @functools.wraps(restart.function)
     def elects(state: State, successor: Replica, *parameters: Any, **rules: Any) -> None:
-        # The restart alone may require that no election follows.
+        # The restart may require that nobody can be elected afterwards, so give it a rule that elects nobody.
         no_election = {"succession": Succession(lambda *_: as_truth(False), always)}
         with passing(no_election):
             restart.function(state, *parameters, **(rules | no_election if "succession" in rules else rules))
+        # As a handler, the election may overwrite what the restart has assigned.
         run_handler(choose, state, successor)
 
+    # An action's parameters are read from its signature, so declare the restart's own plus the new leader.
     signature = inspect.signature(restart.function)
     state, *others = signature.parameters.values()
     elected = state.replace(name="elected", annotation="Replica")
@@ -103,7 +118,7 @@ def _find_election_inputs(model: Model, *, without_isr: bool) -> set[str] | None
     They are found by staging (symbolically running) an action that only calls the rule. Whether the candidate itself is
     fenced, shutting down or removed does not count as an input. `without_isr` empties the ISR first.
     """
-    watches = []  # one for each time that `is_candidate` is staged
+    watches = []  # for each run of `is_candidate`, a test of whether it read a number or a bound
 
     @action
     def is_candidate(state: State, replica: Replica, *, succession: Succession) -> None:
@@ -115,7 +130,8 @@ def _find_election_inputs(model: Model, *, without_isr: bool) -> set[str] | None
     # This is set if the bounds are symbolic. It builds the same model with concrete bounds.
     if model._with_numbers:
         inputs = _find_election_inputs(model._with_numbers(), without_isr=without_isr)
-        # Other inputs add elections, which is safe at any bounds. Any other answer must not depend on them.
+        # Run the rule with unknown bounds too, to fill `watches`. Unusual inputs only add elections, which is safe at
+        # any bounds. Any other answer must be the same at all bounds.
         Form(model.state(), None, [is_candidate], [], model.domains, model.rules).actions()
         if (without_isr or _are_standard_inputs(inputs)) and any(has_read_bounds() for has_read_bounds in watches):
             raise ModelError(
@@ -125,6 +141,7 @@ def _find_election_inputs(model: Model, *, without_isr: bool) -> set[str] | None
                 instead="Read no log or number in it and copy no whole record, or use a search or a proof with bounds",
             )
         return inputs
+    # The probe has one step for each replica that the rule might elect. Collect the variables that those steps read.
     probe = protocol(
         "kafka", variables=model.state(), actions=[is_candidate], domains=model.domains, mechanisms=model.rules
     )
@@ -137,6 +154,7 @@ def _find_election_inputs(model: Model, *, without_isr: bool) -> set[str] | None
 
 
 def _are_standard_inputs(inputs: set[str] | None) -> bool:
+    """Whether the rule reads only the controller's ISR, eligible replicas and last known leader."""
     variables = {path.partition("[")[0] for path in inputs or ()}
     return variables <= {"quorum.isr", "quorum.eligible", "quorum.last_leader"}
 
@@ -144,12 +162,14 @@ def _are_standard_inputs(inputs: set[str] | None) -> bool:
 def _add_optional(model: Model, *actions: ActionFunction) -> None:
     """Add the actions that the model lacks. None of the actions is reported if it is never enabled."""
     missing = [new_action for new_action in actions if name_of(new_action) not in map(name_of, model.parts)]
+    # Treat them as if the spec made no assumption about how carefully the cluster is operated.
     features = model.rules[SELECTED].changed({"has_clauses": False})  # as for the user's own actions
     model.add(*(with_keywords(new_action, features) for new_action in missing))
     model.optional.update(map(name_of, actions))
 
 
 def _add_elections(model: Model, original: object) -> None:
+    """Add the elections that custom rules need. `original` is the election rule before any extension replaced it."""
     features = model.features
     is_replaced = model._rule("succession.follows") is not original
     if features.controller != "kraft":
@@ -163,6 +183,7 @@ def _add_elections(model: Model, original: object) -> None:
     if is_replaced or is_user_rule(features.election):
         if is_replaced or not _are_standard_inputs(_find_election_inputs(model, without_isr=False)):
             _add_optional(model, unfence_and_elect_another, elect_when_possible)
+        # A broker's registration after an unclean stop, or a reassignment, may also make a replica electable.
         if "register_uncleanly" in map(name_of, model.parts):
             _add_optional(model, register_uncleanly_and_elect)
         if features.reassignment != "none":
@@ -177,6 +198,7 @@ def _add_elections(model: Model, original: object) -> None:
 def fit_to_messages(model: Model) -> None:
     """Once all extensions are installed, adapt custom rules to delayed messages, or refuse the combination."""
     features = model.features
+    # Remember the present rules for writing the controller's ISR and for refusing a stale fetch.
     store = model._rule("membership.store")
     fetch_fencing = model._rule("fetch_fencing")
 
@@ -193,6 +215,8 @@ def fit_to_messages(model: Model) -> None:
 
     def check_fetches() -> None:
         if features.fetch_requests == "may-be-late":
+            # If the spec itself names a custom rule, there is no shipped one to compare with, and None forces the
+            # refusal.
             fencing = None if is_user_rule(features.fetch_fencing) else fetch_fencing
             refuse_bypassed("fetch_requests=may-be-late", "fetch_fencing", fencing)
             refuse_bypassed("fetch_requests=may-be-late", "positions.fetched", fetched)

@@ -1,8 +1,12 @@
 """Adds the core of Kafka's replication to an empty `Model`: variables, rules, actions and properties.
 
-The features that a spec selects decide which of them are added. A rule is a function that users can replace, such as
-the condition for a commit. This module is installed first. Storage and clients build on it, and `operations` then adds
-the delayed messages.
+A spec describes a version of Kafka by switches, called features, and gets only the parts that those need. For example,
+`crash = "none"` gives a model without actions for crashing and restarting. `install` runs first when a model is built.
+Storage, clients and delayed messages are added on top of it.
+
+A `Model` is the protocol under construction. `model.add` appends actions, properties and lemmas (helper invariants for
+proofs). `model.provide` registers rules by name. A rule is a function that actions call and users can replace, such as
+the condition for a commit. Each `of_…(features)` yields the actions or lemmas on one topic that suit the features.
 """
 
 from __future__ import annotations
@@ -38,16 +42,20 @@ def install(model: Model) -> None:
     _provide_rules(model, features)
     _add_actions(model, features)
     custom_rules.install(model)
+    # These are the lemmas about the controller.
     model.add(*of_controller(features))
     # The ledger is the history of acknowledged and committed records, which the invariants read.
     ledger.install(model)
+    # Add the lemmas about brokers, the checks of the model's own behaviour, and the safety invariants.
     model.add(*of_brokers(features), *checks(features), *invariants.invariants(features))
     if features.uses_epoch_caches and features.acks != "unobserved":
         # These two invariants are added only if a spec selects them.
         model._on_request = {invariant.name: [invariant] for invariant in (invariants.durability, invariants.agreement)}
+    # Add the properties which say that the partition recovers once failures stop.
     model.add(*liveness.quiet_invariants(features), liveness.quiet_with_a_record, liveness.no_epoch_left)
     model.add(*liveness.liveness_properties(features))
     lemmas.install(model)
+    # Reductions make a search smaller without changing its verdict.
     reductions.install(model)
 
 
@@ -68,6 +76,8 @@ def _provide_rules(model: Model, features: Selected) -> None:
     def parts_of(bundle: str) -> dict[str, Any]:
         return {name.partition(".")[2]: rule for name, rule in shipped.items() if name.startswith(f"{bundle}.")}
 
+    # Related rules are grouped. `Brokers` says whether a broker is up and may act, `Membership` how the ISR changes,
+    # `Succession` who may be elected, and `Commitment` when the high watermark may advance.
     model.provide(
         **{name: rule for name, rule in shipped.items() if "." not in name and name != "asks"},
         **{name: chosen[name] for name in ("truncation_fencing", "recovery", "checkpoint")},
@@ -78,6 +88,7 @@ def _provide_rules(model: Model, features: Selected) -> None:
         flushing=features.flush != "never",
     )
     if features.uses_epoch_caches:
+        # Followers truncate by leader epochs, and a leader tracks their fetch offsets (`positions`).
         model.provide(truncation_policy=load_policy(features.truncation), asks=shipped["asks"])
         model.provide(positions=chosen["positions"], epoch_cache=chosen["epoch_cache"])
     else:
@@ -91,6 +102,9 @@ def _add_actions(model: Model, features: Selected) -> None:
         model.add(*(with_keywords(shipped_action, features) for shipped_action in shipped))
 
     def add_chosen(name: str) -> None:
+        """Add the action that the feature `name` selects. Register it as a rule too, so that it can be found by
+        that name.
+        """
         action = features.chosen[name]
         model.provide(**{name: action if is_user_rule(getattr(features, name)) else with_keywords(action, features)})
         model.add(model._rule(name))
@@ -98,6 +112,7 @@ def _add_actions(model: Model, features: Selected) -> None:
     add(*actions.of_controller(features), *actions.of_leader(features), *actions.of_follower(features))
     if features.crash != "none":
         add_chosen("crash")
+        # Under KRaft, the shipped restart consists of the actions by which a broker registers with the controller.
         if features.controller == "kraft" and not is_user_rule(features.restart):
             add(*actions.of_registration(features))
         else:

@@ -1,12 +1,18 @@
-"""The records, maps and sequences that a model's functions see while they are staged (run once for all states).
+"""The records, maps and sequences through which a model's functions read and change `state`.
 
-A value is flattened into scalars, called leaves, each of which holds an expression. The classes here are views of the
-leaves of a `Source`, from the position `_base` on. A sequence has its length as its first leaf, followed by a fixed
-number of slots. `staging` calls `view` to make the `state` argument, and all other views are reached from there.
+Those functions are staged: they run once, on expressions instead of values, to yield formulas for all states. So
+`state.nodes[state.leader]` cannot look anything up. It gives "node A if the leader is A, else node B if …", which is
+built with `ex.choose(test, then, otherwise)`.
 
-A key or an offset may depend on the state. `state.nodes[state.leader]` then reads as "node A if the leader is A, else
-node B if …". An error that occurs in some states only, such as popping from an empty sequence, is not raised. It is
-registered with its condition, by `forbid(leaf, Clash(...))`.
+The state is a flat array of expressions, called leaves. A `Source` is such an array, with `load(i)` and `store(i, x)`,
+and `Computed` is one for a temporary value. A container is only a window on a source: it starts at index `_base`, and
+its type, `_domain`, gives the layout. For example, a sequence of up to two numbers is [length, slot 0, slot 1].
+`append(7)` stores "7 if length == i, else the old value" in each slot i, and then length + 1. `view` makes the window
+for a type, and the `lift…` functions convert a user's value to expressions.
+
+An error that occurs in some states only, such as popping from an empty sequence, cannot be raised here. Instead,
+`forbid(leaf, Clash(expr, value, text))` makes the step an error in the states where `expr == value`. The variable's
+name completes the text.
 """
 
 from __future__ import annotations
@@ -135,7 +141,8 @@ class MapValue(Composite):
     def get(self, key: object, default: object) -> Value:
         """The entry, or `default` where the map does not have the key."""
         entry_domain = self._domain.value
-        # If the conversion could confuse none with a number, a `Choice` keeps the two cases apart.
+        # None is stored as an integer, which a real number may equal: the default may be -1 where entries are optional.
+        # A `Choice` then remembers whether the entry or the default was taken, to keep the two apart.
         if isinstance(entry_domain, Scalar) and clashes_of(default, entry_domain):
             stored_value = view(entry_domain, *self._locate_entry(key, lambda _: lowest(entry_domain)))
             has_key = full_set(self._domain.key).has(key).expr
@@ -164,6 +171,8 @@ class MapValue(Composite):
         domain = self._domain
         entry_width = width(self._domain.value)
         index = lift_key(key, domain.key)
+        # A constant key has a fixed position. For any other, list each entry with the condition that the key selects
+        # it.
         if index.is_constant and domain.key.low <= index.value <= domain.key.high:
             return self._source, self._base + (index.value - domain.key.low) * entry_width
         candidates = tuple(
@@ -253,6 +262,7 @@ class SequenceValue(Composite, Generic[Element]):
         leaves = zip(
             converted(element, self._domain.element), leaves_of(self._domain.element), slot_leaves, strict=True
         )
+        # A slot's type may allow none, to fill unused slots. Demand that a real element is within the declared type.
         for (expr, _), declared, slot in leaves:
             if declared.domain != slot.domain:  # only an unused slot may hold none for an individual
                 self._source.rely_on(expr, declared.domain, "the appended value")
@@ -282,6 +292,7 @@ class SequenceValue(Composite, Generic[Element]):
             stays = ex.less(ex.constant(leaf // slot_width), index.expr)
             self._source.store(self._base + 1 + leaf, ex.choose(stays, old_leaves[leaf], old_leaves[leaf + slot_width]))
         self._source.store(self._base, (length - 1).expr)
+        # Tell the running action that this length is the result of a pop.
         popped().append(self.length.expr)
         return element
 
@@ -366,6 +377,7 @@ class SequenceValue(Composite, Generic[Element]):
         """Keep the elements below offset `to`; there need not be others. A negative offset is a model error."""
         kept_count = lift(to, length_domain(self._domain))
         unused = [lowest(leaf.domain) for leaf in leaves_of(self._domain.slot)]
+        # Reset the dropped slots, so that equal sequences have equal leaves.
         for offset in self.offsets:
             stays = ex.less(ex.constant(offset), kept_count)
             base = self._slot_base(offset)
@@ -380,6 +392,7 @@ class SequenceValue(Composite, Generic[Element]):
         return self._base + 1 + offset * width(self._domain.slot)
 
     def _locate_slot(self, offset: object) -> tuple[Source, int]:
+        """Return the source and the first leaf of the slot at an offset, which may depend on the state."""
         index = lift(offset, length_domain(self._domain))
         if index.is_constant and 0 <= index.value < self.capacity:
             return self._source, self._slot_base(index.value)

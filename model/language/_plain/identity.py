@@ -1,11 +1,15 @@
-"""Catches `is` and `case None` on symbolic values, in users' files that are not rewritten as plain Python.
+"""Catches `is` and `case None` where they would silently give the wrong answer in a user's model.
 
-A model's functions run on symbolic values, so `state.leader is None` is always false, even for the states that have no
-leader. `is` cannot be overloaded. So `compiling` calls `instrument_identity_tests`, which wraps the operands of each
-such test. The test keeps Python's result, but raises an error if two different objects may stand for the same value.
+A model's functions run on placeholder objects that stand for a variable's value in every state. So `state.leader is
+None` is always false, even for states without a leader. The user should get an error that advises `== none`, but `is`
+cannot be overloaded. (Files that are rewritten as plain Python do not come here.)
 
-Code such as `best = None` followed by `if best is None` uses None as a sentinel, and is probably right. To recognise
-it, assignments to locals are instrumented too, and such a test gets only a warning.
+So before a file is compiled, `instrument_identity_tests` turns `a is b` into a comparison of two `_Operand`s. When that
+runs, it calls `_check_identity_test`, and then gives Python's usual result.
+
+Code such as `best = None` followed by `if best is None` is probably right, and gets only a warning. There are two signs
+of it. `has_sentinel` says that the source sets the name to None, True or False somewhere. The stronger `has_held_none`
+says that the local really was None at run time, for which assignments are instrumented too.
 """
 
 from __future__ import annotations
@@ -66,6 +70,8 @@ def _check_identity_test(lhs: _Operand, rhs: _Operand) -> None:
     has_sentinel = lhs.has_sentinel or rhs.has_sentinel
     for value, local, counterpart in ((lhs.value, lhs.local, rhs.value), (rhs.value, rhs.local, lhs.value)):
         means_unset = counterpart is None and local is not None and local.has_held_none  # for "no value yet"
+        # If `==` could be true where `is` is false, that is an error unless the variable is used as a sentinel. Failing
+        # that, warn if a number that may be negative is tested for None, since none computes as -1.
         if _may_equal(value, none if counterpart is None else counterpart):
             if not (means_unset or (has_sentinel and isinstance(counterpart, bool | None))):
                 raise ModelError(
@@ -142,6 +148,7 @@ def instrument_identity_tests(tree: ast.Module, namespace: dict[str, Any]) -> as
     The copy is made without recursion, since a generated condition may be thousands of levels deep.
     """
     nodes = list(ast.walk(tree))
+    # Find the names under which the file may call `operator.is_`, and leave a file without identity tests alone.
     operator_names = {"is_", "is_not"}
     operator_names |= {
         candidate.asname
@@ -195,6 +202,9 @@ class _Scope:
     subject: str = ""
 
     def enter(self, node: Any) -> _Scope:
+        """Return the scope for a node's children. A function, class or comprehension gets histories for its own
+        locals.
+        """
         if isinstance(node, ast.Match):
             return replace(self, subject=_get_variable_name(node.subject))
         if not isinstance(node, _SCOPES):
@@ -213,6 +223,7 @@ class _Scope:
         ):
             targets = statement.targets if isinstance(statement, ast.Assign) else [statement.target]
             bindings += [(target.id, statement.value) for target in targets if isinstance(target, ast.Name)]
+        # Keep the names that are given the literal None, True or False. The 0 rejects nodes that have no value.
         sentinel_names = {name for name, value in bindings if isinstance(getattr(value, "value", 0), bool | None)}
         return replace(
             self,
@@ -221,6 +232,7 @@ class _Scope:
         )
 
     def instrument(self, node: ast.AST) -> ast.AST:
+        """Return the replacement for one node, whose children have already been replaced."""
         match node:
             case ast.Compare(ops=ops) if any(isinstance(op, ast.Is | ast.IsNot) for op in ops):
                 node.left, *node.comparators = map(self._wrap_operand, (node.left, *node.comparators), (None, *ops))
@@ -229,6 +241,7 @@ class _Scope:
                 pattern_class = _SingletonPattern("", (), {"value": value, "subject": self._get_history(self.subject)})
                 return ast.copy_location(ast.MatchClass(self._inject_global(pattern_class), [], [], []), node)
             case ast.Assign() | ast.AnnAssign(value=ast.expr()):
+                # After `x = …`, call `note(x)` on the history of x, to record whether it is None.
                 targets = node.targets if isinstance(node, ast.Assign) else [node.target]
                 names = _list_bound_names(ast.Tuple([*targets]))  # a := in the value may not have run
                 histories = ((self.variables.get(name), ast.Name(name, ast.Load())) for name in names)
@@ -253,6 +266,9 @@ class _Scope:
         return ast.Call(self._inject_global(function), list(arguments), [])
 
     def _inject_global(self, value: object) -> ast.expr:
+        """Return an expression for an object. A syntax tree can hold only literals, so the object becomes a new
+        global.
+        """
         name = f"__identity_{len(self.namespace)}__"
         self.namespace[name] = value
         return ast.Name(name, ast.Load())
