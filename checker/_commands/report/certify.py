@@ -1,8 +1,14 @@
-"""The text report and the JSON document of `tidegauge certify`, which proves invariants by induction.
+"""Tells the user whether `tidegauge certify` has proved their invariants, and if not, what to try next.
 
-A `Certification` has a status for each claim (an invariant or a lemma). Its `any_size` names the bounds that the proof
-leaves arbitrary, `_design` has the caveats about the user's code, and `_review` explains a failure. A failed proof is
-not a violation, so the report then gives the command that searches for a real counterexample.
+The proof is by induction: the invariants and their helper lemmas (together, the claims) hold initially, and every step
+preserves them. It can fail because the design has a bug, or merely because a lemma is missing. A small search then
+tries to tell which. For example, if that search violates `Durability`, the report says "NOT PROVED", shows the steps,
+and ends with a `tidegauge check … --invariant Durability` command to copy.
+
+`certify_report` writes the text, `certification_document` the JSON, and `check_command` that command. All read a
+`Certification`, which has a status for each claim. Its `counterexample` is only the step on which the proof failed,
+from a state that may be unreachable. Its `any_size` names the bounds, such as the log's length, that `--all-sizes`
+leaves arbitrary. Its `_design` supplies sentences on what the model assumes or leaves out.
 """
 
 from __future__ import annotations
@@ -52,6 +58,7 @@ CERTIFICATION: Final = "tidegauge/certification/1"
 def certify_report(
     found: Certification, width: int, every_lemma: bool = False, *, _short: bool = False
 ) -> Iterator[Line]:
+    """Yield the headline, a table of facts, each invariant's status, and then the reason for a failure."""
     yield from wrapped(_format_headline(found), width, Style.GOOD if found.is_proved else Style.WARNING)
     for name, steps in _expected_violations(found).items():
         yield from wrapped(f"This is expected: the spec records a {steps}-step counterexample to {name}.", width)
@@ -59,6 +66,7 @@ def certify_report(
     yield from _format_summary(found, width, _short)
     yield BLANK
     yield from _format_claims(found.invariants, width)
+    # Warn where a proved invariant leaves out cases that a stronger invariant would cover.
     for invariant in (invariant for invariant in found.invariants if invariant.is_proved):
         text = found._design.text(CaveatKind.SKIPS, name=invariant.name)
         yield from wrapped(text and f"{invariant.name} {text}.", width, Style.WARNING, "  ")
@@ -69,6 +77,8 @@ def certify_report(
         claim = trace.predicate.name if is_refuted else f"The lemma {found.cause}"
         yield from (BLANK, *wrapped(f"{claim} is false after these steps:", width, Style.HEADING))
         yield from (trace_line for trace_line in tell_briefly(trace, width) if trace_line != BLANK)
+    # Unless an invariant is really false, help to repair the proof: with the advice on which lemma to write next
+    # (`_review`), or else with the failing step.
     if found._review and not is_refuted:
         yield from (BLANK, *review_lines(found._review, width))
     elif found.counterexample and not is_refuted:
@@ -76,6 +86,7 @@ def certify_report(
     unproved = [lemma for lemma in found.lemmas if not lemma.is_proved]
     if found.any_size:  # the others were only given up with these
         unproved = [lemma for lemma in unproved if lemma.reason or lemma.status is not Status.UNKNOWN]
+    # List all lemmas on request. Otherwise list the unproved ones, unless a violation or advice was shown above.
     if every_lemma and found.lemmas:
         yield from (BLANK, line("Lemmas", Style.HEADING))
         for lemma in found.lemmas:
@@ -85,6 +96,7 @@ def certify_report(
         yield from (BLANK, line("Lemmas that are not proved", Style.HEADING), *_format_claims(unproved, width))
     if not found.is_proved:
         yield from _suggest_next_step(found, width)
+    # Lemmas that the checker found by itself are offered as Python source.
     if found.suggestion:
         yield from (BLANK, *suggestion_lines(found.suggestion, width))
 
@@ -116,23 +128,29 @@ def _format_headline(proof: Certification) -> str:
         untested = f"Whether every action can run is not known: {proof.stopped.text}." if proof.stopped else ""
         return " ".join(filter(None, (proved, proof._design.caveat, *caveats, untested)))
     for claim in (claim for claim in proof.invariants if claim.trace):
+        # Name the small search's bounds, unless the violation was found only at the proof's own (`_is_deep`).
         where = bounds_text(proof.search.spec if proof.search and not proof._is_deep else proof.spec)
         return f"NOT PROVED: {proof.spec.name}. {claim.name} is false{f' with {where}' if where else ''}."
+    # If every invariant is proved, what failed is the side condition that no variable leaves its declared range.
     what = f"of {names}" if proof.unproved else "that every value stays in its domain"
     stopped = f": {proof.stopped.text}" if proof.stopped else ""
     return f"NOT PROVED: {proof.spec.name}. No inductive proof {what} was found{sizes}{stopped}."
 
 
 def _format_summary(proof: Certification, width: int, short: bool) -> Iterator[Line]:
+    """Yield the table under the headline: which model was checked, how far the proof got, and how long it took."""
     spec = proof.spec
     search = proof.search
     is_brief = short and proof.is_proved
     yield from labelled("rules", "" if is_brief else spec.title, width)
     yield from labelled("built on" if spec.built_on else "changed", rules_text(spec), width)
+    # Say where the model takes several of Kafka's steps as one, which can hide a bug.
     yield from labelled("merges", proof._design.text(CaveatKind.MERGES), width)
+    # After a success, the assumptions are already in the headline.
     yield from labelled("assumes", "" if proof.is_proved else proof._design.text(CaveatKind.ASSUMES), width)
     yield from labelled("bounds", sizes_text(spec, proof.any_size), width)
     yield from labelled("warning", " ".join(proof._warnings), width, Style.WARNING)
+    # Say what the user's code changes, and what it rules out on purpose.
     yield from labelled(proof._design.subject, proof._design.intended, width)
     if proof.steps and not is_brief:
         proved = sum(lemma.is_proved for lemma in proof.lemmas)
@@ -150,6 +168,7 @@ def _format_summary(proof: Certification, width: int, short: bool) -> Iterator[L
         # `in_domains` says that no step is able to put a variable out of its range, which the induction relies on.
         yield from labelled("domains", "no value leaves its domain" if proof.in_domains else "not proved", width)
     elif proof.obstacle:
+        # A proof for all sizes says here why it could not show that variables stay in range.
         yield from labelled("domains", proof.obstacle, width)
     if search:
         extent = f"{count_text(search.states, 'states')}, {'complete' if search.complete else 'not complete'}"
@@ -186,7 +205,9 @@ def _describe_status(claim: Claim) -> str:
 
 
 def _is_only_liveness(proof: Certification) -> bool:
-    is_untried = proof.any_size and not (proof.counterexample or proof.obstacle or proof.stopped)  # it had no goal
+    """Return whether all that is unproved is liveness ("eventually …"), which induction cannot decide."""
+    # nothing to prove
+    is_untried = proof.any_size and not (proof.counterexample or proof.obstacle or proof.stopped)
     return bool(proof.in_domains or is_untried) and {claim.status for claim in proof.unproved} == {Status.LIVENESS}
 
 
@@ -212,13 +233,15 @@ def _suggest_next_step(proof: Certification, width: int) -> Iterator[Line]:
 
 
 def check_command(found: Certification) -> str:
-    """The search for a real counterexample: at the small bounds if one is known there or no search fits the proof's.
-    Empty if everything is proved, or if the protocol has no spec file."""
+    """Return the shell command that searches for a real counterexample, or "" if all is proved or there is no spec
+    file.
+    """
     if found.is_proved or found.spec.written_source is None:
         return ""
     refuted = [claim for claim in found.invariants if claim.trace]
-    # `search` is the small search that follows a failed proof. `searchable` says that a state at the proof's bounds
-    # fits a search, and `_is_deep` that an invariant is false at those bounds but beyond the small search.
+    # Choose the bounds. Take those of the small search if it found a violation, or if a state at the proof's bounds is
+    # too large to store (not `searchable`). But a violation that the small search missed (`_is_deep`) needs the
+    # proof's.
     spec = found.search.spec if found.search and (refuted or not found.searchable) else found.spec
     spec = found.spec if found._is_deep and found.searchable else spec
     is_shipped = (
@@ -226,22 +249,25 @@ def check_command(found: Certification) -> str:
     )
     words = ["tidegauge", "check", spec.name if is_shipped else str(spec.path)]
     file_bounds = found.spec.written_source.bounds()
-    is_custom = PROTOCOL in spec.model_document()
-    too_large: tuple[str, ...] = ()
+    is_user_protocol = PROTOCOL in spec.model_document()
+    omitted_bounds: tuple[str, ...] = ()
     if _is_only_liveness(found):  # liveness needs every state in memory
-        too_large = (*SIZES, *COUNTS)
+        # So leave the sizes and the numbers of faults as the spec file has them.
+        omitted_bounds = (*SIZES, *COUNTS)
+    # Add an option for each bound, and then for each rule, that differs from the spec file.
     if found.search or found.searchable:
         for name, value in spec.used_bounds().items():
-            if value != file_bounds.get(name) and name not in too_large:
-                words += ["--set", f"{name}={value}"] if is_custom else [option_of(name), str(value)]
+            if value != file_bounds.get(name) and name not in omitted_bounds:
+                words += ["--set", f"{name}={value}"] if is_user_protocol else [option_of(name), str(value)]
     for name, rule in spec.changed_features.items():
         words += ["--set", f"{name}={rule}"]
     for claim in refuted or found.unproved:
         words += ["--invariant", claim.name]
+    # For a violation beyond the small search, suggest sampling.
     if found._is_deep:
         return shlex.join([*words, "--method", "quick"])
-    is_live = any(claim.status is Status.LIVENESS for claim in found.invariants)
-    return shlex.join(words if is_live else [*words, "--fail-fast"])
+    has_liveness = any(claim.status is Status.LIVENESS for claim in found.invariants)
+    return shlex.join(words if has_liveness else [*words, "--fail-fast"])
 
 
 def certification_document(found: Certification) -> dict[str, Any]:

@@ -1,12 +1,18 @@
-"""Retries the failed induction of a user's edited state machine, with auxiliary lemmas and history variables.
+"""Rescues the failed proof of a user's edited Kafka model, by guessing the helper invariants (lemmas) that it lacks.
 
-The shipped lemmas say nothing about a message or variable that the user has added. This module guesses lemmas about
-those additions from templates. It can also add history variables, which record facts about past epochs for the lemmas
-to use. The plans try both before the lemma learner (`learning.py`), which costs more.
+Suppose that a user adds a message that carries a high watermark. No shipped lemma mentions that message, so induction
+must allow for any number in it, and fails even if the design is right. This module fills in templates of lemmas about
+such additions, selects those that the proof needs, and proves again. Some lemmas need history variables, which only
+record facts about past leader epochs. Guessed lemmas and history variables are both called auxiliaries here.
 
-Neither kind of auxiliary is trusted. The induction checker proves the `augmented` check, which is the same question
-with the auxiliaries added. It then verifies that the proof carries over to the machine without them. `max_queries`
-limits the questions to the SAT solver, of which a hard one counts several times.
+The entry points differ in what they add: `guess_lemmas` adds guesses, `prove_with_history` the history,
+`guess_with_history` both, and `reuse_auxiliaries` whatever worked at other bounds. All lead to `_prove_and_transfer`,
+which verifies the additions, so a wrong guess only costs time. `max_queries` limits the questions to the SAT solver, of
+which a hard one counts several times.
+
+A `BoundedCheck` is the work in progress on one model at fixed sizes, and `augmented` is a second one whose model has
+the auxiliaries. `check.compute_once(f)` memoises `f(check)`, which is how strategies share a prover or a random search.
+A certificate is the prover's result, with the `names` of what it has proved.
 """
 
 from __future__ import annotations
@@ -70,6 +76,7 @@ def guess_lemmas(check: BoundedCheck, max_queries: int) -> Iterator[Evidence]:
 
 def guess_with_history(check: BoundedCheck, max_queries: int) -> Iterator[Evidence]:
     """Add the history, and guess which facts about it the new messages and variables state."""
+    # Give up quietly if the model or the solver refuses these bounds once the history is added.
     with suppress(*BOUNDS_ERRORS):
         yield from prove_with_history(check)
         if check.invariants_to_prove:
@@ -79,6 +86,7 @@ def guess_with_history(check: BoundedCheck, max_queries: int) -> Iterator[Eviden
 def reuse_auxiliaries(check: BoundedCheck) -> Iterator[Evidence]:
     """Try the auxiliaries that have proved the same machine at other bounds."""
     assert check.earlier_notes is not None
+    # The earlier proof has noted what it added (`aids`), and the number of its added lemmas (`learned`).
     auxiliaries = check.earlier_notes.aids
     return _prove_and_transfer(check, _augment(check, auxiliaries), auxiliaries, check.earlier_notes.learned)
 
@@ -104,12 +112,16 @@ def _augment_with_history(check: BoundedCheck) -> BoundedCheck:
 def _augment(check: BoundedCheck, auxiliaries: Aids) -> BoundedCheck:
     """Build the same check with these auxiliaries. It serves only for proofs, so no search or trace contains them."""
     assert check.spec is not None
+    # `window` gives any unlimited bound a finite value.
     spec = add_auxiliaries(check.spec.window(), auxiliaries)
+    # Translate the model to formulas. Allow large states, and send the model's own prints to standard error.
     with check.clock.phase("staging"), sized_for_proofs(), prints_aside():
         full_protocol = spec.full_protocol()
+        # Keep the same invariants, and drop the conditions to reach and the liveness properties.
         protocol = replace(full_protocol, invariants=check.protocol.invariants, witnesses=(), progress=())
         _ = full_protocol.lemmas  # build the lemmas now, within this `with` block
     augmented = BoundedCheck(protocol, full_protocol, spec, check.options, check.clock, needs_proof=True)
+    # Aim the new check's prover at the invariants that are still open, or at all if none is.
     augmented.compute_once(InductionAttempt).goals = check.invariants_to_prove or check.protocol.invariants
     return augmented
 
@@ -121,6 +133,7 @@ def _prove_and_transfer(
     from tidegauge.checker._core.prove.induction import erase_history
 
     goals = check.invariants_to_prove
+    # This runs the induction, unless it has already run.
     augmented_proof = latest_certificate(augmented)
     if augmented_proof is None or any(goal.name not in augmented_proof.names for goal in goals):
         return
@@ -129,6 +142,7 @@ def _prove_and_transfer(
         predicates = (*goals, *check.compute_once(ActionCoverage).dead_action_goals, *check.full_protocol.lemmas)
         certificate = erase_history(check.full_protocol, augmented.full_protocol, augmented_proof, predicates)
     if certificate and all(goal.name in certificate.names for goal in goals):
+        # Store the proof where the lemma learner keeps its own, and note the additions for the report and for reuse.
         check.compute_once(LemmaLearning).certificate = certificate
         check.update_notes(learned=lemma_count, guesses=auxiliaries.guesses, has_history=auxiliaries.has_history)
         yield InductiveProof.of(certificate, check.full_protocol, check.spec)
@@ -160,7 +174,7 @@ def _select_guesses(
 ) -> GuessedLemmas:
     """Select the guesses that the goals need, within the budget.
 
-    If the walks have begun, they continue each time that the work doubles. Their counterexample ends the selection.
+    `walks` is the random search for a bug. If it finds one (`walks.trace`), no proof exists, and the selection ends.
     """
     from tidegauge.checker._core.prove.circuit import TooWide
     from tidegauge.checker._heuristics.learn.batch_circuit import GaveUp
@@ -169,12 +183,13 @@ def _select_guesses(
     queries_used = 0
 
     def charge_budget(amount: int) -> None:
+        """Count the solver's queries, and abort at the time limit, on Ctrl-C, beyond the budget or at a bug."""
         nonlocal queries_used
         queries_used += amount
         want_time()
         if check.clock.observer.interrupted():
             raise LimitReached(Stopped.INTERRUPTED, "guessing lemmas")
-        # The bit length grows whenever the count passes a power of two.
+        # If the walks have begun, give them another turn whenever the count passes a power of two.
         if walks.turns and queries_used.bit_length() > (queries_used - amount).bit_length():
             walks.advance(_WALK_STATES_PER_QUERY << queries_used.bit_length())
             check.clock.observer.phase("guessing lemmas")
@@ -188,6 +203,7 @@ def _select_guesses(
     open_goals = [goal for goal in goals if goal.name not in certificate.names]
     # Unedited actions preserve the shipped lemmas, unless the user has redefined a term that those lemmas use.
     edited_actions = edits.actions() if has_history and not check.full_protocol._terms else None
+    # An abort, or a number with too many values for the SAT encoding (`TooWide`), leads to the empty result below.
     with suppress(GaveUp, TooWide), check.clock.phase("guessing lemmas"), sized_for_proofs(), prints_aside():
         selection = select_guesses(
             check.full_protocol,

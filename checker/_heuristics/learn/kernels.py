@@ -1,16 +1,19 @@
-"""The lemma learner's inner loops, written in a subset of Python that is translated to LLVM IR.
+"""The inner loops that help to guess a proof's missing lemmas, by evaluating conditions in 256 states at once.
 
-`BatchCircuit.call_kernel` calls each loop by its name. The loops interpret a Boolean circuit, so one compilation serves
-every protocol. Arrays are passed as addresses:
+A good lemma is true in all sampled reachable states, and false in the states from which the proof fails
+(counterexamples to induction, or CTIs). To find one, `sweep` samples states by random walks, and `novel` picks the
+samples that show something new. `scatter` varies a few CTIs into many, and `extend` scores conditions that tell CTIs
+from samples. `on_table` and `on_state` just evaluate conditions, and `below` finds the gates that those need.
 
-- `values` has a block of 256 bits for each gate. Each bit position, or lane, belongs to a different state.
-- `code` has rows of four words `(gate, condition, then, otherwise)`. The last three are literals: gate numbers that are
-  negative for a negation.
-- `cone` describes the part of the circuit on which some output literals, the roots, depend. Its code begins with one
-  row for each input that it reads.
+Conditions are outputs (roots) of a circuit of if-then-else gates, whose inputs are the bits of a state. `code` has rows
+of four 64-bit words `(gate, condition, then, otherwise)`. The last three are literals: gate numbers, negative for
+"not". So `(9, 4, -5, 6)` means `g9 = (not g5) if g4 else g6`. `values` has a block of 256 bits for each gate, in which
+each position (lane) belongs to another state. A `cone` is the part of the circuit that some roots need, with its inputs
+in the first rows.
 
-`@kernel` marks an entry point, and `@part` a helper that kernels may call. `words_at` and `bytes_at` view an address as
-an array. `load_block(address, i)` reads the block at index `i`, and `broadcast` repeats one word to fill a block.
+Each `@kernel`, with its `@part` helpers, is compiled through LLVM and called by name from `BatchCircuit.call_kernel`.
+Arrays are therefore raw addresses, which `words_at`, `bytes_at` and `load_block` index. So `words_at(code)[4 * i]` is
+the gate of row `i`. `broadcast` fills a block with one word.
 """
 
 from __future__ import annotations
@@ -33,7 +36,7 @@ _STEP_BYTES = 48
 # These must agree with `atoms.py` and `cubes.py`.
 _MIN_ATOM_COST = 1000
 _CTI_WORDS = 8  # one block for each of the two sets of counterexamples
-_SOLVER_CTI_LANES = 255  # the eight counterexamples that were not varied
+_SOLVER_CTI_LANES = 255  # a mask of the first eight lanes, which hold the solver's own, unvaried CTIs
 _PENALTIES_PER_SET = 257  # for 0 to 256 covered states
 
 
@@ -86,6 +89,7 @@ def below(code: int, first_rows: int, roots: int, root_count: int, visited: int,
             for row in range(words_at(first_rows)[gate], words_at(first_rows)[gate + 1]):
                 words_at(out_rows)[row_count] = row
                 row_count += 1
+    # Clear the flags for the next call.
     for index in range(row_count):
         bytes_at(visited)[words_at(code)[4 * words_at(out_rows)[index]]] = 0
     return row_count
@@ -96,6 +100,7 @@ def on_table(values: int, cone: Any, table: int, block_count: int, out: int) -> 
     """Evaluate the roots in a table of states, 256 states at a time. `out` gets a row of blocks for each root."""
     code, input_count, row_count, roots, root_count = cone
     for block in range(block_count):
+        # Load the inputs of the next 256 states. The table has a row of blocks for each input.
         for index in range(input_count):
             store_block(
                 values, words_at(code)[4 * index], load_block(table, words_at(code)[4 * index] * block_count + block)
@@ -111,6 +116,7 @@ def on_state(values: int, cone: Any, state: int, out: int) -> int:
     """Evaluate the roots in one state, which has a byte for each input. `out` gets a byte for each root."""
     code, input_count, row_count, roots, root_count = cone
     for index in range(input_count):
+        # Multiplying by -1 turns a 1 into all ones, so every lane gets the same state.
         store_block(values, words_at(code)[4 * index], broadcast(-1 * bytes_at(state)[words_at(code)[4 * index]]))
     _evaluate_rows(values, code, input_count, row_count)
     for index in range(root_count):
@@ -142,6 +148,7 @@ def sweep(
         # The other four words delimit three ranges of code: the step's tests, its new values and its writes.
         _evaluate_rows(values, code, step[2], step[3])
         affordable_lanes = load_block(spending_lanes, index) | _literal_value(values, -spends_resource)
+        # A walk takes the step if it is offered, enabled, and either free or allowed to use up the resource.
         taking_lanes = load_block(offered_lanes, index) & _literal_value(values, guard) & affordable_lanes
         store_block(offered_lanes, index, taking_lanes)
         if popcount_block(taking_lanes):
@@ -164,15 +171,17 @@ def sweep(
 def scatter(
     values: int, cone: Any, cells: int, cell_count: int, random_states: int, variable_lanes: int, mask_buffer: int
 ) -> int:
-    """Randomise up to 60 cells (state variables) in turn, undoing each change in the lanes where a root turns false.
+    """Vary 256 states at random while the roots stay true, so that a lemma is not fitted to one CTI's accidents.
 
-    Only `variable_lanes` may change. The old values are saved in `random_states`, which is thus overwritten.
+    Up to 60 cells (state variables) get random values in turn. A change is undone in the lanes where a root turns
+    false, and outside `variable_lanes`. The old values are saved in `random_states`, which is thus overwritten.
     """
     code, input_count, row_count, roots, root_count = cone
     masks = words_at(mask_buffer)  # For each gate, bit `cell + 1` says whether the gate depends on that cell.
     # Each cell has two words here: its first input of the circuit, and the input after its last.
     input_ranges = words_at(cells)
     _evaluate_rows(values, code, input_count, row_count)
+    # Work out which gates depend on which cells, so that a change recomputes only those gates.
     for cell in range(cell_count):
         for bit in range(input_ranges[2 * cell], input_ranges[2 * cell + 1]):
             masks[bit] = 2 << cell
@@ -180,6 +189,7 @@ def scatter(
         row = words_at(code + _ROW_BYTES * index)
         masks[row[0]] = masks[abs(row[1])] | masks[abs(row[2])] | masks[abs(row[3])]
     for cell in range(cell_count):
+        # Swap this cell's bits with the random ones.
         for bit in range(input_ranges[2 * cell], input_ranges[2 * cell + 1]):
             old_value = load_block(values, bit)
             masks[bit] = 0
@@ -189,6 +199,7 @@ def scatter(
             # Recompute the gates that depend on this cell, or on the previous cell, whose change was partly undone.
             if masks[words_at(code)[4 * index]] & 3 << cell:
                 _evaluate_rows(values, code, index, index + 1)
+        # Keep the new value where all roots still hold, and restore the old value elsewhere.
         accepted_lanes = load_block(variable_lanes, 0)
         for index in range(root_count):
             accepted_lanes = accepted_lanes & _literal_value(values, words_at(roots)[index])
@@ -203,11 +214,13 @@ def scatter(
 def extend(
     rows: int, atom_count: int, row_words: int, costs: int, penalties: int, cube: int, max_price: int, out: int
 ) -> int:
-    """Score each way to add one atomic condition to a conjunction (`cube`), for the beam search in `cubes.py`.
+    """Score each way to add one simple condition (atom), such as `hw[A] > 0`, to a conjunction (`cube`).
 
-    The cube and each atom's row say in which states they are true: a strict and a relaxed set of counterexamples to
-    induction, followed by reachable samples. `out` gets each atom's price, and then for each atom the number of samples
-    that the longer cube still covers, or -1 if the atom is useless.
+    `cubes.py` wants a conjunction that is true in (covers) many CTIs and no reachable sample, since its negation is
+    then a likely lemma. The cube and each atom's row have a bit for each state: a block of strict CTIs, in which the
+    other lemmas hold, a block of relaxed CTIs, in which they need not, and then the samples.
+
+    `out` gets each atom's price, and then for each atom the number of samples still covered, or -1 if it is useless.
     """
     cube_words = words_at(cube)
     # List the words in which the cube covers any sample, so that each atom need visit only those. The list is kept in
@@ -224,11 +237,13 @@ def extend(
         covered_after = -1
         strict_count = popcount_block(load_block(cube, 0) & load_block(row, 0))
         relaxed_count = popcount_block(load_block(cube, 1) & load_block(row, 1))
+        # The price is the atom's own cost, plus penalties that grow as fewer CTIs stay covered.
         price = (
             words_at(costs)[atom]
             + words_at(penalties)[strict_count]
             + words_at(penalties)[_PENALTIES_PER_SET + relaxed_count]
         )
+        # Count samples only if the atom is cheap enough, and one of the solver's own CTIs stays covered.
         if price <= max_price and cube_words[0] & words_at(row)[0] & _SOLVER_CTI_LANES:
             # The atom must exclude some sample, and all samples if no further atom is affordable.
             covered_after = 0

@@ -1,8 +1,13 @@
-"""Reads the shell commands of a Compose service for `compose.py`, to find those that may change Kafka's settings.
+"""Decides whether a shell command in a Docker Compose file could change the Kafka settings that `assess` judges.
 
-Commands are parsed and never run. A command is understood if an allowlist shows it harmless, or if it creates a topic,
-which is then assessed too. Kafka's tools accept any prefix of an option's name, so a tool that can change a setting has
-its allowed options listed.
+`tidegauge assess` predicts data loss from settings such as acks and min.insync.replicas, so it must notice a script
+that might change them. Commands are parsed and never run. One is "understood" only if the allowlists below accept it.
+For example, `sleep 5; kafka-topics --create --topic orders --replication-factor 3` is understood, and adds `orders` to
+the topics to assess. `./setup.sh` is not, since it could do anything.
+
+`compose.py` uses a `CommandReader`, whose `read_script` splits shell text into simple commands for `read_command` to
+judge. Two imported patterns recur. `MODELLED_NAME` finds the name of a judged setting, in any spelling.
+`MULTIPLE_VALUES` finds a value that carries a further option or line, as `orders --config x=y` does.
 """
 
 from __future__ import annotations
@@ -22,10 +27,12 @@ from tidegauge.model.errors import SourceLocation, UsageError
 
 #: The scripts that turn variables into properties and start Kafka. Their arguments override the variables.
 START_SCRIPT: Final = r"/etc/(?:confluent|kafka)/docker/run|/opt/bitnami/scripts/kafka/run\.sh"
+# These only run the command that follows them.
 _WRAPPERS: Final = ("/__cacert_entrypoint.sh", "/opt/bitnami/scripts/kafka/entrypoint.sh", "exec", "time")
 #: The variables by which bash, the dynamic linker and kafka-run-class.sh find code or split words.
 _LAUNCHER_VARIABLE: Final = r"(?:CLASS)?PATH|(?:BASH_)?ENV|BASH_FUNC.*|IFS|PS4|LD_\w+|JAVA_HOME|EXTRA_ARGS"
 _KEYWORDS: Final = ("if", "then", "elif", "else", "fi", "while", "until", "do", "done", "!", "{", "}")
+# Captures a program's bare name: any name in group 1, or in group 2 a Kafka tool such as `./kafka-topics.sh`.
 _PROGRAM: Final = re.compile(
     r"(?:(?:/usr)?/bin/)?([^/.]+)|(?:(?:/opt/(?:bitnami/)?kafka|/usr)?/bin/|\$\S+/|\./)?(kafka-[a-z-]+)(?:\.sh)?"
 )
@@ -34,12 +41,15 @@ _HARMLESS_PROGRAM: Final = re.compile(
     r"|mkdir|chown|chmod|ss|netstat|ps|pgrep"
     r"|kafka-(?:acls|broker-api-versions|console-consumer|consumer-groups|get-offsets|log-dirs)"
 )
+# An option's value, which must not begin like another option or a shell wildcard.
 _VALUE = r"[^-\s*?[{]\S*"
 _FACTOR = "--replication-factor"
 _ASSIGNMENT = "--replica-assignment"
 _CONNECTION_OPTION: Final = rf"--?(?:bootstrap-server|bootstrap-controller|command-config|topic) {_VALUE}"
+# A setting, as `name`, `name=value` or `name=[a,b]`. Confluent's own settings are not accepted.
 _PAIR: Final = r"(?!confluent)[\w.-]++(?:=(?>\[[^\]\s]*\]|[^\s,=]*))?"
-#: What the arguments of each program may be made of. A variable may stand for a value, but not for a name.
+#: The arguments that each program may have. Forbidden options are not listed instead, since Kafka's tools accept any
+#: prefix of an option's name. A variable may stand for a value, but not for a name.
 _ALLOWED_ARGUMENTS: Final = {
     "kafka-topics": rf"{_CONNECTION_OPTION}"
     r"|--(?:create|list|describe|if-not-exists|exclude-internal|[a-z-]+-partitions)"
@@ -57,11 +67,13 @@ _ALLOWED_ARGUMENTS: Final = {
     "curl": r"-[afiklLsS]+|--(?:fail|silent|insecure)|(?:-o|--output) /dev/null|(?:http|localhost)\S*",
     "wget": r"-q|--(?:spider|quiet|no-verbose|tries \d+)|(?:http|localhost)\S*",
 }
+# A shell token: a comment, a redirection, a command's end, a word, or a stray character such as an unclosed quote.
 _TOKEN: Final = re.compile(
     r"""\#[^\n]*|(?P<redirect>[0-9&]?[<>]+&?)|(?P<end>[;&|()\n])"""
     r"""|(?P<word>(?:[^\s'"\\;&|()<>]|\\.|'[^']*'|"(?:[^"\\]|\\.)*+")++)|(?P<stray>\S)""",
     re.DOTALL,
 )
+# Matches `$((sum))`, `${variable}`, `$(command)` or a command in backticks. The groups capture the commands.
 _INNERMOST_SUBSTITUTION: Final = re.compile(r"\$\(\([^()]*\)\)|\$\{[^{}();&|`\n]*\}|\$\(([^()]*)\)|`([^`]*)`")
 _UNQUOTED_VARIABLE: Final = re.compile(r"\s--(?:topic|partitions|entity-name|[a-z-]*config|property)[ =][\w.=-]*+\$")
 _OUTPUT_STREAM: Final = r"(?:/(?:dev|proc/(?:1|self))/fd/)?[12]$|/dev/(?:null|stdout|stderr|tty)$"
@@ -85,6 +97,7 @@ class CommandReader:
     change the node's variables.
     """
 
+    # Collects the topics to assess, and the notes for the report.
     inputs: Inputs
     where: SourceLocation
     has_node_files: bool
@@ -100,12 +113,15 @@ class CommandReader:
         match = _PROGRAM.fullmatch(words[0])
         program = (match[1] or match[2]) if match else ""
         arguments = words[1:]
+        # A path such as `./kafka-topics.sh` or `$DIR/kafka-topics.sh` may lead to a mounted script of that name.
         if self.has_mounts and re.match(r"[.$]", words[0]):
             return False
+        # For `timeout 30 COMMAND` and `bash -c SCRIPT`, judge what they run.
         if program == "timeout" and re.fullmatch(r"\d+[sm]?", "".join(arguments[:1])):
             return depth < _DEPTH_LIMIT and self.read_command(arguments[1:], depth + 1)
         if program in ("sh", "bash") and re.fullmatch(r"(?:-[euxc]+ )*-[eux]*c[eux]*", " ".join(arguments[:-1])):
             return depth < _DEPTH_LIMIT and self.read_script(arguments[-1], depth + 1)
+        # Split `--topic=orders` in two, so that both ways to write an option look the same.
         arguments = [
             part for argument in arguments for part in (argument.split("=", 1) if argument[:2] == "--" else [argument])
         ]
@@ -131,12 +147,14 @@ class CommandReader:
         inner_scripts: list[str] = []
 
         def extract_substitution(match: re.Match[str]) -> str:
+            # A variable whose default carries options becomes the command `?`, which no allowlist accepts.
             inner_scripts.append(
                 "?" if match[0][1] == "{" and MULTIPLE_VALUES.search(match[0]) else match[1] or match[2] or ""
             )
             return "$X"
 
-        # Compose writes `$` as `$$`. Substitutions are then cut out, innermost first, and read as scripts of their own.
+        # Undo Compose's `$$` for `$`, and drop comment lines. Then replace each substitution by `$X`, innermost first,
+        # and keep its command to be judged as a script of its own.
         text = re.sub(r"(?m)^[ \t]*#[^\n\"']*$", "", text.replace("$$", "$"))
         for _ in range(_DEPTH_LIMIT):
             text = _INNERMOST_SUBSTITUTION.sub(extract_substitution, text)
@@ -149,6 +167,7 @@ class CommandReader:
         may_inject_options = not all(
             re.match(r"\s*(?:date|seq|$)", script) for script in inner_scripts
         ) and _UNQUOTED_VARIABLE.search(text)
+        # A substitution that is still in the text was too deep or too complex to be read.
         return all(results) and not may_inject_options and not re.search(r"\$\(|`|\$\{", text)
 
     def _split_commands(self, script: str) -> Iterator[list[str]]:
@@ -159,7 +178,9 @@ class CommandReader:
         redirect = ""
         allowed_targets = _OUTPUT_STREAM if self.has_node_files else _STREAM_OR_DATA_FILE
         for token in _TOKEN.finditer(_PORT_PROBE.sub(r"\1>/dev/null", script) + "\n"):
+            # Join continued lines and remove the quotes, as the shell would.
             word = "".join(shlex.split(re.sub(r"(\\.)|\\\n", r"\1", token["word"] or ""))).strip()
+            # Reject broken quoting, and output to any file that is not known to be harmless.
             if token["stray"] or (">" in redirect and word and not re.match(allowed_targets, word)):
                 yield ["?"]
             if token["end"]:
@@ -170,13 +191,17 @@ class CommandReader:
             redirect = token["redirect"] or ""
 
     def _is_harmless_prefix(self, word: str) -> bool:
+        """Return whether a word before the program's name can be skipped, as `exec`, `then` and `tries=3` can."""
+        # Kafka's images are configured by upper-case variables, so a node's start may set only lower-case ones.
         is_assignment = re.match(r"[a-z_]+=" if self.starts_node else r"\w+=|export$", word)
         is_harmless = is_assignment and not MODELLED_NAME.search(word) and is_one_value(*word.partition("=")[::2])
         return word in (*_WRAPPERS, *_KEYWORDS) or bool(is_harmless)
 
     def _declare_topic(self, words: list[str]) -> None:
+        """Add the topic of a `kafka-topics --create` to those to assess, with the settings that the command gives."""
         inputs = self.inputs
         where = self.where
+        # A replication factor of -1 asks for the broker's default.
         stated_settings = [(REPLICATION, count) for count in _option_values(words, _FACTOR) if count != "-1"]
         stated_settings += [
             pair.partition("=")[::2] for pairs in _option_values(words, "--config") for pair in pairs.split(",")
@@ -189,6 +214,7 @@ class CommandReader:
         if _ASSIGNMENT in words:
             factor = Unknown(REPLICATION, "", where, reason=f"assess does not read {_ASSIGNMENT}")
         name = "".join(_option_values(words, "--topic")[:1])
+        # If the name is not literal, as with `$TOPIC`, the report identifies the topic by its place in the file.
         label = name if re.fullmatch(TOPIC_NAME, name) else f"(topic {len(inputs.declared) + 1}, at {where})"
         inputs.declare(label, factor, values, where)
         # Clients may also create topics with the defaults. The empty name stands for those.

@@ -1,8 +1,12 @@
-"""Words the verdicts of the short report of `assess` for `report.py`, stating each bug and assumption only once.
+"""Words the short report of `tidegauge assess`, which tells an operator whether their Kafka settings can lose data.
 
-A group of topics has a cell (a verdict with its evidence) for each failure scenario: in `_released` for Kafka as
-released, and in `cells` with the known bugs fixed. A cell has a counterexample in `answer._loss`, and `fix.answer` if
-stricter settings prevent that loss.
+The results are a table with a row for each group of topics (`GroupResult`) and a column for each failure scenario, such
+as a power loss. Each `Cell` has an `answer` with the verdict, and after a loss a `fix`: the result of looking for
+stricter settings that prevent it. A row exists twice, in `_released` for Kafka as released, and in `cells` as if its
+known bugs were fixed.
+
+`report.py` prints this table as a few sentences. `verdict_texts` joins a row's scenarios that have the same verdict, as
+in "If bugs were fixed, no loss: X, Y." for the scenarios X and Y. `bug_texts` joins the bugs that have the same remedy.
 """
 
 from __future__ import annotations
@@ -30,6 +34,7 @@ from tidegauge.model.kafka._bugs import RAISED_MIN_ISR
 
 
 def verdict_texts(result: GroupResult) -> Iterator[tuple[str, Style]]:
+    # Every scenario includes leader elections, so a loss that needs nothing else settles them all.
     if any(cell._by_elections for cell in result._released):
         yield "As released: CAN LOSE DATA in every scenario, by elections alone.", Style.BAD
     else:
@@ -38,6 +43,8 @@ def verdict_texts(result: GroupResult) -> Iterator[tuple[str, Style]]:
         if unchecked := [cell.scenario.name for cell in result.cells if cell.scenario not in checked_scenarios]:
             yield f"As released, not checked with --quick: {', '.join(unchecked)}.", Style.WARNING
     yield from _list_scenarios_by_verdict("If bugs were fixed", result.cells)
+    # A fix without an `answer` means that no safe settings were found. It is conclusive if every change was shown to
+    # lose data.
     unfixed = [(cell.scenario.name, cell.fix) for cell in result.cells if cell.fix and not cell.fix.answer]
     for is_conclusive, words in ((True, "No stricter setting avoids"), (False, "No setting is known to avoid")):
         if names := [name for name, fix in unfixed if fix.is_conclusive is is_conclusive]:
@@ -56,19 +63,23 @@ def _list_scenarios_by_verdict(label: str, cells: Sequence[Cell]) -> Iterator[tu
 
 
 def bug_texts(assessment: Assessment) -> Iterator[str]:
-    """List the bugs by what avoids them. Then warn of the bugs that the advised changes bring, unless the report's
-    opening advice already has the precaution.
-    """
-    groups: dict[tuple[str, str], list[int]] = {}
+    """List Kafka's known bugs by what avoids them, and then warn of bugs that the advised settings would bring."""
+    # Collect the groups of topics in which a bug has the same remedy.
+    group_numbers: dict[tuple[str, str], list[int]] = {}
     for result in assessment.groups:
         # `TRIGGERS` has the bugs that `assess` models.
         for bug_result in (candidate for candidate in result.bugs if candidate.bug in TRIGGERS):
-            groups.setdefault((_describe_protection(result, bug_result), bug_result.bug.name), []).append(result.number)
-    names: dict[str, list[str]] = {}
-    for (protection, name), numbers in groups.items():
-        names.setdefault(protection + format_group_suffix(numbers, assessment), []).append(name)
-    yield from (f"{protection}: {', '.join(bugs)}." for protection, bugs in names.items())
+            group_numbers.setdefault((_describe_protection(result, bug_result), bug_result.bug.name), []).append(
+                result.number
+            )
+    # Bugs with the same remedy in the same groups share a sentence.
+    bugs_by_heading: dict[str, list[str]] = {}
+    for (protection, name), numbers in group_numbers.items():
+        bugs_by_heading.setdefault(protection + format_group_suffix(numbers, assessment), []).append(name)
+    yield from (f"{protection}: {', '.join(bugs)}." for protection, bugs in bugs_by_heading.items())
     yield f"Not assessed: {', '.join(bug.name for bug in not_assessed(assessment.release))}."
+    # The report opens with a list of advised steps, each `against` some bugs. If a step already guards against the bug
+    # that comes with raising min ISR, that warning is not repeated.
     covered_by_plan = {name for step in shorten_plan(build_advice_plan(assessment)) for name in step.against}
     for text in sorted(
         {text for result in assessment.groups for text in collect_fix_warnings(result, assessment.release)}
@@ -78,7 +89,10 @@ def bug_texts(assessment: Assessment) -> Iterator[str]:
 
 
 def _describe_protection(result: GroupResult, bug_result: BugResult) -> str:
-    """Return the heading to list a bug under. `_protection` says which settings were shown to avoid the bug."""
+    """Return the heading to list a bug under, which says what settings avoid it.
+
+    The bug's `cells` are the scenarios that are safe without the bug, checked again with it, up to the first loss.
+    """
     scenarios = ", ".join(add_scenario_bounds(cell.scenario.name, cell) for cell in bug_result.cells)
     if bug_result._protection == "stricter-settings" and (fix := bug_result.cells[0].fix):
         cost = "; ".join(costs(result.group.settings, fix.changes).values())
@@ -87,6 +101,8 @@ def _describe_protection(result: GroupResult, bug_result: BugResult) -> str:
         return f"No loss in {scenarios}"
     if bug_result._protection == "none":
         return "No stricter setting avoids"
+    # Either the bug needs Kafka's eligible leader replicas (ELR), or no remedy is known. Claim a loss only if a run
+    # that loses data (`_loss`) was found.
     losing_scenario = next(
         (add_scenario_bounds(cell.scenario.name, cell) for cell in bug_result.cells if cell.answer._loss), ""
     )

@@ -1,11 +1,13 @@
-"""Represents a model error that occurs in some states only, as a `Clash` with the condition under which it occurs.
+"""Records a mistake in a user's model that happens in some states only, so that a check can report it if one is
+reached.
 
-An action is staged once for all states, so such an error cannot simply be raised. Operations on symbolic values attach
-clashes to the cells (the scalars of the state) that they assign, and `updates` builds the clashes into the step.
+An action's Python runs on symbolic values, which stand for all states at once. So `log.append(x)` cannot raise an error
+for a full log: the length is not known yet. For a log of capacity 3, it instead records a `Clash` whose `value` is the
+expression for the length, and whose `code` is 3. The module `updates` later builds these records into the step, and
+`error_text` words the error.
 
-The name comes from conversions in which two codes clash. `Option(Range(1, 3))` stores none as 0, so copying a code to
-or from `Range(0, 3)` would confuse none with the number 0. Where that occurs, a comparison is false and an assignment
-is a model error.
+A state is a list of integers, called cells, and most clashes are attached to the cell that is being assigned. A cell's
+path, such as `replicas[A].epoch`, names it for the user, and its domain is the set of values that it may hold.
 """
 
 from __future__ import annotations
@@ -21,15 +23,18 @@ from tidegauge.model.language.expr import Expr
 from tidegauge.model.language.parts import Cell
 from tidegauge.model.language.ranges import Known, assuming, span
 
-# Texts for errors. A stray is a member of a computed set that lies outside the set's domain.
+# Phrases for error messages. A stray is a member of a computed set that the set's declared type does not allow.
 REPLACED = "changes a value that was replaced in"
 STRAY = "assigns a member outside the domain to"
 MAY_STRAY = "this set may have a member which is outside its domain"
-NO_CELL = -1  # stands for the cell of a clash in a computed value
+NO_CELL = -1  # in place of a cell's number, if the error is not about a stored value
 
 
 class Misuse(str):
-    """The text of a clash about a slot for messages, with advice on what to write `instead`."""
+    """An error phrase about a network message, such as "sends copy 3 of", with advice on what to write `instead`.
+
+    It is a string so that it fits `Clash.what`. Its type tells `error_text` to name the whole message.
+    """
 
     instead: str
 
@@ -40,16 +45,23 @@ class Misuse(str):
 
 
 class Raised(Misuse):
-    """The text of an exception that plain Python would raise. It is about no cell."""
+    """A complete error phrase, as for an exception in the model's Python. No variable's name is appended to it."""
 
 
 class Effect(enum.Enum):
-    """What a clash does to the rest of its step."""
+    """Says whether the rest of the action can still make the mistake harmless.
 
-    STOPS = enum.auto()  # Python would raise here, so no later `require` counts
-    CHANGES = enum.auto()  # the cell holds a wrong value; no `require` counts once it has been read
-    LEAVES = enum.auto()  # likewise, but the value leaves the domain, and is harmless if never read
-    OVERFLOWS = enum.auto()  # an element is lost, which is harmless if it is never needed
+    A later `require(...)` that is false disables the step, so that its mistake never happens. But that must not excuse
+    the mistake if Python would not have got that far, or if the test may rest on the wrong value.
+    """
+
+    # Python would raise here, as in a pop from an empty list. No later `require` counts.
+    STOPS = enum.auto()
+    # A wrong value is stored, such as 0 for none. No `require` counts after it is read.
+    CHANGES = enum.auto()
+    LEAVES = enum.auto()  # Likewise, but the value is out of range, and harmless if it is never read.
+    # An append to a full list loses the element, which is harmless if it is never needed.
+    OVERFLOWS = enum.auto()
 
 
 @dataclass(frozen=True, slots=True)
@@ -75,12 +87,12 @@ class Clash:
         return replace(self, condition=ex.conjunction((condition, self.condition)))
 
     def is_possible(self, known: Known) -> bool:
-        # `assuming` narrows the ranges to where the condition is true, and gives None if it cannot be. `span` then
-        # bounds the value within those ranges.
-        """Return False if interval analysis, starting from the `known` ranges of expressions, rules the clash out."""
+        """Return False if the `known` lower and upper limits of expressions show that this error cannot happen."""
+        # Tighten the limits by assuming the condition, which gives None if it cannot be true.
         narrowed_ranges = None if self.occurs is ex.FALSE else assuming(known, [(self.condition, True)])
         if narrowed_ranges is None:
             return False
+        # The error remains possible if the offending number lies within the limits of the value.
         low, high = span(self.value, narrowed_ranges)
         return low <= self.code <= high
 

@@ -1,8 +1,13 @@
-"""Draws the default SVG picture of a trace, sized for a slide. `svg.py` calls it.
+"""Draws a run of the model, usually one that shows a bug, as an SVG picture that fits a slide. `svg.py` calls it.
 
-The picture is a space-time diagram, with a vertical line for each participant and an arrow for each message. To save
-room, the participants' states appear only at the end, at the step where things went wrong (`turning_step`), and at the
-start if a log is not empty. The `Timeline` has a frame for each state, and a frame has a lane for each participant.
+Time runs down, with a vertical line for each participant and an arrow for each message. To save room, states are shown
+only at a few steps, as a box (card) on each line. For example, a run of six steps that goes wrong in step 4 (its
+`turning_step`) gets cards after steps 4 and 6, and the explanation under those of step 4.
+
+The `Diagram` has the participants and the messages (`flights`), which `SpaceTime` draws. The `Timeline` has the
+headings, and a frame for each state. A frame has a lane for each participant, with what its card shows: log records
+(`cells`), offsets such as the high watermark (`marks`), roles such as leader (`badges`), and other variables (`facts`).
+`draw_page` stacks the parts, `_draw_state` draws one row of cards, and `_fill_card` one card. Sizes are in pixels.
 """
 
 from __future__ import annotations
@@ -71,7 +76,7 @@ class _Picture:
     def __init__(self, timeline: Timeline, diagram: Diagram, size: int) -> None:
         self._timeline = timeline
         self._diagram = diagram
-        # a sentence about the initial state
+        # Put a sentence such as "Initially: …", on who leads at first, at the top of the first participant's line.
         if timeline._opening:
             note = Note(diagram.participants[:1], timeline._opening)
             self._diagram = replace(diagram, rows=((note, *diagram.rows[0]), *diagram.rows[1:]))
@@ -90,10 +95,12 @@ class _Picture:
         timeline = self._timeline
         page = _Column(self._width, 10)
         page.write(timeline.heading, self._font_size + 5, bold=True)
+        # If the run gets stuck or repeats (it has an `ending`) and the cause points to edited steps, say so at the top.
         if timeline.cause and timeline.cause.steps and timeline.ending:
             page.write(f"{timeline.cause.heading}.", self._font_size + 2, WARNING, bold=True)
         subtitles = (timeline.title, timeline.source and f"Source: {timeline.source}")
         page.write(" ".join(f"{subtitle}." for subtitle in subtitles if subtitle), self._font_size, FAINT)
+        # Show the state where things went wrong, and the last state.
         steps = sorted({timeline.turning_step or len(timeline.frames) - 1, len(timeline.frames) - 1})
         if any(drawn.lane.cells for drawn in timeline.frames[0].lanes):  # no step says where these records come from
             steps = [0, *steps]
@@ -102,12 +109,14 @@ class _Picture:
         state_heights = {step: state.height for step, state in states.items()}
         drawing = SpaceTime(self._diagram, timeline, spacing=self._spacing, below=state_heights)
         page.elements += [f'<g transform="translate(0 {page.height})">', *drawing.elements()]
+        # `tops` has the y at which each step begins, so a row of cards ends where the next step starts.
         page.elements += [
             *(state.render_at(0, drawing.tops[step + 1] - state.height) for step, state in states.items()),
             "</g>",
         ]
         page.height += drawing.tops[-1] + 4
         page.write(outcome(timeline), self._font_size + 2, BAD, bold=True)
+        # If such a run has no known cause, list the conditions that it fails to reach.
         if timeline.reason and timeline.ending and not timeline.cause:
             for text in timeline.reason.missing:
                 page.write(f"Stuck at {text}", self._font_size)
@@ -117,6 +126,7 @@ class _Picture:
         return page
 
     def _list_legend_entries(self, steps: list[int]) -> Iterator[str]:
+        """Explain the symbols that the picture uses, given the steps whose states it shows."""
         timeline = self._timeline
         flights = self._diagram.flights
         shown_timeline = replace(timeline, frames=tuple(timeline.frames[step] for step in steps))
@@ -140,6 +150,7 @@ class _Picture:
         state = _Column(self._width)
         shared_card = _Column(self._width - 12, 3)
         columns = {name.casefold(): column for column, name in enumerate(self._diagram.participants)}
+        # The network gets no card, since its messages are drawn as arrows.
         for drawn in (drawn for drawn in frame.lanes if drawn.lane.name not in self._diagram.networks):
             if (column := columns.get(drawn.lane.name.casefold())) is None:
                 self._fill_card(shared_card, drawn, is_named=True)
@@ -149,6 +160,7 @@ class _Picture:
                     card.render_at(self._spacing.x(column) - card.width // 2, 0, BAD if has_lost_data else FAINT)
                 )
                 state.height = max(state.height, card.height + 7)
+        # At the step where things went wrong, add the explanation to the wide card under the others.
         if frame.number == timeline.turning_step:
             cause = timeline.cause
             shared_card.write(
@@ -156,6 +168,8 @@ class _Picture:
             )
             prose = []
             if cause:
+                # Leave out sentences that quote a `require(...)` of the model, unless the cause is clear without its
+                # values.
                 prose = [text for text in cause.sentences if "require(" not in text or cause.is_in_words]
             # A cause with marked `steps` may quote the user's edit as a diff, whose lines keep their colour and
             # indentation.
@@ -186,6 +200,7 @@ class _Picture:
         card.write(
             f"{lane.name}: {', '.join(words)}" if words else "", self._small_font_size, BAD if lane.dimmed else INK
         )
+        # The variables that have just changed (`fresh_facts`) are highlighted.
         for fact in lane.facts:
             text = f"{'' if fact.name == lane.name else prefix}{fact.name}: {fact.text}"
             card.write(text, self._small_font_size, NEW if fact in drawn.fresh_facts else FAINT)

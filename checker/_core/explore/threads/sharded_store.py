@@ -1,15 +1,19 @@
 """The visited set of a breadth-first search that uses several threads, or has more states than memory can hold.
 
-`breadth_first.py` switches from the single-threaded `VisitedStore` to this store once a search is large, and gets
-exactly the same results. The states are divided by hash into shards, each with its own hash table. Parents, steps and
-the frontier are stored in order, in columns that are in memory or in files.
+`breadth_first.py` switches to this store once a search is large, and gets exactly the same results as with one thread.
+States are divided by hash into shards, each with its own hash table. They are also numbered in the order of discovery,
+and each one's parent and step are kept, so that `path` can rebuild a counterexample. The data is in columns: growing
+arrays in memory or in files, which native code reaches by address. A state is a row of 64-bit words.
 
-The search proceeds in rounds. In each round a `WorkerPool` expands a range of the frontier in pieces, and passes each
-piece's successors to the shards through an outbox, which has a bucket for each shard. A round cannot stop at an exact
-number of states, so if it passes the limit, the excess is subtracted from the counts.
+Each call of `advance` runs one round. Suppose that the current level (the frontier) is states 1,000 to 4,999. Threads
+take pieces of that range, and sort each piece's successors into an outbox, with a bucket for each shard. The shards
+drop the states that they know, and the others are numbered from 5,000 on. A round cannot stop at an exact count, so
+with a limit of 6,000 states `_trim_to_capacity` takes the excess off afterwards. Between rounds, the caller uses `grow`
+to enlarge the tables, or `make_do` if memory is short.
 
-The progress after the last round is a `Mark`, which is also what a checkpoint saves. Its `kept` has the shards' sizes.
-Its `first` has the first state that met each predicate, by violating an invariant or reaching a sought condition.
+The counters after the last round are a `Mark`, which a checkpoint saves. Its `cursor` is the next state to expand,
+`end` the end of the level, and `kept` the shards' sizes. Its `first` has the first state that met each predicate, by
+violating an invariant or reaching a sought condition.
 """
 
 from __future__ import annotations
@@ -124,6 +128,7 @@ class ShardedStore:
         progress = storage.last or self._take_over(visited, tuple(levels))
         # `visited.parts[2]` has the arrays of the old store's states.
         self._frontiers = self._open_frontiers(progress, addresses(visited.parts[2]).words)
+        # A new search offers its starting point as the first checkpoint.
         if storage.last is None:
             storage.mark(progress)
         self._progress = progress
@@ -146,6 +151,7 @@ class ShardedStore:
         """Open the current and the next frontier. Unless the search is resumed, copy the current one from the old
         store.
         """
+        # A single shard has its states in the order of discovery, so a level is just a range of its rows.
         if self._shards.is_one:
             return LevelsInShard(self._shards.each[0].words)
         frontiers = LevelsInColumns(self._storage, self._native.words, progress)
@@ -176,7 +182,8 @@ class ShardedStore:
         if self._shards.is_one:
             self._shards.each[0].have(states_address, state_count)
             return
-        # Without `expand`, each state is its own only successor.
+        # Reuse the worker only to sort by hash. With null pointers for the native functions that compute and normalise
+        # successors, it passes each state on unchanged.
         identity_functions = self._functions._replace(expand=0, canonical=0)
         next_row = 0
         worker = Worker(self._native, len(self._shards.each), ROUND, self._cache)
@@ -200,7 +207,8 @@ class ShardedStore:
         for shard in self._shards.each:
             shard.look_for(self._progress.unseen)
         self._release_old_rows()
-        # If evicted tables have to be rebuilt in every round, the round is made as long as possible.
+        # If the hash tables do not all fit in memory, some are rebuilt in every round, so try for the whole level at
+        # once.
         round_result = self._run_round(self._progress.end if self._shards.take_turns else min(end, self._progress.end))
         new_progress = replace(
             self._progress,
@@ -279,6 +287,7 @@ class ShardedStore:
         if not self.on_disk:
             return False
         self._release_old_rows()
+        # The first time, measure the memory that is not in tables, and size a new pool by what the limit leaves.
         if self._non_table_bytes is None:
             del self._pool  # another one takes its memory
             self._non_table_bytes = resident_memory() - self._shards.table_bytes

@@ -1,14 +1,14 @@
-"""Proves a machine for every cluster, or else searches the clusters in which it is most likely to be wrong.
+"""Finds out whether a user's edited Kafka model, which is safe as configured, is also safe in other clusters.
 
-A machine is a user's edited copy of a shipped state machine, and a cluster is a number of replicas with a min ISR. A
-leader that commits as soon as `len(isr) >= 2` is safe with min ISR 2, and wrong with min ISR 3. So once the invariants
-hold at the spec's own bounds, the plan `MACHINE` calls:
+A cluster is a number of replicas with a min ISR. A leader that commits as soon as `len(isr) >= 2` is safe with min ISR
+2, and wrong with min ISR 3. So once the invariants hold as configured, `prove_for_any_cluster` tries an induction with
+both numbers as unknowns. It may fail at a step that breaks a claim from a possibly unreachable state: a counterexample
+to induction (CTI). `search_other_clusters` then looks for a real violation, first in the smallest cluster with that
+CTI, and then in seven clusters of up to five replicas.
 
-1. `prove_for_any_cluster`, an inductive proof in which both numbers are symbolic;
-2. `search_other_clusters`, first in the smallest cluster in which that proof has a counterexample to induction (CTI),
-   and then in seven clusters of up to five replicas.
-
-Only the proof can change a verdict. A violation in another cluster becomes a warning.
+Both work on a `MachineCheck`, which has the model, the user's `edits`, preset sizes (`bounds_table`) and the notes for
+the report. Only the proof can change a verdict. A violation in another cluster becomes a warning, with the command that
+reproduces it.
 """
 
 from __future__ import annotations
@@ -52,12 +52,14 @@ def prove_for_any_cluster(check: MachineCheck, solver_budget: int | None = None)
     from tidegauge.checker._decide.methods.sizes.assumptions import AssumptionCheck
     from tidegauge.checker._decide.methods.sizes.proof_setup import start_proof
 
+    # The proof selects its lemmas at small sizes. It needs a form of the model that leaves the cluster unknown.
     small_spec = check.spec_at(check.bounds_table.SMALL)
     edits = small_spec._edits
     parameterized_source = edits.in_any_cluster() if edits else None
     # The proof assumes that min ISR <= replicas. Otherwise it would not cover the spec's own cluster.
     if parameterized_source is None or not check.min_isr_fits_replicas:
         return
+    # This proof is not tried if the proof at fixed sizes needed extra variables that remember past leader epochs.
     if check.auxiliaries.has_history:
         check.single_cluster_reason = f"{SINGLE_CLUSTER_PREFIX}, because it needs the history of epochs."
         return
@@ -78,6 +80,7 @@ def prove_for_any_cluster(check: MachineCheck, solver_budget: int | None = None)
             if next(attempt.failed_steps(), None):
                 _record_cti(check, attempt)
                 return
+        # A certificate means that the induction succeeded. Make sure that this is not because the edit forbids runs.
         if attempt.certificate:
             extra_assumption = AssumptionCheck(
                 check, attempt.encodings, attempt.unedited_actions
@@ -86,7 +89,7 @@ def prove_for_any_cluster(check: MachineCheck, solver_budget: int | None = None)
                 check.single_cluster_reason = f"{SINGLE_CLUSTER_PREFIX}: {extra_assumption}"
                 return
     except BOUNDS_ERRORS as error:
-        # Line 0 stands for a whole file.
+        # The model or the solver has refused the unknown sizes. Say where; line 0 stands for a whole file.
         location = f"{error.where.portable.removesuffix(':0')}: " if error.where else ""
         check.single_cluster_reason = f"{SINGLE_CLUSTER_PREFIX}, because of {location}{error.what}."
         return
@@ -97,6 +100,8 @@ def prove_for_any_cluster(check: MachineCheck, solver_budget: int | None = None)
     )
     if attempt.certificate:
         proof = InductiveProof.for_all_sizes(attempt.certificate, small_spec)
+        # Some shipped steps are simplified in a way that is realistic only while certain states are unreachable. Use
+        # the proved lemmas to note for which of them the edit keeps that so.
         shortcuts.prove_for_all_sizes(check, attempt.induction, proof.scope)
         yield proof
 
@@ -124,6 +129,7 @@ def search_other_clusters(check: MachineCheck, max_states: int, search_plan: Pla
     """Search each cluster in which induction is not known to hold, and stop at the first violation."""
     for cluster in filter(None, dict.fromkeys((check.cti_cluster, *check.bounds_table.OTHER_CLUSTERS))):
         bounds = check.bounds_table.in_cluster(*cluster, check.symbolic_bounds)
+        # Skip a cluster whose sizes the model or the search refuses.
         with suppress(*BOUNDS_ERRORS):
             spec = derive_spec(check.spec, bounds, check.invariant_names)
             if cluster == check.cti_cluster:
@@ -143,16 +149,17 @@ def _is_inductive(check: MachineCheck, spec: Spec) -> bool:
     """
     protocol = check.base_check.protocol
     has_only_kafkas_claims = all(is_library_code(claim.place) for claim in (*protocol.lemmas, *protocol.invariants))
-    # `_terms` has the definitions in Kafka's lemmas that the user has replaced, which makes them other lemmas.
+    # The cheap test applies only if the shipped lemmas sufficed as they are, with no helper redefined (`_terms`).
     if protocol._terms or not (check.written_lemmas_suffice and has_only_kafkas_claims):
         return False
+    # None would mean that the sizes are too large to tell.
     return all_sizes_proof.has_cti(check, spec, check.edits.actions()) is False
 
 
 def _search_and_warn(check: MachineCheck, spec: Spec, cluster: tuple[int, int], max_states: int, plan: Plan) -> None:
-    """Run the plan and then random walks in another cluster, and add a warning for a violation.
+    """Run the searches that `plan` lists and then random walks in another cluster, and add a warning for a violation.
 
-    `walks.staged` is the check of the machine in that cluster, which the plan and the walks share.
+    `walks.staged` has the model as built for that cluster, and collects the violations of the plan's searches.
     """
     walks = Walks(check.base_check, [spec])
     if walks.staged is check.base_check:  # the design cannot be built in this cluster
