@@ -141,8 +141,8 @@ class MapValue(Composite):
     def get(self, key: object, default: object) -> Value:
         """The entry, or `default` where the map does not have the key."""
         entry_domain = self._domain.value
-        # None is stored as an integer, which a real number may equal: the default may be -1 where entries are optional.
-        # A `Choice` then remembers whether the entry or the default was taken, to keep the two apart.
+        # None is stored as an integer, such as 0 in an optional 1..3, and the default may be that very number. A
+        # `Choice` then remembers whether the entry or the default was taken, to keep the two apart.
         if isinstance(entry_domain, Scalar) and clashes_of(default, entry_domain):
             stored_value = view(entry_domain, *self._locate_entry(key, lambda _: lowest(entry_domain)))
             has_key = full_set(self._domain.key).has(key).expr
