@@ -67,7 +67,7 @@ def _run_proof(spec: Spec, options: Options, all_sizes: bool) -> tuple[Finding, 
     # These are the bounds for whose every value the proof must hold.
     symbolic_bounds: tuple[str, ...] = ()
     if all_sizes and spec.proof:
-        # all but those that the spec keeps fixed
+        # `kept` names fault counts that stay fixed
         symbolic_bounds = lifted_bounds(proof_spec, spec.proof.kept)
     mode = " ".join((_PROVED, options.symmetry, *symbolic_bounds))
     key = cheap_key(proof_spec, mode)
