@@ -1,8 +1,14 @@
 """The text and JSON reports of `tidegauge lemmas`, which helps a user to write the lemmas for an inductive proof.
 
-A `LemmaRound` is one attempt at the proof. If it succeeded at small bounds and went on to larger ones, `smaller_spec`
-has the small bounds. If it failed, its review lists the claims that are false or not inductive. Kafka's lemmas are
-built from named terms, which a user may restate to fit a changed design.
+The user edits lemmas and reruns the command until the proof succeeds. Each report has a headline (PROVED, NOT PROVED or
+VIOLATED), the details, and one piece of advice, such as "Next: correct my_lemma, or remove it."
+
+A `LemmaRound` is the result of one run. Its `violation` is a run that breaks an invariant, so the design is wrong. Its
+`review` lists the claims that failed: either a run shows one to be false, or a step breaks it from a state that may be
+unreachable. If the proof succeeded at small bounds and went on to larger ones, `smaller_spec` has the small bounds.
+
+Kafka's lemmas are built from named definitions, or terms, such as `electable`. If a changed design makes such a lemma
+false, the user can redefine the term with `@restates("electable")` and keep the lemma.
 """
 
 from __future__ import annotations
@@ -52,11 +58,13 @@ def lemmas_report(attempt: LemmaRound, width: int) -> Iterator[Line]:
             label = "stopped at" if attempt.stopped else "but not at"
         yield from labelled(label, bounds_text(spec), width)
     yield from labelled("assumes", assumption_of(spec) if attempt.is_proved else "", width)
+    # If a false lemma has terms and the user has redefined none, say so. `labelled` omits a row with empty text.
     has_terms = attempt.review and any(
         claim.terms and claim.failure_kind is FailureKind.FALSE for claim in attempt.review.unproved_claims
     )
     unlisted = "no term is listed under protocol(lemmas=[…])" if has_terms else ""
     yield from labelled("restated", listed(_list_restated_terms(attempt)) or unlisted, width)
+    # `unproved` has the user's lemmas that the proof has done without.
     yield from labelled("not needed", (attempt.unproved and f"{listed(attempt.unproved)}, and not proved") or "", width)
     if attempt.guesses:
         yield from (BLANK, *map(line, attempt.guesses.splitlines()))
@@ -73,6 +81,7 @@ def lemmas_report(attempt: LemmaRound, width: int) -> Iterator[Line]:
 
 
 def _build_check_command(spec: Spec, omitted_names: Collection[str]) -> str:
+    """Return a `tidegauge check` command, with `--set` for each feature or bound that differs from the spec's file."""
     file_bounds = replace(spec, protocol_source=spec.written_source or spec.protocol_source).all_bounds()
     bounds = {name: value for name, value in spec.all_bounds().items() if value != file_bounds.get(name)}
     changes = (
@@ -119,6 +128,7 @@ def _suggest_next_step(attempt: LemmaRound) -> str:
     # `IN_DOMAINS` is the built-in claim that no step puts a variable out of its range.
     if failure.name == IN_DOMAINS:
         return "Next: try check, since a run may leave a domain. If none does, write a lemma that excludes that state."
+    # The claim is not inductive, and the report has printed the state from which a step breaks it.
     guess = " No guess completed the proof."
     if not attempt.has_guessed:
         guess = "" if failure.is_user_written else " --guess may find it."

@@ -1,8 +1,14 @@
-"""Lets the gate (the CI check) reuse the result of an earlier `check` or `gate`, while no code has changed at all.
+"""Lets `tidegauge gate`, the CI check, reuse the result of an earlier `check` or `gate` while no code has changed.
 
-A wrong hit would be a false pass, so a result is not stored if in doubt. A result that is valid whatever the spec
-expects, such as a complete search, is stored under a general key, which survives an edit of `[expect]`. Other results
-are stored only by a gate, under a key that includes the expectations.
+A gate compares verdicts with the spec's `[expect]` table. Say that `check` has searched every state, and the user then
+writes its verdicts into `[expect]`. The gate need not search again: `keep` has stored the outcome, and `recalled` finds
+it.
+
+That works because a complete search is valid whatever the spec expects. Such a result is called general, and its cache
+key leaves out the expectations. Other results may depend on them, since they steer which searches and proofs run. Only
+a gate stores those, under a key that includes the expectations.
+
+A wrong hit would be a false pass, so a result is not stored if in doubt. `options.kept()` is the cache.
 """
 
 from __future__ import annotations
@@ -26,7 +32,8 @@ from tidegauge.checker.spec.toml_file import EXPECT
 from tidegauge.model._internal.seen import READ
 from tidegauge.model._sources import source_text
 
-#: Users' code may read inputs that the key lacks. `READ`, the log of loaded files, misses a load served from memory.
+#: Matches signs that a user's code reads inputs that the key lacks: files, the environment, or a `.py` path. `READ`,
+#: the log of loaded files as (path, text), is not enough, since it misses a load that is served from memory.
 _EXTERNAL_INPUT: Final = re.compile(
     rb"\b(read_(text|bytes)|environ|getenv|__builtins__)\b|\.(open|exists|is_file)\(|\.py[\"':]"
 )
@@ -42,29 +49,36 @@ def recalled(spec: Spec, options: Options) -> Result | None:
             checked_spec = checked_spec and replace(
                 checked_spec, name=spec.name, document=spec.document, expect=spec.expect
             )
+            # Drop the timings, since this run has not spent that time.
             return replace(cached_result, outcome=replace(cached_result.outcome, _spec=checked_spec, phases={}))
     return None
 
 
 def keep(spec: Spec, options: Options, outcome: Outcome, by_gate: Result | None = None) -> None:
-    """Keep a gate's result, or the outcome of a check that has done all that a gate would."""
+    """Store the outcome if a later gate may rely on it. A gate passes its result as `by_gate`, and `check` does not."""
     if not by_gate and choose_sizes(spec, options, GATE).tries_all_sizes and not outcome._is_sizeless:
-        # the gate would ask about all sizes, and this check did not
+        # The gate would try a proof for all sizes, and this check did not.
         return
-    # `check` does not test `never_enabled`. Outside `search`, expectations steer whether and for what it searches.
+    # Only a gate verifies the spec's list of actions that must never run. That is no obstacle if the list is empty, or
+    # comes from a shipped spec.
     has_tested_idle_actions = bool(by_gate) or not spec.never_enabled or spec.document._is_shipped("never_enabled")
+    # The spec expects no violation. If a search ran to its end, the spec must also list every invariant.
     has_default_expectations = spec._expects_all_to_hold and (
         not outcome.explored.complete or len(spec.expect) == len(spec.invariants)
     )
+    # Two results are general: a complete plain search, and a pass that meets both conditions above.
     is_general = outcome.method == SEARCH and outcome.explored.complete
     is_general |= outcome.verdict is Verdict.HOLDS and has_default_expectations and has_tested_idle_actions
     # A trace from sampling (`QUICK`) need not be a shortest one, so it cannot answer every expectation of a length.
     is_general &= not any(invariant.method == QUICK for invariant in outcome.invariants)
+    # If the spec demands exact state counts, only a gate's complete result will do.
     has_required_counts = not spec.exact_counts or (by_gate and by_gate.is_complete)
+    # The key covers the spec's own Python files, so a change to any other input would go unnoticed.
     has_unkeyed_inputs = {path for path, _ in READ.get()} - {*spec.code} or any(
         _EXTERNAL_INPUT.search(text) for _, text in READ.get()
     )
-    # `_unseen` actions were neither seen to run nor proved never to run, so such a result leaves a question open.
+    # Store nothing that leaves a question open. `_is_reusable` rules out undecided results, model errors and learned
+    # lemmas, which are always proved again. `_unseen` actions were neither seen to run nor proved never to run.
     if (
         (is_general or by_gate)
         and has_required_counts
@@ -75,6 +89,7 @@ def keep(spec: Spec, options: Options, outcome: Outcome, by_gate: Result | None 
 
 
 def result_of(spec: Spec, outcome: Outcome) -> Result:
+    """Return the outcome in the form that is stored, with each counterexample as the text of a trace file."""
     return Result(
         outcome.without_traces(),
         {invariant.name: render(invariant.trace, spec) for invariant in outcome.invariants if invariant.trace},
@@ -82,18 +97,36 @@ def result_of(spec: Spec, outcome: Outcome) -> Result:
 
 
 def _build_cache_key(spec: Spec, options: Options, is_general: bool) -> str | None:
-    """Leave out scenarios, what `restricts` lists and, from a general key, the expectations that list no run."""
+    """Return a key that covers the spec's TOML entries, the specs that it extends, its code and the options.
+
+    It omits the scenarios (scripted test runs), and the items of `restricts` (behaviour that is blocked on purpose).
+    """
     document, ignored = spec.document, (RESTRICTS, SCENARIOS, EXPECT) if is_general else (RESTRICTS, SCENARIOS)
     # The gate treats some keys differently if they are inherited from a shipped spec, so that is part of the key too.
-    said = {key: (value, document._is_shipped(key)) for key, value in document.data.items() if key not in ignored}
-    said.pop(TESTGEN, None)  # no check reads it
-    bases = [*map(source_text, document.files[1:])]  # custom code is compared with the rules that it overrides
-    more = said, RESTRICTS in document.data, bases, spec.queries, spec._is_unsized, spec.code, spec.code and Path.cwd()
+    spec_entries = {
+        key: (value, document._is_shipped(key)) for key, value in document.data.items() if key not in ignored
+    }
+    spec_entries.pop(TESTGEN, None)  # no check reads it
+    base_spec_texts = [
+        *map(source_text, document.files[1:])
+    ]  # custom code is compared with the rules that it overrides
+    # `_is_unsized` says that the spec asked for all sizes, and that no bound given since then limits them.
+    other_inputs = (
+        spec_entries,
+        RESTRICTS in document.data,
+        base_spec_texts,
+        spec.queries,
+        spec._is_unsized,
+        spec.code,
+        spec.code and Path.cwd(),
+    )
     if spec.code and spec.path:  # `check mine/machine.py` and `gate mine` give one spec two names
         spec = replace(spec, name=str(spec.path))
+    # A general key keeps only the expectations that spell out the steps of a run. It also ignores whether the lengths
+    # of traces are to be recorded as new expectations.
     if is_general:
         spec = replace(
             spec, expect={name: expectation for name, expectation in spec.expect.items() if expectation._run}
         )
         options = replace(options, _needs_lengths=False)
-    return answer_key(spec, options, repr((is_general, more)), _with_code=True)
+    return answer_key(spec, options, repr((is_general, other_inputs)), _with_code=True)

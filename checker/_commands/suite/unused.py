@@ -1,8 +1,14 @@
-"""Finds parts of users' code that no check covers, for the gate (the CI check in `gate.py`).
+"""Warns about parts of a user's code that no check covers, for `tidegauge gate` (the CI check) and the pytest plugin.
 
-Examples are an invariant that no spec selects, a handler that never runs, and a function that is defined twice. Specs
-often share a file, so `unused_by` first gives each spec its notices, and `without_used` then removes the notices about
-code that another spec uses.
+Say that a user writes an invariant `NoGaps`, but lists it in no spec. Every check passes, so the gate adds the notice
+"NoGaps is not checked, because no spec selects it". It does likewise for an event handler that never runs, a variable
+that never changes, and a function that is defined twice.
+
+Specs often share a file. So `unused_by` first gives each spec its notices, and `without_used` then removes those about
+code that another spec uses. Separately, `inspected` adds warnings about what one spec's verdict may hide.
+
+`spec.code` lists a spec's Python files, and `spec.proof` is its `[certify]` table, which asks for a proof at bounds of
+its own. `traits_of` returns an adapter that answers questions about the spec's kind of model, such as Kafka.
 """
 
 from __future__ import annotations
@@ -32,26 +38,30 @@ _UNUSED_CODE_KINDS = (Kind.UNHANDLED, Kind.UNSELECTED, Kind.UNUSED, Kind.UNEXERC
 
 
 def inspected(spec: Spec, outcome: Outcome) -> Outcome:
-    """Add the findings that only a gate asks for: ambiguous code, blocked actions, and those of `[certify]`."""
-    # The traits answer questions that depend on the kind of model.
+    """Return the outcome with further warnings: on the proof's bounds, on ambiguous code and on blocked actions."""
     traits = traits_of(spec.protocol_source)
     findings = [*outcome._spec_findings(spec).found]
     if spec.proof:
         proof_spec = spec.at_proof_bounds()
-        # A fallback merges steps of Kafka without being asked to. Report those that only the proof's bounds cause.
+        # If the user's code does not fit delayed messages, the model falls back to atomic steps. Report the features
+        # for which that happens only at the proof's bounds.
         for name, text in traits_of(proof_spec.protocol_source).fallback_warnings().items():
             if name not in traits.fallback():
                 findings.append(
                     Caveat(CaveatKind.FALLBACK, f"At the bounds of [certify]: {text}", name, spec.place("certify"))
                 )
+        # Compare the user's code with Kafka's steps at the proof's bounds too. Bounds that the proof leaves unlimited
+        # are first raised above every constant in the code.
         symbolic_bounds: tuple[str, ...] = ()
         if spec.code and spec.proof.all_sizes:
             symbolic_bounds = lifted_bounds(proof_spec, spec.proof.kept)
         findings += design_of(proof_spec, outcome.explored.stopped, symbolic_bounds).found
+    # Building the model leaves warnings about the user's lines. Repeat those about ambiguous code.
     if spec.code:
         for place, text, is_ambiguity in spec.window().protocol()._cautions:  # `window` makes every bound finite
             if is_ambiguity:
                 findings.append(Caveat(CaveatKind.AMBIGUOUS, text, place.portable, place))
+    # After a complete search, note the actions that are allowed never to run, but that the user's code may block.
     if outcome.explored.complete:
         findings += [Caveat(CaveatKind.RESTRICTED, "", name) for name in traits.restricted_actions()]
     return replace(outcome, _found=Findings(tuple(dict.fromkeys(findings))))
@@ -60,6 +70,7 @@ def inspected(spec: Spec, outcome: Outcome) -> Outcome:
 def unused_by(spec: Spec) -> list[Finding]:
     """Return a notice for each part of the spec's code that this spec does not use."""
     parts = list(_list_code_parts(spec))
+    # A part can be listed twice, at the spec's bounds and at the proof's. One use is enough.
     return list(dict.fromkeys(notice for notice, _ in parts if (notice, True) not in parts))
 
 
@@ -93,10 +104,11 @@ def _is_shipped(path: Path) -> bool:
 
 
 def _list_code_parts(spec: Spec) -> Iterator[tuple[Finding, bool]]:
-    """For each part of its code, the notice and whether the spec uses it."""
+    """Yield for each part of the user's code the notice to show if it is unused, and whether this spec uses it."""
     if all(map(_is_shipped, spec.code)):
         return
     with suppress(TidegaugeError):  # which the spec's own check reports
+        # A property that the user wrote is used if the spec lists it under the TOML key for its kind.
         vocabulary = spec.vocabulary()
         for name, predicate in vocabulary.predicates.items():
             if predicate.place and not predicate.place.is_ours and not _is_shipped(Path(predicate.place.file)):
@@ -108,14 +120,17 @@ def _list_code_parts(spec: Spec) -> Iterator[tuple[Finding, bool]]:
                 text = f"{name} is not checked, because no spec selects it. List it under {key}."
                 is_selected = name in (*spec.invariants, *spec.reachable, *spec.document.data.get(key, ()))
                 yield Finding(About.SPEC, name, Kind.UNSELECTED, text, predicate.place), is_selected
+        # A handler is used if the model has its event, at either set of bounds.
         for sized_spec in (spec, spec.at_proof_bounds()) if spec.proof else (spec,):
             for (hook, place), runs in traits_of(sized_spec.protocol_source).handlers().items():
                 text = f"The handler of {hook} never runs, because no spec has that event."
                 text += " Add a spec whose features and bounds allow it, or remove the handler."
                 yield Finding(About.SPEC, hook, Kind.UNHANDLED, text, place), runs
+        # These are the feature choices, functions and files of the user's plugins.
         for name, text, where, is_used in traits_of(spec.protocol_source).custom_definitions():
             if not _is_shipped(Path(where.file)):
                 yield Finding(About.SPEC, name, Kind.UNUSED, text, where), is_used
+        # This builds the model, so allow large states, and send the code's own prints to standard error.
         with sized_for_proofs(), prints_aside():
             variables = [*_list_added_variables(spec.window())]
         yield from variables
@@ -128,7 +143,8 @@ def _list_code_parts(spec: Spec) -> Iterator[tuple[Finding, bool]]:
 
 
 def _list_added_variables(spec: Spec) -> Iterator[tuple[Finding, bool]]:
-    """For each new variable that a step reads and `initial` does not assign, the notice and whether it can change."""
+    """Find the user's variables that are read but never initialised. Yield a notice, and whether each can change."""
+    # The user's variables are those that the same model lacks without the user's code.
     if (shipped_source := traits_of(spec.protocol_source).without_code(spec.document)) is None:
         return
     design = spec.protocol_source.protocol()
@@ -143,6 +159,7 @@ def _list_added_variables(spec: Spec) -> Iterator[tuple[Finding, bool]]:
             for cell in design.cells
             if cell.path._variable == name
         }
+        # A read counts if it is in a step's guard, or in a value that is assigned to another variable.
         uses = (
             expr
             for step in steps
@@ -163,10 +180,13 @@ def _list_added_variables(spec: Spec) -> Iterator[tuple[Finding, bool]]:
 
 
 def _find_uncallable_functions(tree: ast.Module) -> Iterator[tuple[ast.FunctionDef, Kind, str]]:
-    """Yield the functions that nothing can call, each with the reason. A name may be defined twice only if both
-    definitions are used, so the first needs an early use, before the second replaces it.
+    """Yield the functions that nothing can call, each with the kind of notice and the reason.
+
+    Such a function is either nested and never mentioned, or one of two with the same name. Reusing a name is fine if
+    both definitions are used, as in `def f…; add(f); def f…; add(f)`.
     """
     for scope in (node for node in ast.walk(tree) if isinstance(node, ast.Module | ast.FunctionDef)):
+        # Collect the scope's functions, including those directly under an `if` or its `else`.
         parts = ((*node.body, *node.orelse) if isinstance(node, ast.If) else (node,) for node in scope.body)
         functions = [node for part in parts for node in part if isinstance(node, ast.FunctionDef)]
         nodes_in_bodies = {node for function in functions for part in function.body for node in ast.walk(part)}
@@ -178,6 +198,7 @@ def _find_uncallable_functions(tree: ast.Module) -> Iterator[tuple[ast.FunctionD
             if candidate.name != "_" and "overload" not in map(ast.unparse, candidate.decorator_list)
         ):
             uses = {read for read in reads if read.id == function.name}
+            # Only a later definition outside any `if` is sure to replace this one.
             redefinition = next(
                 (
                     candidate
@@ -188,11 +209,13 @@ def _find_uncallable_functions(tree: ast.Module) -> Iterator[tuple[ast.FunctionD
                 ),
                 None,
             )
+            # Find the uses between the two definitions. One in a function's body does not count, as it may run later.
             early_uses = {
                 use
                 for use in uses - nodes_in_bodies
                 if redefinition and function.lineno < use.lineno <= redefinition.lineno
             }
+            # Without such a use, the first definition is lost. If a nested function has no other uses, the second is.
             if redefinition and (not early_uses or (is_inner and early_uses == uses)):
                 dropped, other = (redefinition, function) if early_uses else (function, redefinition)
                 yield dropped, Kind.MISNAMED, f"line {other.lineno} defines it too. Merge the two, or rename one"

@@ -1,8 +1,16 @@
-"""Prints terms (the model's expression trees) as TLA+, for `module.py`, with a LET for large or repeated subterms.
+"""Prints the model's expressions as TLA+, for the export in `module.py`.
 
-`rewriting.py` has already lowered the terms to operations that TLA+ has. The result is a `Box`, a piece of text that
-breaks into lines if it does not fit. A binder is a term that binds a variable, such as a quantifier: its `value` is the
-variable, and its first two arguments are the set and the body.
+An expression is a tree of `Term`s, each with an operator `op`, operands `args` and a type `domain`. For example, the
+tree `LESS(0, LENGTH(log))` is printed as `Len(log) > 0`. `rewriting.py` has already removed the operators that TLA+
+lacks. A binder, such as a quantifier, has its variable in `value`, and its set and body as the first two operands.
+`free` has the variables that a term uses without binding them.
+
+`Scope.print_root` prints a whole expression, and moves large or repeated parts into a LET. `print_term` prints a part,
+by its name if it has one. `_print_operation` always spells a term out, and dispatches to the other methods.
+
+The result is a `Box`: text that breaks into lines if it does not fit. `row` joins boxes, and `hanging` indents its
+second box if it needs a new line. A box knows its precedence, from `s.OPEN` (loosest) to `s.ATOM`, and `as_operand`
+adds parentheses where the given level needs them.
 """
 
 from __future__ import annotations
@@ -81,6 +89,7 @@ class Scope:
     named: Mapping[Term, str] = field(default_factory=dict)
 
     def bind_names(self, preferred_names: Mapping[Term, str]) -> Scope:
+        """Return an inner scope in which each of these terms has a name that is not yet taken."""
         taken = set(self.taken)
         variables = {term for term in preferred_names if term.op is Op.VARIABLE}
         # An outer LET no longer stands for its term if one of the term's `free` variables is bound anew.
@@ -96,10 +105,12 @@ class Scope:
         """Print the body below a LET for the subterms of `roots` that deserve a name and whose variables are in
         scope.
         """
+        # First count the uses of each subterm, and list the candidates with the innermost first.
         uses = Counter[Term]()
         post_order = []
 
         def visit(term: Term, rebound: frozenset[Term]) -> None:
+            # A subterm cannot move up to this LET if it uses a variable that a binder on the way down introduces.
             is_in_scope = term.free <= self.named.keys() and not term.free & rebound
             uses[term] += is_in_scope
             if (term, is_in_scope) not in seen and not (is_in_scope and term in self.named):
@@ -120,6 +131,8 @@ class Scope:
                 return 0
             return (term.op not in (*t.READS, Op.NOT)) + sum(map(size, term.args))
 
+        # Then choose. A root that occurs once needs no name. Naming a term shrinks those around it, so the cached sizes
+        # are cleared.
         for subterm in post_order:
             if (uses[subterm] > 1 or subterm not in roots) and self._is_worth_a_name(
                 subterm, uses[subterm], size(subterm)
@@ -139,14 +152,19 @@ class Scope:
         """
         if term.op in (Op.NOT, Op.RANGE) or any(arg.op is OLD for arg in term.args):
             return False
+        # A meaningful name is at hand if the Python source had one, or if this is a repeated call of a helper.
         has_name = term in self.module.labels or (term.op is CALL and uses > 1)
+        # A term that is used once, and a condition without such a name, must be large to deserve a LET.
         if uses == 1:
             return has_name and size > 3
         if term.domain is t.TRUE.domain and not has_name:
             return size > 3
+        # Name any other repeated term, except that a single operation must have nontrivial operands, and be a call or
+        # have at least three uses.
         return size > 1 or (size == 1 and count_operations(term) > 2 and (uses > 2 or term.op is CALL))
 
     def _suggest_name(self, term: Term) -> str:
+        """Use the term's Python name, or else derive one from the field that it reads, such as `length_of_log`."""
         if term in self.module.labels or term.op is CALL:
             return self.module.labels.get(term) or str(term.value.name)
         if term.domain is t.TRUE.domain:
@@ -179,6 +197,7 @@ class Scope:
                     row(args[0].as_operand(s.NEGATION), " =>"),
                     args[1].as_operand(s.ATOM if term.args[1].op is op else s.OPEN),
                 )
+            # Print `x - 1` rather than `x + -1`.
             case Op.ADD if t.split_offset(term)[1] < 0:
                 _, offset = t.split_offset(term)
                 return infix(args[0], "-", Box(str(-offset)), s.SUM)
@@ -210,10 +229,12 @@ class Scope:
         match term.op:
             case Op.CONSTANT:
                 return self._print_constant(term.value, term.domain)
+            # This is a size parameter of the model, such as the number of replicas.
             case Op.BOUND:
                 return Box(module.mark_used(module.names["bound", term.value.name]))
             case Op.STATE | Op.NEXT:
                 return Box(module.names["variable", term.value] + ("'" if term.op is Op.NEXT else ""))
+            # This is the set of all values of a type.
             case Op.EVERY:
                 sort = term.domain.element.sort
                 return Box("BOOLEAN" if sort == "bool" else module.mark_used(module.names["domain", sort]))
@@ -234,9 +255,11 @@ class Scope:
                 return row(self.print_term(args[0]).as_operand(s.ATOM), "[", self._print_with_offset(args[1], 1), "]")
             case Op.IF:
                 return self._print_conditional(term)
+        # What remains is the old value inside an EXCEPT, or a call of a helper without arguments.
         return Box("@" if term.op is OLD else module.names[term.value])
 
     def _print_conditional(self, term: Term) -> Box:
+        """Print nested conditionals as one ELSE IF chain, up to a branch that has a name."""
         parts: list[Box] = []
         while not parts or (term.op is Op.IF and term not in self.named):
             test, then, term = term.args
@@ -246,6 +269,7 @@ class Scope:
         return s.stack(*parts, row("ELSE ", self.print_term(term)), level=s.OPEN)
 
     def _print_with_offset(self, term: Term, offset: int) -> Box:
+        """Print `term + offset` with constants folded, unless folding would take apart a term that has a name."""
         total = (
             t.node(Op.ADD, t.INTEGER, term, t.constant(offset))
             if term in self.named
@@ -322,6 +346,7 @@ class Scope:
                 step = hanging(Box(f"LAMBDA {result}, {inner.named[variable]} :"), body)
                 name = self.module.mark_used("FoldUp" if variable.domain is t.INTEGER else "FoldSet")
                 return apply_operator(name, step, self.print_term(term.args[2]), members)
+        # What remains is the largest or smallest value of the body. `{x : x \in S}` is shortened to `S`.
         values = (
             members if term.args[1] is variable else row("{", hanging(row(body.as_operand(s.SETS), " :"), head), "}")
         )

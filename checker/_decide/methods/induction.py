@@ -1,13 +1,21 @@
-"""Proves invariants at fixed bounds by induction, using the protocol's handwritten lemmas.
+"""Proves invariants at fixed bounds by induction: they hold initially, and no step breaks them.
 
-The prover uses the Houdini algorithm (Flanagan and Leino, 2001): it drops the candidates that some step breaks, until
-the rest are inductive. It works in rounds. The first round has only the lemmas as candidates, and the next adds the
-invariants. Its certificate says which candidates were proved, and where the others were dropped.
+An invariant such as `Durability` is seldom inductive alone, so the protocol has handwritten lemmas. The prover drops
+the claims that some step breaks, until the rest are inductive (the Houdini algorithm, Flanagan and Leino, 2001). Its
+first round tries only the lemmas, and the next adds the invariants. Its certificate lists what was proved and what was
+dropped. A dropped invariant need not be false, since a lemma may just be missing.
 
-The plans call the `prove_…` functions, which yield each proof as `InductiveProof` evidence. A failure is no
-counterexample, since a lemma may just be missing. `check.full_protocol` is the protocol with all its properties, and
-`check.invariants_to_prove` has the invariants that are left to prove. `TooWide` means that a number has too many values
-for the SAT encoding.
+The schedules in `plans/` call one of five functions, which yield what they prove:
+
+    prove_by_induction       the ordinary attempt, whose result is cached
+    prove_optimistically     an early, cheap attempt for a spec that is expected to hold
+    prove_with_certificate   for a report on each lemma, which a cached result cannot give
+    prove_fail_fast          the same for a huge model, where it stops at the first failure
+    prove_actions_dead       after a proof, to show that the user's code keeps some actions from ever running
+
+Each takes the running `check`, whose `protocol` has the selected properties, and whose `full_protocol` has them all.
+`check.compute_once(SomeClass)` returns the check's single instance of that class, through which later searches and
+proofs see earlier work. `TooWide` means that a number has too many values for the SAT encoding.
 """
 
 from __future__ import annotations
@@ -69,6 +77,7 @@ class InductionAttempt:
         from tidegauge.checker._core.prove.circuit import TooWide
 
         key = key_of(self.cache_key(protocol), label)
+        # On a hit, the generator `lazy_proofs` never starts. The stored proof is tied to this protocol and its bounds.
         if receipt := recall(self.check.cache, key, CachedProof):
             yield receipt.to_evidence(self.check.scope_of(protocol), self.goals)
             return
@@ -92,7 +101,8 @@ class InductionAttempt:
         """Return a cache key that covers the protocol, the goals, the lemmas and the prover."""
         # Reading the lemmas stages them: their Python is run to get formulas, and its prints go to standard error.
         with self.check.clock.phase("staging"), prints_aside():
-            # A content hash omits the lemmas. So hash them in place of the reachability goals, which no proof reads.
+            # The key must change with the lemmas, but `content_hash` omits them. So put them in the field `witnesses`,
+            # which is hashed, and whose usual contents (conditions to reach) no proof reads.
             hashed_protocol = replace(
                 protocol, invariants=(*self.goals, *protocol.invariants), witnesses=protocol.lemmas
             )
@@ -119,6 +129,7 @@ def prove_by_induction(check: BoundedCheck, max_rounds: int | None = None) -> It
     # For some invariants, the protocol names a few lemmas that usually suffice.
     if len(goals) == 1 and (usual_lemmas := full_protocol._shortcuts.get(goals[0].name)):
         yield from _run_shared_attempt(check, replace(full_protocol, lemma_sources=usual_lemmas), goals, max_rounds=1)
+        # By now the caller has recorded what was yielded, so a proved invariant has left this list.
         if not check.invariants_to_prove:
             return
     yield from _run_shared_attempt(check, full_protocol, goals, max_rounds)

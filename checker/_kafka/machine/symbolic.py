@@ -1,16 +1,16 @@
-"""Runs a user's edited copy of the Kafka state machine with symbolic bounds, for proofs for all sizes and TLA+ export.
+"""Runs a user's edited copy of the Kafka state machine with unknown bounds, for proofs for all sizes and TLA+ export.
 
-Ordinarily the file's last statement, `protocol(...)`, stages its actions: it turns their Python into expressions, at
-fixed bounds. Here that call only collects the variables and functions in a `Form`. `symbolic_machine` then adds Kafka's
-properties, lemmas and proof hints, and the mechanisms (rules that functions may take as arguments).
+An ordinary check runs the user's file with numbers, such as `log_size = 3`, and the file's last statement,
+`protocol(...)`, turns its actions into formulas (stages them). Here `log_size` is a symbol, so that `len(log) <
+log_size` covers logs of any length. `unstaged_copy` intercepts that last call, and collects its arguments in a `Form`:
+the variables, the initial state (`start`), the actions, the invariants and lemmas (`functions`), and the helpers that
+these may take as keyword arguments (`mechanisms`).
 
-A proof about the form is worthless if the file behaves differently with symbolic bounds, as `if isinstance(log_size,
-int)` would. So the first half of this module refuses code that could tell the difference.
+`symbolic_machine` is the main entry point. It adds what the user's short file leaves out: Kafka's properties, lemmas
+and proof hints, and history variables, which only record the past for lemmas to refer to.
 
-The form's `start` is the function for the initial state, and its `functions` are the invariants and lemmas. Its
-`meanings` describe the variables for readers. A source's `aids` are what only a proof adds to the user's file: history
-variables about earlier epochs, and lemmas that the checker has guessed. A map's key `_is_crowd` if its number of
-members is symbolic, as that of the brokers must be in a proof for any cluster.
+A proof about the form is worthless if the file behaves differently with symbols, as `if isinstance(log_size, int)`
+would. So `_require_same_meaning` first refuses code that could tell the difference.
 """
 
 from __future__ import annotations
@@ -148,13 +148,16 @@ def symbolic_machine(source: MachineSource, fixed: Collection[str]) -> tuple[For
     The bounds in `fixed`, and those that the copy adds, keep their values. Raises `ModelError` if its declarations need
     the value of another.
     """
+    # Pass the source without its bounds, so that one cached inspection serves them all.
     _require_same_meaning(MachineSource(source.name, source.path, source.function), source._definition())
+    # This is the shipped machine that the user copied.
     base = source.base
     size = Bounds(**source.size)
     symbolic_bounds = unknown_bounds(equivalent_full_model(base, size).variant, size, fixed)
     if source.is_any_cluster:
         symbolic_bounds |= {REPLICAS_BOUND: 1, MIN_ISR_BOUND: 1}  # the number of brokers and min ISR, each at least 1
     copy = unstaged_copy(source, {name: bound(name, minimum) for name, minimum in symbolic_bounds.items()})
+    # A proof for any number of brokers needs the map of brokers to have a symbolic number of keys (`_is_crowd`).
     if source.is_any_cluster and not cast("Map", copy.variables["replicas"]).key._is_crowd:
         raise ModelError("the number of brokers is not `replicas`", where=SourceLocation(str(source.path), 0))
 
@@ -166,8 +169,8 @@ def symbolic_machine(source: MachineSource, fixed: Collection[str]) -> tuple[For
     kafka_claims = [
         predicate for predicate in kafka.functions if predicate.role is Role.LEMMA or predicate.name in MAIN_INVARIANTS
     ]
-    # The file may have lemmas, and may restate terms of Kafka's lemmas, such as `electable`. If these need history
-    # variables that this form lacks, they are left out. A restated term is no claim, and goes into the mechanisms.
+    # The file may have lemmas of its own. It may also redefine (restate) a term that Kafka's lemmas use, such as
+    # `electable`. Both are left out if they need history variables that this form lacks.
     user_functions = [
         predicate for predicate in copy.functions if source.includes_user_lemmas or not _is_for_proofs(predicate)
     ]
@@ -176,6 +179,7 @@ def symbolic_machine(source: MachineSource, fixed: Collection[str]) -> tuple[For
         for predicate in user_functions
         if predicate.name not in MAIN_INVARIANTS and not isinstance(predicate, Restated)
     ]
+    # A redefined term is nothing to prove. It reaches Kafka's lemmas through their keyword arguments.
     terms = Terms(collect_restated_terms(user_functions))
     mechanisms = {**with_terms(kafka.mechanisms, terms, source.aids.has_history), **copy.mechanisms}
 
@@ -187,6 +191,7 @@ def symbolic_machine(source: MachineSource, fixed: Collection[str]) -> tuple[For
         return {name: (lemma, rules) for name, lemma, rules in variants if lemma is not enough_replicas_keep_commits}
 
     # Kafka's lemmas need the history variable `visible`: the record that was first committed at each offset.
+    # `source.aids` has what the checker adds for this proof: guessed lemmas, and whether to record earlier epochs.
     form = Form(
         {**copy.variables, VISIBLE: kafka.variables[VISIBLE]},
         copy.start,

@@ -1,8 +1,17 @@
-"""Lets Kafka's actions read the current variant through the globals `features`, `bounds`, `rules` and `chosen`.
+"""Lets Kafka's actions read the model's configuration through the globals `features`, `bounds`, `rules` and `chosen`.
 
-An action is staged (run on symbolic values) for each variant. These globals are proxies that look a name up in the
-draft, which is the step being staged. So `if features.has_elr:` needs no parameter. A rule is a function that a
-mechanism (an extension of the model) can replace. The draft keeps all rules in its dict `mechanisms`.
+One set of action functions serves every variant of Kafka. To build a model, each action is run on symbolic values, or
+staged. If it says `if features.has_elr:`, the test is true while a variant with eligible leader replicas (ELR) is
+built, and false otherwise. Likewise, `rules.recovery(state, replica)` calls that variant's log recovery. Such a
+replaceable function is a rule. A plugin, called a mechanism, can replace rules and add handlers for events.
+
+The globals hold no data. Each attribute access asks `draft_of` for the record of the step that is being built, and
+reads its dict `mechanisms`, which looks like this:
+
+    {"log_size": 3, "recovery": <function>, SELECTED: <the features>, PASSED: {"recovery": <another function>}}
+
+`PASSED` has the overrides of the current call, as in `crash(state, replica, recovery=mine)`, and is searched first. For
+the length of a `with` block, `passing` adds such overrides, and `with_rules` changes the outer dict.
 """
 
 from __future__ import annotations
@@ -29,7 +38,7 @@ from tidegauge.model.language._internal.draft import draft_of
 
 Shipped = TypeVar("Shipped", bound=Callable[..., Any])
 
-#: An entry of `Model.rules` that no parameter can request, and no mechanism can provide.
+#: The key under which the dict of rules holds the features. No parameter can request it, and no plugin can provide it.
 SELECTED: Final = "selected features"
 
 #: The shipped function of each `@rule`.
@@ -37,7 +46,7 @@ SHIPPED_RULES: Final[dict[str, Callable[..., Any]]] = {}
 
 
 class Selected(Choices):
-    """The shipped features of one variant, and what follows from them and the bounds."""
+    """A variant's choices as attributes, such as `controller == "kraft"`, and flags that abbreviate tests of them."""
 
     def __init__(self, choices: Features, losses: int) -> None:
         super().__init__(vars(choices) if isinstance(choices, Choices) else asdict(cast(Any, choices)))
@@ -60,18 +69,24 @@ class Selected(Choices):
         self.has_kip_841 = self.isr_members == "running" and (self.controller == "kraft" or self.shutdown != "none")
         self.has_expired_records = self.retention != "none" and self.compaction != "none"
         self.has_retention = self.retention != "none"
-        # These two are false in an action that custom code imports: see `released._PATCHED`.
+        # The first flag makes fetches check the log start offset. The second makes actions track the proof's assumption
+        # about faults and operators. Both are off in an action that a user imports: see `released._PATCHED`.
         self.checks_log_start = self.has_retention
         self.has_clauses = self.assumption != "none"
         self.excuses_deleted = False  # true in the invariants of a variant that deletes records on purpose
         self.has_isr_responses = self.isr_messages == "separate"
         self.has_kip_903 = self.admission == "this-life"
+        # Resuming an old checkpoint needs the model as release 0.4 had it.
         self.is_as_in_0_4 = AS_IN_0_4.get()
+        # Whether a broker's registration may leave the partition unchanged, and so start no election.
         self.has_idle_registrations = self.has_elr_switch or (self.elr_switch == "any" and not self.is_as_in_0_4)
+        # The rest are filled in while the model is assembled. This one says that a user's plugin is installed.
         self.has_mechanisms = False
         self.has_custom_requests = False  # a mechanism calls `send_alter_partition`
         self.elects_from_isr_only: Callable[[], bool] = lambda: False  # asked of a custom election rule
+        # For the features whose choices are functions, this has the function that the variant selects.
         self.chosen: dict[str, Any] = {}
+        # This collects warnings about the user's code, such as parameters in the wrong order.
         self.wiring = Wiring()
 
     def changed(self, choices: Mapping[str, object]) -> Selected:
@@ -82,6 +97,7 @@ class Selected(Choices):
 
     @property
     def counts_recovered(self) -> bool:
+        """Whether records that survive a process crash in the page cache count as flushed."""
         return self.page_cache == "survives" and self.flush == "before-it-counts"
 
     @property
@@ -91,7 +107,7 @@ class Selected(Choices):
 
 
 class Rules:
-    """The rules that a feature selects as a whole."""
+    """Declares the attributes of the global `rules`, for the type checker. Some are bundles of related functions."""
 
     commitment: types.Commitment
     succession: types.Succession
@@ -114,7 +130,7 @@ class Rules:
 
 
 class Chosen:
-    """What the variant has chosen, before any mechanism changes a rule."""
+    """Declares the attributes of the global `chosen`: the variant's selections, before any plugin changes them."""
 
     synchrony: types.CaughtUp
     isr_expansion: types.IsrExpansion
@@ -141,6 +157,7 @@ def selected() -> Selected:
 
 
 def _rule(name: str) -> Any:
+    """Return the current rule or bound of this name. Only `initial`, a custom start state, may be missing."""
     model_rules: Any = draft_of(f"the rule {name}").mechanisms
     if name in (passed := model_rules.get(PASSED, ())):
         return passed[name]
@@ -158,7 +175,10 @@ rules: Final = cast(Rules, _Lookup(_rule))
 
 
 def rule(name: str) -> Callable[[Shipped], Shipped]:
-    """A call of the marked function runs the rule `name`, which is that function unless a mechanism has changed it."""
+    """Make the decorated function replaceable: a call runs the current rule `name`, which defaults to that function.
+
+    A dotted name, such as `membership.store`, means one function of a bundle.
+    """
     bundle, _, part = name.partition(".")
 
     def mark(shipped: Shipped) -> Shipped:
@@ -185,13 +205,14 @@ def shipped_rule(name: str, variant: Selected) -> Callable[..., Any]:
         with with_rules(**{SELECTED: variant, PASSED: {}}):
             return shipped(*arguments)
 
+    # The tag lets the compatibility code recognise a rule as this variant's unchanged default.
     vars(call)["_of"] = variant
     return call
 
 
 @contextmanager
 def with_rules(**changed: object) -> Iterator[None]:
-    """Inside, these rules apply to shipped functions and to every handler."""
+    """Replace entries of the dict of rules within the block, for Kafka's functions and event handlers alike."""
     draft = draft_of("a handler")
     outer_rules = draft.mechanisms
     draft.mechanisms = {**outer_rules, **changed} if changed else outer_rules
@@ -202,15 +223,16 @@ def with_rules(**changed: object) -> Iterator[None]:
 
 
 def passing(passed: Mapping[str, object]) -> AbstractContextManager[None]:
-    """Inside, these rules apply to shipped functions, but not to the handlers that they reach."""
+    """Override rules within the block for Kafka's functions, but not for the event handlers that those trigger."""
     model_rules: Any = draft_of("a shipped function").mechanisms
     outer = model_rules.get(PASSED, {})
+    # Passing the rule that is already in force is no override.
     overrides = {name: value for name, value in passed.items() if outer.get(name, model_rules.get(name)) is not value}
     return with_rules(**{PASSED: {**outer, **overrides}} if overrides else {})
 
 
 def features_by_variables(variables: Any) -> Selected:
-    """The features of a user's protocol that borrows Kafka's actions."""
+    """Infer the features from the declared variables, for a user's own protocol that borrows Kafka's actions."""
     from tidegauge.compat._kafka import features_of
 
     return features_of(variables)

@@ -1,8 +1,16 @@
 """Keeps users' code working that calls Kafka's actions as earlier releases of tidegauge defined them.
 
-Those actions took their rules (replaceable functions) and bounds as keywords, as in `fence(state, replica,
-membership=...)`. Today's actions look them up themselves. The wrappers here accept the old keywords, since code that
-calls or wraps an action still passes them, and may read or exchange them on the way.
+Two things have changed. First, actions took their rules (replaceable functions) and bounds as keywords, and today they
+look them up themselves. An old call such as `fence(state, replica, membership=mine)` must still run `fence` with
+`mine`. `takes` wraps an action so that it accepts such keywords.
+
+Second, some features used to extend an action only inside the model, and a user who imported that action got the basic
+version. Today one function does both, and tests the feature. So `as_imported` switches the feature off during the call:
+an imported `send_fetch` sees `response_records="one"`, even if the spec says "several".
+
+`with_keywords` chooses between these wrappers when an action is added to a model. The wrappers rely on `with
+passing({name: value})`, which overrides what an action looks up. The entry `SELECTED` holds the spec's features, and
+`selected()` reads it.
 """
 
 from __future__ import annotations
@@ -20,6 +28,7 @@ from tidegauge.model.language._internal.draft import draft_of
 from tidegauge.model.language._internal.source_location import in_user_code
 from tidegauge.model.language.marks import ActionFunction, Function, PredicateFunction
 
+# Each key lists old keywords, and its value lists the actions that took them.
 _ACTIONS_BY_KEYWORDS: Final = {
     "membership": """fence fence_outsider controller_alters_isr controller_expands_isr leader_learns_isr begin_shutdown
         controller_refuses_isr controller_accepts_late_copy remove_offline_follower""",
@@ -64,8 +73,8 @@ _ACTIONS_BY_KEYWORDS: Final = {
 _KEYWORDS: Final = {name: key.split() for key, names in _ACTIONS_BY_KEYWORDS.items() for name in names.split()}
 
 
-#: Each entry is (feature, choices..., plain choice). With one of the choices, a released model's action did more than
-#: the action that users imported, which must still act as with the plain choice.
+#: The features that an imported action must ignore. For the actions in each key, the value is (feature, the choices
+#: that extend the action..., the basic choice to use in their place).
 _PATCHED: Final[dict[str, tuple[Any, ...]]] = {
     "controller_alters_isr controller_expands_isr": ("has_isr_responses", True, False),
     "controller_shrinks_isr_in_new_epoch": ("has_isr_responses", True, False),
@@ -85,7 +94,7 @@ _PATCHED: Final[dict[str, tuple[Any, ...]]] = {
 }
 _PATCHES: Final = [(name, *patch) for names, patch in _PATCHED.items() for name in names.split()]
 
-#: Shipped code used these variables wherever they were declared. Each has its flag in `Selected`.
+#: State variables, each with the feature flag that makes Kafka's actions use it.
 _FLAGS: Final = {
     "quorum.fenced": "has_fencing",
     "quorum.shutting_down": "has_shutdowns",
@@ -100,7 +109,10 @@ _FLAGS: Final = {
 
 
 def adopt_variables(features: Selected, custom: Collection[str]) -> None:
-    """A mechanism may build a feature itself, from such a variable and imported actions."""
+    """Turn on the flag of each of Kafka's variables that a user's plugin has declared itself, as listed in `custom`.
+
+    Old actions used such a variable whoever declared it, so a plugin may rely on imported actions to maintain it.
+    """
     vars(features).update({flag: True for path, flag in _FLAGS.items() if path in custom})
 
 
@@ -118,6 +130,7 @@ def with_keywords(action: ActionFunction, features: Selected) -> ActionFunction:
     name = action.function.__name__
     if not _find_plain_choices(name, features):
         return as_imported(action, features.controller if name in ("begin_shutdown", "stop") else "")
+    # The model needs the extended behaviour, so only add keywords. Two actions take other keywords when extended.
     takes_positions = name in ("leader_learns_isr", "leader_replays_partition")
     return replace(
         action, function=takes(*(["positions"] if takes_positions else _KEYWORDS.get(name, ())))(action.function)
@@ -126,7 +139,11 @@ def with_keywords(action: ActionFunction, features: Selected) -> ActionFunction:
 
 @functools.cache
 def as_imported(action: ActionFunction, controller: str) -> ActionFunction:
-    """Each `controller` had actions of its own for a shutdown."""
+    """Return the basic version of the action, with its old keywords. The cache gives all callers the same object.
+
+    Each kind of controller used to have its own shutdown actions. So a `controller` such as "kraft" pins that feature
+    during the call, and "" leaves it as the spec has it.
+    """
     name = action.function.__name__
 
     @functools.wraps(action.function)
@@ -139,12 +156,16 @@ def as_imported(action: ActionFunction, controller: str) -> ActionFunction:
         with passing({SELECTED: features.changed(overrides)} if overrides else {}):
             return action.function(*arguments, **parameters)
 
+    # Skip the wrapper if it could never have anything to override.
     function = imported if controller or any(patch[0] == name for patch in _PATCHES) else action.function
     return replace(action, function=takes(*_KEYWORDS.get(name, ()))(function))
 
 
 def takes(*keywords: str) -> Callable[[Function], Function]:
-    """The marked function requests these rules too. It accepts any rule, and uses it in place of the model's."""
+    """Return a decorator that adds these keywords to a function's signature.
+
+    A caller may pass them, or any other rule of the model, to override that rule during the call.
+    """
 
     def mark(function: Function) -> Function:
         parameters = inspect.signature(function).parameters
@@ -155,6 +176,8 @@ def takes(*keywords: str) -> Callable[[Function], Function]:
             for name in rules.keys() - {*parameters, *keywords} - draft.mechanisms.keys():
                 what, where = f"{function.__name__} takes no rule {name!r}", in_user_code(sys._getframe(1))
                 raise ModelError(what, where=where, instead=nearest(name, keywords))
+            # An assignment that is overwritten before anything reads it is normally reported. Allow that across both
+            # ends of the call, so that the action and its caller may overwrite each other's values.
             draft.allow_overwriting()
             with passing({name: rule for name, rule in rules.items() if name not in parameters}):
                 result = function(*arguments, **{name: rule for name, rule in rules.items() if name in parameters})
@@ -167,7 +190,10 @@ def takes(*keywords: str) -> Callable[[Function], Function]:
 
 
 def excusing_deleted(stated: PredicateFunction, formula: Function, may_lack: Function) -> PredicateFunction:
-    """An invariant as a model that deletes records has it. The one that custom code imports excuses nothing."""
+    """Return a version of the invariant `stated` in which records that were deleted on purpose do not count as lost.
+
+    It runs `formula` with the flag `excuses_deleted` on. The original, which users import, stays strict.
+    """
 
     def restated(state: Any, *, is_stored: Function, _may_lack: Function = may_lack, **rules: Any) -> Any:
         features = selected().changed({"excuses_deleted": True})
@@ -180,7 +206,10 @@ def excusing_deleted(stated: PredicateFunction, formula: Function, may_lack: Fun
 
 
 def requesting(function: Function, wrapper: Function, *rules: str) -> Function:
-    """Make `wrapper` stand for `function`, and request these rules too."""
+    """Give `wrapper` the name and signature of `function`, plus a keyword-only parameter for each of the `rules`.
+
+    The model reads that signature to decide which rules to pass.
+    """
     signature = inspect.signature(function)
     rule_parameters = {name: inspect.Parameter(name, inspect.Parameter.KEYWORD_ONLY) for name in rules}
     # The function's own parameters keep both their positions and their definitions.

@@ -1,8 +1,15 @@
 """Builds the Kafka protocol that a spec asks for. The public function `kafka()` ends up here.
 
-There are two phases. `assemble` lets each mechanism (a shipped or user-written part of the model) add its variables,
-actions and rules to a `Model`, according to the variant's choice of features. `stage` then runs those functions on
-symbolic values, which gives a `Protocol` of expressions for the checker.
+The input is a variant (a choice for each feature, such as `controller="kraft"`), bounds such as three replicas, and any
+plugin files of the user's, called mechanisms. The result is a `Protocol`, with formulas for each step, such as
+`write(leader=A)`. There are two phases:
+
+`assemble` fills a `Model`, which is a registry of variables and Python functions. Its list `parts` has the actions,
+properties and lemmas. Its dict `rules` has the bounds, the replaceable functions and, under `SELECTED`, the features.
+`stage` then runs the functions on symbolic values, which gives the formulas.
+
+`fitting` runs both phases, and retries with a simpler variant if the user's code needs that. `staged_once` is the
+cached route for models without such code, and `excerpt` builds only the steps that its caller names.
 """
 
 from __future__ import annotations
@@ -77,15 +84,19 @@ def fitting(
     def attempt(rules: Variant) -> Protocol:
         assembled = partial(assemble, rules, bounds, initial, mechanisms, settings)
         staged = stage(assembled())
+        # Fail this attempt if a delayed message would bypass the user's code, so that a simpler variant is tried.
         require_no_bypass(rules, keep, assembled, staged)
         if mechanisms or any(map(is_user_rule, asdict(rules).values())):  # a policy sees only its own broker
-            # The property Recoverability must tell the user's steps from Kafka's, so it gets each step's unedited twin.
+            # Recoverability is built only if a spec selects it. It must tell the user's steps from Kafka's, so give its
+            # builder a way to find each step's unedited counterpart.
             recoverable = partial(
                 staged._on_request[RECOVERABILITY], twins=partial(_pair_with_shipped_steps, staged, rules, bounds)
             )
             staged = replace(staged, _on_request={**staged._on_request, RECOVERABILITY: recoverable})
+        # Record the choices in which this attempt differs from the request.
         return replace(staged, _replaced=tuple(sorted(asdict(rules).items() - asdict(variant).items())))
 
+    # Try variants with ever fewer delayed messages. `fallback` has the reason for each feature that was given up.
     staged, fallback = first_fitting(variant, keep, attempt)
     return replace(staged, _conflict=fallback)
 
@@ -97,6 +108,8 @@ def _pair_with_shipped_steps(design: Protocol, rules: Variant, bounds: Bounds) -
     """
     for name, feature in SHIPPED_FEATURES.items():
         for choice in (getattr(NAMED_VARIANTS["kraft/kafka-4"], name), *feature.choices):
+            # A choice that conflicts with other features raises. After the first that fits, the rule is no longer
+            # custom, so the remaining choices change nothing.
             with suppress(UsageError):
                 rules = replace(rules, **{name: choice}) if feature._is_custom(getattr(rules, name)) else rules
     return Twins(design, staged_once(rules, bounds, None))
@@ -110,11 +123,13 @@ def assemble(
     settings: Mapping[str, str] | None = None,
 ) -> Model:
     """Install every mechanism. Nothing is staged yet, so the cost does not depend on the bounds."""
+    # Refuse a custom start state that the variant or the bounds do not allow.
     if initial is not None:
         want_possible(initial, variant, bounds)
     user_mechanisms = load_mechanisms(map(Path, mechanisms))
     chosen = choices_of(variant, user_mechanisms, settings or {})
     model = Model(Choices(asdict(variant)), bounds, initial)
+    # `lanes` draws a state in pictures of a trace.
     model.provide(lanes=partial(lanes, custom=model._custom_variables))
     for module in MODULES:
         module.install(model)
@@ -130,9 +145,11 @@ def assemble(
             **{feature.name: feature for mechanism in user_mechanisms for feature in mechanism.features},
         }
         values = (asdict(variant) | chosen).items()
+        # Wrap each choice, so that a plugin's comparison of it with a misspelt name is noticed.
         model.features = Choices({name: Choice(choice).watched(all_features[name], wiring) for name, choice in values})
     for mechanism in user_mechanisms:
         mechanism.install(model)
+        # If the plugin has declared one of Kafka's optional variables, make Kafka's actions maintain it.
         adopt_variables(model.rules[SELECTED], model._custom_variables)
     wiring.hooks = model._hooks
     return model
@@ -145,7 +162,8 @@ def marked(model: Model, *roles: Role) -> list[PredicateFunction]:
 
 
 def stage(model: Model, *, _only: Container[str] | None = None) -> Protocol:
-    """With `_only`, a shipped model has just these steps, and no property but those on request."""
+    """Turn the model into formulas. With `_only`, build just those steps, and no property until it is requested."""
+    # Run the setup that had to wait until every plugin was installed.
     for finish in model.deferred:
         finish()
     if _only is not None:
@@ -161,12 +179,15 @@ def stage(model: Model, *, _only: Container[str] | None = None) -> Protocol:
 
 
 def _stage_protocol(model: Model, only: Container[str] | None = None) -> Protocol:
+    """Run the model's functions through the generic `protocol`, and attach Kafka's helpers for reports and proofs."""
+
     def properties(*roles: Role) -> list[PredicateFunction]:
         if only is not None:
             return []
         return marked(model, *roles)
 
     lemmas = marked(model, Role.LEMMA)
+    # Reductions let a search skip states. They are passed with the lemmas that their proofs may use.
     reductions = [part for part in model.parts if isinstance(part, Reduction | Structural)]
     staged = protocol(
         "kafka",
@@ -185,9 +206,11 @@ def _stage_protocol(model: Model, only: Container[str] | None = None) -> Protoco
         draws_state=model.rules["lanes"],
         _only=only,
     )
+    # `possible=False` keeps an optional action from being reported as never enabled.
     actions = (
         replace(action, possible=False) if action.name in model.optional else action for action in staged.actions
     )
+    # On demand, this builds the conditions that say where each record is stored.
     records = cache(partial(whereabouts, staged, model.record, model.rules))
     sources = zip(lemmas, staged.lemma_sources, strict=True)
     recoverable = partial(
@@ -197,7 +220,11 @@ def _stage_protocol(model: Model, only: Container[str] | None = None) -> Protoco
     shortcuts = {
         "NoDivergenceBelowHighWatermark": tuple(stage for lemma, stage in sources if rules_out_divergence(lemma))
     }
+    # Let the descriptions of steps quote the epoch that a follower asked about, and the leader's response.
     described_actions = (with_lookup(action, staged, model.rules) for action in actions)
+    # Kafka's own actions are described without the user's variables. `_in_flight` lists messages for pictures, and
+    # `_spare_lemmas` builds guesses for the lemma learner. `_on_request` builds invariants once a spec selects them,
+    # and `_context` gives later properties the features. `_assumes` completes the report's "assuming that …".
     return replace(
         staged,
         actions=tuple(
@@ -224,6 +251,7 @@ def _stage_protocol(model: Model, only: Container[str] | None = None) -> Protoco
 def _stage_lemmas(
     staged: Protocol, lemmas: Sequence[PredicateFunction], rules: Mapping[str, object]
 ) -> Sequence[Predicate]:
+    """Return the formulas of these further lemmas, without building the protocol's own lemmas."""
     return adding(replace(staged, lemma_sources=()), lemmas, rules).lemmas
 
 

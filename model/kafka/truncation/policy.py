@@ -1,8 +1,14 @@
 """Defines a truncation policy: three functions that decide where a follower truncates its log (docs/policies.md).
 
-`asked` picks the epoch that the follower asks about, `answer` is the leader's response, and `cut` gives the offset.
-Users write such functions, so each result is checked before the model uses it. An offset below 0 or beyond the log end
-is never clamped. It is reported as an error in the policy if a follower can get there.
+After a change of leader, a follower may have records that the new leader lacks. Say that it has three records of epoch
+0, and the leader has only two of them. `asked` picks epoch 0, the leader's `answer` is `EpochEnd(0, 2)`, and `cut`
+returns `Cut(2, True)`. Each function reads an epoch cache, which maps epochs to their first offsets.
+
+Users write such functions, so the model calls them through the methods of `Policy`, which check each result. They run
+while the model is built, so a `Number` or a `Truth` is a formula over the state, and only its range is known.
+
+A result of the wrong type is refused at once. An offset outside the log is never clamped. If it is wrong in only some
+states, it becomes a negative log length there, which the checker reports if a run reaches such a state.
 """
 
 from __future__ import annotations
@@ -30,8 +36,9 @@ class Cut:
 
 
 def either_cut(condition: Truth | bool, then: Cut, otherwise: Cut) -> Cut:
-    """Return the `Cut` `then` where the condition holds, and `otherwise` elsewhere. A policy in the explicit dialect
-    uses this instead of `if`."""
+    """Return `then` where the condition holds, and else `otherwise`. This is for policies in the explicit dialect,
+    the style of model in which Python's `if` cannot test the state.
+    """
     return Cut(where(condition, then.offset, otherwise.offset), where(condition, then.finished, otherwise.finished))
 
 
@@ -63,7 +70,7 @@ class Policy:
         return False if self.asks_without_epoch else self.epoch_asked_by(follower) == UNDEFINED
 
     def round(self, follower: Any, leader: Any) -> Cut:
-        """Question, answer, cut."""
+        """Return the cut after one whole exchange: the follower asks, the leader answers, and the follower decides."""
         return self.cut_by(follower, self.answered_by(leader, self.epoch_asked_by(follower)))
 
     def answered_by(self, leader: Any, epoch: Any) -> EpochEnd:
@@ -77,7 +84,7 @@ class Policy:
         return FetchCheck(*compare_fetch(self._answer(cache, log_end, last_epoch), last_epoch, fetch_offset))
 
     def without_answer(self, follower: Any) -> Cut:
-        """What a follower does that has nothing to ask about; nothing if it asks nevertheless."""
+        """Return the cut of a follower with no epoch to ask about. If the policy asks anyway, keep the log for now."""
         return Cut(follower.log.length, False) if self.asks_without_epoch else self.cut_by(follower, NOT_KNOWN)
 
     def cut_by(self, follower: Any, answer: EpochEnd) -> Cut:
@@ -94,8 +101,10 @@ class Policy:
 
     def _cut(self, cache: MapValue, log_end: Number, high_watermark: Number, answer: EpochEnd) -> Cut:
         cut = _cut(self.cut, _called(self.cut, _read_only(cache), log_end, high_watermark, answer))
+        # In a proof for all sizes, logs have no known maximum length to compare with.
         if is_symbolic(log_end):  # which has no range
             return _inside(cut, log_end)
+        # Refuse at once an offset that is outside the log in every state.
         low, high = _range_of(cut.offset)
         if high < 0 or low > log_end.domain.high:
             shown = low if low == high else f"{low}..{high}"
@@ -108,7 +117,7 @@ class Policy:
 
     @staticmethod
     def _mirrored(offset: Number | int) -> Any:
-        """A number so far below 0 that no log has that length. Mirrored again it is the offset."""
+        """Encode an offset as a very negative number. The error report applies this again to get the offset back."""
         return -10 * LARGEST_BOUND - offset
 
 
@@ -117,6 +126,7 @@ class Policy:
 
 def _called(function: Callable[..., Any], *given: Any) -> Any:
     """Call a function of a policy; an error in it is reported at its own line."""
+    # Refuse a plain Python policy that was imported without tidegauge's loader, which has to rewrite its tests.
     want_loaded(function)
     place = definition(function)
     try:
@@ -127,6 +137,7 @@ def _called(function: Callable[..., Any], *given: Any) -> Any:
         where = line_in(place.file, error.__traceback__) if place else None
         if isinstance(error, ModelError):
             error.where = where or error.where
+            # If the error advises switching to plain Python, add the alternative that a policy has.
             if error.instead.startswith(USE_PLAIN):
                 error.instead = f"{USE_PLAIN}. Or choose a Cut with either_cut(condition, a, b)"
             raise
@@ -135,6 +146,7 @@ def _called(function: Callable[..., Any], *given: Any) -> Any:
 
 
 def _read_only(cache: MapValue) -> MapValue:
+    """Return a copy of the epoch cache, so that a policy cannot change the broker's state through it."""
     return cache.mapped(lambda _, start: start)
 
 
@@ -187,5 +199,8 @@ def _name(function: Callable[..., Any]) -> str:
 
 
 def _inside(cut: Cut, log_end: Number | int) -> Cut:
-    """The cut, changed so that one beyond the log's end is a fault: truncating to there would change nothing."""
+    """Return the cut, with an offset beyond the log end replaced by its negative encoding.
+
+    Truncating beyond the end would change nothing, and so hide the policy's bug. A negative length fails a range check.
+    """
     return Cut(marked_unless(cut.offset <= log_end, cut.offset, Policy._mirrored), cut.finished)

@@ -1,11 +1,18 @@
 """Replacements for Python's built-in functions, for collections whose members depend on the state.
 
-A model in plain Python runs once for all states, and `calls` redirects its `len`, `max` and so on through `BUILT_IN`. A
-collection is a list of `Item`s, each a possible member with the condition that it is there. So `len(isr)` over the
-replicas A and B means `(1 if A in isr else 0) + (1 if B in isr else 0)`.
+A user's model runs once for all states, to produce formulas. So `len(isr)` cannot return a number. Over the replicas A
+and B, it returns the formula `(1 if A in isr else 0) + (1 if B in isr else 0)`. `calls.py` finds each replacement in
+the table `BUILT_IN`, at the end of this file.
 
-When the bounds are unknown, as in a proof for all sizes, one item may stand for a whole range of members. It then has
-`loops`, and the result is a term that binds their variables. `binary("Add", x, 0)` converts x to an ordinary number.
+Most functions begin with `items_of`, which lists a collection's possible members. Each `Item` has a `value`, such as A,
+and the condition `is_there`, such as `A in isr`. `merge_branches(c, a, b)` builds `a if c else b`, and `binary("Add",
+x, 0)` converts x to an ordinary number.
+
+In a proof for all sizes (when `symbolic_draft()` is set), the members cannot be listed. One item then stands for "x,
+for each x in a range", and its `loops` hold x and that range. `loop.closed(FILTER, …, c)` builds `{x in range: c}`.
+`term_of` takes the formula out of a value that the user's code handles, and `wrap` does the reverse.
+
+`refuse` rejects the user's code at once, with advice. `fail_if` makes it an error only in states that meet a condition.
 """
 
 from __future__ import annotations
@@ -71,22 +78,27 @@ def list_of(values: Any = (), /) -> Any:
     return copy_of(values) if isinstance(values, SequenceValue) else as_list(items_of(values))
 
 
-# Named values (`Member`) form a symbolic set of their domain, which is the union of one part for each item. An item
-# with a loop contributes those values of the loop's variable at which it is there (`FILTER`).
 def set_of(values: Any = (), /) -> Any:
+    """Run `set`. A set that depends on the state needs one domain (finite type), to which all its members belong."""
+    # A set is copied, and a domain, as in `set(Replica)`, gives all its values.
     if isinstance(values, SetValue | Scalar):
         return copy_of(values) if isinstance(values, SetValue) else full_set(values)
     items = items_of(values)
+    # Named values, such as replicas, know their domain. Other values form an ordinary Python set if it is known which
+    # are there. Otherwise they must be numbers of one range.
     if items and all(isinstance(item.value, Member) for item in items):
         sample = items[0].value
-        element = sample._term.domain if is_symbolic(sample) else sample.domain.without_none
+        element_domain = sample._term.domain if is_symbolic(sample) else sample.domain.without_none
     elif is_fixed(items):
         return {concrete(item.value, _SET_ADVICE) for item in items}
     else:
-        element = _find_number_domain(items[0])
-        if not isinstance(element, Range) or any(_find_number_domain(item) != element for item in items[1:]):
+        element_domain = _find_number_domain(items[0])
+        if not isinstance(element_domain, Range) or any(
+            _find_number_domain(item) != element_domain for item in items[1:]
+        ):
             refuse("the members of this set come from no single domain", _SET_ADVICE)
-    union = empty = empty_set(element)
+    # Unite one part for each item: `{value}` where it is there, or `{x in range: is_there}` if it has a loop.
+    union = empty = empty_set(element_domain)
     for value, is_there, loops, *_ in items:
         if not loops:
             part = merge_branches(is_there, empty.including(value), empty)
@@ -102,7 +114,8 @@ def _find_number_domain(item: Item) -> object:
     """Return the domain from which a comprehension takes a number, or None if the domain is unknown."""
     if not symbolic_draft():
         return item.value.domain if isinstance(item.value, Number) else None
-    # A set that ignores the state must be unrolled to a Python set, which fits any domain, as it does with bounds.
+    # With unknown bounds, take the domain of the loop. But give none if membership ignores the state: that loop must be
+    # unrolled to a Python set, which fits any domain, as it does with known bounds.
     reads_state = any(term.op is t.Op.STATE for term in t.walk([term_of(item.is_there, t.BOOLEAN)]))
     domain = item.loops and item.loops[0].over.domain.element
     return domain if reads_state and domain is not t.INTEGER else None
@@ -122,7 +135,7 @@ def _length(value: Any, /) -> Any:
 
 
 def _sum_items(items: list[Item], total: Any = 0) -> Any:
-    # `unwrap_optional` makes None a model error, and `merge_branches(c, a, b)` builds `a if c else b`.
+    # `unwrap_optional` makes it an error to add None.
     for value, is_there, loops, *_ in map_items(items, unwrap_optional):
         if not loops:
             part = merge_branches(is_there, as_number(value), 0)
@@ -156,6 +169,7 @@ def _next(values: Any, default: Any = MISSING, /) -> Any:
 def _is_ascending(items: list[Item]) -> bool:
     """Return whether the items are known to be ascending numbers, or tuples that begin with such numbers."""
     keys = [item.value[0] if isinstance(item.value, tuple) and item.value else item.value for item in items]
+    # Each key must be a number that can never be None.
     if not all(isinstance(key, Number | int) and split_none(key)[0] is False for key in keys):
         return False
     if any(item.loops for item in items):
@@ -199,12 +213,14 @@ def _min_or_max(is_max: bool, /, *values: Any, default: Any = MISSING, key: Any 
         # `closed` binds the loop's variable, which gives the largest or smallest value over its range.
         for loop in reversed(loops):
             numbers[-1] = wrap(loop.closed(t.Op.LARGEST if is_max else t.Op.SMALLEST, t.INTEGER, term_of(numbers[-1])))
-    # Separate arguments stay separate, so that the report on small bounds tracks each comparison by itself.
+    # The checker warns if small bounds keep a comparison from going both ways. Pass the arguments of `max(a, b)`
+    # separately, so that it tracks each by itself.
     best = (maximum if is_max else minimum)(*(numbers if values[1:] else [numbers]))
     return best if default is MISSING else merge_branches(has_any(items), best, default)
 
 
 def _sorted(values: Any, /, *, reverse: Any = False, key: Any = None) -> Any:
+    """Run `sorted`, but only on items that are already in ascending order. No formula for sorting is built."""
     if key or not _is_ascending(items := items_of(values)):
         refuse("sorted() takes only a dict's keys or items, or a set of numbers, and no key=", _RANKING_ADVICE)
     return as_list(reverse_items(items) if concrete(reverse) else items)
@@ -214,7 +230,8 @@ def _range(*arguments: Any) -> Any:
     """Return Python's own range for constant limits, and otherwise a collection that depends on the state."""
     limits = [binary("Add", number, 0) for number in arguments]
     if all(map(_is_constant, limits)):
-        # Record how far the bounds are from letting the range reach past its start, or past its first stride.
+        # A limit may come from a bound, as in `range(5, log_size)`. Record the span that the range needs to have a
+        # member (or two, with a longer step), so that the checker can warn if the bounds are too small for that.
         constant_range = range(*limits)
         note_reach(
             (constant_range.stop - constant_range.start) * (1 if constant_range.step > 0 else -1),
@@ -228,6 +245,7 @@ def _range(*arguments: Any) -> Any:
     start, stop, step = limits
     if (step := concrete(step)) not in (1, -1):
         refuse("a range that depends on the state has the step 1 or -1", "Skip the other numbers with `if`")
+    # Treat a descending range as the ascending range of the same numbers, and reverse it at the end.
     low, end = (start, stop) if step == 1 else (stop + 1, start + 1)
 
     def list_items(_: object) -> list[Item]:
@@ -254,6 +272,7 @@ def _make_iterator(values: Any, transform: Callable[[list[Item]], list[Item]]) -
 
 
 def _reversed(values: Any, /) -> Items:
+    # Resolve the argument to the collection itself. As in Python, an iterator or a set cannot be reversed.
     collection = collapse_for_reading(unwrap_optional(values))
     if (
         collection.is_iterator
@@ -269,6 +288,7 @@ def _enumerate(values: Any, /, start: Any = 0) -> Items:
         pairs = []
         next_index = start
         for item in items:
+            # With unknown bounds, the index is known only in a sequence, where the loop's variable is the position.
             if item.loops and not isinstance(values, SequenceValue):
                 refuse("this enumerate() has no symbolic form", "Loop over the keys")
             index = binary("Add", next_index, wrap(item.loops[0].variable) if item.loops else 0)
