@@ -1,8 +1,15 @@
-"""Builds the JSON documents of `check`, `simulate`, `compare`, `prove` and `list`.
+"""Builds the JSON that `check`, `simulate`, `compare`, `prove` and `list` write for other programs.
+
+Each command has a `…_document` function that returns a dict, which `json_text` serialises. For example, a check that
+breaks `Durability` in six steps has an entry of that name under `invariants`, with the verdict, `"steps": 6`, and the
+path of the file with those steps (the trace).
+
+The inputs are a `Spec`, which says what to check at which sizes (bounds), and an `Outcome`, which has the verdicts. The
+outcome's `_account` has details of how they were reached, and its `witnesses` are conditions that some run should
+reach.
 
 `docs/result.schema.json` describes each key. A version of a schema may gain keys, but never change or lose any, and all
-values but the times are the same on every run. An outcome's `_findings` are the caveats on its verdicts, `_account` has
-notes from the proof and the search, and `witnesses` are the conditions that some run should reach.
+values but the times are the same on every run.
 """
 
 from __future__ import annotations
@@ -65,10 +72,13 @@ def _dump_indented(value: object, level: int) -> str:
 
 def result_document(spec: Spec, outcome: Outcome, stored: Mapping[str, Path]) -> dict[str, Any]:
     """What `check` found. `stored` says where the trace of each violated invariant is."""
+    # The outcome has a spec of its own if other rules or bounds were checked than the given ones.
     document = {"schema": RESULT, **_encode_result(outcome._spec or spec, outcome, stored)}
     for invariant in outcome.invariants:
+        # If this spec extends another that has the same counterexample, name that spec.
         if base := also_in_base(invariant.trace, outcome._spec or spec):
             document["invariants"][invariant.name]["also_in_base"] = base
+    # On request, add how often guards were true, and which invariants fail if a rule is weakened (`threats`).
     if outcome.coverage or outcome.threats:
         from tidegauge.checker._commands.report.coverage import coverage_document, threats_document
 
@@ -104,7 +114,9 @@ def comparison_document(rows: Sequence[Row], stored: Mapping[str, Mapping[str, P
 
 
 def proof_document(spec: Spec, proof: SymmetryReport, naming: Callable[[Permutation], str]) -> dict[str, Any]:
-    """What `prove` found; `naming` puts a permutation into words."""
+    """Return what `prove` found: which renamings of the replicas leave the model unchanged. `naming` words a
+    renaming.
+    """
     certificate = proof.certificate
     return {
         "schema": PROOF,
@@ -144,6 +156,9 @@ def _encode_model(spec: Spec, findings: Findings | None = None) -> dict[str, Any
 
 
 def _encode_result(spec: Spec, outcome: Outcome, stored: Mapping[str, Path]) -> dict[str, Any]:
+    """Return the keys that `check` and `compare` share."""
+    # The findings are what qualifies the verdicts, such as assumptions, or Kafka's steps that the model merges into
+    # one.
     findings = outcome._findings(spec)
     document: dict[str, Any] = {
         **_encode_model(spec, findings),
@@ -175,24 +190,29 @@ def _encode_result(spec: Spec, outcome: Outcome, stored: Mapping[str, Path]) -> 
         )
         # Sampling (`QUICK`) and a check for all sizes (`SIZELESS`) may miss a shorter trace.
         may_be_long = invariant.method == QUICK or outcome.method in (QUICK, SIZELESS)
+        # Of the liveness properties (`is_about_runs`), only a run to a state that cannot recover (`_is_stall`) gets the
+        # key.
         has_finite_trace = invariant._is_stall or not invariant.is_about_runs
         if invariant.verdict is Verdict.VIOLATED and may_be_long and has_finite_trace:
             document["invariants"][invariant.name]["shortest"] = invariant.method != QUICK
     for name, _, _, failure in outcome._scenarios:
         path = stored.get(f"scenario_{name}")
         document.setdefault("scenarios", {})[name] = {"failure": failure or None, "trace": path and path.as_posix()}
+    # The remaining keys appear only where they apply. This one counts the helper invariants that the checker found.
     if outcome._account.learned:
         document["learned_lemmas"] = outcome._account.learned
     if sizes := findings.text(CaveatKind.SIZES):
         document["sizes"] = sizes
     if outcome._account.guesses:
         document["guessed_lemmas"] = outcome._account.guesses
+    # These are smaller bounds at which a complete search found no violation.
     if ruled_out := outcome._account.ruled_out:
         document["ruled_out"] = {
             "bounds": dict(ruled_out.bounds),
             "states": ruled_out.states,
             "spec": ruled_out.spec or None,
         }
+    # After a failed proof, give the step on which it failed, in words and then as data.
     if outcome._account.failure:
         document["induction_failure"] = outcome._account.failure
     if outcome._account.counterexample:
@@ -219,7 +239,10 @@ def _encode_properties(spec: Spec, outcome: Outcome, stored: Mapping[str, Path])
 
 
 def _encode_endings(outcome: Outcome, stored: Mapping[str, Path]) -> dict[str, Any]:
-    """The key `endings`, if all shortest counterexamples were asked for."""
+    """Return the key `endings`, if all shortest counterexamples were asked for.
+
+    `ways` counts them, `states` counts the states in which they end, and `told` has examples of those states.
+    """
     by_invariant = {}
     for name, endings in outcome.endings.items():
         documents = []
@@ -231,7 +254,7 @@ def _encode_endings(outcome: Outcome, stored: Mapping[str, Path]) -> dict[str, A
 
 
 def _encode_queries(outcome: Outcome, stored: Mapping[str, Path]) -> dict[str, Any]:
-    """The key `sought`, if the user asked for witnesses."""
+    """Return the key `sought`, which says for each condition that the user asked about whether a run can reach it."""
     answers = {}
     for name in outcome.sought:
         steps = outcome.witnesses.get(name)
@@ -260,6 +283,7 @@ def _encode_invariant(spec: Spec, invariant: InvariantOutcome, path: Path | None
     scope = "holds_within" if invariant.verdict is Verdict.INCONCLUSIVE else "scope"
     # Programs read the replicas and min ISR as numbers, even if the proof covers any number.
     cluster = {name: spec.all_bounds()[name] for name in CLUSTER} if is_for_any_cluster(invariant._bounds) else {}
+    # `trap` counts the states that a run cannot leave after a liveness violation. `provisos` qualify a "holds".
     return {
         "verdict": invariant.verdict.value,
         "steps": invariant.steps,
@@ -293,6 +317,9 @@ def _encode_expectation(expected: Expectation) -> dict[str, Any]:
 
 
 def _encode_attempt(attempt: Attempt, naming: Callable[[Permutation], str]) -> dict[str, Any]:
+    """Encode the proof for one renaming of a set of interchangeable names (a scalarset). Its obligations are its
+    parts.
+    """
     return {
         "permutation": naming(attempt.permutation),
         "scalarset": attempt.permutation.scalarset,

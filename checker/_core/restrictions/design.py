@@ -1,13 +1,17 @@
-"""Finds and words what qualifies a verdict, above all the behaviour that a user's code takes away.
+"""Warns a user whose change to the Kafka model may pass a check only because it takes behaviour away.
 
-Custom code can make an invariant hold by restricting the protocol, for example with a guard that disables elections.
-`design_of` compares the protocol with that code (the design) to the same protocol without it (the base), and gives a
-`Difference` for each restriction. A spec lists the intended restrictions under the key `restricts`, and the others get
-a warning. A `Caveat` is any other sentence that qualifies a verdict, such as an assumption. `_decide` attaches both to
-a check's outcome as `Findings`, which the reports print.
+Suppose that the user adds a guard to an election. An invariant may now hold merely because the dangerous election never
+happens. So the report says that this line "blocks" the action "in some states. That can hide a loss." If the user means
+that, they list the action under the key `restricts` of their spec (the TOML file), and the warning becomes a plain
+note.
 
-The custom code is either an extension of the shipped model, or an edited copy of a machine (a one-file model of Kafka),
-which `Edits` describes. A copy is also checked for unrealistic steps, such as a broker that reads another broker's
+`design_of` compares the model with the user's code (the design) to the model without it (the base). It gives a
+`Difference` for each change, with the action and the source line. `collect_findings` adds the other sentences that
+qualify a verdict (each a `Caveat`), and `Findings` words both for the reports. `describe_assumptions` repeats the
+comparison for callers that test whether its result depends on the model's sizes.
+
+The user's code is either an extension of the shipped model, or an edited copy of a machine (a one-file model of Kafka).
+Only a copy has `spec._edits`. It is also checked for unrealistic steps, such as a broker that reads another broker's
 variables.
 """
 
@@ -93,6 +97,7 @@ class Findings:
         causes = []
         merged: dict[str, list[Difference]] = {}  # by action
         for difference in _select_restrictions(self.differences):
+            # A line may both block an action and leave it without effect. Report such a line once.
             if difference.has_lost_effect and difference._replace(has_lost_effect=False) in self.found:
                 continue  # The same line also blocks the action.
             if difference.is_merged and difference.name not in self.declared:
@@ -215,6 +220,7 @@ def _select_restrictions(differences: Iterable[Difference]) -> list[Difference]:
 def _describe_restriction(cause: Difference, names: str) -> str:
     """Say what the line of a restriction does to the actions with these names."""
     line = cause.place.portable if cause.place else "Custom code"
+    # `what` describes an unrealistic step. Its second sentence is the remedy, which the warning adds separately.
     if cause.what:
         return f"{line} lets {names} {cause.what.partition('. ')[0]}."
     if cause.has_lost_effect:
@@ -324,12 +330,15 @@ def _compare_with_base(spec: Spec, stopped: Stopped | None, any_size: Collection
     larger_spec = raise_bounds_above_constants(spec, any_size)
     all_differences = _find_differences(larger_spec)
     changes = [difference for difference in all_differences if difference.kind == CHANGES]
+    # For an edited copy, also report the variables that survive a crash without being declared as durable, and an
+    # assumption that reads differently at the larger bounds.
     if edits := larger_spec._edits:
         caveats = [*_check_durable_declared(larger_spec, edits.fault_model().durable_variables())]
         assumption = assumption_of(larger_spec)
         if assumption != assumption_of(spec):
             caveats.append(Caveat(CaveatKind.ASSUMES, assumption))
         return [*_machine_restrictions(larger_spec, edits, all_differences), *changes, *caveats]
+    # For an extension, just trace each restriction to a line of the user's files.
     return [
         *locate_in_user_files(
             _select_restrictions(all_differences), larger_spec.full_protocol(), larger_spec.protocol_source.code
@@ -347,6 +356,7 @@ def _find_differences(spec: Spec, without: Collection[str] = ()) -> list[Differe
     assert base_source is not None
     design = spec.full_protocol()
     base = base_source.protocol()
+    # `bookkeeping` names the variables, such as the counters of bounds, whose assignment can remove behaviour.
     return [
         *_find_replacements(design, base, spec.invariants),
         *compare_steps(design, base, traits.bookkeeping, without),
@@ -397,5 +407,6 @@ def _find_replacements(design: Protocol, base: Protocol, selected: Collection[st
     for predicate in (*design.invariants, *design.progress):
         if predicate.name not in selected or predicate.name not in shipped_names:
             continue
+        # The name is a shipped property's, but the definition is not in tidegauge's own files.
         if predicate.place and not predicate.place.is_ours:
             yield Difference(predicate.name, REPLACES, predicate.place)

@@ -1,12 +1,17 @@
-"""The order of the searches and proofs for `Recoverability`: once faults stop, the partition can always recover.
+"""Lists, cheapest first, the ways to decide `Recoverability`: once faults stop, the partition can always recover.
 
-A reachable stuck state refutes the property. A proof has lemmas and lists of steps that recover, and is cheaper to
-verify than to find. So `RECOVERY` tries the cheapest source of a proof first: a background process, the cache, the
-proof of an earlier version of the design, and last a new search. The proof also needs the lemmas of the invariants, and
-so their auxiliaries: the guessed lemmas and history variables that the checker adds.
+A reachable state that cannot recover (a stuck state) refutes the property. A proof has helper invariants (lemmas) and
+lists of steps that recover, and is cheaper to verify than to find. Suppose that a user makes a small edit to a machine,
+which is their copy of a shipped Kafka model. `RECOVERY` finds no proof in the cache and no stuck state in a few
+samples. It then tries the shipped model's proof, which usually still fits, so the costly search for a new proof never
+runs.
 
-`plans/conclusion.py` runs these plans after the invariants. A `Row` has a label for the log, and a function that it
-calls if all conditions under `when` hold. A machine is a user's edited copy of a shipped state machine.
+A plan is a list of rows, which run in order until there is an answer. A `Row` has a label for the log, and a function
+that it calls if all conditions under `when` hold. The functions at the top of this file are such conditions. They read
+a `RecoveryCheck`, which has the work done so far. Its auxiliaries are what the checker had to add to prove the ordinary
+invariants: guessed lemmas, and variables that record the past. The proof of recovery needs them too.
+
+`plans/conclusion.py` runs these plans after the invariants.
 """
 
 from __future__ import annotations
@@ -28,7 +33,10 @@ from tidegauge.checker.spec._internal.guesses import NO_AUXILIARIES
 
 
 def assumes_reliable_messages(check: RecoveryCheck) -> bool:
-    """Some kind of message always arrives, although the spec does not list it under `reliable`."""
+    """The model never loses some kind of message, although the spec does not list that kind under `reliable`.
+
+    There is then a `lossy_check`, which asks the same question of a network that loses those messages.
+    """
     return check.lossy_check is not None
 
 
@@ -116,7 +124,7 @@ EARLY_BRIEF_STUCK_SEARCH: Final = Row(
     recovery.check_recovery_early,
     when=[stuck_state_ends_check],
     plan=[
-        # These runs got stuck in mutants of the shipped machine, and a wrong edit often fails in the same way.
+        # These runs got stuck in deliberately broken copies of the shipped model. A wrong edit often fails alike.
         Row("mined stalls", recovery.replay_mutant_stuck_runs, when=[checks_a_machine]),
         _CACHED_PROOF,
         _FIRST_SAMPLES,
