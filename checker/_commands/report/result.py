@@ -155,10 +155,10 @@ def _encode_model(spec: Spec, findings: Findings | None = None) -> dict[str, Any
     }
 
 
+# `check` and `compare` share these keys. The findings qualify the verdicts, as assumptions do. Of the optional details,
+# `learned` counts the helper invariants that the checker found, `ruled_out` has smaller bounds at which a complete
+# search found no violation, and `failure` and `counterexample` describe the step on which a proof failed.
 def _encode_result(spec: Spec, outcome: Outcome, stored: Mapping[str, Path]) -> dict[str, Any]:
-    """Return the keys that `check` and `compare` share."""
-    # The findings are what qualifies the verdicts, such as assumptions, or Kafka's steps that the model merges into
-    # one.
     findings = outcome._findings(spec)
     document: dict[str, Any] = {
         **_encode_model(spec, findings),
@@ -190,29 +190,25 @@ def _encode_result(spec: Spec, outcome: Outcome, stored: Mapping[str, Path]) -> 
         )
         # Sampling (`QUICK`) and a check for all sizes (`SIZELESS`) may miss a shorter trace.
         may_be_long = invariant.method == QUICK or outcome.method in (QUICK, SIZELESS)
-        # Of the liveness properties (`is_about_runs`), only a run to a state that cannot recover (`_is_stall`) gets the
-        # key.
+        # Of liveness violations, only a run to a state that cannot recover (a stall) gets the key.
         has_finite_trace = invariant._is_stall or not invariant.is_about_runs
         if invariant.verdict is Verdict.VIOLATED and may_be_long and has_finite_trace:
             document["invariants"][invariant.name]["shortest"] = invariant.method != QUICK
     for name, _, _, failure in outcome._scenarios:
         path = stored.get(f"scenario_{name}")
         document.setdefault("scenarios", {})[name] = {"failure": failure or None, "trace": path and path.as_posix()}
-    # The remaining keys appear only where they apply. This one counts the helper invariants that the checker found.
     if outcome._account.learned:
         document["learned_lemmas"] = outcome._account.learned
     if sizes := findings.text(CaveatKind.SIZES):
         document["sizes"] = sizes
     if outcome._account.guesses:
         document["guessed_lemmas"] = outcome._account.guesses
-    # These are smaller bounds at which a complete search found no violation.
     if ruled_out := outcome._account.ruled_out:
         document["ruled_out"] = {
             "bounds": dict(ruled_out.bounds),
             "states": ruled_out.states,
             "spec": ruled_out.spec or None,
         }
-    # After a failed proof, give the step on which it failed, in words and then as data.
     if outcome._account.failure:
         document["induction_failure"] = outcome._account.failure
     if outcome._account.counterexample:

@@ -59,7 +59,6 @@ def prove_for_any_cluster(check: MachineCheck, solver_budget: int | None = None)
     # The proof assumes that min ISR <= replicas. Otherwise it would not cover the spec's own cluster.
     if parameterized_source is None or not check.min_isr_fits_replicas:
         return
-    # This proof is not tried if the proof at fixed sizes needed extra variables that remember past leader epochs.
     if check.auxiliaries.has_history:
         check.single_cluster_reason = f"{SINGLE_CLUSTER_PREFIX}, because it needs the history of epochs."
         return
@@ -100,8 +99,7 @@ def prove_for_any_cluster(check: MachineCheck, solver_budget: int | None = None)
     )
     if attempt.certificate:
         proof = InductiveProof.for_all_sizes(attempt.certificate, small_spec)
-        # Some shipped steps are simplified in a way that is realistic only while certain states are unreachable. Use
-        # the proved lemmas to note for which of them the edit keeps that so.
+        # Some shipped steps are realistic only while certain states are unreachable. Note where the proof shows that.
         shortcuts.prove_for_all_sizes(check, attempt.induction, proof.scope)
         yield proof
 
