@@ -1,10 +1,12 @@
 """Checks a spec at exactly the bounds that it states, such as three replicas and two epochs.
 
-`driver.py` and `chosen_bounds.py` call `check_at_stated_bounds`. It usually runs `BOUNDED`, the plan (list of searches
-and proofs) for fixed bounds. If the spec lists a counterexample for every invariant, replaying those is enough.
+`driver.py` and `chosen_bounds.py` call `check_at_stated_bounds`, and get an `Outcome` with a verdict for each property.
+If the spec expects every invariant to be violated and spells out the steps, replaying those is enough. Otherwise
+`run_bounded_plan` works through `BOUNDED`, a plan: a list of searches and proofs to try in turn. A `BoundedCheck` holds
+the model and the options, runs such plans, and collects what they find.
 
-`recovery` is the check of `Recoverability`. That check has its turn later, but the plan may use it to look for a stuck
-state early.
+`recovery` is the separate check of `Recoverability`, which says that the system can always recover once faults stop. It
+has its turn later, but the plan may use it to look for a stuck state early.
 """
 
 from __future__ import annotations
@@ -51,6 +53,7 @@ def check_at_stated_bounds(
         return replace(check_at_stated_bounds(resumed_spec, options, clock, command, recovery), _spec=resumed_spec)
     try:
         check = BoundedCheck.from_spec(spec, resolve_method(spec, options, command), clock, command)
+        # A replay will not do if the user has named a method, or a flag that needs a search, such as `--coverage`.
         if _lists_all_counterexamples(spec, check.protocol) and not (options.method or needing_search(options)):
             return build_replayed_outcome(check.run_plan(LISTED_RUNS), QUICK)
         # If a search without bounds could not finish, `advised` adds the suggestion to try a proof.
@@ -90,6 +93,7 @@ def run_bounded_plan(check: BoundedCheck, recovery: RecoveryGroup | None = None)
         check.stages = show_checklist(check.clock, recovery, *STAGE_TITLES)
     # The first plan may end before finding the witnesses, the conditions that some run must reach.
     check.run_plan(BOUNDED).run_plan(WITNESSES_AFTER_EARLY_END, to_the_end=True)
+    # Save the verdicts, in case the rest of the command is interrupted.
     current_results().record(map(check.verdict, check.properties))
     check.is_announced = True  # the test for thresholds may still keep the user waiting
     return build_bounded_outcome(check, method)
@@ -101,6 +105,7 @@ def _adapt_options_to_liveness(protocol: Protocol, options: Options) -> Options:
     The check of liveness finds the edges of the graph by looking states up in one table, in memory."""
     if not protocol.progress:
         return options
+    # `Recoverability` needs a model with further epochs for elections, and only a spec can be built again with those.
     for temporal_property in protocol.progress:
         if isinstance(temporal_property, Recovery):
             raise UsageError(

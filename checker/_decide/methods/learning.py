@@ -1,13 +1,17 @@
 """Infers the lemmas that a failed inductive proof was missing.
 
-The learner (`_heuristics/learn/`) proposes clauses that are true in sampled reachable states, and that exclude the
-states from which induction fails. It builds on `base_proof`, the certificate of the handwritten lemmas that were
-proved. The plans call `learn_lemmas` several times with growing limits on SAT queries, and each call resumes the same
-learner.
+A true invariant may still fail induction. "At most one client is inside" breaks from the unreachable state in which a
+client is inside while the lock is free. The lemma "whoever is inside holds the lock" excludes that state. The learner
+(`_heuristics/learn/`) guesses such lemmas from sampled reachable states. It builds on `base_proof`, the prover's record
+(certificate) of what is proved already.
 
-Neither the learner nor the cache is trusted. Lemmas become evidence only when the induction checker has proved them.
-`check.full_protocol` is the protocol with all its properties. `TooWide` means that a number has too many values for the
-SAT encoding, so that nothing can be learned.
+`reuse_cached_lemmas` tries the lemmas of an earlier run. `learn_lemmas` is called several times with growing limits on
+SAT queries, and resumes the same learner. Neither the learner nor the cache is trusted, so both go through
+`verify_lemmas`. `learn_dead_action_lemmas` uses a learner to show that an action can never run.
+
+`check` is the running check, which knows what is still undecided, and makes verdicts of the proofs and traces
+(`Evidence`) that these functions yield. `TooWide` means that a number has too many values for the SAT encoding, so that
+nothing can be learned.
 """
 
 from __future__ import annotations
@@ -54,7 +58,10 @@ class LemmaLearning:
 
         There are none where a search decides them: in a small model, or because liveness needs every state anyway."""
         check = self.check
+        # Either only a proof is accepted, or the first, small search ran out of budget and no liveness property
+        # (`progress`) forces a complete one.
         is_needed = check.needs_proof or (check.exceeds_short_search and not check.protocol.progress)
+        # Learning is pointless once no open invariant is of interest, or a step is known to put a value out of range.
         if is_needed and check.invariants_to_refute and not check.has_model_error:
             return check.invariants_to_prove
         return []
@@ -159,6 +166,8 @@ def learn_lemmas(check: BoundedCheck, max_queries: int) -> Iterator[Evidence]:
             answer = state.learner.advance(max_queries)
             if answer is None:  # the budget is spent
                 return
+            # The learner has met a real counterexample, which counts unless it is longer than the user's limit on
+            # depth.
             if isinstance(answer, Trace):
                 state.learner = None
                 if check.is_within_depth(answer):

@@ -1,19 +1,15 @@
 """Works out which lemmas a user must fix or add after a failed induction. Nothing here affects a verdict.
 
-A failed induction drops many lemmas, most of them only because a lemma that they depend on was dropped. To find the few
-that matter, a review:
+The prover drops each claim that some step can break, until the rest support each other. Its `certificate` has the
+`names` of the survivors. Failures cascade: if an edit of `fetch` breaks lemma L1, on which L2 and an invariant rest,
+all three are dropped. The user needs to hear that `fetch` breaks L1. So `review_failed_proof`:
 
 1. searches for runs that refute a dropped lemma or an invariant, which is then simply false;
 2. assumes all the other lemmas, and finds those that the invariants need (`prove/support.py`);
 3. reports each needed predicate that a step breaks even so, which calls for a further lemma.
 
-`tidegauge lemmas` prints the resulting `Review`, and `failed_induction.py` shows its start during a check. A broken
-predicate comes with a counterexample to induction (CTI): a possibly unreachable state, and the step that breaks it.
-The review's first field says whether the invariants would follow once the reported predicates are proved.
-
-A certificate's `names` are the predicates that induction has proved. `IN_DOMAINS` is the prover's own claim that every
-value stays in its range, and is ranked with the user's claims. `check.edits` says how the user's copy of a shipped
-state machine differs from the original, and is None for other models.
+A broken predicate comes with a counterexample to induction (CTI): a possibly unreachable state, and the step that
+breaks it. `tidegauge lemmas` prints the resulting `Review`, and `failed_induction.py` shows its start during a check.
 """
 
 from __future__ import annotations
@@ -44,6 +40,7 @@ def review_failed_proof(check: BoundedCheck, certificate: InductionCertificate) 
     Raises `TooWide` if a number has too many values for the SAT encoding.
     """
     protocol = check.full_protocol
+    # This says how the user's copy of a shipped model differs from the original. It is None for other models.
     edits = check.edits
     dropped_lemmas = sorted(find_dropped_lemmas(check, certificate), key=lambda lemma: not is_user_defined(lemma))
     goals = [goal for goal in check.protocol.invariants if goal.name not in certificate.names]
@@ -89,12 +86,14 @@ def review_failed_proof(check: BoundedCheck, certificate: InductionCertificate) 
         _classify_problem(check, predicate, refutations.get(predicate.name), support.counterexamples)
         for predicate in (*false_to_report, *support.needed_claims)
     ]
+    # `IN_DOMAINS` is the prover's own claim that every value stays in its range. It is ranked with the user's claims.
     if model_errors := [failure for failure in support.counterexamples if failure.name == IN_DOMAINS]:
         domain_claim = UnprovedClaim(IN_DOMAINS, "", is_user_written=True, failure_kind=FailureKind.BROKEN)
         problems.append(_mark_as_broken(check, domain_claim, model_errors))
     problems.sort(key=lambda problem: _rank_for_report(problem, edited_actions))
     reported_names = {problem.name for problem in problems}
     unneeded_names = tuple(lemma.name for lemma in dropped_lemmas if lemma.name not in reported_names)
+    # The first field says whether the invariants would follow once the reported predicates are proved.
     proof_review = Review(not unimplied_goals, tuple(problems), unneeded_names, refutations)
     return replace(proof_review, history=edits.history, edits=edits) if edits else proof_review
 
@@ -150,8 +149,8 @@ def _find_plausible_cti(check: BoundedCheck, failures: Sequence[Dropped]) -> Ind
 
     A state is plainly unreachable if, for example, a broker has a message from itself.
     """
-    # The minimiser meets these conditions if it can. The first is plausibility. The second makes the history variables
-    # repeat the model's own variables, so that they need not be shown.
+    # Ask for a state that is easy to read: it is plausible, and the variables that only the proof adds (its history)
+    # repeat the model's own, so that they need not be shown.
     preferences = [build_plausibility_condition(check.full_protocol)]
     if check.edits:
         preferences.append(check.edits.plain_history())

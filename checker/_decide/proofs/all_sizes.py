@@ -1,9 +1,12 @@
 """Implements `tidegauge certify --all-sizes`, an inductive proof for any number of records and epochs.
 
-The invariants are first proved at small bounds, and then with those bounds symbolic (`_core/prove/all_sizes/`). If the
-first proof fails, it is diagnosed like any proof at fixed bounds (`claims.py`), and a search looks for a real
-counterexample. The result is a `Certification`, which has a `Claim` with the status of each invariant and lemma.
-It is updated after each stage, so that Ctrl-C or a time limit returns what is known by then.
+An ordinary check shows that an invariant holds with, say, three replicas, two records and three epochs. This proof
+keeps the three replicas, but makes the other bounds symbolic: unknown integers, so that it covers every value.
+
+`certify_all_sizes` first proves the invariants at small bounds, and then with the symbolic ones
+(`_core/prove/all_sizes/`). If the first proof fails, it is diagnosed like any proof at fixed bounds (`claims.py`), and
+a search looks for a real counterexample. The result is a `Certification`, which has a `Claim` with the status of each
+invariant and lemma. It is updated after each stage, so that Ctrl-C or a time limit returns what is known by then.
 """
 
 from __future__ import annotations
@@ -82,6 +85,7 @@ def certify_all_sizes(
             scope = Scope.of_any(symbolic_bounds, certification.spec)
             small_proof = InductiveProof.of(*attempt.small_bounds_proof, certification.spec)
             small_result = update_certification(certification, attempt.protocol, certificate, [small_proof])
+            # Nothing is proved for all sizes yet, so an interruption from here on must report no claim as proved.
             certification = _restate_for_all_sizes(small_result, (), attempt.failures)
             holds_at_small = _is_safety_proved(small_result)
             tell_plan(observer, f"{'✓' if holds_at_small else '✗'} Proof at small bounds\n… Proof for all sizes")
@@ -124,6 +128,8 @@ def _finish_proof(attempt: AllSizesAttempt, spec: Spec, scope: Scope) -> list[st
     if attempt.certificate is None:
         return []
     proof = InductiveProof.for_all_sizes(attempt.certificate, spec)
+    # Only `judged` may say that a property holds. It tests that the proof covers `scope`, the sizes that were asked
+    # for.
     return [goal.name for goal in proof.goals if judged(scope, goal, [proof]).verdict is Verdict.HOLDS]
 
 
@@ -144,6 +150,7 @@ def _is_inductive(spec: Spec, symbolic_bounds: Collection[str], options: Options
         protocol = _spec_at_small_bounds(spec, symbolic_bounds).full_protocol()
         _ = protocol.lemmas  # build the lemmas now, within this `with` block
         goals = protocol.selecting(spec.invariants).invariants
+    # The prover yields a certificate after each round. The last has the `names` of all that it has proved.
     *_, certificate = certificates(protocol, goals, options, clock)
     return all(goal.name in certificate.names for goal in goals)
 

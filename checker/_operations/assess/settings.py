@@ -1,8 +1,13 @@
-"""Turns a topic's Kafka settings and a failure scenario into a spec that the model checker can decide.
+"""Turns the question "can this topic lose acknowledged data in that failure?" into a spec for the model checker.
 
-`assessment.py` asks for these specs, and for the stricter settings to try after a loss. A spec has bounds, such as the
-number of crashes, and features, which are switches that select the model's rules. `TRIGGERS` has the features that
-switch each known bug on.
+A spec has bounds, which keep the model finite, and features, which are named switches for Kafka's behaviour. For
+example, replication.factor=3 and acks=1 in the scenario `power-loss` give a model with three replicas, two records,
+four leader epochs and one crash that loses records, in which the leader acknowledges alone.
+
+`scenario_spec` builds every such spec. `spec_for` calls it with at most one of the release's known bugs, so that a loss
+can be blamed on the settings or on that bug, and `released_spec` with the bugs together. `combined_scenario` saves
+proofs, and `stricter` lists the settings to try after a loss. ELR stands for Kafka's eligible leader replicas, which
+may be elected although they have left the ISR.
 """
 
 from __future__ import annotations
@@ -117,6 +122,8 @@ def spec_for(release: Release, settings: Durability, scenario: Scenario, bug: Kn
     """Return the spec of the release under these settings, with every modelled bug fixed except `bug`."""
     if bug is None:
         return scenario_spec(release, settings, scenario, {}, "modelled bugs fixed")
+    # A trigger has the switches that turn the bug on, those that block another bug which the same switches allow, and
+    # the number of further leader epochs that the loss takes.
     trigger = TRIGGERS.get(bug)
     features = {**trigger.features, **trigger.isolating_features} if trigger else bug.features
     more_epochs = trigger.more_epochs if trigger else 0
@@ -138,6 +145,7 @@ def scenario_spec(
     label: str,
     more_epochs: int = 0,
 ) -> Spec:
+    """Build the spec with the switches `bug_features` set. `label` describes them in its title."""
     bounds = _choose_bounds(settings, scenario)
     overrides = {
         **_operation_features(release, settings, scenario),
@@ -161,7 +169,10 @@ def scenario_spec(
 
 
 def _choose_bounds(settings: Durability, scenario: Scenario) -> Bounds:
-    """A small partition gets a further broker to move to, and a min ISR of 1 a higher value to change to."""
+    """Return the size of the model: that of the topic, enlarged where the scenario could not happen otherwise.
+
+    A small partition gets a further broker to move to, and a min ISR of 1 a higher value to change to.
+    """
     replicas = settings.replicas
     min_isr = settings.min_isr
     crashes = scenario.crashes
@@ -177,7 +188,10 @@ def _choose_bounds(settings: Durability, scenario: Scenario) -> Bounds:
 
 
 def _operation_features(release: Release, settings: Durability, scenario: Scenario) -> dict[str, str]:
+    """Return the switches that add the scenario's administrative operations to the model."""
+    # With ELR, it matters whether a restarting broker had stopped cleanly.
     notices_clean_stops = {"restart": "as-stopped"} if settings.elr else {}
+    # A release with this bug completes a reassignment once just the added replicas are in sync.
     completes = "added-in-sync" if REPLACED_REPLICA in release.bugs else "all-in-sync"
     features = {
         _STOP: {"shutdown": "controlled", "clean_stops": "any", **notices_clean_stops},
@@ -196,6 +210,7 @@ def combined_scenario(settings: Durability, scenario: Scenario, scenarios: Itera
 
     def can_combine(other: Scenario) -> bool:
         bounds = _choose_bounds(settings, other)
+        # A scenario that enlarges the model is checked alone, and so is a dropped disk.
         if (bounds.replicas, bounds.min_insync) != (
             settings.replicas,
             settings.min_isr,

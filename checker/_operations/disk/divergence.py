@@ -1,7 +1,11 @@
 """Finds the first offset at which two replicas' logs diverge, for `partitions.py`.
 
-Batches are compared where both logs have them. Where compaction or retention has removed batches, only the leader
-epochs can be compared. `Cleanup` says whether the topic is compacted, and up to which offset it has been `cleaned`.
+If both logs agree up to offset 9, and offset 10 was written in leader epoch 3 on one and in epoch 4 on the other, the
+result is `Parting(10, (3, 4), None)`. `parting` finds that by comparing the record batches that both logs still have.
+Compaction or retention may have removed the batches that differed, so `divergence` also compares each replica's
+`epochs`, which are pairs of a leader epoch and its first offset.
+
+`Cleanup` says whether the topic is compacted, and up to which offset it has been `cleaned`.
 """
 
 from __future__ import annotations
@@ -36,6 +40,7 @@ def parting(one: Log, other: Log, cleanup: Cleanup = DELETE_ONLY) -> Parting | N
             batch.epoch == other_batch.epoch and _may_be_rewritten(batch, other_batch, cleanup)
         ):
             continue
+        # Remember the first difference, but read on, since a difference within one epoch may still follow.
         clash = max(batch.base_offset, other_batch.base_offset) if batch.epoch == other_batch.epoch else None
         first_difference = first_difference or Parting(
             max(batch.base_offset, other_batch.base_offset), (batch.epoch, other_batch.epoch), None
@@ -47,6 +52,7 @@ def parting(one: Log, other: Log, cleanup: Cleanup = DELETE_ONLY) -> Parting | N
 
 def _may_be_rewritten(batch: Batch, other_batch: Batch, cleanup: Cleanup) -> bool:
     """Whether compaction can explain why two batches of one epoch differ."""
+    # Either the cleaner has passed this offset, or a batch shows signs of compaction, such as missing records.
     return batch.base_offset < cleanup.cleaned or (
         cleanup.compacted and not (batch.is_original and other_batch.is_original)
     )
@@ -59,8 +65,10 @@ def divergence(one: Replica, other: Replica, cleanup: Cleanup) -> Parting | None
     surviving batch. They only locate a divergence once one log has an epoch that the other cannot have had.
     """
     batch_difference = parting(one.log, other.log, cleanup)
+    # Without gaps and with equal starts, the batches have told everything.
     if not (one.log.has_gaps or other.log.has_gaps or one.log.start != other.log.start):
         return batch_difference
+    # Look for an earlier divergence, at each offset where either replica begins an epoch.
     end = batch_difference.offset + 1 if batch_difference else min(one.log.end, other.log.end)
     epochs = one.epochs
     other_epochs = other.epochs
@@ -70,6 +78,7 @@ def divergence(one: Replica, other: Replica, cleanup: Cleanup) -> Parting | None
         epoch = epoch_at(epochs, offset)
         other_epoch = epoch_at(other_epochs, offset)
         epochs_differ = epoch != other_epoch and min(epoch, other_epoch) >= 0  # -1 means unknown
+        # Track where the current stretch of differing epochs began. It is reported only if a test below confirms it.
         mismatch_start = (mismatch_start or Parting(offset, (epoch, other_epoch), clash)) if epochs_differ else None
         # `highest_epoch` is an upper bound on a log's epoch at that offset, even if the record is gone.
         if (epoch_bound := other.highest_epoch(offset)) < epoch:

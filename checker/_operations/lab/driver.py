@@ -1,12 +1,18 @@
-"""The operations with which `tidegauge lab` forces a trace's steps on real brokers. Each waits to see its effect.
+"""The operations with which `tidegauge lab` forces a counterexample's steps on real Kafka brokers.
 
-The nodes talk through a relay, a proxy that holds each fetch and AlterPartition request as an `Exchange` until the
-driver forwards it. A broker's `link` in the relay controls its heartbeats, and how much of the metadata log it may
-read. While `link.kept` is set, the relay keeps the broker's session alive. Plans also call the methods with an
-underscore.
+Real brokers act when they please, so they talk through a proxy, the relay, which holds each fetch and each request for
+an ISR change (AlterPartition). For the step "B fetches from A", `fetch` takes B's held request, lets it through, hands
+B the response, and waits for B's next request as the sign that B is done. Each step is translated elsewhere into such
+calls, including calls of the methods with an underscore.
 
-The driver does not know the model. An operation that does not apply to the cluster as it is, such as a fetch from a
-broker that does not lead, is skipped. A run can therefore continue after Kafka has departed from the trace.
+A held request is an `Exchange`: `forward.set()` sends it on, `deliver.set()` releases its response, and `_abandon()`
+breaks the sender's connection. A broker's `link` has the switches between it and the controller. `heartbeats_pass` lets
+its heartbeats through, `kept` makes the relay repeat the last one so that the session stays alive, and `metadata_limit`
+hides the metadata log from that offset on.
+
+The driver does not know the model. An operation that does not apply, such as a fetch from a broker that does not lead,
+is skipped (`_note_unforced_step`), so a run can continue after Kafka has departed from the trace.
+`_record_intervention` notes an artificial fault for the report.
 """
 
 from __future__ import annotations
@@ -43,8 +49,10 @@ class Driver(RunningCluster):
     def __init__(self, settings: Settings, nodes: Nodes, relay: Relay) -> None:
         super().__init__(settings, nodes)
         self._relay = relay
+        # The responses that are being held back: by leader, and by follower and leader.
         self._isr_responses: dict[int, Exchange] = {}
         self._fetch_responses: dict[tuple[int, int], Exchange] = {}
+        # The requests that are set aside, to arrive in a later step.
         self._late_isr_requests: dict[frozenset[int], Exchange] = {}  # by the followers that they add or remove
         self._late_fetches: dict[int, Exchange] = {}
         self._failed_disks: dict[int, Path] = {}
@@ -106,6 +114,7 @@ class Driver(RunningCluster):
         # Have the relay ignore late heartbeats of the old process.
         if link.heartbeat:
             link.ended_epoch = link.heartbeat.broker_epoch
+        # Reset the link for the new process. While the relay holds messages, a shutdown must wait for `_stop`.
         link.kept = False
         link.heartbeat = None
         link.metadata_limit = None
@@ -174,6 +183,7 @@ class Driver(RunningCluster):
         link.heartbeats_pass = False
 
     def _stop(self, broker: int) -> None:
+        """Complete a clean shutdown, by letting the controller's permission reach the broker."""
         self._relay.links[broker]._may_stop = True
         if broker not in self._nodes._stopping:
             self._nodes._terminate(broker)
@@ -236,6 +246,8 @@ class Driver(RunningCluster):
         self._fetch(follower, leader, answered)
 
     def _replicate(self, leader: int, follower: int, value: str) -> None:
+        """Write a value, and let the follower fetch until the producer has its response."""
+
         def is_answered() -> bool:
             self.fetch(follower, leader)
             return self._writes[value].acknowledged() is not None
@@ -244,6 +256,7 @@ class Driver(RunningCluster):
         self._wait(f"a response to the producer of {value}", is_answered)
 
     def _fetch_diverging(self, follower: int, leader: int) -> None:
+        """Like `fetch`, but a response that reports a divergence counts even if it removes no record."""
         self._fetch(follower, leader, diverges=True)
 
     def _restart_log(self, follower: int, leader: int) -> None:
@@ -300,12 +313,16 @@ class Driver(RunningCluster):
             what = f"{name_of(follower)} to fetch from {name_of(leader)} again"
             self._wait(what, lambda: self._relay.held(FETCH, follower, leader))
         else:
+            # The leader is down, so watch the follower's log instead.
             self.poll(lambda: self._log_end(follower) >= wire.fetched_end(exchange.response or b"", exchange.version))
         if is_lost:
             self._record_intervention("lost-message", f"a fetch response from {name_of(leader)} to {name_of(follower)}")
 
     def _delay_fetch(self, follower: int, leader: int) -> None:
-        """The first request may be left over from an earlier epoch, so the one after it is kept."""
+        """Set a fetch aside for `_deliver_late_fetch`, and break its connection.
+
+        The first request may be left over from an earlier epoch, so the one after it is kept.
+        """
         self._late_fetches.pop(follower, None)
         for _ in range(2):
             if exchange := self.poll(lambda: self._relay.held(FETCH, follower, leader)):
@@ -363,6 +380,7 @@ class Driver(RunningCluster):
             exchange = self._forward(ALTER_PARTITION, leader, CONTROLLER)
             if exchange is None:
                 return False
+            # The request has changed nothing, so answer it and wait for the next.
             if self.partition() == old_partition:
                 exchange.deliver.set()
                 return False
@@ -373,17 +391,19 @@ class Driver(RunningCluster):
             self.poll(applied)
 
     def _refuse_isr_request(self, leader: int) -> None:
-        """Let one request through, and hold its response."""
+        """Let through one request that the controller is expected to refuse, and hold its response."""
         if exchange := self.poll(lambda: self._forward(ALTER_PARTITION, leader, CONTROLLER)):
             self._isr_responses[leader] = exchange
         else:
             self._note_unforced_step(f"{name_of(leader)} had no AlterPartition request to refuse")
 
     def _clear_isr_request(self, leader: int) -> None:
+        """Get a held request out of the way, if there is one: forward it, and deliver its response at once."""
         if exchange := self._forward(ALTER_PARTITION, leader, CONTROLLER):
             exchange.deliver.set()
 
     def _answer_isr_request(self, leader: int) -> None:
+        """Deliver the held response without new metadata, and wait until the leader logs that it has handled it."""
         if response := self._isr_responses.pop(leader, None):
             output_length = len(self._nodes._output(leader))
             response.deliver.set()
@@ -439,6 +459,7 @@ class Driver(RunningCluster):
     # After the trace
 
     def recover(self) -> tuple[str, ...]:
+        """End all faults, bring every broker back, and return the values that can still be read."""
         self._relay.open()
         for broker in list(self._failed_disks):
             self._relay.links[broker].kept = False
@@ -452,6 +473,9 @@ class Driver(RunningCluster):
         return values
 
     def _finish(self) -> History:
+        """Write a last marker record for a consumer, and wait until the consumer resumes or fails. Return the run's
+        history.
+        """
         if consumer := self._consumer:
             marker = self._send(self.partition().leader, MARKER)
             try:

@@ -1,8 +1,14 @@
-"""Loads rules and truncation policies, by name or from users' files, and checks their signatures and results.
+"""Loads the code with which a user replaces a part of the Kafka model, and reports mistakes at the user's line.
 
-A rule replaces one decision of the Kafka model, and a bundle is a dataclass of related rules. A truncation policy is a
-file that computes where a follower truncates, from epoch caches, log ends and high watermarks. What a policy may import
-can neither restrict a step nor change the state. This is no sandbox: naming a file runs its code.
+A rule replaces one decision. Given `mine.py:may_join`, `load_rule` runs that file, checks the function's parameters,
+and returns it in a wrapper. If the function forgets its `return`, the user reads "may_join returns nothing". Some
+features take a bundle instead, which is a dataclass of related rules. Rules are called while the model's Python is
+turned into formulas (staging), and `Usage` refuses a rule that was never called then.
+
+A truncation policy is a whole file, which `load_policy` loads. It defines which epoch a follower asks about (`asked`),
+what the leader replies (`answer`), and where the follower then truncates (`cut`). A function that it leaves out is that
+of KIP-279. What a policy may import can neither restrict a step nor change the state. This is no sandbox: naming a file
+runs its code.
 """
 
 from __future__ import annotations
@@ -38,10 +44,10 @@ from tidegauge.model.language.marks import ActionFunction, Function
 from tidegauge.model.language.scalars import as_truth
 from tidegauge.model.user_code import Kind, definition, parsed, run, written_in_language
 
-#: While a step is staged, the entry of its rules that has those which a caller passed in place of the model's.
+#: In the table of rules in force, the key for the overrides of one call, as in `crash(state, replica, recovery=mine)`.
 PASSED: Final = "passed rules"
 
-#: What a rule may return, by what the mechanism asks for, and how messages call it.
+#: The kinds of result that a rule may have: the accepted types, and their description in error messages.
 CONDITION: Final = ((Truth, bool), "a condition")
 MEMBERS: Final = ((SetValue, set), "a set of replicas")
 OFFSET: Final = ((Number, int), "an offset")
@@ -65,6 +71,7 @@ class RuleKind:
     bundle: type | None = None
 
 
+# A `Kind` tells `parsed` and `run` what a user's file may import, and what errors call the file.
 _KIND: Final = written_in_language("rule", "A rule is one function of the model's state")
 
 
@@ -141,7 +148,9 @@ def is_custom(function: object) -> bool:
 
 @contextmanager
 def _apart_from_caller() -> Iterator[None]:
-    """A user's rule has the model's rules, not those passed to the action, which may overwrite what it assigns."""
+    """Run a user's rule with the model's own rules in force, and without the overrides of the action that calls it."""
+    # The draft records the action that is being staged, and its `mechanisms` are the rules in force. A rule that only
+    # draws a state runs without a draft.
     draft = current_draft()
     if draft is None:  # the rule `lanes`
         yield
@@ -152,6 +161,7 @@ def _apart_from_caller() -> Iterator[None]:
         yield
     finally:
         draft.mechanisms = outer_rules
+    # Overwriting a value that was never read is normally an error, but the action may overwrite what the rule assigned.
     draft.allow_overwriting()
 
 
@@ -162,7 +172,9 @@ class Usage:
         self._uncalled: dict[Function, str] = {}
 
     def watched(self, rule: Any, name: str) -> Any:
-        """The function, or bundle of functions, which notes when it is called."""
+        """Wrap a user's function, or each one in a bundle, so that calling it takes it off the list of uncalled
+        functions.
+        """
         if isinstance(rule, BUNDLES):
             parts = {part.name: self.watched(getattr(rule, part.name), name) for part in dataclasses.fields(rule)}
             return dataclasses.replace(rule, **parts)
@@ -202,6 +214,7 @@ _SHIPPED: Final = {
     module.__name__.rpartition(".")[2].replace("_", "-"): vars(module)
     for module in (high_watermark, kip_101, kip_101_first_form, kip_279, kip_279_first_form, no_truncation)
 }
+# A policy may import these pure helpers of the language, and the public names of `epoch_cache`.
 _COMPUTING: Final = (
     *("MapValue", "Member", "Number", "Truth", "all_of", "any_of", "count", "first", "implies", "maximum"),
     *("minimum", "none", "where"),
@@ -218,6 +231,7 @@ _OURS: Final = {
     "tidegauge.model.kafka.epoch_cache": _OF_CACHES,
     "tidegauge.model.kafka.truncation.policy": ("Cut", "either_cut"),
 }
+# It may also reuse the parts of the shipped policies.
 _OF_POLICIES: Final = {
     policy["__name__"]: tuple(name for name in (*FUNCTIONS, "ASKS_WITHOUT_EPOCH") if name in policy)
     for policy in _SHIPPED.values()
@@ -310,6 +324,7 @@ def load_policy(name: str) -> Policy:
 
 
 def _read_asks_without_epoch(name: str, namespace: dict[str, Any]) -> bool:
+    """Read the policy's option that makes a follower ask the leader even if it has no epoch to ask about."""
     flag = namespace.get("ASKS_WITHOUT_EPOCH", False)
     if not isinstance(flag, bool):
         raise ModelError(f"ASKS_WITHOUT_EPOCH is {flag!r}", where=SourceLocation(name, 0), instead="Give True or False")

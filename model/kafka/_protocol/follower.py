@@ -1,10 +1,17 @@
-"""A follower adopts a leader and truncates its log. `fetch` has its fetches, with truncation on a diverging epoch.
+"""Models how a broker starts to follow a new leader, and cuts off the records that this leader lacks.
 
-A variable `own` is the state of one replica. `features` has the spec's choice of Kafka's behaviours. Users can replace
-a function marked `@rule`. `hook` runs the handlers that extensions have attached to an event.
+Say that B has the log [m0, m1], and A is elected with [m0]. B reads the controller's announcement,
+`state.requests[epoch]`, and must then drop m1. A spec models that in one of three ways:
 
-The policy (`rules.truncation_policy`) is the spec's algorithm for finding the offset to truncate to, such as that of
-KIP-101. `state.requests[epoch]` has the leader and ISR that the controller announced. A mutation is a deliberate bug.
+    follow                    B notes that it is `truncating`. It learns the offset later, in `ask_and_truncate`
+                              or from a fetch response (see `fetch`).
+    become_follower           B looks at A's log and truncates, all in one step.
+    adopt_leader, truncate    B does the same in two steps.
+
+`own` is one broker's state. `features` has the spec's switches, some of which turn on a deliberate bug (a mutation).
+`rules` has the decisions that a user can replace, such as `truncation_policy`, which computes the offset. `hook` runs
+the code that extensions attach to an event. The functions build formulas for all states at once, so `require` states a
+precondition, and `where(c, a, b)` stands for `a if c else b`.
 """
 
 from __future__ import annotations
@@ -41,8 +48,10 @@ def follow(state: State, follower: Replica, leader: Replica, epoch: Epoch) -> No
     _receives_request(state, follower, leader, epoch)
     require(is_up(state, follower), accepts_epoch(state, follower, epoch))
     own = state.replicas[follower]
+    # In this variant the epoch cache survives if no record is removed, so save it for the end of the step.
     if features.empty_epoch == "kept":
         cache, log_end = copy_of(own.epoch_cache), own.log.length
+    # A follower with no epoch to ask the leader about decides alone, now. Any other keeps its log until it has asked.
     has_no_epoch = rules.truncation_policy.is_silent(own)
     # Truncating to the log end removes no record, but does drop the cache entry of an epoch without records.
     truncate_log(own, where(has_no_epoch, rules.truncation_policy.without_answer(own).offset, own.log.length))
@@ -86,11 +95,13 @@ def isr_of_follower(isr: SetValue) -> SetValue | set[Any]:
 def start_following(state: State, follower: Replica) -> None:
     own = state.replicas[follower]
     forget_leadership(own)
+    # This variant has KAFKA-15510: after a response without records, a follower leaves out its last epoch.
     if features.fetched_epoch == "not-when-idle":
         own.idle = False
     if features.min_insync_fencing == "none":
         # It may read a lower value, and be elected before its log has the value that follows.
         own.min_insync = minimum(own.min_insync, state.first_min_insync[own.leader_epoch])
+    # Forget the records of a fetch response that was still on its way.
     if features.response_records == "several":
         reset(own, "fetched_log")
     hook("become_follower", state, follower)
@@ -105,6 +116,8 @@ def truncate_log(replica: ReplicaState, to: Any) -> None:
 
 @event("truncate")
 def finish_truncation(own: ReplicaState) -> None:
+    # Nothing may point beyond the new log end. `recovered` is the end of the records that have survived a crash in the
+    # page cache.
     if features.uses_epoch_caches:
         own.epoch_cache = caches.truncated(own.epoch_cache, own.log.length)
     if features.flush != "never":
@@ -172,6 +185,7 @@ def leaving_entries(action: ActionFunction) -> ActionFunction:
         # Users' handlers wait for `finish`, so that they see the cache with its entries restored.
         with Unfinished() as truncation:
             action.function(state, follower, *others, **mechanisms)
+        # Restore every entry if the log is as long as before. `in_turn` lets the loop work for any number of epochs.
         for epoch in in_turn(entries):
             own.epoch_cache[epoch] = where(own.log.length == length, entries[epoch], own.epoch_cache[epoch])
         truncation.finish()

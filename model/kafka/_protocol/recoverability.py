@@ -1,14 +1,21 @@
 """Defines the property `Recoverability`: from every reachable state, some run without faults recovers the partition.
 
-It has two clauses. In the first, every broker restarts. In the second, stopped brokers stay down, and the others must
-recover if they number min ISR and include an ISR member. "Recovered" is a list of milestones, such as "a leader is
-elected", and the steps that may be used to reach them are called benign.
+Suppose that a user's edit lets no follower back into the ISR. No record is lost, but once B has dropped out, the
+partition is stuck, and this property fails with "B never rejoins the ISR". The claim is made twice, in two clauses. In
+the first, every broker restarts. In the second, stopped brokers stay down, and the others must recover if they number
+min ISR and include an ISR member.
 
-A user's design is compared with unedited Kafka. A step's twin is Kafka's step with the same action and arguments, and a
-step is custom if it lacks a twin or differs from it.
+`with_recoverability` only states the property. For that, `_Partition` answers three questions: what "recovered" means
+(`milestones`), which steps may be used to get there (`counts`), and where the finite model has merely run out of epochs
+or records (`at_bound`, `room`).
 
-Verdicts rely on this file. It reads only variables and the formulas of steps, and calls none of the design's rules, so
-a design cannot excuse its own stall. It serves any protocol that has Kafka's variables.
+A step is an action with fixed arguments, such as `write(leader=A)`. Its precondition `enabled` and its `updates` are
+formulas. Formulas are simplified as they are built, so `is not ex.FALSE` reads "may happen". A step is fair if the
+model promises that it eventually runs. Its twin is the same step in unedited Kafka, and it is custom if it lacks a twin
+or differs from it.
+
+Verdicts rely on this file. It reads only variables and the formulas of steps, and calls none of the rules of the user's
+design, so a design cannot excuse its own stall. It serves any protocol that has Kafka's variables.
 """
 
 from __future__ import annotations
@@ -50,7 +57,9 @@ _SHRINKING: Final = {"controller_shrinks_isr", "fence_member"}
 
 
 class _Partition:
-    """A symbolic state and the protocol's steps. Features show in which variables there are."""
+    """Builds the property's formulas. `quorum` is the controller's view of the partition, and `replicas` has each
+    broker's own view. An optional feature of Kafka is recognised by whether its variable exists.
+    """
 
     def __init__(
         self, protocol: Protocol, state: Any, min_insync: int, host: Protocol, added: set[str], twins: Twins | None
@@ -74,6 +83,8 @@ class _Partition:
         self.parties = twins.participants if twins else lambda _: ()
         self.added = added  # the paths of the user's variables
         self.custom_steps = [step for step in protocol.steps if twins and twins.is_custom(step)]
+        # Find the steps by which a client writes, one of which a recovered leader must accept. A fair action that the
+        # user has added runs without a client, so it is taken only if there is no other.
         writes = [step for step in protocol.steps if self.may_write(step) and not actions[step.action]._is_fault]
         client_writes = [*filter(self.is_clients, writes)]  # beside a client's action, a fair one is the design's own
         self.writes = [
@@ -83,6 +94,7 @@ class _Partition:
         self.fills_log = any(actions[step.action].fairness for step in writes)
         self.min_insync = self.quorum.min_insync if self.has("quorum.min_insync") else min_insync
         self.is_led = any_of((self.quorum.leader == name) & self.runs(name) for name in self.replicas)
+        # These are the user's steps that may spend a leader epoch on removing a member from the ISR.
         self.shrinking = [
             step for step in protocol.steps if self.has_own_epoch(step) and self.shrinks(step) is not ex.FALSE
         ]
@@ -103,6 +115,7 @@ class _Partition:
         return all_of(self.replicas[replica].up if self.has("replicas.up") else True)
 
     def is_in(self, variable: str, replica: Replica) -> Truth:
+        """The replica is in this set of the controller's, such as `fenced`. That is false if there is no such set."""
         return all_of(self.has(f"quorum.{variable}") and getattr(self.quorum, variable).has(replica))
 
     def stays(self, replica: Replica) -> Truth:
@@ -112,12 +125,14 @@ class _Partition:
         return self.stays(replica) & ~self.is_in("removed", replica)
 
     def is_in_office(self, replica: Replica) -> Truth:
+        """The controller and the replica agree that it leads. `leads` asks that they agree on the epoch too."""
         return all_of(self.quorum.leader == replica, self.replicas[replica].leader == replica)
 
     def leads(self, replica: Replica) -> Truth:
         return all_of(self.is_in_office(replica), self.replicas[replica].leader_epoch == self.quorum.leader_epoch)
 
     def can_do_without_stopped(self) -> Truth:
+        """The second clause applies: a broker is down or stopping, and the others should suffice."""
         return all_of(
             any_of(~self.stays(replica) for replica in self.replicas),
             sum(where(self.takes_part(replica), 1, 0) for replica in self.replicas) >= self.min_insync,
@@ -159,6 +174,7 @@ class _Partition:
         yield "the leader never learns the ISR", knows("isr")
 
     def following(self) -> _Milestones:
+        # The follower's log is a prefix of the leader's, apart from offsets that either has deleted.
         def agrees(_: Replica, follower: Any, leader: Any) -> Truth:
             starts = (follower.log_start, leader.log_start) if self.has("replicas.log_start") else ()
             stored = {
@@ -187,8 +203,11 @@ class _Partition:
             yield from self.of_followers("confirms the uncommitted records", has_reported)
 
     def accepts_write(self) -> Truth:
-        """If the bounds have room. The state after that write must recover too, which commits it.
-        A design that can use up the room itself is not excused: only the bounds may then refuse the write."""
+        """Some client's write can extend the leader's log. The state after it must recover too, which commits it.
+
+        This is waived once the model has no room for a record. But a design that fills the log itself could hide behind
+        that, so its write must still be blocked by nothing but the lack of room.
+        """
         accepted = (
             ex.conjunction((enabled, self.grows_leader(step)))
             for step in self.writes
@@ -209,6 +228,7 @@ class _Partition:
         return all_of(implies(self.quorum.leader == leader, claim(self.replicas[leader])) for leader in self.replicas)
 
     def of_followers(self, what: str, claim: Callable[[Replica, Any, Any], Truth]) -> _Milestones:
+        """Yield a milestone for each broker: as a working follower, it meets `claim(name, follower, leader)`."""
         for name, follower in self.replicas.items():
             holds = all_of(
                 implies(self.quorum.leader == leader, claim(name, follower, self.replicas[leader]))
@@ -220,9 +240,10 @@ class _Partition:
     # Benign steps
 
     def counts(self, step: Step, restarts: bool) -> Expr:
-        """Return the condition under which the step is benign.
+        """Return the condition under which the step is benign, which means that a recovery may use it.
 
-        A fair step counts. So does a user's unmarked step, unless it acts like a fault, an operator or a client.
+        A fair step counts. So does a user's step that is marked neither as fair nor as a fault, unless it acts like a
+        fault, an operator or a client. `harms` collects the effects that disqualify a step.
         """
         action = self.protocol.action_named[step.action]
         if action._is_fault or not (action.fairness or action.name in self.user_actions):
@@ -269,7 +290,10 @@ class _Partition:
         return _after(step, value) is not (_after(twin, value) if (twin := self.twin(step)) else value.expr)
 
     def has_own_epoch(self, step: Step) -> bool:
-        """The elections that the model adds for a custom rule have no twin, but their epochs are Kafka's."""
+        """Return whether the user has changed how the step uses up leader epochs.
+
+        The elections that the model adds for a custom rule have no twin either, but they do not count.
+        """
         return (step.action in self.user_actions or bool(self.twin(step))) and self.departs(step, self.state.next_epoch)
 
     def shrinks(self, step: Step, *members: Replica) -> Expr:
@@ -281,7 +305,10 @@ class _Partition:
         )
 
     def is_clients(self, step: Step) -> bool:
-        """Of a step that appends. A design's own record, such as a marker, is no client's, unless it has no `write`."""
+        """Return whether a step that appends a record does so for a client, and not for the design, as with a marker.
+
+        That is true of `write`, of a step that appends in Kafka too, and of a new action if there is no `write`.
+        """
         if step.action == "write" or (twin := self.twin(step)) is None:
             return step.action == "write" or (
                 step.action not in self.kafka_actions and "write" not in self.protocol.action_named
@@ -290,12 +317,13 @@ class _Partition:
 
     @cached_property
     def brokers(self) -> list[Broker]:
-        """None unless a custom step could run while one is down."""
+        """For each broker, a helper that tells which steps use it. Without custom steps or outages, none is needed."""
         names = self.replicas if self.custom_steps and self.has("replicas.up") else ()
         return [Broker(self.protocol, str(name), self.added) for name in names]
 
     @cached_property
     def taken_by_brokers(self) -> set[int]:
+        """The numbers of the custom steps that plainly run on a broker, and not on the controller."""
         return {step.number for step in self.custom_steps if any(broker.takes(step) for broker in self.brokers)}
 
     def presumed(self) -> Iterator[tuple[str, str]]:
@@ -311,7 +339,11 @@ class _Partition:
 
     @cached_property
     def unclear(self) -> dict[int, Expr]:
-        """Where a custom step may be a stopped broker's, or fills a log unnoticed, which would excuse any write."""
+        """By step number, the states in which no proof may use the step, though they are not reported as stuck.
+
+        There the step may need a broker that is down. Or it fills a log without `fills_log` having noticed, which would
+        waive `accepts_write`.
+        """
         lengths = [length for *_, length in self.roles]
         doubts = defaultdict[int, list[Expr]](list)
         for step, log in product(() if self.fills_log else self.custom_steps, lengths):
@@ -342,7 +374,10 @@ class _Partition:
         )
 
     def at_bound(self, step: Step, twin: Step | None = None) -> Expr:
-        """The step is disabled, but only by conditions on something that is used up, which any `twin` has too."""
+        """Return the condition that the step is disabled only because the model has run out of epochs or records.
+
+        With `twin`, only preconditions that Kafka's step has too are put down to that.
+        """
         used_up = {self.state.next_epoch.expr: _runs_out(step, self.state.next_epoch)}
         if self.may_write(step):
             sizes = self.state.next_record, *(broker.log.length for broker in self.replicas.values())
@@ -357,7 +392,10 @@ class _Partition:
         return ex.FALSE if relaxed_guard is step.enabled else ex.conjunction((relaxed_guard, ex.negate(step.enabled)))
 
     def room(self) -> tuple[Truth, dict[str, int]]:
-        """Whether the bounds leave enough to recover in, and the most that this takes. A low estimate costs a proof."""
+        """Return the condition that enough epochs and records are left for a recovery, and the most that one takes.
+
+        This is an estimate. If it is too low, the proof fails.
+        """
         actions = self.protocol.action_named
         epoch = self.state.next_epoch
         fair = [step for step in self.protocol.steps if actions[step.action].fairness]
@@ -366,9 +404,11 @@ class _Partition:
             for step in fair
             if step.action in self.user_actions or (self.has_own_epoch(step) and step not in self.shrinking)
         )
+        # Allow one further epoch if a fair step of the user's may start one, as when a leader steps down.
         steps_down = any(_changes(step, epoch) is not ex.FALSE for step in user_steps)
         # An election takes one epoch, and deposing a stopped leader before it takes another.
         needed = where(self.is_led, 0, where(self.quorum.leader.is_none, 1, 2)) + int(steps_down)
+        # Where Kafka's controller shrinks the ISR, each stopped follower in the ISR takes an epoch too.
         if actions.keys() & self.kafka_actions.keys() & _SHRINKING:
             needed += self.quorum.isr.filter(lambda member: ~self.runs(member) & (self.quorum.leader != member)).size
         # A shrink counts only while it is due, or else the state after it would lack room again.
@@ -391,6 +431,7 @@ class _Partition:
     # The property
 
     def clause(self, restarts: bool, qualifies: Truth, setting: str) -> Clause:
+        """Build the claim for the states in which `qualifies` holds. `setting` begins the sentence of its report."""
         goals = (
             Predicate(RECOVERABILITY, condition.formula, None, text) for text, condition in self.milestones(restarts)
         )
@@ -401,6 +442,7 @@ class _Partition:
         unknown += [ex.conjunction((counts, step.enabled, self.abandons(step))) for step, counts in benign]
         benign = tuple((step, ex.conjunction((counts, ex.negate(self.abandons(step))))) for step, counts in benign)
         milestones = tuple(goal for goal in goals if goal.expr is not ex.TRUE)
+        # For reports, list the user's steps that might help more if they were marked as fair.
         marked = {action.name for action in self.protocol.actions if action.fairness or action._is_fault}
         unmarked = tuple(
             step for step in self.protocol.steps if step.action in {*self.user_actions} - marked and restarts
@@ -429,8 +471,11 @@ class _Partition:
 def with_recoverability(
     protocol: Protocol, min_insync: int, host: Protocol, added: set[str], twins: Callable[[], Twins] | None = None
 ) -> Protocol:
-    """The protocol has the variables of `host`, a Kafka model, and a design has `added` some and gives its `twins`.
-    Raises `UsageError` for a feature that the definition does not cover."""
+    """Return the protocol with the property added. Raises `UsageError` for a feature that it does not cover.
+
+    `host` is the Kafka model whose variables the protocol has, and `added` names the user's further variables. `twins`
+    makes the table that pairs each step with Kafka's.
+    """
     for feature, why in (refusal for action, refusal in _UNCOVERED.items() if action in protocol.action_named):
         instead = f'Set {feature} = "none", or leave {RECOVERABILITY} out'
         raise UsageError(f"{RECOVERABILITY} does not cover the feature {feature}", why=why, instead=instead)
@@ -450,7 +495,11 @@ def with_recoverability(
 
 
 def _is_own(action: Action, kafkas: Action | None) -> bool:
-    """Whether its fairness is the user's claim. An edit keeps Kafka's, as does an unmarked replacement of a fault."""
+    """Return whether the action is the user's, so that it may help a recovery even if it is not marked as fair.
+
+    Shipped actions and edited copies keep Kafka's marks. So does a replacement of Kafka's action `kafkas` if neither is
+    fair, as with a crash.
+    """
     is_shipped = action.place and action.place.portable.startswith(("model/kafka/", "model/language/"))
     return not (is_shipped or action._is_copied or (kafkas and not (kafkas.fairness or action.fairness)))
 

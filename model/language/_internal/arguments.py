@@ -1,9 +1,15 @@
-"""Decodes the arguments of a step, which are stored as integer codes.
+"""Decodes the arguments of a step (one call of a model's action), which are stored as integers.
 
-A step is an action with a value for each parameter. Staging, which runs the action on symbolic values, needs an
-argument that is a set as a `SetValue`. Reports and diagrams need the arguments as plain Python values, and the names of
-the participants that they mention: `replicate(follower=1, leader=0)` involves B and A. A participant is a member of a
-scalarset (interchangeable individuals, such as replicas), or any value that sends or receives messages.
+Each parameter has a domain, which is a finite type whose values are numbered by codes. The step `replicate` with the
+codes (1, 0) is, for a reader, `{"follower": "B", "leader": "A"}`. `arguments_of` gives that form to reports.
+
+Diagrams also need to know who takes part, here B and A, which `list_named_participants` says. A participant, or node,
+is a member of a scalarset (a type of interchangeable individuals, such as replicas), or any value that sends or
+receives messages.
+
+The model's own code needs decoding when an argument is a whole set, such as a quorum. That code runs on formulas in
+place of values (staging), where a set is one condition for each possible member. `_decode_subset` makes such a set from
+a code.
 """
 
 from __future__ import annotations
@@ -99,6 +105,7 @@ def list_named_participants(protocol: Protocol, step: Step) -> list[str]:
         if isinstance(domain, Subsets):
             codes = domain.members_of(code)
             domain = domain.element
+        # Skip arguments that name nobody, such as an offset.
         if (nodes := node_domain(protocol, domain)) is not None:
             participants += [name for node_code, name in node_names(protocol, nodes).items() if node_code in codes]
     return list(dict.fromkeys(participants))
@@ -127,6 +134,7 @@ def node_domain(protocol: Protocol, domain: Scalar) -> Scalar | None:
     parameter_domain_ids = (
         id(parameter.domain) for action in protocol.actions if not action._messages for parameter in action.parameters
     )
+    # Accept the very object that the messages use. Accept an equal range only if no parameter uses that object.
     return (
         base_domain if id(base_domain) in node_domain_ids or node_domain_ids.isdisjoint(parameter_domain_ids) else None
     )

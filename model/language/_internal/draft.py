@@ -1,11 +1,15 @@
-"""Records what an action does while it is staged, which means run once on symbolic values that stand for all states.
+"""Records what a model's action does, so that its Python can be turned into formulas.
 
-A `Draft` holds an expression for each cell (one scalar of the state, also called a leaf), and the guard so far. After
-`require(state.n < 3); state.n += 1`, the guard is `n < 3` and the cell holds `n + 1`. `staging` makes a draft for each
-call of a model's function, and `updates.step_of` turns an action's draft into a step.
+The checker runs an action on placeholders that stand for every state at once, which is called staging. The state is a
+numbered list of scalars, called cells or leaves, and a `Draft` has an expression for each. After `require(state.n < 3);
+state.n += 1`, the draft's guard (precondition) is `n < 3`, and the cell holds `n + 1`.
 
-`require` takes no state argument, so the current draft is kept on the global stack `drafts`. That stack may also hold a
-draft of the package `_symbolic`, which stages the same functions without values for the bounds.
+`staging` makes a draft, and calls the model's function inside `being_staged`. Reading `state.n` calls `load`, and
+assigning it calls `store`. Finally `updates.step_of` turns the draft into a step. Operations such as `require` take no
+state argument, so the small functions below find the current draft on the global stack `drafts`.
+
+A proof for all sizes runs the same functions without numbers for the bounds. It puts its own kind of draft on that
+stack, from the package `_symbolic`, for which `is_symbolic` is true.
 """
 
 from __future__ import annotations
@@ -54,37 +58,40 @@ class Reliance:
 
 
 class Draft(Source):
-    """The state being staged: one expression for each cell, and the guard collected so far.
+    """The notes on one run of a model's function. Other modules of the language keep their notes here too.
 
-    Symbolic containers call `load` and `store` with a cell's number. An error that occurs in some states only, such as
-    popping from an empty list, is a `Clash` with a condition. `forbid` hands it to `_faults`, which tracks whether the
-    step goes on to use the wrong value.
-
-    `reads` lists the reads that may find nothing, such as a map's at a missing key. They give the lowest value or, if
-    the draft `shows_gaps`, a fresh unknown, so that staging can test whether anything depends on them. `staged` has the
-    actions that `enabled()` may ask about. Kafka's helper functions look up the protocol's settings and rules in
-    `mechanisms`, and its declarations in `_variables`.
+    An error such as popping from an empty list occurs in some states only, so it cannot be raised. It is recorded
+    through `forbid` as a `Clash`: a message with the condition under which it applies. `errors` later leaves out those
+    that cannot occur, judging by the least and greatest value of each expression (interval analysis).
     """
 
     is_symbolic = False
 
     def __init__(self, cells: list[Expr], shows_gaps: bool = False, staged: object = None) -> None:
         self.cells = cells
+        # The actions that the model's `enabled()` may ask about.
         self.staged = staged
+        # The protocol's settings, rules and declared variables, which Kafka's helper functions look up here.
         self.mechanisms: Mapping[str, object] = {}
         self._variables: Record | None = None
+        # `reads` lists the reads that may find nothing, as at a map's missing key. They give the lowest value or, with
+        # `shows_gaps`, a fresh unknown, so that staging can test whether anything depends on them.
         self.shows_gaps = shows_gaps
         self.reads: list[Reliance] = []
         self.guard: list[Condition] = []
         # The conditions of branches, for coverage reports.
         self.choices: list[Choice] = []
+        # The line that last assigned each cell, and the lines of earlier assignments.
         self.assigned: dict[int, SourceLocation | None] = {}
         self._overwritten: list[tuple[int, SourceLocation | None]] = []
+        # The values that must be shown to be in range, such as the key in `state.m[key] = 1`.
         self.reliances: list[Reliance] = []
         # Whether a send tests its key fields in each state. Otherwise interval analysis must show them to be in range.
         self.checks_sent_keys = False
+        # The new length of each sequence that has been popped from.
         self.popped: list[Expr] = []
         self._record: Record | None = None  # the variables, where the cells began as reads of them
+        # Tracks the errors so far, and whether the action goes on to use a wrong value.
         self._faults = Faults()
         # The model errors that occur in some states only, by cell.
         self.clashes = self._faults.reported
@@ -92,22 +99,25 @@ class Draft(Source):
         self._in_place: list[SourceLocation | None] = []  # the lines that did so
         self._ambiguities: list[Caution] = []
         self._raises: list[Clash] = []  # where plain Python would raise
-        # bytecode offsets of the last `|=`, which stores its result
+        # Python runs `a |= b` as a change in place and then an assignment. These bytecode offsets identify the latter.
         self._awaited_store: Container[int] = ()
         self._failed_before: list[Expr] = []  # for each conjunct of the guard, where an error precedes it
-        # What `aliases` needs to make references behave like Python's.
+        # After `me = state.nodes[n]`, assigning `state.nodes[n]` must leave `me` with the old record, as in Python.
+        # `aliases` keeps the history for that here.
         self._replaced: dict[int, list[Replacement]] = {}
         self._followed: list[Followed] = []
         self._scope = ex.TRUE  # where the statements being staged take effect
         self._time = 0  # how many containers have been replaced
         self.is_ruled_out = False  # a required condition is false in every state
         self.impossible = False  # the parameters alone rule this step out
+        # While `conditional` sets this, `require` adds nothing to the guard.
         self.ignores_guards = False
         self._guards_ignored = 0  # how many of the ignored conditions did not hold
         self._domains: list[Scalar] = []  # of the cells, while guards are ignored
         # The cells that have not been read since they were assigned.
         self._unread: set[int] = set()
         self._unfinished: list[ModelError] = []  # one for each `when` block that has not ended properly
+        # Through these callbacks, `when` blocks observe each use of the state.
         self._watches: list[Callable[[int | None], None]] = []  # called with the cell of a read, or None for an effect
         self._open = True
 
@@ -124,6 +134,7 @@ class Draft(Source):
     def store(self, leaf: int, value: Expr, when: tuple[Expr, ...] = ()) -> None:  # noqa: ARG002  # a source's signature
         self._require_open()
         self._notify_watches(None)
+        # Overwriting a value that nothing has read is refused as a likely mistake.
         if leaf in self._unread:
             raise ModelError(
                 "this is assigned a second time, and the first value was never read",
@@ -210,6 +221,7 @@ class Draft(Source):
         self._guards_ignored += self.ignores_guards and condition.expr is not ex.TRUE
         if self.ignores_guards or condition.expr is ex.TRUE:
             return
+        # This is the condition that an error has occurred by this line, given what the guard says so far.
         has_failed = self._faults.failed(lambda: facts(conjunct.expr for conjunct in self.guard))
         # A false condition drops the step, unless the step must stay to report an earlier error. A `fixed` condition
         # depends on the parameters alone.

@@ -1,12 +1,16 @@
-"""The storage behind symbolic records, maps, sets and sequences.
+"""Decides where a read or an assignment in a model really goes, such as that of `state.nodes[state.leader].term`.
 
-Such a value is flattened into numbered scalars, called leaves, and reads and assigns their expressions through a
-`Source`. The classes in `containers` and `sets` therefore work alike on the state and on values derived from it:
+A model's code runs on formulas that stand for all states at once, so it is not known which node leads. With nodes A and
+B, the read gives "A's term if the leader is A, else B's". Assigning 3 changes both terms: A's becomes "3 if the leader
+is A, else as before", and B's likewise.
 
-- `draft.Draft` is the state itself, which every assignment ultimately reaches.
-- `Computed` holds a temporary value, such as `a | b`.
-- `Chosen` is an entry whose key depends on the state, such as `nodes[state.leader]`.
-- `Elements` makes an element of a sequence read-only.
+Records, maps, sets and sequences need not know this. Each is a row of numbered scalars, called leaves, which it reads
+and assigns through a `Source`:
+
+    draft.Draft   the state itself, which every assignment ultimately reaches; its leaves are called cells
+    Chosen        an entry whose key depends on the state, as above
+    Computed      a temporary value, such as `a | b`, which cannot be assigned
+    Elements      an element of a sequence, which is read-only
 """
 
 from __future__ import annotations
@@ -158,11 +162,13 @@ class Chosen(Source):
         return value
 
     def store(self, leaf: int, value: Expr, when: tuple[Expr, ...] = ()) -> None:
+        # With a key that matches no location, the assignment would vanish, so the key must be proved valid.
         if self._key is not None:
             self._source.rely_on(*self._key, "the key of this assignment")
         for condition, base in self._places:
             old_value = self._source.load(base + leaf)
             self._source.store(base + leaf, ex.choose(condition, value, old_value), (*when, condition))
+        # As in Python, changing the result of `m.get(key, default)` changes the default if the key is missing.
         if isinstance(self._otherwise, DefaultLeaves):
             self._otherwise[leaf] = value
 

@@ -70,6 +70,9 @@ def rewrite_module(tree: ast.Module, file: str) -> ast.Module:
 
 
 def _add_staged_bodies(node: Any) -> Any:
+    """Copy the tree, and make each function run its original body on real values, and a rewritten one during
+    staging.
+    """
     new_node = _map_children(node, _add_staged_bodies)
     if isinstance(node, ast.Lambda):
         new_node.body = ast.IfExp(_load_helper("drafts"), _rewrite(node).body, new_node.body)
@@ -122,6 +125,7 @@ def _make_parameters(*names: str) -> ast.arguments:
 
 
 def _delay(node: ast.expr) -> ast.Lambda:
+    """Wrap an operand in a lambda, so that the helper decides whether, and under which condition, it is evaluated."""
     return ast.Lambda(_make_parameters(), _rewrite(node))
 
 
@@ -249,6 +253,7 @@ def _prepare_unpacking(target: ast.expr, value: ast.expr) -> ast.expr:
 
 
 def _target_shape(target: ast.expr) -> tuple[Any, ...] | None:
+    """Return the nesting of an assignment's target: `a, (b, c)` gives `(None, (None, None))`."""
     return tuple(map(_target_shape, target.elts)) if isinstance(target, ast.Tuple | ast.List) else None
 
 
@@ -263,6 +268,8 @@ def _rewrite_statement(node: ast.stmt) -> ast.stmt | None:
                 [target], _call_helper("augmented", _type_name(operator), _load_name(name), _rewrite(value))
             )
         case ast.AugAssign(target, operator, value):
+            # `a.b += c` must evaluate `a` only once, so `update` gets the owner and the key, and both reads and
+            # assigns.
             subscript = _rewrite(target)
             return ast.Expr(
                 _call_helper("update", subscript.value, subscript.slice, _type_name(operator), _delay(value))
@@ -283,6 +290,7 @@ def _rewrite_statement(node: ast.stmt) -> ast.stmt | None:
 
 
 def _walk_scope(nodes: Iterable[ast.AST]) -> Iterator[Any]:
+    """Like `ast.walk`, but do not enter nested functions, classes or the clauses of comprehensions."""
     for node in nodes:
         yield node
         if not isinstance(node, ast.FunctionDef | ast.Lambda | ast.ClassDef | ast.comprehension):
@@ -301,6 +309,17 @@ def _list_assigned_names(nodes: Iterable[ast.AST]) -> tuple[str, ...]:
 
 
 def _rewrite_body(function: ast.FunctionDef) -> list[ast.stmt]:
+    """Return the body that runs during staging, when both sides of an `if` may have to run.
+
+    `if c: x = 1` followed by `return x` becomes roughly the following, where each step is a nested function:
+
+        step0:  x = 1; return flow.end()
+        step1:  return flow.branch(decision(c), [step0], [])
+        step2:  return flow.end("Return", x)
+        return flow.run([step1, step2])
+
+    The `Flow` runs each side from the same locals, and merges them, so that `x` is "1 if c, else the old x".
+    """
     for node in _walk_scope(function.body):
         if type(node) in _REFUSED_ANYWHERE:
             return [_locate_at(node, ast.Expr(_call_helper("unsupported", *_REFUSED_ANYWHERE[type(node)])))]
@@ -335,6 +354,7 @@ class _BlockSplitter:
         self.functions: list[ast.stmt] = []
 
     def split_block(self, block: list[ast.stmt]) -> ast.expr:
+        """Add the block's steps to `functions`, and return the expression that lists them."""
         steps = []
         statements = []
         for node in block:
@@ -350,11 +370,13 @@ class _BlockSplitter:
         return ast.List(steps, ast.Load())
 
     def _rewrite_control_flow(self, node: ast.stmt) -> ast.expr | None:
+        """Return the call of the `Flow` that replaces a branch, a loop or a jump, or None for any other statement."""
         match node:
             case ast.If(test, then, otherwise):
                 test = _call_helper("decision", _rewrite(test))
                 return _call_helper("branch", test, self.split_block(then), self.split_block(otherwise), owner=_FLOW)
             case ast.For(target, items, body, otherwise):
+                # This step assigns one item to the loop's variables. No user's variable can have the name `<item>`.
                 bind = self._define_step(
                     [_rewrite(_locate_at(node, ast.Assign([target], _load_name("<item>"))))], "<item>"
                 )

@@ -1,7 +1,11 @@
-"""The content that the terminal, Markdown and HTML reports of a gate (the CI check of specs) have in common.
+"""Chooses what the reports of `tidegauge gate`, the CI check of specs, say in the terminal, in Markdown and in HTML.
 
-An `Entry` sums up one spec. Its items are the findings that differ from the spec's expectations (`surprises`), and the
-notices, which only warn. Two traces have the `same_story` if a report need show only one of them.
+A report has a `heading`, such as "FAILED: 1 of 3 specs", then `entries`, each with a sentence such as "Durability is
+violated in 6 steps.", and finally `notes`.
+
+The input for each spec is a `SpecResult`, here called `judged`. Its `outcome` has the checker's verdicts, or is None if
+there are none. Its findings compare them with what the spec expects: `surprises` are the mismatches, and `notices` only
+warn. A finding's `fact` is the text that says what was found.
 """
 
 from __future__ import annotations
@@ -46,14 +50,19 @@ class Item(NamedTuple):
 
 
 class Entry:
-    """One spec. `folded` has the findings that are inconclusive only because a property is violated."""
+    """One spec's part of the report: a summary (`sentence`), a list of findings (`items`) and counterexamples
+    (`traces`).
+
+    A check that stops at a violation leaves other properties open. Those findings are kept apart in `folded`, and share
+    the one sentence `undecided`.
+    """
 
     def __init__(self, judged: SpecResult, repository: Repository) -> None:
         self.judged = judged
         self.name = judged.name
         self.time = time_text(judged)
         self.status = status_label(status(judged))
-        #: Whether the terminal has the layout of `check` for it. The shipped specs are too many for that.
+        #: Whether the terminal prints it as fully as `tidegauge check` would. The shipped specs are too many for that.
         self.is_shown_in_full = judged.outcome is not None and not shipped_name(Path(judged.file))
         findings = sorted((*judged.surprises, *judged.notices), key=lambda finding: is_warning(judged, finding))
         self.folded = [finding for finding in findings if _follows_from_violation(judged, finding)]
@@ -61,6 +70,7 @@ class Entry:
         # Lost data matters more than a stuck state, however short the trace to that.
         traces = sorted(judged.counterexamples.values(), key=lambda trace: (bool(trace._stall), len(trace.steps)))
         self._all_traces = [replace(trace, _spec=judged.spec) for trace in traces]
+        # One run may violate several invariants (`same_story`), and is then shown only once.
         self.traces = [
             trace
             for index, trace in enumerate(self._all_traces)
@@ -73,6 +83,7 @@ class Entry:
         return f"Not decided, since the check stopped at the counterexample: {listed(names)}." if names else ""
 
     def lines(self, trace: Trace, width: int) -> Iterator[Line]:
+        """Yield the text of a counterexample, headed by every property that the same run violates."""
         from tidegauge.checker._commands.report.one_screen.counterexample import counterexample_lines, failure_lines
 
         assert self.judged.spec is not None
@@ -106,9 +117,11 @@ class Entry:
                     if item.finding.kind is Kind.RESTRICTED
                 ]
                 cause_lines = cause.sentences if cause else ()
+                # The cause may quote the user's edit as a diff, of which two lines are shown.
                 diff = [f"`{text}`" for text in cause_lines if text[:2] in ("- ", "+ ")]
                 return " ".join((f"{violation}.", _take_first_sentence(trace.ending), *stuck, *diff[:2]))
             return f"{violation}: {cause.summary}." if cause else f"{violation}."
+        # An inconclusive spec says what was decided, and then what was not.
         if self.judged.exit_code is ExitCode.INCONCLUSIVE and (decided := self._describe_expected_results()):
             return f"{decided} {_take_first_sentence(self.items[0].finding.sentence)}"
         if self.judged.surprises or not (spec and outcome):
@@ -121,6 +134,7 @@ class Entry:
         return tuple(invariant for invariant in decided if invariant.name not in unexpected)
 
     def _describe_expected_results(self) -> str:
+        """Say what went as expected. Invariants with the same verdict are listed together."""
         spec = self.judged.spec
         outcome = self.judged.outcome
         if not (spec and outcome):
@@ -140,11 +154,14 @@ def _take_first_sentence(sentences: str) -> str:
 
 
 def _follows_from_violation(judged: SpecResult, finding: Finding) -> bool:
+    """Return whether the finding is inconclusive only because the check ended at a counterexample."""
     if not (judged.outcome and judged.counterexamples and (stopped := judged.outcome.explored.stopped)):
         return False
+    # The search either stopped because of a violation, or had no invariant left to decide.
     is_over = stopped in _AT_A_VIOLATION or all(
         invariant.verdict is Verdict.VIOLATED for invariant in judged.outcome.invariants
     )
+    # The finding's text must blame that stop, or say that the check was skipped.
     return is_over and finding.is_inconclusive and any(why in finding.fact for why in (stopped.text, "not checked"))
 
 
@@ -176,6 +193,7 @@ def notes(gate: Gate, without: Collection[str] = ()) -> Iterator[str]:
     skip_reasons = "hidden or not a spec", "a machine that no spec names"
     yield from (f"Skipped ({skip_reasons[file.lower().endswith('.py')]}): {file}" for file in gate.skipped)
     passed = [spec_result.outcome for spec_result in gate.specs if spec_result.outcome and not spec_result.surprises]
+    # An invariant is not exercised if no run reaches the situation that it is about, so that it holds trivially.
     if unexercised := [
         invariant.unexercised for outcome in passed for invariant in outcome.invariants if invariant.unexercised
     ]:

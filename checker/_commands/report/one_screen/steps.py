@@ -1,7 +1,14 @@
-"""Prints a trace as a table in the short report: a row for each step, with its sentence and each replica's log.
+"""Prints a counterexample as a table in the short report: a row for each step, with its sentence and each replica's
+log.
 
-The `Timeline` has a frame for each state, and a frame has a lane for each participant. A lane's `cells` are its log
-records, and its `marks` are offsets such as the high watermark. A ◆ shows a step that causes the violation.
+                                A        B
+     1  A appends m0.           m0/e0
+    ◆2  B fetches m0 from A.    m0/e0    m0/e0
+
+`m0/e0` is record m0 of epoch 0, and ◆ shows a step that causes the violation. In a narrow terminal the logs go below
+the sentences. The input is a `Timeline`, whose `frames[n]` is the state after step n, with one lane for each
+participant. A lane's `cells` are its log records, or None if it has no log. Its `marks` are offsets such as the high
+watermark, which are drawn as signs between the records.
 """
 
 from __future__ import annotations
@@ -20,40 +27,50 @@ _MIN_SENTENCE_WIDTH: Final = 32
 
 
 def step_table(timeline: Timeline, sentences: Sequence[str], width: int) -> Iterator[Line]:
-    """`sentences` begins with that of row 0, which may be empty. Logs that stay empty are left out."""
+    """Yield the table's lines. `sentences[0]` describes the initial state, and may be empty.
+
+    If no log ever has a record, only the sentences are printed.
+    """
     logs = [{drawn.lane.name: _format_log(drawn.lane) for drawn in frame.lanes} for frame in timeline.frames]
     log_lanes = [drawn.lane for frame in timeline.frames for drawn in frame.lanes if drawn.lane.cells is not None]
     if not any(lane.cells for lane in log_lanes):
         log_lanes = []
     log_widths = {lane.name: max(len(lane.name), *(len(row.get(lane.name, "")) for row in logs)) for lane in log_lanes}
+    # The margin holds the ◆, the step's number and two spaces. The logs get columns only if the sentences still fit.
     margin = " " * (len(str(len(sentences) - 1)) + 3)
-    room = width - sum(size + 2 for size in log_widths.values())
-    columns, room = (log_widths, room) if room - len(margin) >= _MIN_SENTENCE_WIDTH else ({}, width)
+    sentence_width = width - sum(size + 2 for size in log_widths.values())
+    columns, sentence_width = (
+        (log_widths, sentence_width) if sentence_width - len(margin) >= _MIN_SENTENCE_WIDTH else ({}, width)
+    )
     legend = _format_legend(timeline) if log_lanes else ""
-    room = min(room, len(margin) + max(_MIN_SENTENCE_WIDTH, len(legend), *map(len, sentences)))
-    if not columns or len(legend) > room:
+    sentence_width = min(sentence_width, len(margin) + max(_MIN_SENTENCE_WIDTH, len(legend), *map(len, sentences)))
+    # The legend shares the header row with the replicas' names if it fits, and otherwise gets its own lines.
+    if not columns or len(legend) > sentence_width:
         yield from wrapped(legend, width, Style.FAINT)
         legend = ""
     if columns:
-        yield _join_row([faint(legend)], room, [(name.ljust(size), Style.HEADING) for name, size in columns.items()])
+        yield _join_row(
+            [faint(legend)], sentence_width, [(name.ljust(size), Style.HEADING) for name, size in columns.items()]
+        )
     starts_empty = not any(drawn.lane.cells for drawn in timeline.frames[0].lanes)
     # Row 0 is skipped if it has neither a record nor a sentence.
     for number, text in list(enumerate((sentences[0] or START, *sentences[1:])))[starts_empty and not sentences[0] :]:
         is_cause = timeline.cause and number in (timeline.cause.step, *timeline.cause.steps)
         current_logs = {name: logs[number].get(name, "") for name in log_widths}
         changed = [name for name in log_widths if current_logs[name] != logs[max(number - 1, 0)].get(name, "")]
+        # If the run starts with records, row 0 highlights every log.
         if not (number or starts_empty):
             changed = [*log_widths]
         # Head the steps that repeat forever, or those that try to recover from a stuck state.
         if timeline.loop == number - 1 or timeline.attempt == number:
             yield line(RECOVERY_ATTEMPT_HEADING if timeline.attempt else "Cycle:", Style.HEADING)
-        head, *rest = wrap(text, room, margin) or [""]
+        head, *rest = wrap(text, sentence_width, margin) or [""]
         label = f"{'◆' if is_cause else ' '}{number:{len(margin) - 3}}  ", Style.WARNING if is_cause else Style.FAINT
         cells = [
             (current_logs[name].ljust(size), Style.CHANGED if name in changed else Style.FAINT)
             for name, size in columns.items()
         ]
-        yield _join_row([label, plain(one_line(head.lstrip()))], room, cells)
+        yield _join_row([label, plain(one_line(head.lstrip()))], sentence_width, cells)
         yield from map(line, rest)
         # Without columns, print the logs that a step has changed, and all logs after the last step.
         logs_below = log_widths if number == len(sentences) - 1 else changed
@@ -62,6 +79,9 @@ def step_table(timeline: Timeline, sentences: Sequence[str], width: int) -> Iter
 
 
 def _join_row(sentence: list[Piece], room: int, cells: list[Piece]) -> Line:
+    """Pad the sentence to the width `room`, append the logs, and strip trailing blanks. A piece is a text and its
+    style.
+    """
     pieces = [*sentence, plain(" " * (room - sum(len(text) for text, _ in sentence)))]
     pieces += [(f"  {text}", style) for text, style in cells]
     while len(pieces) > 1 and not pieces[-1][0].strip():
@@ -72,8 +92,10 @@ def _join_row(sentence: list[Piece], room: int, cells: list[Piece]) -> Line:
 def _format_log(lane: Lane) -> str:
     """`m0/e0✓|m1/e1`, with the sign of each mark at its offset."""
     cells = [f"{'/'.join(filter(None, (cell.text, cell.note)))}{cell.mark}" for cell in lane.cells or ()]
+    # Pad with dots up to a mark that lies beyond the log end.
     cells += "·" * (max((mark.offset for mark in lane.marks), default=0) - len(cells))
     signs = list(zip(MARKS, lane.marks, strict=False))
+    # Before each record and after the last, put the signs of the marks at that offset, or else a space.
     gaps = ("".join(sign for sign, mark in signs if mark.offset == offset) or " " for offset in range(len(cells) + 1))
     return "".join(gap + cell for gap, cell in zip(gaps, (*cells, ""), strict=True)).strip()
 

@@ -1,12 +1,17 @@
 """Runs one round of a parallel breadth-first search on several threads, for `ShardedStore`.
 
-The visited set is divided by hash into shards. A round cuts a range of the frontier into pieces, and each piece goes
-through three tasks. It is expanded into an outbox, which has a bucket of successors for each shard. Each shard inserts
-its bucket. Then the new states are arranged in the order of their generation, as part of the next frontier.
+The set of visited states is divided by hash into shards, and only one thread uses a shard at a time. Say that `work` is
+given 8,000 unexpanded states (of the frontier) and has two threads. It cuts the states into at least eight pieces, and
+each piece goes through three tasks:
 
-The threads pick their tasks in machine code, the kernel `share` of `round_kernels.py`. This module allocates their
-buffers, sets up the counters that they share (`registers`), and reads the result. If memory is short, the shards take
-turns: only some have their hash tables in memory at a time, and the threads are started once for each group.
+1. Expand: compute its successors into a buffer, the outbox, which has a bucket for each shard.
+2. Insert: each shard looks up the states in its bucket, and keeps those that are new.
+3. Arrange: append the new states to the next frontier, in the order of their generation.
+
+The threads pick their tasks in compiled code, the kernel `share` of `round_kernels.py`, which takes only numbers and
+addresses. This module allocates its buffers, starts it, and reads the result from `registers`, an array of counters
+whose indices are named in `arrays`. If memory is short, the shards take turns: only some have their hash tables in
+memory at a time, and the threads are started once for each group.
 """
 
 from __future__ import annotations
@@ -74,6 +79,7 @@ class WorkerPool:
         self._step_count = functions.steps
         self._max_successors = functions.max_successors
         self._fan_out = 1.0 + functions.max_successors  # an estimate of the successors of one state
+        # Each thread has a scratch buffer for successors, and counts how often it has taken each step of the model.
         self._batches = [empty_batch(functions.words, BATCH + functions.max_successors) for _ in range(threads)]
         self._steps_by_thread = [self._allocate_step_counts() for _ in range(threads)]
         batch_capacity = self._batches[0].longest
@@ -135,6 +141,7 @@ class WorkerPool:
             round_state.busy[:] = [number not in loaded_shards for number in range(shard_count)]
             # Nothing is arranged until the last shards have their turn.
             rows = room_for(sum(max_new_states)) if loaded_shards.stop == shard_count else _NO_ROWS
+            # Give the kernel the addresses of each loaded shard's hash table, states and counters.
             shard_records = _flatten_to_words(
                 shard.parts(max_new_states[i]) if i in loaded_shards else _NO_SHARD_ADDRESSES
                 for i, shard in enumerate(shards.each)
@@ -149,6 +156,7 @@ class WorkerPool:
                 round_state.registers[arrays.PIECES] = 0  # after Ctrl-C, threads only finish their current task
                 raise
             max_new_states = round_state.posted[:]  # the states that each shard's buckets really got
+        # If the round has ended early, the kernel has lowered the number of pieces.
         last_piece = states.start + (round_state.registers[arrays.PIECES] - 1) * piece_states
         return self._read_result(round_state, last_piece)
 
@@ -156,8 +164,11 @@ class WorkerPool:
         """Return the shared data for a new round, in which nothing is done and every outbox is free."""
         for step_counts in self._steps_by_thread:
             ctypes.memset(step_counts, 0, ctypes.sizeof(step_counts))
-        # Stage 2p reserves an outbox for piece p. At first, outbox p is reserved for piece p.
+        # An outbox's stage is 2p while it is reserved for piece p, and 2p + 1 once filled. Outbox p starts with piece
+        # p.
         first_stages = range(0, 2 * len(self._outboxes), 2)
+        # For each shard, `next` is the piece to insert next, `busy` says whether a thread is using it, and `posted`
+        # counts the states in its buckets.
         return Round(
             registers=(WORD * arrays.ROUND_REGISTERS)(),
             next=(WORD * shards)(),
