@@ -1,8 +1,14 @@
-"""Compares a spec's expectations with its results, for the gate (the CI check in `gate.py`).
+"""Compares what a spec expects with what its check found, for the gate (the CI check in `gate.py`).
+
+If the spec has `Durability = "holds"` and the check finds a counterexample, the result is a `Finding` of the kind
+`VIOLATED`: "Durability is violated in 9 steps; the spec expects: holds". Only a clear pass counts. A search that hit a
+limit, or a model in which nothing can happen, is inconclusive.
 
 `judge` gives a finding for each invariant, state count, witness (a condition that some run must reach) and idle (never
-enabled) action. `notices_of` gives warnings, some of which fail under `--strict`. Nothing is run or printed here. Only
-a clear pass counts: a search that hit a limit, or a model in which nothing can happen, is `inconclusive`.
+enabled) action. `notices_of` gives the warnings, and under `--strict`, `strictly` turns some of those into failures.
+
+Nothing is run or printed here. The `Spec` is the user's TOML file, whose raw keys are in `document.data`. The `Outcome`
+has the check's verdicts, with the statistics of its search in `explored` and notes on its proof in `_account`.
 """
 
 from __future__ import annotations
@@ -34,22 +40,30 @@ class Kind(enum.Enum):
     PASSED = "as wished"
     VIOLATED = "unexpectedly violated"
     HOLDS = "unexpectedly holding"
+    # The counterexample is longer or shorter than expected.
     LENGTH = "different length"
     COUNTS = "different counts"
+    # The spec states no expectation for the invariant.
     OPEN = "nothing expected"
     UNREACHED = "witness not reached"
     IDLE = "action never enabled"
     NOT_IDLE = "action enabled after all"
     INCONCLUSIVE = "inconclusive"
     ERROR = "error"
+    # The bounds never reach the case that the invariant is about.
     UNEXERCISED = "not exercised"
+    # It is unknown whether the action can run.
     UNSEEN = "action not seen"
+    # Several of Kafka's steps are atomic in the model, which can hide a bug.
     MERGED = "merged steps"
     UNLIMITED = "bound ignored"
     OUTDATED = "outdated expectation"
+    # The user's code forbids steps, and the spec does not say so.
     RESTRICTED = "undeclared restriction"
+    # It forbids steps, as the spec declares.
     CHANGED = "custom code"
     STUCK = "stuck state"
+    # It is unknown what the user's code forbids.
     UNCOMPARED = "custom code not compared"
     AMBIGUOUS = "ambiguous code"
     MISNAMED = "wrong name"
@@ -59,7 +73,9 @@ class Kind(enum.Enum):
     CANNOT_FAIL = "cannot fail"
     ASSUMED = "undeclared assumption"
     SCENARIO = "failed scenario"
+    # A simplification in the model may be unsafe after the user's edit.
     UNPROVED_SHORTCUT = "unproved shortcut"
+    # There is a violation with another number of replicas or min ISR.
     OTHER_CLUSTER = "other cluster"
 
 
@@ -191,11 +207,13 @@ def strictly(judged: SpecResult) -> SpecResult:
         fails = finding.about is About.INVARIANT and finding.name in unexercised_names and finding.passed
         return replace(finding, kind=Kind.UNEXERCISED) if fails else finding
 
+    # This maps each kind of notice that no longer passes to the kind of finding that it becomes.
     strict_kinds = {kind: kind for kind in _FAILS_IF_STRICT} | {Kind.AMBIGUOUS: Kind.INCONCLUSIVE}
     if judged.spec and RESTRICTS in judged.spec.document.data:
         strict_kinds |= _WITH_RESTRICTS
     elif judged.spec and judged.outcome and judged.outcome._account.learned:
-        # Learning has spared the search that would have decided it, and a custom protocol cannot have the key.
+        # A proof with inferred lemmas has replaced the search that would show whether each action runs. A user's own
+        # protocol cannot opt in through `restricts`, so there an unseen action is always inconclusive.
         strict_kinds |= {} if traits_of(judged.spec.protocol_source).is_shipped else {Kind.UNSEEN: Kind.INCONCLUSIVE}
     keys = judged.spec.document.data if judged.spec else {}  # a spec without the key gets only the notice
     if keys.get(STRICTNESS) == 2:
@@ -256,8 +274,11 @@ def _judge_scenarios(outcome: Outcome) -> Iterator[Finding]:
 
 
 def notices_of(spec: Spec, outcome: Outcome) -> Iterator[Finding]:
-    """Compare the outcome's findings and idle actions with what the spec declares."""
+    """Yield the warnings: what qualifies the verdicts, what the user's code forbids, and which actions may never
+    run.
+    """
     findings = outcome._findings(spec)
+    # A caveat qualifies a verdict. Those that the gate reports have the value of a `Kind` as their `notice`.
     for kind, text, name, place in findings.caveats(*(kind for kind in CaveatKind if kind.notice)):
         yield Finding(About.SPEC, name, Kind(kind.notice), text, place or _locate_key(spec, name))
     for restriction, text in findings.warn_of_restrictions().items():
@@ -272,7 +293,7 @@ def notices_of(spec: Spec, outcome: Outcome) -> Iterator[Finding]:
             text = "is never enabled with your code: correct the code, increase the bounds, or list the action"
             text += " under never_enabled"
             yield Finding(About.ACTION, name, Kind.IDLE, text)
-    # actions that are known to run
+    # Warn of actions that are declared idle but known to run, unless `_judge_declared_idle` already fails them.
     for name in outcome._seen:
         if name in spec.never_enabled and not outcome.explored.steps_taken.get(name) and not _must_confirm_idle(spec):
             yield Finding(About.ACTION, name, Kind.NOT_IDLE, _CAN_RUN, _locate_list_entry(spec, "never_enabled", name))
@@ -338,14 +359,17 @@ def _describe_expectation(spec: Spec, name: str) -> str:
 
 def _classify_verdict(spec: Spec, outcome: Outcome, invariant: InvariantOutcome) -> tuple[Kind, str]:
     """Return how a property's verdict compares with the expectation, and the text for it."""
+    # A property of whole runs, such as liveness, may have its own reason for being undecided.
     if invariant.verdict is Verdict.INCONCLUSIVE and invariant.is_about_runs and invariant.remark:
         return Kind.INCONCLUSIVE, f"is inconclusive: {invariant.remark}"
     if invariant.verdict is Verdict.INCONCLUSIVE:
         return Kind.INCONCLUSIVE, f"is inconclusive: {_describe_stop(outcome)}. {outcome._account.failure}".rstrip(". ")
-    # liveness may have its own search
+    # A search in which nothing happens shows nothing. That does not affect a proof, or a property of whole runs that
+    # was checked separately, at its own bounds.
     is_searched = invariant.method != PROOF and not (invariant.is_about_runs and invariant._bounds)
     if invariant.verdict is Verdict.HOLDS and is_searched and not _has_state_changes(outcome.explored):
         return Kind.INCONCLUSIVE, "is inconclusive: no action changes the state"
+    # Word the result, with the bounds and any limit on messages. From here on, `steps` is None if the property holds.
     steps = None if invariant.verdict is Verdict.HOLDS else invariant.steps
     holds = invariant.exercise.text if invariant.exercise else "holds"
     text = holds if steps is None else f"is violated in {steps_text(steps)}"
@@ -393,6 +417,7 @@ def _judge_counts(spec: Spec, outcome: Outcome, unreduced: Explored | None) -> I
     # The keys of `LEAST_COUNT` are the names of the counts that a spec may expect.
     for name in LEAST_COUNT:
         expected = getattr(spec.counts, name) if spec.counts else None
+        # Skip a count that a complete search does not compute, unless the spec demands exact counts.
         if expected is not None and (spec.exact_counts or name in sizes or not outcome.explored.complete):
             yield _judge_count(spec, name, expected, sizes.get(name), outcome)
 
@@ -438,6 +463,11 @@ def _judge_actions(spec: Spec, outcome: Outcome) -> Iterator[Finding]:
 
 
 def _judge_declared_idle(spec: Spec, outcome: Outcome, name: str) -> Iterator[Finding]:
+    """Test the spec's claim that this action never runs.
+
+    The last two branches are for a check that reached its verdicts without a complete search, which leaves the claim
+    open unless the action was seen to run in some other way.
+    """
     place = _locate_list_entry(spec, "never_enabled", name)
     times_taken = outcome.explored.steps_taken.get(name, 0)
     if times_taken:

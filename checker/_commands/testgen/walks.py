@@ -1,8 +1,13 @@
-"""Takes many walks side by side, with the protocol's compiled `expand`.
+"""Takes many random runs (walks) through a model at once, from which tests for an implementation are chosen.
 
-A walk first follows a script, which is a list of step numbers, and then goes on at random. The search varies scripts
-that were useful before, and so reaches states that a purely random walk rarely does. A level is the position of a step
-in its walk. An eager step is one that the implementation takes by itself, as soon as it is enabled.
+A walk first follows a script of step numbers, and then goes on at random. With the script (4, 9) and depth 5, it takes
+step 4, step 9 and three random steps. The caller varies scripts that were useful before, and so reaches states that a
+purely random walk rarely does. A step that the implementation takes by itself as soon as it can is called eager, and
+always goes first.
+
+`Design` has the model, and arrays that give each step's action and whether it is eager. All walks advance together, one
+step (level) at a time, in numpy arrays with a row for each walk. States stay packed in 64-bit words for the compiled
+model, and are unpacked at the end.
 """
 
 from __future__ import annotations
@@ -65,6 +70,7 @@ class Walker:
         script_table = np.full((count, depth + 1), NO_STEP)
         for row, script in zip(script_table, scripts, strict=True):
             row[: min(depth, len(script))] = script[:depth]
+        # Each walk's position in its script. The table's extra column keeps a finished script at `NO_STEP`.
         cursors = np.zeros_like(walks)
         # Each walk favours other actions. Otherwise, most would use up the same bound first.
         action_weights = (self.random.random((count, len(self.design.protocol.actions))) + 0.1) ** 3
@@ -92,12 +98,15 @@ class Walker:
 
             # The lowest rank wins: the first eager step, else the scripted step, else a weighted random one.
             weights = action_weights[walks[:, None], self.design.action_numbers[enabled_steps]]
+            # The least of these exponential draws falls on each step with a probability in proportion to its weight.
             ranks = self.random.exponential(size=enabled_steps.shape) / weights
             ranks[is_wanted] = -1
+            # Step numbers are below `STEP_LIMIT`, so these ranks are below -1 and keep the steps' order.
             ranks[is_eager] = enabled_steps[is_eager] - STEP_LIMIT - 1
             ranks[~is_enabled] = np.inf
             choices = ranks.argmin(axis=1)
             state_levels.append(states)
+            # Note the earliest level at which each walk could take each step, and at which it did.
             np.minimum.at(first_enabled, (enabled_steps.T, walks), level)
             np.minimum.at(first_taken, (enabled_steps[walks, choices], walks), level)
             step_levels.append(enabled_steps[walks, choices])

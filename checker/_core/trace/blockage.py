@@ -1,15 +1,18 @@
-"""Explains why a run makes no progress, by finding the guard or the effect that is likeliest to blame.
+"""Explains why a counterexample makes no progress, by finding the condition or assignment that is likeliest to blame.
 
-`Trace` calls this to describe a counterexample to recovery or liveness. No verdict depends on the result.
+Suppose that a user adds `require(~own.failed)` to `fetch`, and B then never rejoins the ISR. This module notices that
+only this condition disables B's fetch, and runs a short search that ignores it. Recovery now gets further, so the
+report names that fetch and the user's line. An enabled step is tested likewise, by giving it the effect that it has in
+unedited Kafka. No verdict depends on the result.
 
-Recovery is a list of subgoals (milestones), such as "there is a leader", and a state's rank is how many of them it
-meets in order. A `Stall` is a set of states from which fault-free (benign) steps never meet them all. Its `runs`
-explore such steps, and `runs.clause` lists the steps and the subgoals.
+`Trace` calls `never_text` for what never happens, `find_point_of_no_return` for since when, and `obstacles` for why.
 
-The method is experiment. Suppose that B never rejoins the ISR, and one false condition disables its fetch. That fetch
-is a suspect, and is tried with the condition ignored. If a short search then reaches a higher rank than the stall has,
-the condition is to blame. An enabled step is tried with the effect that it has in unedited Kafka, which a `Usual`
-object computes. Its `own` is the user's protocol, its `other` is Kafka's, and `after` gives None for a disabled step.
+Recovery is a list of subgoals, such as "there is a leader". A state's rank is how many of them it meets in order. A
+`Stall` maps the `states` in which the run is trapped to their ranks. Its `runs` executes steps, and `runs.clause` lists
+the subgoals (`milestones`) and the steps that involve no fault (`benign`).
+
+A `Usual`, passed as `usual` or `kafka`, compares the user's protocol (`own`) with unedited Kafka (`other`). It tells
+whether Kafka `takes` a step in a state, which state comes `after` it there, and whether a line `is_users`.
 """
 
 from __future__ import annotations
@@ -81,6 +84,7 @@ def never_text(stall: Stall) -> str:
     """Describe a stall, as in `Even if faults stop, B never rejoins the ISR.` Add any futile or helpful step."""
     runs = stall.runs
     state = _sort_by_progress(stall)[0]
+    # A rank counts the subgoals that are met, so it is also the index of the first that is missed.
     missed_subgoal = runs.clause.milestones[stall.states[state]]
     # An `unmarked` step is the user's, and is not counted as benign here since it is not marked fair.
     suspects = (_Suspect(step, state) for step in runs.clause.unmarked if evaluate(step.enabled, state))
@@ -120,6 +124,7 @@ def _find_futile_steps(stall: Stall) -> list[_Suspect]:
 def find_point_of_no_return(stall: Stall, states: Sequence[State]) -> tuple[int, bool]:
     """Return the step after which every state of the trace is stuck, and whether the one before is known not to be."""
     stuck_states = set(stall.states)
+    # Go backwards through the trace, and search from each state for a way to recover.
     for number in range(len(states) - 1, 0, -1):
         try:
             before = states[number - 1]
@@ -143,6 +148,7 @@ def obstacles(stall: Stall, steps: Sequence[Step], history: Sequence[State], usu
     culprit = next(_find_culprits(stall, [*map(_Suspect, steps, history)], usual), None)
     is_in_stall = culprit and culprit.state in stall.states  # and not only in the trace before the stall
     target_state = culprit.state if culprit and is_in_stall else _sort_by_progress(stall)[0]
+    # The report continues a stuck trace up to the state in which the obstacle shows, or else as far as recovery gets.
     attempt: tuple[Step, ...] = ()
     if is_stuck:
         attempt = _find_fault_free_path(stall.runs, history[-1], target_state)
@@ -249,6 +255,7 @@ def _find_nearly_enabled(
     """Yield the steps that only one or two conditions disable in one of these states, once for each such set."""
     seen = set()
     for step, is_fault_free in steps:
+        # Split the guard at each `and`, and remember which written condition each part comes from.
         parts = {part: condition for condition in step.guard for part in conjuncts(condition.expr)}
         for state in filter(runs.evaluator_for(is_fault_free), states):
             unmet = tuple(part for part in parts if not runs.evaluator_for(part)(state))
@@ -281,6 +288,7 @@ def _find_user_line(formula: Formula | None, state: State, kafka: Usual) -> Sour
         return None
     parts = formula.parts
     value = evaluate(formula.expr, state)
+    # Of an `and` or an `or`, only the operands with the same value as the whole explain that value.
     if formula.shape in (Shape.ALL, Shape.ANY):
         parts = tuple(part for part in parts if evaluate(part.expr, state) == value)
     inner_line = next(filter(None, (_find_user_line(part, state, kafka) for part in parts)), None)
@@ -300,6 +308,7 @@ def _describe_obstacle(
     current_values = dict(show_state(protocol, state))
     past_values = [dict(show_state(protocol, past_state)) for past_state in history]
     cells = sorted({cell for condition in unmet for cell in find_deciding_cells(condition, state)})
+    # The lines of fault-free steps that assign a variable on which the false conditions depend.
     assigning_lines = {
         update.place for other_step, _ in runs.clause.benign for update in other_step.updates if update.cell in cells
     }

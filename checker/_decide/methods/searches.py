@@ -1,7 +1,8 @@
-"""The breadth-first searches that a plan (a list of searches and proofs) can run. Their traces are shortest ones, and a
-complete search decides everything.
+"""The breadth-first searches of a check. They find shortest counterexamples, and decide everything if they finish.
 
-They differ in what they look for, and in when they stop:
+A full search can be very slow, so a check follows a plan that mixes limited searches with proofs. For example, a short
+search finds no bug, induction proves one of two invariants, and `search_remainder` then looks only for a violation of
+the other. Hence the variants:
 
     run_short_search     counterexamples among the first states, without reductions
     search_large_model   a counterexample for every invariant, in a model that is known to be large
@@ -10,12 +11,13 @@ They differ in what they look for, and in when they stop:
     search_remainder     only what induction has not proved, and the witnesses that have no trace
     try_remainder        the same within a budget, so that other searches and proofs may follow
 
-A witness is a condition that some run must reach. `check.with_coverage_goals` is the protocol with further witnesses,
-which show that its invariants are not vacuous.
+`check` has the model, the user's options and the results so far. It `is_quick` if one counterexample is enough. Its
+`with_coverage_goals` is the model with extra witnesses (conditions that some run must reach), which show that the
+invariants are not trivially true.
 
-The searches yield evidence: `Reached` for a trace, `Exhausted` if a complete search found no trace, and `ActionsTaken`
-for the actions taken. They also yield their statistics as a `Counted`, whose `is_final` ends the plan. Evidence begins
-with its scope (the model and bounds for which it holds) and the properties that it decides, if any.
+A search reports by yielding: `Reached` for a trace, `Exhausted` if there can be none, and `Counted` for its statistics,
+whose `is_final` ends the plan. The first two arguments of each are the model and bounds for which it holds, and the
+properties that it decides.
 """
 
 from __future__ import annotations
@@ -106,6 +108,7 @@ def run_short_search(check: BoundedCheck, states: int) -> Iterator[Evidence]:
             search = compiled_protocol.search(options, clock.observer, stop_mask=stop_mask, enough=all_invariants)
         if stop_reason := interruption_of(search):
             raise LimitReached(stop_reason, "searching")
+        # Confirm each counterexample by replaying it. `to_the_end` lifts the limits, so that none is lost.
         with clock.phase("replaying", to_the_end=True):
             evidence = [check.confirm_trace(trace, SEARCH) for trace in map(search.trace_to, goals) if trace]
         yield from evidence
@@ -113,6 +116,7 @@ def run_short_search(check: BoundedCheck, states: int) -> Iterator[Evidence]:
         statistics = Outcome(
             count_explored(search), describe_symmetry(group), invariants=(), witnesses={}, never_enabled=()
         )
+        # Cache only a search that found nothing, and either finished or used its whole budget.
         if not evidence and statistics.explored.stopped in (None, Stopped.MAX_STATES):
             remember(check.cache, key, statistics)
     yield Counted(check.scope, (), statistics, budget=states)
@@ -145,6 +149,7 @@ def search_large_model(check: BoundedCheck, budget: int) -> Iterator[Evidence]:
     summary, evidence = _search_and_collect(check, check.with_coverage_goals, options)
     yield summary
     yield from evidence
+    # Store whether the whole budget was spent in vain, in which case the next check skips this search.
     remember(check.cache, key, summary.stop_reason is Stopped.MAX_STATES and not check.violated_invariants)
 
 
@@ -179,6 +184,8 @@ def _search_open_goals(check: BoundedCheck, options: Options) -> tuple[Counted, 
     options = replace(options, fail_fast=options.fail_fast or check.is_quick, _until=frozenset(names_of(targets)))
     summary, evidence = _search_and_collect(check, protocol, options)
     stop_reason = summary.stop_reason
+    # Restate why the search stopped. If it found all its targets, a limit does not make it inconclusive. If it stopped
+    # at the first violation, the reason may be the quick method and not the user's --fail-fast.
     if targets and stop_reason in HARMLESS_STOP_REASONS and all(best_trace(target, evidence) for target in targets):
         stop_reason = Stopped.SETTLED
     elif check.is_quick and stop_reason is Stopped.FAIL_FAST:
@@ -201,10 +208,12 @@ def _search_and_collect(check: BoundedCheck, protocol: Protocol, options: Option
             check.limit = limit
             summary = Counted(check.scope, (), unfinished((), limit.stopped), is_final=True)
             return summary, [check.confirm_trace(trace, SEARCH) for trace in limit.settled.values()]
+        # A `WindowSearch` covers any number of epochs or crashes, so its results hold beyond the fixed bounds.
         is_unbounded = isinstance(search, WindowSearch)
         scope = Scope.of(search.protocol, check.spec) if is_unbounded else check.scope_of(search.protocol)
         statistics = summarise_search(check, search, symmetry_proof)
         evidence: list[Evidence] = []
+        # `progress` has the temporal properties, such as liveness, which are decided on the graph of stored states.
         if protocol.progress:
             from tidegauge.checker._core.progress.findings import Findings
 

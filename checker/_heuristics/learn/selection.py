@@ -1,15 +1,19 @@
-"""Selects, from many guessed lemmas, a few that make a failed induction succeed.
+"""Selects, from many guessed lemmas, a few that make a failed proof by induction succeed.
 
-`_decide/methods/guessing.py` supplies templates for the guesses, and proves the selection again afterwards. The goals
-and the protocol's handwritten lemmas are called the declared predicates here.
+Induction fails if a SAT solver finds a state, perhaps unreachable, from which one step breaks an invariant: a
+counterexample to induction (CTI). Suppose that in this state a message has an offset beyond its sender's log. The guess
+"no message has such an offset" excludes the state, so it is selected, and must now be proved too. If no guess excludes
+a CTI, all that is false after its step is dropped. This is Houdini, directed by the goals as in Sorcar (Neider and
+others, 2019).
 
-The algorithm is Houdini, directed by the goals as in Sorcar (Neider and others, 2019). SAT finds a counterexample to
-induction (CTI): a state from which a step breaks a candidate. If some guess is false in that state, the guess is
-selected and must be proved too. Otherwise every candidate that is false after the step is dropped.
+`_decide/methods/guessing.py` calls `select_guesses`, and proves the result again, so a mistake here cannot give a wrong
+verdict. `try_make_inductive` runs the loop above, and `minimise_guesses` then removes what was not needed. The goals
+and handwritten lemmas are the `declared` predicates. An obligation is the claim that one step preserves one predicate
+or guess.
 
-Conditions are literals of a Boolean circuit, negated by a minus sign. `transition.preimage(condition)` says that the
-condition holds after the step, and is the same literal if the step cannot affect it. `add_guarded` gives the solver a
-guess that counts only while its activation literal is assumed, so an unsat core shows which guesses a proof used.
+`system` is the protocol as a Boolean circuit, in which a condition is an integer and a minus sign negates it. A
+`Transition` is one step, and its `preimage(condition)` means "the condition holds after the step". Each guess enters
+the solver with an on/off switch, its activation literal.
 """
 
 from __future__ import annotations
@@ -52,6 +56,7 @@ def select_guesses(
     dropped. Raise `GaveUp` if the problem is too large.
     """
     system = TransitionSystem(protocol, certificate, BatchCircuit(cache), charge_work)
+    # Sample reachable states, which refute false candidates without a solver.
     samples = np.hstack([batch.table for batch in SamplePool(system).renew(_SAMPLE_BLOCKS)])
     # The certificate names what induction has proved already. Of the rest, drop what a sampled state refutes.
     unproved = [*(lemma for lemma in protocol.lemmas if lemma.name not in certificate.names), *goals]
@@ -134,6 +139,7 @@ class _Selection:
     def minimise_guesses(self) -> list[Guess]:
         """Return the selected guesses, after removing each that the proofs can do without, the longest first."""
         for guess in sorted(self._selected, key=lambda guess: guess.complexity)[::-1]:
+            # Switch the guess off, redo the proofs that used it, and switch it back on if any of them fails.
             activation = self._selected.pop(guess)
             candidates = {*self.declared, *self._selected}
             dependents = [
@@ -156,6 +162,7 @@ class _Selection:
         added = [guess for guess in helpful if guess not in self._selected and guess not in self._dropped]
         for guess in added:
             self._selected[guess] = self._solver.add_guarded([[-self._encode(guess)]])
+        # Remove those that a step breaks, and start over each time, since the others may have relied on them.
         while failure := next(
             (obligation for obligation in product(added, self._transitions) if not self._is_preserved(*obligation)),
             None,
@@ -179,6 +186,7 @@ class _Selection:
                 if transition.preimage(encode(instance[0])) != encode(instance[0])
             )
             return encode(candidate.formula_for(changed_instances))
+        # An unedited action is presumed to preserve a shipped lemma, which leaves nothing to prove.
         is_unedited = self.edited_actions is not None and transition.step.action not in self.edited_actions
         if isinstance(candidate, Predicate) and is_unedited and is_library_code(candidate.place):
             return TRUE
@@ -188,6 +196,7 @@ class _Selection:
         """Return whether the step preserves the candidate. If it does not, the solver's model is a CTI."""
         circuit = self._system.circuit
         support = set[Guess]()
+        # Split the candidate at each `and`. A part that is the same formula after the step needs no proof.
         conjuncts = circuit.conjuncts(self._breakable_part(candidate, transition))
         postconditions = [
             transition.preimage(conjunct) for conjunct in conjuncts if transition.preimage(conjunct) != conjunct
@@ -197,8 +206,10 @@ class _Selection:
         ):  # A declared lemma is harder, and gets a query for each conjunct.
             postconditions = [circuit.all_of(postconditions)]
         for goal in postconditions:
+            # Ask whether the step can run and make this part false, with all selected guesses switched on.
             if self._solver.is_satisfiable(circuit.both(transition.guard, -goal), self._selected.values()):
                 return False
+            # It cannot. The core has the switches that the solver needed, and so the guesses on which the proof relies.
             core = self._solver.unsat_core()
             support.update(guess for guess, activation in self._selected.items() if activation in core)
         self._supports[candidate, transition] = support
@@ -215,6 +226,7 @@ class _Selection:
         successor = failed_obligation[1].apply(cti)
         violated_guesses = self._guesses_violated_in(successor)
         self._dropped.update(violated_guesses)
+        # Switch the dropped guesses off, and forget the proofs that used them, so that those are redone.
         for guess in filter(self._selected.__contains__, violated_guesses):
             self._solver.deactivate(self._selected.pop(guess))
             self._supports = {

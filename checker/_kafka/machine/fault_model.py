@@ -1,16 +1,16 @@
 """Works out what a user's edited copy of the Kafka state machine assumes of crashes, the disk and the network.
 
-A copy makes such assumptions without saying so. A new variable that a crash does not reset behaves as if it were on
-disk, and a message that no step can lose always arrives. `FaultModel` reads these assumptions off the steps, so that
-the verdict can state them: "assuming that a crash keeps replicas.flushed".
+Suppose that a user gives each broker a variable `flushed`, and does not reset it in a crash. It then behaves as if it
+were on disk, so the verdict must say "assuming that a crash keeps replicas.flushed". Likewise, a message that no step
+can lose always arrives. `describe_assumptions` builds that text from the sections on the disk and the network below.
+The original itself assumes that a broker crashes only while fewer than min ISR brokers are `recovering` from a crash.
 
-`pair` has the copy and the shipped original that it began as. A cell is one scalar of the state, and has a path such as
-`("replicas", "A", "up")`. The original assumes that a broker crashes only while fewer than min ISR brokers are
-`recovering` from a crash.
+All of this is read off formulas, without a search. A state is a list of integers (cells), each with a path such as
+`("replicas", "A", "up")`. A step is an action with fixed arguments. It has a formula for when it is `enabled`, and
+`updates` with formulas for the cells' new values. The cells that hold one message are called a slot.
 
-A step's `twin` is the original's step with the same action and arguments, and the step `is_custom` if it differs from
-that or has none. `shared_cells` are the original's cells, and `added_cells` the user's. `networks` finds the variables
-that hold declared messages, and a slot there is the cells that can hold one message.
+`pair` compares the copy with the shipped original. It tells the user's `added_cells` from the `shared_cells`, finds the
+original's version of a step (its `twin`), and says whether a step is new or edited (`is_custom`).
 """
 
 from __future__ import annotations
@@ -83,6 +83,8 @@ class FaultModel:
             *dict.fromkeys(cell.path._variable for cell in stored_cells if self._survives_crash(cell))
         ]:
             texts.append(f"a crash keeps {listed(surviving_names)}")
+        # If a crash consults a new variable, as to decide what survives, the verdict relies on that variable being
+        # right.
         if trusted_names := self._variable_names(self._cells_read_by_crashes()):
             texts.append(f"{listed(trusted_names)} {agreeing(len(trusted_names), 'are')} the truth about the disk")
         if kinds := self.lossless_kinds():
@@ -103,22 +105,24 @@ class FaultModel:
         return {step.action for step in self._copy.steps if any(update.cell in epoch_cells for update in step.updates)}
 
     def find_disturbances(self, variant: Protocol) -> set[str]:
-        """Return the actions that upset a healthy partition, given the copy with Kafka's properties.
+        """Return the actions that upset a healthy partition, such as crashes, which random walks should seldom take.
 
-        Each step is judged by what it would do in the initial state. It disturbs if `Recoverability` would not count it
-        as fault-free there, or if it asks for a smaller ISR. A client's write is ordinary work, and so is an
-        action that runs only without a leader.
+        `variant` is the copy with Kafka's properties. Each step is judged by what it would do in the initial state.
         """
         healthy = variant.initial[0]
+        # Begin with the actions that the check of recovery counts as free of faults (`benign`).
         clause = recovery_of(variant._including([RECOVERABILITY])).clauses[0]
         ordinary = {step.action for step, is_benign in clause.benign if evaluate(is_benign, healthy)}
         for step in variant.steps:
             effect = [(variant.cells[update.cell].path._variable, update.value) for update in step.updates]
+            # A requested ISR has a Boolean for each broker. If both values occur, the step asks to leave a broker out,
+            # which disturbs. A step that advances `next_record` is a client's write, which does not.
             memberships = {evaluate(value, healthy) for name, value in effect if name == "replicas.proposal.isr"}
             if len(memberships) > 1:
                 ordinary.discard(step.action)
             elif "next_record" in dict(effect):
                 ordinary.add(step.action)
+        # Of the other actions, return those that may be enabled while the initial leader leads.
         leader = cells_of(variant, "quorum.leader")[0]
         is_led = {leader.number: ex.constant(healthy[leader.number], leader.domain.sort)}
         return {
@@ -206,7 +210,8 @@ class FaultModel:
         For example, `require(kept >= own.on_disk)` allows no crash at all if `on_disk` is beyond the log's end.
         """
         brokers = dict.fromkeys(cell.path.names[1] for cell in self._cells_read_by_crashes())
-        # To have used up the losses is a limit of the bounds, and not of the design.
+        # Pretend that the allowance of lossy crashes is full, since using it up is due to the bounds and not the
+        # design.
         budget = cells_of(self._copy, "losses_left")[0]
         refilled = {budget.number: ex.constant(budget.domain.high)}
         by_broker = {name: substitute_cells(self._states_without_crash(name), refilled) for name in brokers}
@@ -224,6 +229,7 @@ class FaultModel:
             for step, effect in broker_crashes
             if step.action == "lose_power" or any("log" in path for path in effect)
         ]
+        # Some such crash would be enabled if its conditions on the new variables were ignored.
         could_otherwise = ex.disjunction(
             ex.conjunction(
                 condition for condition in conjuncts(step.enabled) if new_cells.isdisjoint(ex.cells_read(condition))
@@ -259,6 +265,7 @@ class FaultModel:
             for broker in _brokers_stopped_by(effect):
                 for slots in kinds:
                     incoming = [slot for slot in slots if _is_fixed_end(slot, RECEIVER, broker)]
+                    # The crash empties every slot of this kind that is addressed to the broker, unconditionally.
                     if all(
                         effect.get(cell.path.names) is reset_value(cell) for slot in incoming for cell in slot.cells
                     ):

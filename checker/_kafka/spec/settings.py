@@ -1,8 +1,12 @@
-"""Translates Kafka's configuration names into the model's bounds and features, for `--set` and for real clusters.
+"""Translates Kafka's configuration names into the model's own options, for `--set` and for real clusters.
 
-A feature is one option of the model, and its value is called a rule. For example, `min.insync.replicas=2` becomes the
-bound `min_insync`, and `controlled.shutdown.enable=true` gives the feature `shutdown` the rule `controlled`. What a
-setting means may depend on the `current` rules, above all on whether eligible leader replicas (ELR, KIP-966) are on.
+The model has numbers, called bounds, and choices of behaviour, called features. A feature's value is called a rule. For
+example, `split_settings` turns `min.insync.replicas=2` into the bound `min_insync`, and
+`controlled.shutdown.enable=true` into the rule `controlled` for the feature `shutdown`.
+
+One setting may touch several features, depending on the `current` rules, so each has a `_translate_…` function that
+returns the features to set. Above all, eligible leader replicas (ELR, KIP-966) are spread over two features: `election`
+says who can become the leader, and `restart` how the controller treats a restarted broker.
 """
 
 from __future__ import annotations
@@ -80,7 +84,8 @@ def _translate_unclean_election(name: str, value: str, current: Mapping[str, str
 
     Kafka's `PartitionChangeBuilder.electAnyLeader` still tries the eligible replicas and the last known leader first.
     """
-    # ELR shows in the rule for restarts. `election_by_hand` is a separate feature, so `election` stays as it is.
+    # ELR is on if the rule for restarts says so. `election_by_hand` allows a forced unclean election in addition to
+    # those of `election`, which therefore stays as it is.
     if value.lower() == "true" and current["controller"] == "kraft" and current["restart"] in _ELR_RESTARTS:
         return {"election_by_hand": "unclean"}
     return _translate_switch(name, value, current)
@@ -99,8 +104,11 @@ def _translate_elr_version(name: str, value: str, current: Mapping[str, str]) ->
     if current["controller"] != "kraft":
         raise UsageError(f"{name} needs the KRaft controller", key=name, instead="Use a spec in kraft/ or releases/")
     if value == "0":
+        # Without ELR, only members of the ISR are elected, and a restarted broker just leaves the ISR.
         election = _replace_rule(name, current, "election", _ELR_ELECTIONS, "clean")
         return election | _replace_rule(name, current, "restart", _ELR_RESTARTS, "leaves-isr")
+    # With ELR, elections fall back on eligible replicas and then the last known leader. That overwrites the rule
+    # `unclean`, so such elections move to their own feature.
     election = _replace_rule(name, current, "election", ("clean", "unclean"), "last-known")
     unclean = {"election_by_hand": "unclean"} if current["election"] == "unclean" else {}
     return election | unclean | _replace_rule(name, current, "restart", ("leaves-isr",), _ELR_RESTARTS[0])
@@ -110,6 +118,7 @@ def _translate_flush_interval(name: str, value: str, current: Mapping[str, str])
     """Treat every interval above one record as background flushing, since it guarantees nothing."""
     if not re.fullmatch(r"[1-9][0-9]{0,18}", value):
         raise UsageError(f"{name} is {value!r}", key=name, instead="Use a positive integer")
+    # Under this rule, a record counts towards a commit only once it is flushed.
     rule = "before-it-counts"
     return {"flush": rule} if value == "1" else _replace_rule(name, current, "flush", (rule,), "background")
 
@@ -125,6 +134,7 @@ def _replace_rule(
     return {feature: new if current[feature] in old else current[feature]}
 
 
+# The rules of `restart` and of `election` that belong to ELR.
 _ELR_RESTARTS: Final = ("leaves-isr-and-elr", "as-stopped")
 _ELR_ELECTIONS: Final = ("eligible", "last-known", "longest-log", "longest-log-of-all")
 

@@ -1,8 +1,16 @@
-"""Resolves each topic's effective settings as Kafka does, and groups the topics whose settings are equal.
+"""Works out which settings each topic really has, and groups equal topics so that `assess` checks each group once.
 
-`tidegauge assess` calls `grouped`, and then model-checks each group once. A value comes from --set, the topic, the
-nodes or Kafka's default. If the inputs disagree on a value, that is an error, since a guess could hide a loss.
-`Topic.is_own` says whether a topic sets a value itself, where that is known. ELR is eligible leader replicas (KIP-966).
+Suppose that server.properties has min.insync.replicas=2, and a script creates the topics a, b and c with three
+replicas, but overrides that setting with 1 for c. Then `grouped` returns the groups [a, b] and [c]. A value comes from
+--set, else the topic, else the nodes (brokers and controllers), else Kafka's default. If the inputs disagree on a
+value, that is an error, since a guess could hide a loss.
+
+`Inputs` has all that the user supplied, already parsed. From configuration files come `static` (one entry for each
+node), `producers`, and the topics that are `declared` by a script or for Strimzi, the Kubernetes operator. From the
+output of Kafka's tools come the existing `topics`, and the values set at run time for single `nodes` or the `cluster`.
+
+The hard part is that those tools mix a topic's own values with inherited ones. `Topic.is_own[name]` is True or False
+where the source is known, and otherwise missing. ELR is eligible leader replicas (KIP-966).
 """
 
 from __future__ import annotations
@@ -87,7 +95,7 @@ def overrides_of(texts: Iterable[str]) -> Values:
         setting = Setting(typed_name, value)
         if _parse_value(overrides.setdefault(name, setting)) != _parse_value(setting):
             raise UsageError(f"--set gives {name} two values", instead="Leave out one of them")
-        if typed_name == name:  # the topic's name reaches further than the broker's
+        if typed_name == name:  # A setting has one name for topics and one for brokers. The former wins.
             overrides[name] = setting
     return overrides
 
@@ -103,6 +111,7 @@ def grouped(inputs: Inputs, overrides: Mapping[str, Setting], release: Release) 
     first_mentions: dict[str, tuple[Topic, list[Group]]] = {}
     topics = sorted([*inputs.topics.items(), *inputs.declared], key=lambda pair: pair[0])
     strimzi_topics = {name for name, topic in inputs.declared if topic._is_resource}
+    # The empty name stands for a topic that is created with the defaults.
     for name, topic in topics or [("", Topic())]:
         topic_groups = list(resolver.resolve_topic(name, topic))
         if topic.declared and name in first_mentions:
@@ -114,6 +123,7 @@ def grouped(inputs: Inputs, overrides: Mapping[str, Setting], release: Release) 
             )
             _add_topic_to_scope(group._scope, name, topic, is_managed=name in strimzi_topics)
             group._scope.capped += topic_group._scope.capped
+            # The topics are sorted, so a repeated name can only be the last one in the list.
             if name and group.topics[-1:] != [name]:
                 group.topics.append(name)
             group.assumed |= topic_group.assumed
@@ -122,6 +132,7 @@ def grouped(inputs: Inputs, overrides: Mapping[str, Setting], release: Release) 
 
 
 def _new_scope(inputs: Inputs) -> Scope:
+    """Begin the record of where a group's settings can be changed, from which the report words its advice."""
     has_dynamic = bool(inputs.nodes or inputs.cluster)
     scope = Scope(inputs._origins, inputs._producer_files, has_dynamic, inputs._per_broker, inputs.brokers)
     return replace(scope, unclear=list(inputs.notes(only_unclear=True)))
@@ -146,6 +157,7 @@ class _Resolver:
         self._release = release
         self._inherited_value = cache(partial(_resolve_inherited, inputs))
         self._node_values = cache(partial(_resolve_at_nodes, inputs))
+        # ELR is on by default only if the release says so and no input names a version from before that default.
         versions = (*inputs.metadata_versions, *inputs.versions)
         self._pre_elr_version = next((version for version in versions if numbers(version) < _ELR_SINCE), None)
         self._defaults = {**_DEFAULTS, ELR: str(int(release.elr_by_default and self._pre_elr_version is None))}
@@ -168,10 +180,12 @@ class _Resolver:
             values = {
                 key: _parse_value(setting) if setting else self._defaults[key] for key, setting in all_settings.items()
             }
+            # An existing topic whose partitions were not listed may have any replication factor.
             is_guessed = bool(name) and not factors and not topic.declared
             group = Group(
                 _build_settings(values, self._inputs.is_ephemeral), notes={*notes, *_explain_values(values, is_guessed)}
             )
+            # Record each value that no input states, so that the report can list it as an assumption.
             group.assumed = {key: values[key] for key, setting in all_settings.items() if setting is None}
             group.assumed |= {REPLICATION: values[REPLICATION]} if is_guessed else {}
             if self._inputs.lacks_storage and not self._inputs.is_ephemeral:
@@ -186,6 +200,7 @@ class _Resolver:
     def _require_possible(
         self, settings: Durability, factor: Setting | None, feature: Setting | None, is_running: bool
     ) -> None:
+        """Refuse a replication `factor` or an ELR `feature` level that the model, cluster or release cannot have."""
         if factor and settings.replicas > LARGEST_BOUND:
             raise UsageError(f"the replication factor is above {LARGEST_BOUND:,}", where=factor.where)
         # A factor from --set has no `where`, and `brokers` is 0 if the files may not list them all.
@@ -244,6 +259,7 @@ def _cap_min_isr_by_partition_0(group: Group, name: str, topic: Topic) -> None:
     cap = topic.first_factor
     if settings.replicas in topic.moving:
         group.notes.add("A partition under reassignment is assessed before it and at its target, but not in between.")
+    # Partition 0 has fewer replicas than min ISR, and this group stands for other partitions of the topic.
     if settings.elr and cap and cap < settings.min_isr and settings.replicas in topic.other_factors:
         group.settings = replace(settings, min_isr=cap)
         group._scope.capped.append(name)
@@ -298,6 +314,8 @@ def _override_applies(override: Setting, topic: Topic, notes: set[str]) -> bool:
     )
     if topic.is_own.get(name) is False or is_same:
         return True
+    # An override under the topic-level name always applies. Under the broker-level name, it applies only to a flush
+    # interval that may be inherited, and only if it does not promise a flush after every record.
     applies = override.name == name or (name == FLUSH and name not in topic.is_own and _parse_value(override) != "1")
     notes.add(f"--set {override.name} {'replaces' if applies else 'does not change'} the value shown for a topic.")
     return applies
@@ -317,6 +335,8 @@ def _resolve_topic_setting(
     nodes = node_values(name)
     is_election = name == UNCLEAN_ELECTION
     if topic_value is None:
+        # The nodes decide, unless kafka-topics has listed the topic's partitions and so shown the value in effect. That
+        # output says nothing about the controller's value for elections.
         if is_election or topic.declared or not topic.factors:
             return _require_agreement(nodes.everywhere)
         # kafka-topics omits only what is at Kafka's default, and no value of these settings is weaker.
@@ -352,6 +372,7 @@ def _resolve_at_nodes(inputs: Inputs, name: str) -> _NodeValues:
     brokers: dict[str, Setting | None] = {}
     for node, file in _pair_sections_with_files(inputs.nodes, files):
         setting = resolve(name, node=node.values, cluster=cluster, static=fragment_values | file.values)
+        # Keep one setting for each distinct value. A node that is only a controller is not among the brokers.
         for values in (everywhere,) if file.roles == "controller" else (everywhere, brokers):
             values.setdefault(_parse_value(setting) if setting else "", setting)
     return _NodeValues(list(everywhere.values()), list(brokers.values()))
@@ -362,6 +383,8 @@ def _pair_sections_with_files(sections: Sequence[Node], files: Sequence[Node]) -
     for section in sections:
         has_own_file = any(file.id == section.id for file in files)
         yield from ((section, file) for file in files if not has_own_file or file.id in (section.id, ""))
+    # Add the files of nodes without dynamic settings. A broker's file without an id is paired already, if there is any
+    # section.
     for file in files:
         is_template = not file.id and file.roles != "controller"
         if not any(is_template or section.id == file.id for section in sections):

@@ -1,10 +1,15 @@
-"""Works out which records of a partition were committed, and which brokers still have them.
+"""Works out from the brokers' files which records of a partition were committed, and who still has them.
 
-No single log is the truth. After an unclean election, brokers 1 and 2 can have different records at offset 7, each
-below its own high watermark. Both versions then count as committed. `examine.py` calls `spans_of`, which cuts the
-offsets into ranges and returns each version of each range, and derives from them what each leader would lose.
+No single log is the truth. Suppose that after an unclean election, brokers 1 and 2 agree on offsets 0 to 6, differ at
+offset 7, and both have the high watermark 8. `spans_of` then returns three committed spans: 0 to 6 held by both, 7 as
+broker 1 has it, and 7 as broker 2 has it. Either leader would lose a record.
 
-A `parting` is the first offset at which two logs differ. Below `partition.starts`, records were removed on purpose.
+`examine.py` computes the spans, and the other public functions answer an operator's questions: what a broker is
+`lacking`, whether its log `is_superseded`, what else may have been acknowledged, and which logs to back up.
+
+A `Partition` has each broker's `Replica`, and a `parting` for each two logs that differ, with the first such offset. A
+replica knows the leader epoch at an offset from its records (`epochs`), and also from a separate file (`epoch_cache`),
+which can outlive them.
 """
 
 from __future__ import annotations
@@ -30,8 +35,10 @@ class Span(NamedTuple):
 
 def spans_of(partition: Partition, committed_end: int) -> tuple[Span, ...]:
     """Return the spans of all that is in a log or was committed, unless it was deleted on purpose."""
+    # For each broker, the offset below which records were deleted on purpose.
     starts = partition.starts
     first_offset = min(starts.values())
+    # Cut the offsets wherever anything changes, so that all offsets between two cuts can be treated alike.
     edges = {*starts.values(), committed_end, *(divergence.offset for divergence in partition.partings.values())}
     for replica in partition.replicas.values():
         edges |= {replica.log.start, replica.log.end, replica.high_watermark or 0}
@@ -46,6 +53,7 @@ def _list_versions(
     """Yield a span for each version of one range. A version is represented by the set of brokers that have it."""
     replicas = {broker: replica for broker, replica in partition.replicas.items() if starts[broker] <= start}
     holders = [broker for broker, replica in replicas.items() if replica.holds(start, end)]
+    # In the usual case, all brokers have the same records.
     if len(holders) == len(starts) and not partition.partings:
         yield Span(start, end, frozenset(holders), end <= committed_end)
         return
@@ -56,6 +64,7 @@ def _list_versions(
         {version for version in versions if _may_have_committed(partition, replica, version, start, end)}
         for replica in committers
     ]
+    # The caller knows that the range was committed, but no stored high watermark covers it, so it may be any version.
     if max(replica.high_watermark or 0 for replica in partition.replicas.values()) < end <= committed_end:
         candidate_sets = [versions]  # acknowledged, after the last checkpoint
     # A sole candidate is certain if a committer still has the records or their epoch (-1 is unknown), or if no replica
@@ -70,7 +79,7 @@ def _list_versions(
             is_identified or epoch_at(replicas[min(version)].epochs, start) >= newest_epoch
         )
         yield Span(start, end, version, is_committed, is_committed and not is_sure)
-    # a committed version is in no log
+    # If a high watermark fits none of the surviving versions, the version that was committed is lost everywhere.
     if not all(candidate_sets):
         yield Span(start, end, frozenset(), is_committed=True)
 
@@ -86,6 +95,7 @@ def _may_have_committed(partition: Partition, replica: Replica, version: frozens
     """
     if replica.holds(start, end):
         return replica.broker in version
+    # The replica lacks the records. Compare the epoch that it remembers (-1 if none) with that of any holder.
     holder = partition.replicas[min(version)]
     same_epoch = epoch_at(replica.epoch_cache, start) in (-1, epoch_at(holder.epochs, start))
     return same_epoch and _agree_until(partition, replica.broker, holder.broker, end)
@@ -120,6 +130,7 @@ def is_superseded(partition: Partition, broker: int, *, presumably: bool = False
         divergence = partition.parting(broker, peer.broker)
         # `vouched` is the stored high watermark, capped at the log's end.
         committed_end = peer.log.end if presumably and peer.high_watermark is None else peer.vouched
+        # The peer has committed beyond the point of divergence, in an epoch later than that of this log's last record.
         if (
             divergence
             and committed_end > divergence.offset
@@ -148,13 +159,16 @@ def backup_brokers(partition: Partition, spans: Sequence[Span]) -> tuple[int, ..
     committed. Damaged logs are always chosen, because records may survive behind the damage.
     """
     logs = {broker: replica.log for broker, replica in partition.replicas.items()}
+    # Damaged means that Kafka's recovery would delete whole segments, or that a segment it skips is corrupt.
     backups = {broker for broker, log in logs.items() if log.is_cut or log.corrupt}
     # After a loss, a possible hole or batches out of order, keep every log that has any data.
     if any(not span.holders for span in spans) or any(log.suspect or log.disorder for log in logs.values()):
         backups |= {broker for broker, log in logs.items() if log.epochs or log.tail}
+    # Greedily add the broker that has the most spans that are not saved yet.
     while uncovered_spans := [span for span in spans if span.holders and not span.holders & backups]:
         backups.add(max(logs, key=lambda broker: sum(broker in span.holders for span in uncovered_spans)))
     if partition.cleanup.compacted or partition.cleanup.cleaned:  # a log that covers an offset may lack its record
+        # Add one log for each distinct content that is not saved yet. A log without `epochs` has no records.
         saved_digests = {logs[broker].digest for broker in backups}
         backups.update(
             {
@@ -162,7 +176,8 @@ def backup_brokers(partition: Partition, spans: Sequence[Span]) -> tuple[int, ..
             }.values()
         )
     for broker, start in partition.starts.items():
-        # Another replica has deleted these offsets, but perhaps not these records.
+        # The spans leave out offsets that another replica has deleted. If this broker still has records there, keep its
+        # log, unless a chosen log has the same records.
         log_start = partition.replicas[broker].start
         end = min(start, logs[broker].end)
         agreeing_replicas = (partition.replicas[peer] for peer in backups if _agree_until(partition, broker, peer, end))

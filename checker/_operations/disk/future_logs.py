@@ -2,8 +2,12 @@
 
 Kafka moves a replica by filling a `-future` folder. If the controller already lists that folder's directory, a starting
 broker makes the folder its replica and deletes the current log, without comparing them
-(LogManager.recoverAbandonedFutureLogs, read and run in 3.9.2 and 4.3.1). `inventory.py` calls `compare_move` for each
-such folder. A `Span` is a range of records with the brokers that hold them.
+(LogManager.recoverAbandonedFutureLogs, read and run in 3.9.2 and 4.3.1). So if the current log has offsets 0 to 99 and
+the copy only 0 to 59, a start loses 60 to 99, and the user is advised to finish the copy first.
+
+`inventory.py` calls `compare_move` for each such folder. It reuses the comparison of different brokers' logs:
+`compared` finds where logs diverge, and `spans_of` cuts them into ranges of records, each with the brokers that hold
+it.
 """
 
 from __future__ import annotations
@@ -31,6 +35,7 @@ class Move(NamedTuple):
 
     @property
     def judgement(self) -> Judgement:
+        """The entry for the report: a mere remark if nothing is lost, and otherwise the lost offsets."""
         brokers = (self.current.broker,)
         files = (self.future.folder, self.current.folder)
         if not self.lost:
@@ -57,6 +62,8 @@ def compare_move(current: Replica, future: Replica, cleanup: Cleanup) -> Move:
     current_cost, future_cost = (
         (is_superseded(log_pair, broker), size(lacking(spans, broker))) for broker in (old_log.broker, future.broker)
     )
+    # Records that were committed in the current log (below `vouched`) stay committed in the copy, as far as the two
+    # logs agree. Raise the copy's high watermark to say so.
     shared_committed_end = min(current.vouched, log_pair.same_until(old_log.broker, future.broker))
     is_higher = shared_committed_end > (future.high_watermark or 0)
     future = replace(future, high_watermark=shared_committed_end) if is_higher else future

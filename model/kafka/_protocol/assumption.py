@@ -1,13 +1,17 @@
-"""Careful operation: the assumption on unclean stops, extended to what operators do (docs/kafka-model.md).
+"""The assumption of careful operation, which limits crashes and what operators do (docs/kafka-model.md).
 
-Each clause is a guard, and so allows less than Kafka does. The first three keep one replica in the ISR or the ELR that
-is not recovering, so the last known leader is never needed. The others exclude ways to elect a replica that has lost
-records.
+Kafka can lose records if too many brokers crash, so a spec may assume the five `CLAUSES`, numbered in that order. With
+min ISR 2, for example, once A has stopped uncleanly, clause 1 forbids B to do so until A has rejoined the ISR.
+Meanwhile A is in `state.recovering`.
 
-`state.quorum` is the controller's view of the partition. `features` has the spec's choice of Kafka's behaviours.
+The first three clauses keep a replica that is not recovering in the ISR or among the eligible leader replicas (ELR), so
+the controller never has to fall back on the last known leader. The others exclude further ways to elect a replica that
+has lost records.
 
-A broker is in `state.recovering` from an unclean stop until it rejoins the ISR. Actions call the functions here after a
-change that could break a clause. `features.has_clauses` is false if the spec neither assumes nor watches them.
+An action makes its change, and then calls the function here for the clause that it could break. The spec's option
+`features.assumption` decides what follows: "careful-operation" disables an offending step, and "watched" allows it but
+names the clause in `state.broken`. Otherwise `features.has_clauses` is false, and no clause is tested. `state.quorum`
+is the controller's view of the partition.
 """
 
 from __future__ import annotations
@@ -61,11 +65,13 @@ def _assume(state: State, clause: str, is_kept: Truth | bool) -> None:
 
 
 def _min_isr(state: State) -> Number:
+    """Return the current min.insync.replicas, capped at the number of replicas."""
     wanted = state.quorum.min_insync if features.min_insync_change == "any" else bounds.min_insync
     return minimum(wanted, key_count(state.replicas))
 
 
 def _assigned(state: State, replicas: SetValue) -> SetValue:
+    """Leave out the replicas that a reassignment has removed from the partition."""
     return replicas.minus(state.quorum.removed) if features.has_removals else replicas
 
 
@@ -104,12 +110,13 @@ def enough_remain(state: State) -> None:
 
 
 def break_clause(state: State, clause: str) -> None:
-    """Clauses 4 and 5 forbid whole actions, and so does clause 2. Only a variant that `may_break_clauses` has them."""
+    """Mark a step that breaks the clause in every state, such as an unclean election."""
     if features.has_clauses:
         _assume(state, clause, False)
 
 
 def may_break_clauses(variant: Features) -> bool:
+    """Whether the model should include the actions that call `break_clause`. They could never run otherwise."""
     return bool(variant.assumption != "careful-operation")
 
 
@@ -119,14 +126,16 @@ def keeps_stale_elr() -> bool:
 
 
 def is_already_broken(state: State) -> None:
-    """The proved model lacks the step, which follows from a time without ELR."""
+    """Guard a step that can occur only after ELR was switched off, which has broken clause 4 already."""
     if features.has_clauses:
         require(state.broken != "none")
 
 
 def note_rejoined(state: State, before: Before) -> None:
-    """A broker has rejoined once it is up and in the controller's ISR, even in the step in which it stopped. `before`
-    has these variables as the step began, and in `down` the recovering brokers that were down."""
+    """Remove from `state.recovering` the brokers that this step leaves running and in the controller's ISR.
+
+    `before` has the ISR and the recovering brokers as the step began, and in `down` those of them that were down.
+    """
     was_in, was_recovering, was_down = _settled(before), before.recovering, before.down
     running = _settled(state.quorum).filter(lambda replica: state.replicas[replica].up)
     # Stated as changes, so that a step that makes none of them does not touch the variable.
@@ -138,5 +147,5 @@ def note_rejoined(state: State, before: Before) -> None:
 
 
 def _settled(quorum: Any) -> Any:
-    """Under careful operation, a broker that is no longer assigned need not rejoin."""
+    """Return the brokers that need not rejoin: the ISR and, under the assumption, those no longer assigned."""
     return quorum.isr.union(quorum.removed) if features.assumption != "none" and features.has_removals else quorum.isr

@@ -1,10 +1,14 @@
-"""Parts of steps for users' actions and handlers. They work with separate messages and with merged steps.
+"""Functions with which a user's extension of the Kafka model makes a leader write a record or ask for another ISR.
 
-A variable `own` is the state of one replica. `features` has the spec's choice of Kafka's behaviours.
+For example, if leader A has the ISR {A, B}, a user's action can call `send_alter_partition` with {A}. That leaves a
+pending AlterPartition request in the state, which the model's controller handles in a later step.
 
-With separate messages, an AlterPartition response and late copies of the request are in the state. With merged steps
-they are not. A leader's request is its `proposal`, whose ISR is empty if there is none, and which `stands` while its
-epochs are current. `run_handler` runs a function within the caller's step, and lets it overwrite earlier assignments.
+The request is `own.proposal`, where `own` is the leader's state. Its `isr` is empty if there is no request, and
+`stands` says that its epochs are still current. If the spec chooses `isr_messages = "separate"`, the state also has the
+response and delayed copies of the request. Otherwise these are merged into other steps.
+
+Each public function checks that the spec's `features` support it. It then does the work through `run_handler`, which
+runs a function within the caller's step and lets it overwrite that step's earlier assignments.
 """
 
 from __future__ import annotations
@@ -43,13 +47,16 @@ def _send(state: State, leader: Replica, isr: SetValue) -> None:
     # The shipped actions leave out requests that are stale or change nothing. A user's step may do more than send.
     is_change = own.proposal.isr != own.isr
     require(pending.is_empty | ~is_change)
+    # If the leader asks for the ISR that it has, put the earlier request back.
     own.proposal.isr = where(is_change, own.proposal.isr, pending)
+    # A new request is valid only if the leader has the controller's latest metadata. An earlier one stays as it was.
     is_sent = all_of(is_change, is_up_to_date(state, leader), may_ask(state, leader))
     own.proposal.stands = is_sent | (~pending.is_empty & own.proposal.stands)
     if features.isr_messages == "separate":
         # A leader that asks to add a follower knows its broker epoch, which outdates fetches from before a restart.
         added = own.proposal.isr.minus(own.isr)
         for follower in in_turn(state.replicas):
+            # `positions` has each follower's last fetch offset, so this is an added follower that has fetched.
             with only_if(is_sent & added.has(follower) & (own.positions[follower] != none)):
                 learn_broker_epoch(state, leader, follower)
 
@@ -80,6 +87,6 @@ def write_record(state: State, leader: Replica) -> Number:
 
 
 def _want(holds: bool, what: str, instead: str) -> None:
-    """The error has the line of the user's call."""
+    """Raise a `ModelError` at the line of the user's call, unless the condition holds."""
     if not holds:
         raise ModelError(what, where=in_user_code(sys._getframe(2)), instead=instead)

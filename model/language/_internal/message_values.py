@@ -1,11 +1,17 @@
-"""Implements `state.net.vote.send(...)` and the other operations on messages, for a model that is being staged.
+"""Implements `state.net.vote.send(...)` and the other operations on messages in a user's model.
 
-Staging runs a model's function once on symbolic values, so every operation here builds expressions. Each kind of
-message is stored as a table with one slot for each combination of its key fields. A slot holds the number of copies,
-which is 0 if the slot is empty, and the remaining fields, called the payload. For example, `vote.any(term=2)`, with the
-key `sender`, becomes "slot A has a copy and its term is 2, or slot B has …".
+A state has a fixed size, so each kind of message is a table with one slot for each combination of its key fields. A
+slot holds the number of copies (0 if it is empty) and the remaining fields, called the payload. If `vote` has the key
+`sender`, then `vote.send(sender=A, term=2)` sets slot A to one copy with term 2.
 
-`_symbolic/messages` overrides the methods that work on single cells of the state, since its tables have unknown sizes.
+A model's function runs once for all states, so every operation builds a formula: `vote.any(term=2)` becomes "slot A has
+a copy and its term is 2, or slot B has …". The draft, from `draft_of`, collects the function's assignments and
+preconditions (`guard`). A mistake that depends on the state, such as sending to an occupied slot, cannot be raised
+here. `_fail_if` records its condition, and it is reported if a run gets there.
+
+`MessagesValue` is `state.net`, `KindValue` or `PairsValue` is `state.net.vote`, and `MessageValue` is one message. At
+the lowest level, a slot is a run of integers (cells) that begins at `_base` in the storage `_source`, and `load`
+returns their formulas. `_symbolic/messages` overrides the methods at that level, for tables of unknown size.
 """
 
 from __future__ import annotations
@@ -108,6 +114,7 @@ class KindValue(StrictMethods):
         if draft.is_symbolic or not draft.checks_sent_keys:  # with unknown bounds, `_put` always checks them
             self._add(keys, payload)
             return
+        # A key outside its domain has no slot. Record that as an error, and write only where all keys are valid.
         keys_are_valid = all_of([self._check_key(name, fields[name]) for name in kind.address])
         if keys_are_valid.expr is not ex.FALSE:
             with only_if(keys_are_valid):
@@ -161,6 +168,7 @@ class KindValue(StrictMethods):
         return ~(self == other)
 
     def _add(self, keys: Keys, payload: Fields) -> None:
+        """Write a message to its slot. It is an error if that overwrites another payload or exceeds a bag's bound."""
         kind = self._kind
         old_slot = copy_of(self._slot(keys))
         self._put(keys, payload)
@@ -179,7 +187,7 @@ class KindValue(StrictMethods):
             self._fail_if(keys, old_slot.copies >= kind.bound, Misuse(f"sends copy {kind.bound + 1} of", instead))
 
     def _forbid_none_field(self, keys: Keys, new_slot: Value, name: str) -> None:
-        """Report none in a field that names an individual. Empty slots hold none there, so no range check would."""
+        """Report none in a field that must name a node or the like. Empty slots hold none, so no range check would."""
         advice = Misuse(f"sends none as the {name} of", "Require that it is not none, or declare an Option")
         self._fail_if(keys, ~_has_all_individuals(getattr(new_slot, name), self._kind.payload[name]), advice)
 
@@ -230,6 +238,7 @@ class KindValue(StrictMethods):
         """Return the condition that a key field is in its domain, and make the step a model error elsewhere."""
         domain = self._kind.keys[name]
         key = lift_key(value, domain)
+        # No test is needed if every value that the key can take is in the domain.
         if domain.covers(key.low, key.high):
             return True
         is_valid = (number(key) >= domain.low) & (number(key) <= domain.high) if key.sort == INT else value != none
@@ -249,6 +258,7 @@ class KindValue(StrictMethods):
             yield tuple(key for key, _ in combination), all_of([keys_match for _, keys_match in combination])
 
     def _quantify(self, is_all: bool, fields: Fields, body: Callable[[Keys], Any]) -> Truth:
+        """Return the condition that `body` holds for all the slots that the fields select, or else for any of them."""
         parts = []
         for keys, keys_match in self._select_keys(fields, self._kind.keys):
             formula = (implies(keys_match, body(keys)) if is_all else keys_match & body(keys)).formula
@@ -260,7 +270,7 @@ class KindValue(StrictMethods):
         return count([keys_match & body(keys) for keys, keys_match in self._select_keys(fields, self._kind.keys)])
 
     def _put(self, keys: Keys, payload: Fields, copies: int | None = None) -> None:
-        """Write a message to its slot, and oblige staging to show that its keys are in their domains."""
+        """Write a message to its slot. Each `Reliance` asks for a later check that a key is within its domain."""
         for (name, domain), key in zip(self._kind.keys.items(), keys, strict=True):
             description = f"the field {name} of {self._kind.name}"
             instead = "Rule that out above this line. For a value x that may be None, write require(x is not None)"
@@ -458,6 +468,7 @@ def _require_implicitly(condition: Truth) -> None:
     draft = draft_of("a message")
     guard_count = len(draft.guard)
     require(condition)
+    # Clear the source of the new conditions, so that no report quotes a line for them.
     if not draft.is_symbolic:
         draft.guard[guard_count:] = [
             replace(conjunct, place=None, formula=None) for conjunct in draft.guard[guard_count:]

@@ -1,12 +1,15 @@
-"""Implements `with when(condition):`, with which a model makes updates depend on a symbolic condition.
+"""Implements `with when(condition):`, the `if` for a condition that depends on the model's state.
 
-A model's function is staged, which means run once for all states, on a draft that records its effects on the state. So
-the block always runs, and `only_if` makes those effects conditional. Any other effect would wrongly apply in every
-state, and most of this module detects and refuses such effects:
+A model's function runs only once, on placeholders that stand for every state. An object called the draft records its
+assignments and `require` calls as formulas. So the block always runs, and `only_if` turns an assignment in it into "the
+new value if the condition holds, else the old one". An effect on plain Python cannot be made conditional:
 
     with when(state.up):
         step = 2        # refused, since it would also be 2 where `up` is false
     state.n += step
+
+Most of this module detects such effects. `_When.__enter__` notes the caller's locals and the objects that it can reach,
+and `__exit__` compares them. `_CacheWatcher` does the same job for functions with `functools.cache`.
 """
 
 from __future__ import annotations
@@ -49,6 +52,7 @@ class _When:
         # (`is_symbolic`) has no such list, and leaves these errors to the run with known bounds.
         if not self._draft.is_symbolic:
             self._pending_errors = self._draft._unfinished
+        # File the error in advance, so that a call of `when(...)` without `with` is reported too.
         self._usage_error = ModelError("when() needs exactly one block", where=self._place, instead=_USAGE_ADVICE)
         self._pending_errors.append(self._usage_error)
 
@@ -73,6 +77,7 @@ class _When:
         self._caches: list[_CacheWatcher] = []
         if not self._draft.is_symbolic:
             self._caches = [_CacheWatcher(function, self) for function in self._heap_before.cached_functions()]
+        # `is_ruled_out` means that a `require` can never hold. If that was so before the block, it must stay so.
         self._was_ruled_out = self._draft.is_ruled_out
         # Overwriting an unread assignment is usually refused, but here the old value survives where the block is
         # skipped.
@@ -84,7 +89,8 @@ class _When:
         for watcher in self._caches:
             watcher.leave()
         never_runs = is_false(self._condition)  # so Python would not have met an error in the block
-        # `Impossible` comes from a `require` that always fails, which also marks the draft as `is_ruled_out`.
+        # Two kinds of exception are swallowed: `Impossible`, from a `require` that always fails, and any error in a
+        # block that never runs. Others propagate, and the model must not catch them and go on.
         if error is not None and not isinstance(error, Exception if never_runs else Impossible):
             self._record_error("an exception leaves this block and is caught", "Catch it inside the block")
             return False
@@ -102,15 +108,21 @@ class _When:
         return True
 
     def _uses_iterator(self, frame: FrameType) -> bool:
+        """Return whether a variable that the block reads leads to an iterator, which the block might advance."""
         variables = (frame.f_globals | self._locals).items()
         return HeapSnapshot(lambda: [value for name, value in variables if self._block.reads(name)]).has_iterator()
 
     def _is_read_later(self, name: str, frame: FrameType) -> bool:
         """Return whether a local is live after the block, perhaps through a format string such as `"{name}"`."""
+        # Look for `{name` or `(name` in the function's string constants and in the strings that it could reach.
         texts = (text for text in (*frame.f_code.co_consts, *self._heap_before._before) if isinstance(text, str))
         return self._block.reads_later(name, any(re.search(rf"[{{(]{name}\b", text) for text in texts))
 
     def _require_no_python_effect(self, frame: FrameType, is_at_end: bool) -> None:
+        """Refuse a block that jumps out, rebinds a local that is still needed, or changes a Python object.
+
+        `is_at_end` skips the test for jumps, for a block that a swallowed exception has ended.
+        """
         if not is_at_end and self._block.is_left_early(frame.f_lasti):
             instead = "Put what it would skip under `with when(~condition):`, or compute the result with where(...)"
             raise self._record_error("return, break or continue leaves this block", instead)
@@ -136,12 +148,14 @@ class _CacheWatcher:
         self._function = function
         self._block = block
         self._before = function.cache_info()
+        # What the function did in the block: (variable's number, value) for a read, and (None, None) for an effect.
         self._uses: list[tuple[int | None, object]] = []
         self._hits: int | None = None  # counted once the block has ended
         # The draft calls each watch when a cell (a scalar of the state) is read, and on each assignment or `require`.
         block._draft._watches.append(self._watch)
 
     def leave(self) -> None:
+        """End the recording. If the function ran, it also depends on all that the cached functions within it did."""
         statistics = self._function.cache_info()
         inner_functions = HeapSnapshot(lambda: [self._function]).cached_functions()
         self._hits = statistics.hits
@@ -163,6 +177,7 @@ class _CacheWatcher:
             return
         is_hit = statistics.hits > self._hits
         may_be_hit = is_hit or not statistics.misses  # `cache_clear` also resets the counts
+        # A hit skips the call. That is wrong if the call had an effect, or read a variable that has changed since.
         if any(may_be_hit if cell is None else is_hit and cells[cell] is not value for cell, value in self._uses):
             raise self._block._record_error(
                 "this block calls a cached function that is called again later", "Remove the cache"

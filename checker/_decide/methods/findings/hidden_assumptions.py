@@ -3,8 +3,12 @@
 For example, `require(kept >= own.on_disk)` in the action `lose_power` rules out every crash once `on_disk` is beyond
 the log's end. No record is then lost, but only because the broker cannot crash.
 
-`plans/conclusion.py` calls these functions after the verdicts. They search for such a blocked crash, and compare the
-user's code with the shipped original. Each adds its findings to the `Conclusion`, from which the report is built.
+`plans/conclusion.py` calls three tests after the verdicts. `search_for_blocked_crash` looks for a run like the one
+above. `compare_with_original` lists what the user's code forbids and the shipped code allows. A proof may cover longer
+logs than that comparison did, so `compare_at_larger_bounds` repeats it at the sizes from `unreported_scopes`.
+
+The `Conclusion` collects a check's results. Its `build_outcome()` gives the verdicts so far, and what is put into its
+`findings` or `notes` goes to the report.
 """
 
 from __future__ import annotations
@@ -49,6 +53,7 @@ def search_for_blocked_crash(conclusion: Conclusion, search_plan: Plan) -> None:
     # Any counterexample will do here, and the user's limits and folders are meant for the main search only.
     options = replace(conclusion.options, method=QUICK, depth=None, max_states=None, coverage=False)
     options = replace(options, scratch=None, checkpoint=None, resume=None, cluster=None)
+    # A condition such as `offset > 2` never holds in a short log. The second spec is None if it is not needed.
     for spec in filter(None, (conclusion.spec, spec_above_edited_constants(conclusion.spec))):
         with conclusion.clock.phase("staging"), prints_aside():
             edits = spec._edits
@@ -68,6 +73,7 @@ def search_for_blocked_crash(conclusion: Conclusion, search_plan: Plan) -> None:
             # A `Difference` of the kind `BLOCKS` reports that the edit forbids a step that the original allows.
             conclusion.notes.append(Difference(ANY_CRASH, BLOCKS, edits.crash_line(), text=text))
             return
+        # Finding nothing means little if a limit or Ctrl-C has ended the search.
         search.raise_if_stopped()
 
 
@@ -87,6 +93,7 @@ def unreported_scopes(conclusion: Conclusion) -> list[tuple[dict[str, int], set[
     for bounds in dict.fromkeys(verdict._bounds for verdict in holding_invariants):
         fixed_bounds = {name: value for name, value in bounds if isinstance(value, int)}
         symbolic_bounds = {name for name, _ in bounds} - {*fixed_bounds, *CLUSTER}
+        # The report covers these bounds if the same ones are unlimited, and the fixed ones have the same values.
         is_shown = (
             symbolic_bounds == set(shown_spec.unbounded) and fixed_bounds.items() <= shown_spec.all_bounds().items()
         )
@@ -103,7 +110,8 @@ def compare_at_larger_bounds(conclusion: Conclusion) -> None:
     shown_spec = conclusion.build_outcome()._spec or conclusion.spec
     for fixed_bounds, symbolic_bounds in unreported_scopes(conclusion):
         with conclusion.clock.phase(COMPARING):
-            # Both results have a sentence for everything that the edit restricts, or assumes to survive a crash.
+            # List what the edit restricts or assumes to survive a crash, first at the verdict's bounds and then at the
+            # report's. A comparison needs finite sizes, so unlimited bounds get values above the constants in the edit.
             assumptions = describe_assumptions(
                 raise_bounds_above_constants(shown_spec._resized(fixed_bounds), symbolic_bounds)
             )

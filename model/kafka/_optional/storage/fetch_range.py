@@ -1,20 +1,21 @@
-"""Two fixes for the trimmed epoch. `_protocol/fetch.py` has what the first does in a fetch.
+"""Two alternative fixes for the bug `trimmed-epoch`, between which a spec chooses with `fetch_at_log_start`.
 
-A leader that has deleted everything below a fetch offset cannot tell whether the follower's last record was its own.
+Suppose that retention has deleted the leader's records below offset 5, and a follower fetches from 5. The leader can no
+longer tell whether the follower's record 4 was its own. Kafka answers anyway, which is the default, `served`. Both
+fixes can make such a follower restart its log: drop its records and its epoch cache, and go on from offset 5.
 
-`not-counted` covers the patch, whose leader admits a follower to the ISR only once that reports the leader's log start.
-The model forgets the offset of a fetch from the log start instead, if the follower has records below it. Such an offset
-is at most the high watermark, so it serves only to join. Other followers that the patch delays may join at once.
-If the first response of a leader epoch shows a patched follower that its records end at the leader's log start, it
-drops the response and restarts its log, which empties its epoch cache. The model also allows such a restart later.
+With `out-of-range`, the leader answers OFFSET_OUT_OF_RANGE. After the restart, the follower's next fetch names no epoch
+and is served. In Kafka, two comparisons would change:
 
-With `out-of-range` the leader answers OFFSET_OUT_OF_RANGE, and the follower restarts its log there. That empties the
-follower's epoch cache, so its next fetch names no epoch and is served. In Kafka, two comparisons would change:
+    Partition.readRecords: `fetchOffset <= initialLogStartOffset`, where the fetch has a last fetched epoch
+    AbstractFetcherThread.fetchOffsetAndTruncate: `leaderStartOffset >= replicaEndOffset`
 
-- Partition.readRecords: `fetchOffset <= initialLogStartOffset`, where the fetch has a last fetched epoch.
-- AbstractFetcherThread.fetchOffsetAndTruncate: `leaderStartOffset >= replicaEndOffset`.
+`not-counted` models a patch whose leader admits a follower to the ISR only once that reports the leader's log start.
+The model's leader instead forgets the offset of such a fetch (see `_protocol/fetch.py`), which is at most the high
+watermark and so serves only to join. A patched follower drops the first response of a leader epoch and restarts, if its
+records end at the leader's log start. The model allows more: a later restart, and other followers joining at once.
 
-A variable `own` is the state of one replica. `features` has the spec's choice of Kafka's behaviours.
+`install` attaches the functions here to the model's fetch actions, where a failed `require` disables the step.
 
 Source: these methods and LeaderEpochFileCache.endOffsetFor (4.3.1, read).
 """
@@ -80,14 +81,18 @@ def install(model: Model) -> None:
         # event and to an action.
         model.provide(_is_out_of_range=is_unverifiable)
         model.on("fetch", is_verifiable)
+        # A fetch that finds a divergence gets the guard too. Its action has another name if responses can be delayed.
         is_late = features.fetch_answers == "may-be-late"
         model.before("send_diverging_fetch" if is_late else "fetch_diverging", is_verifiable)
     if features.fetch_at_log_start == "not-counted":
         model.provide(_is_out_of_range=has_only_deleted)
         if features.fetch_answers != "may-be-late":  # ahead of the guards of batches and compaction, as released
+            # These fetches include their response, so disable them where the patched follower would drop it.
             model.before("fetch_record_if_matching", accepts_response)
             model.before("fetch_nothing_if_matching", accepts_response)
         if features.fetch_recording == "after-check":
+            # In `stall_fetch`, a thread validates a fetch and records its offset later. Exclude offsets that must not
+            # count.
             model.before("stall_fetch", will_count)
     if features.fetch_at_log_start != "served":
         # The lemmas for proofs with retention are added only with a fix.

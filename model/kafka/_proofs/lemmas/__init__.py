@@ -1,10 +1,14 @@
-"""Why Kafka's replication is safe, as lemmas that together are inductive.
+"""Chooses the lemmas (helper invariants) with which induction proves that Kafka's replication is safe.
 
-Read the modules in this order: `epochs`, `logs`, `fetches`, `elections`, `commits`. The first two steps imply
-NoDivergenceBelowHighWatermark, even with unclean elections; all five imply NoAcknowledgedLoss. The other modules extend
-them to delayed fetch requests, retention and so on. No lemma is trusted: `tidegauge certify` proves them for each
-variant and size, and drops those that fail. An optional mechanism may add the lemmas about its own variables in its own
-module. Those of `structure` are tagged as assumptions of the reductions.
+The argument has five parts, best read in this order: `epochs`, `logs`, `fetches`, `elections`, `commits`. The first two
+imply NoDivergenceBelowHighWatermark, even with unclean elections, and all five imply NoAcknowledgedLoss.
+
+A spec chooses Kafka's behaviours through `features`, and each such variant needs other lemmas. `install` adds those
+that fit to the `Model`, which collects variables, actions and properties while the protocol is built. For example,
+`fetch_requests = "may-be-late"` brings in the module `late_fetches`. An optional part of the model may also add lemmas
+about its own variables.
+
+No lemma is trusted: `tidegauge certify` proves them for each variant and size, and drops those that fail.
 """
 
 from __future__ import annotations
@@ -34,15 +38,18 @@ from tidegauge.model.language.marks import PredicateFunction, Role
 
 
 class NameOnly(PredicateFunction):
-    """A released lemma that is false of a variant. Mechanisms can still name it, but nothing stages it."""
+    """A placeholder for a lemma that is false of this variant. Users' code can still name it, but it is never run."""
 
 
 def rules_of(variant: Features, bounds: Bounds, policy: Policy, initial: Initial | None = None) -> Rules:
-    """What the lemmas ask for as `rules`."""
+    """Summarise the variant for the lemmas, which receive the result as their keyword parameter `rules`."""
     flushes_first = variant.flush == "before-it-counts"
-    # A bound may be symbolic, and the comparison is then no bool.
+    # No crash loses records if only processes crash, or if the bounds allow no loss. In a proof for all sizes the
+    # comparison may give a formula, hence `is True`.
     loses_nothing = variant.crash in ("none", "process") or (variant.counts_losses and (bounds.losses == 0) is True)
+    # Below this size of the ISR, the high watermark stands still.
     smallest_isr = 0 if variant.commit_allowed == "always" else bounds.min_insync
+    # A spec's own initial state may already have records of its leader's epoch, which that leader then resumes.
     initial_epoch = initial.leader_epoch if initial and initial.leader is not None else None
     written_epochs = {epoch for replica in (initial.replicas if initial else ()) for _, epoch in replica.log}
     return Rules(
@@ -59,7 +66,7 @@ def rules_of(variant: Features, bounds: Bounds, policy: Policy, initial: Initial
 
 
 def rules_out_divergence(each: PredicateFunction) -> bool:
-    """The lemmas of the first two steps. They hold with Kafka's known bugs, which break most of the others."""
+    """Whether the lemma helps to show that logs agree. Such lemmas survive Kafka's known bugs, unlike most others."""
     of_mechanisms = ("LeaderIsUnfenced", "LeadersRegisterFirst", "ResponsesAreAwaited")
     return (
         each.function.__module__ in (epochs.__name__, logs.__name__, empty_epochs.__name__)
@@ -69,6 +76,7 @@ def rules_out_divergence(each: PredicateFunction) -> bool:
 
 def install(model: Model) -> None:
     features = model.features
+    # `structural` marks the lemmas that the proofs of state-space reductions may assume.
     model.add(*structural(*structure.lemmas_for(features)))
     if features.offline_replicas == "unfenced":
         model.add(NameOnly(led_if_possible.function, Role.LEMMA))
@@ -77,6 +85,7 @@ def install(model: Model) -> None:
     model.provide(rules=rules_of(features, model.bounds, model._rule("truncation_policy"), model.initial))
     if features.controller == "kraft":
         model.add(structure.leader_is_unfenced)
+    # Each "step" is a module with one part of the argument. All of its lemmas are added below.
     steps = [epochs, logs, *([empty_epochs] if features.empty_epoch == "kept" else []), fetches, elections]
     # The lemmas on commits read the history of acknowledgements, which other variants lack.
     if features.acks != "unobserved":
@@ -88,13 +97,14 @@ def install(model: Model) -> None:
             model.deferred.append(lambda: known_commits.add_for_policy(model))
     for step in steps:
         model.add(*(member for member in vars(step).values() if isinstance(member, PredicateFunction)))
-    # `_on_request` has the invariants, with their lemmas, that are added only if a spec selects them.
+    # Extend the lemmas that are added only if a spec selects `Durability`. These apply if no crash loses a record that
+    # a leader has counted, and the controller tracks eligible leader replicas.
     if model._rule("rules").durable and features.has_eligible_replicas and "Durability" in model._on_request:
         model._on_request["Durability"].append(keepers.some_replica_keeps_each_commit)
         if features.has_last_leader and features.reassignment != "none":
             model._on_request["Durability"].append(keepers.leader_or_last_leader)
     if late_fetches in steps and features.isr_messages == "merged":  # else it speaks of possible successors only
-        # With no replacement, this removes the lemma.
+        # `replace` without a replacement removes a lemma. This one is about every follower that a leader counts.
         model.replace(commits.counted_followers_keep_records)
     if features.reassignment != "none" and features.fetch_requests == "may-be-late":
         model.add(removals.removed_replicas_fetch_no_more)
