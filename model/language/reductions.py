@@ -1,13 +1,20 @@
-"""Lets a model declare state-space reductions, which spare a search part of the states.
+"""Lets a model's author say which states a search can skip, so that it finishes sooner.
 
-- `@late` is a partial-order reduction. A step is skipped where it could as well have been taken earlier.
-- `@normaliser` is a dead-variable reduction. It resets values that nothing will read again.
-- `@renaming` declares a relabelling that no action can notice, which the proof for `@late` may use.
-- A `Refund` gives back an unused unit of a bound, such as an epoch that the state no longer mentions.
+For example, a delayed request of an old epoch may never be read again, yet each of its possible contents makes a
+separate state. This declaration, applied to every state, merges all those states into one:
 
-`Stager` stages these functions, which means that it runs them on symbolic values to get expressions, and returns them
-as `Declared`. None is trusted. The checker proves each reduction for the protocol at hand, and drops those that it
-cannot prove (docs/reference.md#reductions).
+    @normaliser
+    def old_requests(state: State, replica: Replica) -> None:
+        require(state.replicas[replica].request.epoch < state.epoch)
+        reset(state.replicas[replica], "request")
+
+`@late` skips a step where it could as well have been taken earlier (partial-order reduction), and `@renaming` helps to
+justify that. A `Refund` gives back an unused unit of a bound, such as an epoch that the state no longer mentions.
+
+The decorators only wrap the function. `Stager.staged` later "stages" each one: it runs it on placeholders to get
+formulas. A normaliser or renaming becomes a `Rewrite`, a refund a `Budget`, and `@late` a condition for each step (an
+action with its arguments). `Declared` holds them all. The checker proves each reduction for the protocol at hand, and
+drops those that it cannot prove (docs/reference.md#reductions).
 """
 
 from __future__ import annotations
@@ -200,6 +207,8 @@ class Stager:
         """Drop from a shipped `@late` the actions that a user has removed or given other parameters."""
         fitting_actions = []
         for name in mark.actions:
+            # A mismatch is ignored if tidegauge's own source has the declaration (`is_ours`). In a user's, it is an
+            # error.
             with suppress(ModelError) if mark._place and mark._place.is_ours else nullcontext():
                 self._match_parameters(mark, name)
                 fitting_actions.append(name)
@@ -208,9 +217,12 @@ class Stager:
     def _stage_with_revision(
         self, revision: Revision, marked: Sequence[Reduction], lemmas: Sequence[Callable[[], Predicate]]
     ) -> Declared:
-        """Stage the reductions with a later change applied. Older checkpoints can still get them without the change."""
-        # A revision has `added` reductions, and the names of the reductions that it has `replaced` and of its new
-        # lemmas.
+        """Stage the reductions of a shipped model that has changed them since an earlier release.
+
+        A saved search must resume with the reductions that it began with. So the model lists the old ones (`marked`)
+        and the change (`revision`). The result has the new set, and its `_unrevised` builds the old set on demand.
+        """
+        # Drop the replaced reductions, and add each new one whose name is free. `@late` names may repeat.
         kept_names = {reduction.function.__name__ for reduction in marked} - set(revision.replaced)
         added = [
             reduction
@@ -230,6 +242,7 @@ class Stager:
         return Rewrite(function.__name__, tuple(step for step in self.passes(function) if step.updates), late_steps)
 
     def _stage_refund(self, refund: Refund) -> Budget:
+        # Find the counter among the state's variables. If it counts up, what is left is the distance to its maximum.
         counter = next(cell.read() for cell in self.cells if str(cell.path) == refund.counter)
         units_left = ex.subtract(ex.constant(counter.high), counter) if refund.counts_up else counter
         # Highest value first, so that one sweep frees them all.
@@ -238,18 +251,19 @@ class Stager:
         )
 
     def _stage_late_conditions(self, marked: Iterable[Late]) -> dict[tuple[str, tuple[int, ...]], ex.Expr]:
+        """Return when to skip each step, by its action and arguments. Of several conditions, any one is enough."""
         conditions: dict[tuple[str, tuple[int, ...]], ex.Expr] = {}
         for mark in marked:
             for name in mark.actions:
                 positions = self._match_parameters(mark, name)
                 domains = [parameter.domain for parameter in self.actions[name].parameters]
-                for key in ((name, step.arguments) for step in self.steps if step.action == name):
-                    # The key's second part has the step's arguments as integer codes, and `_member` makes a symbolic
-                    # constant.
+                for step_key in ((name, step.arguments) for step in self.steps if step.action == name):
+                    # Call the function with those of the step's arguments that it asks for. They are stored as
+                    # integers, which `_member` turns back into values such as replica A.
                     condition = self.condition(
-                        mark.function, [domains[index]._member(key[1][index]) for index in positions]
+                        mark.function, [domains[index]._member(step_key[1][index]) for index in positions]
                     )
-                    conditions[key] = ex.disjunction((conditions.get(key, ex.FALSE), condition))
+                    conditions[step_key] = ex.disjunction((conditions.get(step_key, ex.FALSE), condition))
         return conditions
 
     def _match_parameters(self, mark: Late, action: str) -> list[int]:
@@ -261,6 +275,7 @@ class Stager:
             raise ModelError(problem, where=location, instead=nearest(action, self.actions))
         action_parameters = [parameter.name for parameter in self.actions[action].parameters]
         declared = inspect.signature(function).parameters.values()
+        # The first parameter is the state, which is no argument of a step.
         requested = [parameter.name for parameter in declared if parameter.kind is not parameter.KEYWORD_ONLY][1:]
         for name in (name for name in requested if name not in action_parameters):
             instead = f"Write def {function.__name__}({', '.join(['state', *action_parameters])})"

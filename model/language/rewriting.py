@@ -1,11 +1,15 @@
-"""Changes many parts of a symbolic state at once, for a model's state-space reductions.
+"""Helps a model to make equivalent states equal, so that a search visits fewer of them.
 
 `reset` clears values that nothing will read again. `Numbers` renumbers one kind of number throughout the state. For
-example, if no part of the state mentions epoch 1, Kafka's reductions move all higher epochs down by one, so that states
-which differ only in that gap become equal.
+example, a state that mentions only the epochs 0 and 2 can be merged with the one that has 0 and 1. With
+`Numbers(values=["*epoch"], keys=["requests"])`, `occurs` shows that epoch 1 is unused. `renumber` then turns
+`leader_epoch = 2` into 1, and moves `requests[2]` to `requests[1]`.
 
-Both work on the flattened state, which has an expression for each scalar (a leaf, or cell). A record's leaves are
-stored in its `_source`, from the position `_base` on.
+The nested state is stored as a flat array of scalars, called leaves or cells. Each holds a formula, since this code
+runs once for all states. A record is a window on that array (`_source`) from the position `_base` on, and `leaves_of`
+lists the leaves of its type (`_domain`). Each leaf has a path: in `replicas[A].log[0].epoch`, the names are `Field`
+parts, A is a map's `Key`, and 0 is a sequence's `Slot`. A sequence has a fixed number of slots, and one more leaf for
+its `Length`.
 """
 
 from __future__ import annotations
@@ -33,8 +37,8 @@ def reset(record: Any, *fields: str) -> None:
     for name in fields:
         domain, offset = record._field(name)
         if not isinstance(domain, Scalar):
-            # As with any assignment of a container, existing references to it keep the old value. `_addresses` finds
-            # where in the state the field may lie, and `_release` logs that it is replaced there.
+            # After `old = own.log; reset(own, "log")`, `old` must keep its records, as after an assignment in Python.
+            # So tell the storage that the container at these positions is being replaced.
             source = record._source._part()
             source._release(source._addresses(record._base + offset), len(leaves_of(domain)))
         for index, leaf in enumerate(leaves_of(domain), start=record._base + offset):
@@ -51,10 +55,11 @@ class Numbers:
         self._paths: set[tuple[Part, ...]] = set()  # further fields, maps and sets
 
     def _including_domain(self, domain: Scalar, leaves: Iterable[Leaf]) -> Numbers:
-        """Return a copy that also covers the values and keys that are declared with this very domain object."""
+        """Return a copy that also recognises the numbers by their declared type, whatever their fields are called."""
         extended = Numbers(self._value_patterns, self._key_patterns)
         for leaf in leaves:
             parts = leaf.path.parts
+            # Add the leaf if it has that type, optional or not, and each enclosing map or set whose keys have it.
             extended._paths |= {parts} if leaf.domain.without_none is domain else set()
             extended._paths |= {
                 parts[:index] for index, key in enumerate(parts) if isinstance(key, Key) and key.domain is domain
@@ -69,6 +74,7 @@ class Numbers:
             value = cells[leaf.path]
             if self._holds_number(leaf.path, value):
                 occurrences.append(ex.conjunction((_is_used(leaf.path, cells), ex.equal(value, wanted.expr))))
+            # A map has an entry for every possible key, so a key counts as used only if its entry is not blank.
             for _, key in self._find_number_keys(leaf.path):
                 is_set = ex.negate(ex.equal(value, lowest(leaf.domain)))
                 occurrences.append(ex.conjunction((ex.equal(ex.constant(key.code), wanted.expr), is_set)))
@@ -82,6 +88,8 @@ class Numbers:
             if self._holds_number(path, value):
                 # An unused slot of a sequence must keep its lowest value, so that equal sequences stay equal states.
                 value = ex.choose(_is_used(path, cells), new(number(value)).expr, value)
+            # Move the value to the path with the renumbered keys. Keys are constants, so their new numbers are known
+            # now.
             parts = list(path.parts)
             for index, key in self._find_number_keys(path):
                 parts[index] = Key(key.domain, new(number(ex.constant(key.code))).expr.value)
@@ -92,6 +100,7 @@ class Numbers:
                 state._source.store(index, value)
 
     def _holds_number(self, path: Path, value: ex.Expr) -> bool:
+        """Return whether a leaf's value is such a number. The length of a sequence of them is not."""
         return (
             value.sort == INT
             and not isinstance(path.parts[-1], Length)
@@ -99,6 +108,7 @@ class Numbers:
         )
 
     def _find_number_keys(self, path: Path) -> Iterator[tuple[int, Key]]:
+        """Yield the keys in a path that are such numbers, each with its position in the path."""
         for index, part in enumerate(path.parts):
             if (
                 isinstance(part, Key)

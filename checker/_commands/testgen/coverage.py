@@ -1,7 +1,14 @@
-"""Finds the conditions of the source that a suite leaves untested.
+"""Tells the user which conditions of a model the tests from `tidegauge testgen` leave untested.
 
-A condition is tested if it decides a step both ways: while true and while false, its opposite would change the outcome.
-This is measured on the runs as they were confirmed and written, so it also holds for a suite that `--steps` cut short.
+A condition decides a step if the opposite result would change what the step does. Tests should have it decide both
+while true and while false. Take `require(epoch > own.epoch)`: if no test calls the action with an old epoch, an
+implementation could omit that check and still pass. The line is then reported with the remark "only when true".
+
+`suite.py` fills a `Coverage` with the states of the tests that it really writes, so the result also holds for a suite
+that `--steps` cut short. `find_gaps` then evaluates the conditions in those states.
+
+A step is an action with its arguments. A `StepGoals` describes one step, either as taken or as refused. Its `atoms` are
+the step's single comparisons and flags, and `sources` maps them to the conditions in the model's source.
 """
 
 from __future__ import annotations
@@ -33,28 +40,32 @@ class Gap(NamedTuple):
 
 
 class Coverage:
-    """Collects the states in which a suite takes or refuses each step, and those that a driver compares."""
+    """The states that a suite of tests visits."""
 
     def __init__(self, goals: Goals) -> None:
         self._goals = goals
+        # The states in which the tests expect each step to be taken, or to be refused.
         self.states_by_call: dict[Call, set[State]] = defaultdict(set)
+        # The states at which a test compares the implementation with the model.
         self.compared_states: set[State] = set()
 
     def find_gaps(self) -> list[Gap]:
         """Return the lines that are not fully tested, the edited ones first."""
         design = self._goals.design
-        results: dict[SourceCondition, Array] = defaultdict(bool)
-        examples: dict[SourceCondition, Expr] = {}
+        # One written condition appears in many steps, such as one for each broker, and any of them may test it. So
+        # merge their pairs of flags (decided while false, decided while true), and keep one atom to print.
+        decisive_by_condition: dict[SourceCondition, Array] = defaultdict(bool)
+        example_atoms: dict[SourceCondition, Expr] = {}
         for goals in self._goals.by_step:
             for atom, is_decisive in zip(goals.atoms, self._measure_step(goals), strict=True):
                 for source in goals.sources.get(atom, ()):
-                    examples.setdefault(source, atom)
-                    results[source] |= is_decisive
+                    example_atoms.setdefault(source, atom)
+                    decisive_by_condition[source] |= is_decisive
 
         remarks: dict[SourceLocation, set[str]] = defaultdict(set)
-        for source, is_decisive in results.items():
+        for source, is_decisive in decisive_by_condition.items():
             if remark := _REMARKS.get(tuple(is_decisive)):
-                remarks[source.place].add(f"{remark}: {show_expr(design.protocol, examples[source])}")
+                remarks[source.place].add(f"{remark}: {show_expr(design.protocol, example_atoms[source])}")
         gaps = [Gap(place, design.is_edited(place), remarks[place]) for place in remarks]
         return sorted(gaps, key=lambda gap: (not gap.is_edited, gap.place.file, gap.place.line))
 
@@ -62,8 +73,10 @@ class Coverage:
         """Return for each atom (a comparison or flag) of a step whether it decided while false, and while true."""
         states = self.states_by_call[Call(goals.step.number, goals.is_taken)]
         if goals.is_eager and not goals.is_taken:
-            # Every comparison of states tests that the code has not taken a disabled eager step.
+            # No test calls an eager step, since the implementation takes it by itself. But each comparison of states
+            # would notice if it had been taken while disabled.
             states = self.compared_states
+        # The matrix has a row for each variable and a column for each state. It is evaluated in pieces to limit memory.
         matrix = np.array(list(states), self._goals.design.cell_type).T
         is_decisive = np.zeros((len(goals.atoms), 2), bool)
         for columns in goals.split_columns(np.arange(len(states))):

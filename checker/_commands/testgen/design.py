@@ -1,8 +1,16 @@
-"""A protocol as its implementation sees it: which steps the code takes by itself, and which it must refuse.
+"""Works out what generated tests may demand of the real code that implements a model.
 
-A refusal is a call of a step whose guard has exactly one false condition. It must leave the state as it is. That can
-be demanded only if the code checks the condition too. Code knows nothing of the model's bounds or history variables,
-for example, and a test cannot deliver a message that nobody sent.
+Tests make the calls that the model allows, and also calls that the code must refuse by leaving its state unchanged.
+Suppose that `write(leader=A)` requires that A leads and that its log is not full. Where only the first condition is
+false, a test can demand a refusal. Where only the second is false it cannot, since real logs lack the model's tiny
+bound. Nor can code check the model's bookkeeping variables, or be handed a message that nobody sent.
+
+So `Design` splits the precondition (guard) of each step into its conditions, and notes which of them code checks too. A
+refusal needs exactly one false condition. `find_refusals` finds the refusals in many states at once, and `is_refusal`
+confirms a single one. `take_eager_steps` predicts what the code does by itself between two calls.
+
+A step is an action with its arguments. A state is a tuple of integers, one for each scalar variable (cell). Many states
+form a matrix, with a column for each state.
 """
 
 from __future__ import annotations
@@ -57,8 +65,12 @@ class Design:
         return self._edits is not None and self._edits.is_edited(place)
 
     def _find_implemented_cells(self) -> Collection[int]:
-        """Return the cells that code has too. In a machine, they are those of the actors and their messages."""
-        # A cell is one scalar of the state. `_by` is the record that `@action(by=…)` names, such as a broker's.
+        """Return the cells that real code has too.
+
+        In a copy of Kafka's model, these are the messages and the variables of whoever takes actions. Any other model
+        is taken to be implemented in full.
+        """
+        # `_by` is the type of record that `@action(by=…)` names, such as a broker's.
         actors = [action._by for action in self.protocol.actions if action._by is not None]
         if not self._edits or not actors:
             return range(len(self.protocol.cells))
@@ -78,12 +90,15 @@ class Design:
         return conjuncts | {condition.expr: False for condition in step.guard if condition.place is None}
 
     def _is_checked_by_code(self, conjunct: ex.Expr, step: Step) -> bool:
+        """Return False for a condition on messages in flight, on a variable that code lacks, or on a bound."""
         cells = [self.protocol.cells[number] for number in ex.cells_read(conjunct)]
         for cell in cells:
             names = cell.path.names
+            # A network variable stores how many `copies` of each message are in flight.
             counts_messages = names[-1] == "copies" and names[0] in networks(self.protocol.variables)
             if counts_messages or cell.number not in self.implemented_cells:
                 return False
+        # Only a condition on a single integer is examined for being a bound.
         if len(cells) != 1 or cells[0].domain.sort != INT:
             return True
         # A bound, such as `not log.is_full`, is false only at the top of the range of a number that the step raises.
@@ -117,14 +132,16 @@ class Design:
         refusals = np.zeros((len(self.conjuncts), states.shape[1]), bool)
         code_accepts = np.zeros_like(refusals)
         for step, conjuncts in zip(self.protocol.steps, self.conjuncts, strict=True):
+            # The filter keeps the conditions that the code checks.
             code_accepts[step.number] = are_all_true(filter(conjuncts.get, conjuncts), values)
+            # Expect no refusal of a fault, such as a crash, or of an action that the spec exempts.
             if step.action not in self._never_refused and not self.is_fault[step.number]:
                 false_count = sum((values[conjunct] ^ 1 for conjunct in conjuncts), np.int16(0))
                 refusals[step.number] = false_count == 1
         # The code cannot refuse a call if the conditions that it checks allow any step of that call.
         for number, call_steps in enumerate(self.call_steps):
             refusals[number] &= ~code_accepts[call_steps].any(axis=0)
-        # A driver never sees a state in which an eager step is still enabled.
+        # A test never sees a state in which an eager step is still enabled, since the code has moved on by then.
         return refusals & (values[eager_guards] == 0)
 
     def is_refusal(self, step: Step, state: State) -> bool:

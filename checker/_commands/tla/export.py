@@ -1,8 +1,11 @@
-"""The entry point of the TLA+ export: builds the module for a spec, and lists what the module leaves out.
+"""Exports a spec to TLA+, so that a user can check the same protocol with TLC, the model checker of TLA+.
 
-The module is printed from the spec's symbolic form, a translation of the model's Python in which the bounds are
-unknowns. A search uses a second translation, at fixed bounds. For users' code the two are compared first, so that TLC
-checks the same protocol as tidegauge.
+For a spec with the invariant Durability and logs of 3 records, `export_tla` returns a module with the actions and that
+invariant, and a configuration that sets the log size to 3. It also lists what TLC will not check, such as liveness.
+
+tidegauge translates a model's Python into formulas in two ways. Its own search uses `spec.protocol()`, in which the
+bounds are numbers. The export uses `symbolic_form(spec)`, in which they are named constants, and which `Module` prints
+as TLA+. If the spec has user-written code (`spec.code`), `_compare_translations` checks that the two mean the same.
 """
 
 from __future__ import annotations
@@ -33,6 +36,7 @@ def export_tla(spec: Spec) -> tuple[Files, list[str]]:
     module = _build_module(spec)
     has_fixed_replicas = _depends_on_replicas(spec, module)
     included = {prop.name for prop in module.invariants}
+    # A witness is a condition that some run must reach. A step invariant relates the states before and after a step.
     omitted = {
         "fairness and liveness": [prop.name for prop in protocol.progress],
         "other properties": [prop.name for prop in protocol.invariants if prop.name not in included],
@@ -79,6 +83,7 @@ def _compare_translations(spec: Spec, module: Module) -> bool:
     from tidegauge.checker._core.prove.all_sizes.system import System
 
     try:
+        # Cap the logs, records and epochs at 4. `System` turns the exported form into formulas for a solver.
         small_spec = spec._resized({name: min(spec.all_bounds()[name], 4) for name in SIZES})
         protocol = small_spec.protocol()
         system = System(module.form)
@@ -87,17 +92,21 @@ def _compare_translations(spec: Spec, module: Module) -> bool:
         }
     except ModelError:
         return False
-    # The solver compares the symbolic form, with these bounds filled in, with the protocol that a search would use.
-    finite = EncodingPair(system, protocol, small_spec.all_bounds())
-    finite.require_same_steps()
+    # Fill these bounds into the exported form, and prove that each step and invariant equals that of a search.
+    small_comparison = EncodingPair(system, protocol, small_spec.all_bounds())
+    small_comparison.require_same_steps()
     for part in (part for part in protocol.invariants if part.name in claims):
-        finite.require_same_claim(part.name, part.place, claims[part.name], part.expr)
+        small_comparison.require_same_claim(part.name, part.place, claims[part.name], part.expr)
+    # These are the names of the bounds that the exported form leaves open.
     symbolic_bounds = lifted_bounds(small_spec, ())
     functions: list[Action | Predicate] = [*system.actions, *module.invariants]
-    # Code such as `if epoch > 5` only acts at larger bounds. `largest[0]` is the largest number in a function's code.
+    # Code such as `if epoch > 5` never runs at the small bounds, so compare each function again at bounds above the
+    # largest number in its code (`largest[0]`). If that number is too large, skip the function.
     skipped = {part.name for part in functions if part.largest[0] > LARGEST_CONSTANT}
     larger_audit = LargerBoundsAudit(
-        system, partial(induction_protocol_at, small_spec), {name: finite.sizes[name] for name in symbolic_bounds}
+        system,
+        partial(induction_protocol_at, small_spec),
+        {name: small_comparison.sizes[name] for name in symbolic_bounds},
     )
     larger_audit.compare_actions(without=skipped)
     for predicate in (part for part in module.invariants if part.name in claims.keys() - skipped):
@@ -106,11 +115,14 @@ def _compare_translations(spec: Spec, module: Module) -> bool:
 
 
 def _depends_on_replicas(spec: Spec, module: Module) -> bool:
-    """Whether the module is valid only for this number of replicas, which Python code can see, unlike the other
-    bounds. For shipped code, comparing with the module for one other number is enough.
+    """Return whether another number of replicas needs a new export, and not just another configuration.
+
+    Unlike the other bounds, this number is visible to the model's Python, and so can shape the formulas.
     """
+    # Assume so for any user's code, and for a module that itself lists the replicas by name.
     if spec.code or module.is_listed("Replica"):
         return True
+    # For shipped code, it is enough to export with one other number and see whether the text changes.
     source = spec.protocol_source.with_bounds({"replicas": 2 if spec.bounds.replicas > 2 else 3}, spec.name)
     try:
         other_module = _build_module(replace(spec, protocol_source=source))

@@ -1,12 +1,18 @@
-"""Searches for a ranking argument that a protocol can always recover once faults stop.
+"""Looks for a proof that a protocol can recover from every reachable state, once faults stop.
 
-Recovery has a list of subgoals (`milestones`), and a state's rank is the number of them that it meets in order. A plan
-is a sequence of fault-free steps. If every reachable state below the top rank has a plan that raises its rank, then
-every state can recover. `engine.py` runs this search, and the trusted core checks its plans and lemmas afterwards.
+Recovery is split into milestones, say "there is a leader" and then "the followers have caught up". A state's rank is
+the number of milestones that it meets in order. A plan is a list of fault-free steps, such as "restart A, elect A",
+which takes some states from rank 0 to rank 1. If every reachable state below the top rank has a plan that raises its
+rank, all can recover. `engine.py` runs this search, and the result is checked independently afterwards.
 
-For each rank, SAT proposes a state that no plan so far helps. If a search from that state finds a plan, the plan is
-added. Otherwise the state is presumably unreachable, and the lemma learner (`ProofSearch`) guesses a lemma that
-excludes it, just as for a counterexample to induction (CTI).
+A `RankProver` keeps asking a SAT solver for a state of its rank that no plan helps yet, and has its `explorer` search
+for a plan from there. If none is found, the solver has presumably made up an unreachable state. `RankingSearch` then
+guesses a lemma, an invariant that excludes that state.
+
+Guessing and proving lemmas is inherited from the learner for ordinary invariants, which calls the overridden methods.
+It calls a state to exclude a CTI (counterexample to induction). Its `graph` has the candidate lemmas and what remains
+to be proved of each, and its `samples` are states known to be reachable. A state is an array of bits. A `Literal` is a
+condition on those bits, and `-` negates it.
 """
 
 from __future__ import annotations
@@ -65,8 +71,10 @@ class RankProver(StepProver):
         self.explorer = explorer
         self.plans = list[Plan]()
         self.has_higher_rank = explorer.evaluator_for(self._higher_rank)
+        # `explorer.clause` describes the recovery to prove: its milestones, and the steps that it may use (`benign`).
         self.failure_summary = explorer.clause.milestones[rank].summary
         self._effects = effects
+        # Known plans are tried before any search, provided that all their steps are available here.
         self._earlier_plans = [plan for plan in earlier_plans if explorer.transitions.keys() >= set(plan)]
         # The verdict must mention each user's action or action with a caveat that a plan uses, so plans avoid them.
         self._avoided_actions = {*recovery.custom, *dict(recovery.caveats)} & {
@@ -85,7 +93,11 @@ class RankProver(StepProver):
         support: LemmaSet | None,
         near: Array | None = None,
     ) -> Array | None:
-        """Add plans for the solver's states until none is left, or return a state for which no plan is found."""
+        """Add plans for the solver's states until none is left, or return a state for which no plan is found.
+
+        The arguments go to the base class, which prefers a state like `near`, and notes the lemmas that it has assumed
+        in `support` and `new_premises`.
+        """
         while (state := super().find_cti(lemma, query, new_premises, support, near)) is not None:
             if not self.try_add_plan(state, _SHORT_SEARCH_STATES):
                 # Keep the state for `_prepare_cube_search`, in case its own queries find no other.
@@ -104,6 +116,8 @@ class RankProver(StepProver):
             # Run the plan on the symbolic state, so that it covers every state from which it works.
             plan_fails = -self._effects.after(plan).holds(self._higher_rank)
             self.plans.append(plan)
+            # From now on, ask only for states from which this plan fails. Tell future solvers, the guard and the
+            # current solver.
             self._facts.append(plan_fails)
             self.transition.guard = self._graph.system.circuit.both(self.transition.guard, plan_fails)
             if self.solver:
@@ -122,6 +136,7 @@ class RankProver(StepProver):
         if not unrestricted.clause.unclear:
             return None
         plan = unrestricted.find_plan(state, self.has_higher_rank, _LONG_SEARCH_STATES).plan or ()
+        # Follow that plan up to the first step that the ordinary explorer could not take.
         for number in plan:
             if not self.explorer.transitions[number].guard_evaluator.evaluate_state(state)[0]:
                 return unrestricted.transitions[number].step
@@ -138,6 +153,7 @@ class RankProver(StepProver):
             and self.explorer.find_plan(state, self.has_higher_rank, _SHORT_SEARCH_STATES, self._avoided_actions).plan
         )
         plan = preferred_plan or self.explorer.find_plan(state, self.has_higher_rank, max_states).plan or ()
+        # Try leaving out each step but the last, from back to front.
         for position in reversed(range(len(plan) - 1)):
             shorter_plan = plan[:position] + plan[position + 1 :]
             if self._raises_rank(state, shorter_plan):
@@ -150,19 +166,20 @@ class RankingSearch(ProofSearch):
 
     def prove_ranks(self, rank_provers: Sequence[RankProver]) -> Iterator[None]:
         """Work until every rank has enough plans. Raise `NoPlan`, or whatever `prove_goals` raises."""
-        # This lemma forbids nothing. It only carries one open proof obligation for each rank.
+        # The learner works until every lemma is proved for all steps on its to-do list. So give it a dummy lemma that
+        # forbids nothing, and put the rank provers on that list.
         goal = Lemma(self.system, [FALSE], name="every rung is climbed")
         self.graph.add(goal)
         self.graph.goals[goal] = None
-        # The learner keeps each lemma's open obligations with a price, where 0 means that none is postponed.
+        # The 0 says that the work on this prover has not been postponed.
         self.graph.candidates[goal] = dict.fromkeys(rank_provers, 0)
         yield from self.prove_goals()
 
     def _block_cti(self, prover: StepProver, lemma: Lemma, query: Literal, new_premises: set[Lemma]) -> int:
-        """Before guessing a lemma, give a plan to any reachable sample that lacks one, since no lemma can exclude
-        it.
+        """Deal with a state that stands in the way of the proof, by a new plan or else by a guessed lemma.
 
-        As in the base class, the result is 0 after progress, or else the price of a guess that is postponed.
+        No true lemma can exclude a reachable state, so any sample without a plan must get one first. As in the base
+        class, return 0 after progress, or else the cost of a guess that was postponed.
         """
         if isinstance(prover, RankProver) and (sample := self._find_sample_without_plan(prover)):
             if not prover.try_add_plan(sample.bits, _LONG_SEARCH_STATES):
@@ -179,29 +196,32 @@ class RankingSearch(ProofSearch):
     def _prepare_cube_search(
         self, prover: StepProver, lemma: Lemma, query: Literal, new_premises: set[Lemma]
     ) -> CubeSearch:
-        """Vary the states without a plan at random, with and without the other lemmas, for the learner to generalise.
+        """Collect examples of states without a plan, from which the learner guesses a lemma.
 
-        A variation from which a random run reaches a higher rank is left out, since it needs a plan and not a lemma.
-
-        The `CubeSearch` then looks for a conjunction that is true in many of these states and in no reachable sample.
+        The `CubeSearch` looks for a conjunction of simple tests (`_atoms`) that is true in many examples and in no
+        reachable sample. Its negation is the lemma.
         """
         if not isinstance(prover, RankProver):
             return super()._prepare_cube_search(prover, lemma, query, new_premises)
         system = self.system
         graph = self.graph
         cti_sets = []
+        # Ask for states that resemble different samples, so that they share little but the reason for being stuck.
         references = self.pick_reference_samples(prover.transition.guard_evaluator)[:_SOLVER_STATES_PER_GUESS]
         answers = (prover.find_cti(lemma, query, new_premises, {}, sample.bits) for sample in references)
         ctis = [cti for cti in answers if cti is not None] or [prover.dead_end]
+        # Assume the lemmas that add no costly proof, and those that the solver has already had to assume.
         premises = [
             -violation
             for candidate in graph.candidates
             if graph.is_free_to_use(candidate) or candidate in new_premises
             for violation in candidate.violations
         ]
+        # Get more examples by changing variables at random, once within those lemmas and once without them.
         for constraints in [*system.proved_facts, *premises], []:
             variations = vary_ctis(system, ctis, [prover.transition.guard, *constraints])
-            # Each variation has one bit position (lane) in the table. The first lanes are the solver's own states.
+            # Drop each variation from which a random run reaches a higher rank, since it needs a plan and not a lemma.
+            # A lane is a variation's index in the table. The first lanes are the solver's own states, and always stay.
             unfinished_lanes = prover.explorer.run_randomly(variations, prover.has_higher_rank)[0]
             stuck_lanes = {*range(CTIS_PER_GUESS), *true_lanes(unfinished_lanes).tolist()}
             cti_sets.append(pack_states([extract_lane(variations, lane) for lane in sorted(stuck_lanes)]))

@@ -1,8 +1,17 @@
-"""Words the results of one group of topics, for both the terminal report and the HTML report of `assess`.
+"""Words the answer of `tidegauge assess` to "can these topics lose data?", for the terminal and HTML reports.
 
-A group has a cell (a verdict with its evidence) for each failure scenario: in `_released` for Kafka as released, and in
-`cells` with the known bugs fixed. A cell has a counterexample in `answer._loss`, and `fix.answer` if stricter settings
-prevent that loss. ELR is eligible leader replicas (KIP-966).
+Topics are assessed in groups, against failure scenarios such as a power loss. The result for one scenario is a `Cell`.
+Its `answer` has the verdict, the method that found it, and any run that loses data (`_loss`). Its `fix` is the outcome
+of trying stricter settings, and has an `answer` only if some were safe. A cell thus becomes a row such as "CAN LOSE
+DATA (search, 6 steps)", with advice such as "fix in the model: acks=all".
+
+`sections` arranges a group's rows in three parts, which tell Kafka's bugs apart from weak settings:
+
+    _released_rows   Kafka with its known bugs, from `result._released`
+    _bug_rows        each bug alone, in scenarios that are otherwise safe, from `result.bugs`
+    _fixed_rows      Kafka without those bugs, from `result.cells`
+
+ELR is Kafka's optional feature of eligible leader replicas (KIP-966). Some bugs occur only while it is on.
 """
 
 from __future__ import annotations
@@ -68,6 +77,7 @@ def finding_text(found: InterimResult) -> str:
 
 
 def cost_text(result: GroupResult, row: Row) -> str:
+    """Return the drawbacks of the settings that the row recommends, or an empty string."""
     cost_by_setting = costs(result.group.settings, row.changes)
     return f"cost: {'; '.join(cost_by_setting.values())}" if cost_by_setting else ""
 
@@ -77,7 +87,8 @@ def assumptions(release: Release, cell: Cell, answer: Answer | None = None) -> d
     answer = answer or cell.answer
     if answer.verdict is not Verdict.HOLDS:
         return None
-    # Features are the switches that select the model's rules. Only with ELR does a restart do more than leave the ISR.
+    # Read from the checked model's switches whether ELR was on. Without ELR, a restarted broker just leaves the in-sync
+    # replicas.
     features = answer.spec.all_features()
     has_elr = features["restart"] != "leaves-isr"
     return {
@@ -129,6 +140,7 @@ def _safe_rows(cells: tuple[Cell, ...], prefix: str = "", advice: str = "") -> I
 
 def _released_rows(result: GroupResult) -> Iterator[Row]:
     cells = result._released
+    # Every scenario includes elections. If they alone lose data, one row stands for all.
     if election_loss := next((cell for cell in cells if cell._by_elections), None):
         yield Row("every scenario, by elections alone", election_loss)
         return
@@ -149,6 +161,7 @@ def _bug_rows(result: GroupResult) -> Iterator[Row]:
 
 
 def _protection_text(result: BugResult, cell: Cell) -> str:
+    """Say which setting, if any, avoids a bug in a scenario that was not shown to be safe."""
     if result.bug.needs_elr:
         return "; ".join(filter(None, (cell.answer.reason, _DISABLE_ELR_ADVICE)))
     if cell.fix and cell.fix.answer:
@@ -162,6 +175,7 @@ def _bug_notes(result: GroupResult) -> Iterator[str]:
     """List the modelled bugs that were not checked, grouped by the reason."""
     names: dict[str, list[str]] = {}
     for bug_result in result.bugs:
+        # `TRIGGERS` has the bugs that the model can reproduce. Only a bug that was skipped has a `reason`.
         if bug_result.reason and bug_result.bug in TRIGGERS:
             names.setdefault(bug_result.reason, []).append(
                 bug_result.bug.name + (" (only with ELR)" if bug_result.bug.needs_elr else "")
@@ -174,6 +188,7 @@ def _fixed_rows(release: Release, result: GroupResult) -> Iterator[Row]:
     rows_by_advice: dict[str, list[Row]] = {}
     for cell in (cell for cell in result.cells if cell.answer.verdict is not Verdict.HOLDS):
         advice = _fix_text(cell.fix) if cell.fix else cell.answer.reason
+        # This loss comes from dropping a failed disk, which the operator could replace instead.
         if cell.scenario.name == DROPPED_DIRECTORY.name and cell.answer._loss:
             advice = "; ".join(filter(None, (advice, _replacement_text(result))))
         rows_by_advice.setdefault(advice, []).append(Row(add_scenario_bounds(cell.scenario.title, cell), cell, advice))
@@ -198,6 +213,7 @@ def _replacement_text(result: GroupResult) -> str:
 
 
 def _fix_text(fix: Fix, label: str = "fix in the model") -> str:
+    """Describe the search for safe settings. It `is_conclusive` if all that it rejected were shown to lose data."""
     if fix.answer is None:
         return "no stricter setting prevents it" if fix.is_conclusive else "the search for a fix was inconclusive"
     caveat = "" if fix.is_conclusive else "; a smaller change may do"

@@ -1,11 +1,16 @@
-"""Diagnoses one partition of a stopped cluster: what its logs hold, who can be elected, and what each leader loses.
+"""Tells an operator whether restarting a stopped Kafka cluster would lose records of a partition.
 
-`diagnose` calls `Examiner.diagnosis` for each partition. The result lists judgements (findings), of which those with
-the weight `REMARK` are harmless. A `Leading` is the result of electing one broker. It `loses` if committed records go,
-and its `unconfirmed` offsets are missing records above the high watermark, which may have been acknowledged.
+Suppose that offsets 0 to 9 are committed, but a power cut has left broker 2 with only 0 to 6. The diagnosis then says
+that electing broker 2 loses offsets 7 to 9, which orders of starting the brokers would elect it, and which folders to
+back up first.
 
-`Located` has the replicas found on disk, their `spare` folders that Kafka will not use, and unfinished `_moves` between
-a broker's disks. A leftover ELR is a set of eligible leader replicas that remains after the feature was turned off.
+`Examiner.diagnosis` is called for each partition. It reads the replicas' folders, works out what each broker would lose
+as leader (`_add_log_findings`), and predicts whom the controller would elect (`_add_elections`). Each `_judge` or
+`_find` function looks for one sort of problem, and describes it in `Judgement` objects, which the report prints.
+
+The `Inventory` indexes the log directories that the user gave, and its `cluster` is the content of the metadata log.
+There, a `Registration` is the controller's record of a partition: its replicas, its leader, the in-sync replicas (ISR),
+and those that have left the ISR but may still be elected (ELR). `Question` holds the user's options.
 """
 
 from __future__ import annotations
@@ -48,6 +53,7 @@ class Examiner:
         self._broker_history: dict[frozenset[int], tuple[BrokerChange, ...]] = {}
 
     def diagnosis(self, name: str) -> Diagnosis:
+        """Diagnose a partition such as `orders-0`. An unreadable file makes the result inconclusive."""
         topic, number = parsed(name) or (name, 0)
         history = self._cluster.changes(topic, number)
         try:
@@ -56,7 +62,9 @@ class Examiner:
             diagnosis = self._diagnose_replicas(name, history, located, cleanup)
             if not (diagnosis.partition and any(move.lost for move in located._moves)):
                 return diagnosis
-            # An unfinished move would lose records, so also diagnose the partition as if the moves were finished.
+            # A broker was moving the log between its disks, and will start with the incomplete `future` copy in place
+            # of the `current` log. Diagnose again as if the operator had first completed that copy, where this is
+            # advisable.
             copies = tuple(
                 describe_copy(name, move.current, move.future) for move in located._moves if move.should_finish
             )
@@ -80,6 +88,8 @@ class Examiner:
         settings = self._topic_settings(topic)
         partition = compared(topic, number, located.replicas, cleanup)
         replaced_logs = [move.current for move in located._moves]
+        # Look for records that survive only where Kafka will not read them: in stray (`spare`) folders, which it does
+        # not use, or after a damaged part of a file.
         strays = tuple(_find_records_only_in_strays(located, cleanup)) if registration else ()
         behind_damage = tuple(_find_records_behind_damage(partition, replaced_logs))
         if reason := _explain_if_incomparable(located.replicas):
@@ -92,6 +102,7 @@ class Examiner:
         diagnosis = self._add_log_findings(diagnosis, partition, registration, replaced_logs)
         if registration:
             diagnosis = self._add_elections(diagnosis, registration, settings.rules)
+        # The weight is the severity, and mere remarks call for no backup.
         if diagnosis.weight is Weight.REMARK:
             return diagnosis
         folders = (partition.replicas[broker].folder for broker in committed.backup_brokers(partition, diagnosis.spans))
@@ -108,6 +119,7 @@ class Examiner:
     def _read_replicas(
         self, name: str, registration: Registration | None, settings: TopicSettings
     ) -> tuple[Located, Cleanup]:
+        """Read the logs, and say whether compaction or tiered storage may have removed records on purpose."""
         if registration is None:  # inconclusive in any case, so gaps are not counted as losses
             cleanup = Cleanup(compacted=True, tiered=True)
         else:
@@ -133,17 +145,24 @@ class Examiner:
         registration: Registration | None,
         replaced_logs: Sequence[Replica],
     ) -> Diagnosis:
+        """Add the faults in the logs, and for each broker a `Leading`, which says what is lost if it becomes leader.
+
+        `replaced_logs` are about to be replaced by a copy on another disk, but still show what was committed.
+        """
         acknowledged = self._question.acknowledged.get(diagnosis.name, ())
-        end = max([committed_end(partition, acknowledged), *(replica.high_watermark or 0 for replica in replaced_logs)])
+        committed_end_offset = max(
+            [committed_end(partition, acknowledged), *(replica.high_watermark or 0 for replica in replaced_logs)]
+        )
         # A span is one version of a range of records, with the brokers that hold it.
         spans = (
-            tuple(spans_with_deleted_logs(partition, replaced_logs, end))
+            tuple(spans_with_deleted_logs(partition, replaced_logs, committed_end_offset))
             if replaced_logs
-            else committed.spans_of(partition, end)
+            else committed.spans_of(partition, committed_end_offset)
         )
         acknowledged = [
             offset for offset in acknowledged if not any(replica.holds(offset, offset + 1) for replica in replaced_logs)
         ]
+        # Records above the saved high watermark may have been acknowledged too, since that file is some seconds old.
         unconfirmed_spans = committed.unconfirmed(partition, spans)
         truncation_offsets = kept_by_leader(partition, self._question.policy)
 
@@ -152,8 +171,8 @@ class Examiner:
             unconfirmed = committed.ranges_of(span for span in unconfirmed_spans if broker not in span.holders)
             return Leading(
                 broker,
-                lost_ranges[0][0] if lost_ranges else end,
-                end,
+                lost_ranges[0][0] if lost_ranges else committed_end_offset,
+                committed_end_offset,
                 truncation_offsets[broker],
                 lost_ranges,
                 unconfirmed,
@@ -184,13 +203,15 @@ class Examiner:
         )
         clean = {election.leader: self._inventory.brokers[election.leader].is_clean for election in diagnosis.leading}
         clean |= dict.fromkeys(diagnosis.offline, False)
-        # A member of a leftover ELR can be back before the session of the last in-sync replica has expired.
+        # An ELR can remain after the feature was turned off. Its members count as running, since they can be back
+        # before the session of the last in-sync replica has expired.
         early_starters = (
             registration.elr
             if len(registration.isr) == 1 and registration.leader in unfenced and not possible_rules[0].elr
             else ()
         )
         stopped_state = situation(registration, (*unfenced, *early_starters), clean, diagnosis.offline)
+        # `starts` says who is elected for each set of brokers that the operator may start.
         try:
             (rules, starts), *alternatives = (
                 (candidate, named_starts(registration.replicas, stopped_state, candidate))
@@ -216,6 +237,7 @@ class Examiner:
         return _add_judgements(diagnosis, *self._find_election_doubts(diagnosis, registration))
 
     def _find_election_doubts(self, diagnosis: Diagnosis, registration: Registration) -> Iterator[Judgement]:
+        """Yield the reasons why the predicted elections may give no leader, be wrong, or lose more than is known."""
         if leftover := _judge_leftover_elr(diagnosis, registration):
             yield leftover
         elif len(diagnosis.leading) == len(registration.replicas) and not diagnosis.leaders(diagnosis.starts):
@@ -232,14 +254,17 @@ class Examiner:
             yield inconclusive(
                 "No majority of the controllers confirms its assignment, so brokers may drop it as a stray"
             )
+        # The remaining doubts are about who wins, which is irrelevant if every replica has all records.
         if not _leader_matters(diagnosis):
             return
         if self._inventory._is_unconfirmed:
             yield inconclusive("Its replicas differ, and no majority of the controllers confirms the latest metadata")
         if diagnosis.rules and diagnosis.rules.elr and self._cluster.may_be_before_4_1:
             yield inconclusive("Its replicas differ, and Kafka 4.0 with ELR can elect a fenced broker (KAFKA-19522)")
+        # Warn if the loss depends on a setting whose value is unknown.
         if text := outcomes_text(diagnosis):
             yield Judgement(kinds.SETTING, (), detail=text)
+        # Warn of each possible winner that has all committed records, but lacks some that may have been acknowledged.
         for election in diagnosis.leaders(
             [*diagnosis.starts, *(start for _, starts in diagnosis.alternatives for start in starts)]
         ):
@@ -288,6 +313,7 @@ def _explain_if_incomparable(replicas: Sequence[Replica]) -> str:
 
 
 def _judge_placement(located: Located, registration: Registration | None) -> Iterator[Judgement]:
+    """Yield the problems with where the replicas are: not given, offline, being reassigned, missing or outdated."""
     yield from located.judgements
     if registration is None:
         if located.replicas:
@@ -319,6 +345,7 @@ def _find_records_only_in_strays(located: Located, cleanup: Cleanup) -> Iterator
         return
     for folder in located.spare:
         log = read_log(folder, recover_from=None, cleanup=cleanup)
+        # Find the offset up to which some real replica agrees with the stray log. The rest exists only in the stray.
         covered_end = 0
         for replica in located.replicas:
             divergence = parting(log, replica.log, cleanup)
@@ -341,6 +368,7 @@ def _find_records_behind_damage(partition: Partition, replaced_logs: Sequence[Re
 
 
 def _find_records_only_in_tail(tail: Tail, start: int, replicas: Collection[Replica]) -> Iterator[Judgement]:
+    """Report the batches in the damaged rest of a file that no replica has with the same offsets and epoch."""
     unique_ranges = (
         (batch.base_offset, batch.end_offset)
         # A segment's name starts with its base offset, in 20 digits.

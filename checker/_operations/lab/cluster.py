@@ -1,8 +1,17 @@
-"""Observes a running Kafka cluster for `tidegauge lab`, and acts on it as a producer, a consumer and an operator.
+"""Acts as producer, consumer and operator of a real Kafka cluster, while `tidegauge lab` replays a counterexample on
+it.
 
-The subclasses add the faults of a trace: `Driver` by holding messages, and `Pauser` by signals. Logs and metadata are
-read from the nodes' files, so that a stopped node can be inspected too. Clients send single requests through `wire`.
-What they see is collected in a `History`, from which a violation is judged.
+Suppose that the model says: A acknowledges a record, loses power, and the record is gone. The replay calls `write`, and
+then `crash` with `kept=0`. After each step, `run.py` calls `mark` and `_read_everywhere`. At the end, `recover` lets
+the cluster heal, and `_finish` returns the `History` of what clients saw. A record that was acknowledged but can no
+longer be read confirms the loss.
+
+This base class has what both ways of replaying share. `Driver` adds control over timing by holding back messages, and
+`Pauser` by suspending processes. Many underscored methods here are called only from those and other modules of `lab`.
+
+There is a single partition, and a record is identified by its value. `Nodes` has the Kafka processes with their ports
+and folders, and `wire` sends single Kafka requests to a port. Logs and metadata are read from the nodes' files, so that
+a stopped node can be inspected too.
 """
 
 from __future__ import annotations
@@ -74,8 +83,10 @@ class RunningCluster:
         self._nodes = nodes
         self._controller = nodes.ports[CONTROLLER]
         self._brokers = [node for node in nodes.ports if node != CONTROLLER]
+        # The latest produce request for each value. Its `acknowledged()` is None while the response is outstanding.
         self._writes: dict[str, wire.Write] = {}
         self._producer_ids: dict[str, int] = {}
+        # Notes for the report, on steps that could not be carried out as the model has them.
         self._skipped: list[str] = []
         self._log_starts = dict.fromkeys(self._brokers, 0)
 
@@ -98,12 +109,14 @@ class RunningCluster:
         return self._history
 
     def _record_intervention(self, kind: Kind, what: str) -> None:
+        """Note an action beyond delays, pauses and kills, so that the report can say what the run needed."""
         if (intervention := Intervention(len(self.marks), kind, what)) not in self._interventions:
             self._interventions.append(intervention)
 
     def _note_unforced_step(self, why: str) -> None:
-        """Note that a step was not fully forced. Most messages change nothing that is compared, so it would not
-        show.
+        """Note that Kafka could not be made to take all of a step.
+
+        Comparing the cluster with the model would seldom reveal that, since most messages change no compared value.
         """
         where = f"Step {len(self.marks)}" if self.marks else "The setup"
         if (note := f"{where} was not fully forced: {why}.") not in self._skipped:
@@ -125,6 +138,7 @@ class RunningCluster:
         self._nodes.require_alive()
 
     def _wait(self, what: str, condition: Callable[[], Found | None]) -> Found:
+        """Like `poll`, but for something that must happen: wait longer, and raise `LabError` if it does not."""
         value = self.poll(condition, PATIENCE)
         if value is None:
             raise LabError(f"timed out after {PATIENCE} seconds waiting for {what}")
@@ -173,6 +187,7 @@ class RunningCluster:
 
     def crash(self, broker: int, kept: int | None = None) -> None:
         """SIGKILL. With `kept`, a power loss: unflushed records from that offset on are removed from the segment."""
+        # With flush.messages set, whatever the broker has flushed must survive, even beyond `kept`.
         flushed_offset = self._recovery_point(broker) if FLUSH in self._settings.values else 0
         self._nodes.kill(broker)
         if kept is None:
@@ -217,7 +232,7 @@ class RunningCluster:
         """Fetch the whole log as a consumer would. Return None if the broker does not serve the partition."""
         port = self._nodes.ports[broker]
         fetched = wire.fetch_as_consumer(port, self._log_start(broker)) if self._is_serving(broker) else None
-        # The pair has the records by offset, and the high watermark.
+        # `fetched` has the records by offset, and the high watermark. Fetch again if a record is not below that.
         if fetched and max(fetched[0], default=-1) >= fetched[1]:
             # Partition.readRecords takes the high watermark before the records, and it may advance in between.
             fetched = wire.fetch_as_consumer(port, self._log_start(broker))
@@ -252,6 +267,7 @@ class RunningCluster:
             )
 
         self._history.reads.append(self._wait("all replicas to be in sync", read))
+        # Give outstanding writes time to get their responses, so that late acknowledgements count too.
         self.poll(lambda: all(write.acknowledged() is not None for write in self._writes.values()))
         return tuple(self._history.reads[-1].records.values())
 
@@ -320,7 +336,10 @@ class RunningCluster:
         self._assign(staying if add is None else [*staying, add], "reassignment to")
 
     def _begin_long_reassignment(self, add: int) -> None:
-        """Kafka completes a reassignment once all new replicas are in the ISR. The spare broker never gets there."""
+        """Begin a reassignment that stays open, so that a later step can cancel it.
+
+        Kafka completes it once all new replicas are in sync, so also add a spare broker that never catches up.
+        """
         spare = self._settings._spare
         assert spare is not None
         description = f"reassignment that also adds {name_of(spare)}, a further broker that does not catch up, to"
@@ -360,10 +379,12 @@ class RunningCluster:
         )
 
     def _get_target_replicas(self) -> list[int]:
+        """Return the replicas that the partition will have once any current reassignment is complete."""
         partition = self.partition()
         return [replica for replica in partition.replicas if replica not in partition.removing]
 
     def _delete_records(self, leader: int, offset: int) -> None:
+        """Delete the records below an offset. Read and note them first, so that they are not reported as lost."""
         earlier_read = self._read(leader)
         if earlier_read is None:
             return

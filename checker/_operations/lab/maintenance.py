@@ -1,8 +1,12 @@
-"""Plans an operator's steps for `tidegauge lab`: clean stops, failed disks, settings and cancelled reassignments.
+"""Translates the maintenance steps of a counterexample into operations on real brokers, for `tidegauge lab`.
 
-A step of the model's trace becomes a list of `Driver` calls, which are later made on real brokers. `CannotForce` says
-why a step has no such calls. `position` is the step within its trace: `given` has its arguments, `before` the model's
-state, and `controls` the user's --control options.
+For example, the model's step `stop(replica=A)` becomes two calls: have the controller fence A (regard it as down), and
+then stop A. Nothing runs yet. The calls are later made on a `Driver`, which controls the cluster. If real Kafka cannot
+be made to take a step, `CannotForce` says why.
+
+`plan.py` calls `add_broker_requirements` once, to configure the cluster for the whole trace, and then `operations` for
+the single steps. A `Position` is one step: its `action`, its arguments (`given`), the model's state `before` it, and
+the `earlier` and `later` steps as pairs of action and arguments. In a state, "quorum" is the controller's view.
 """
 
 from __future__ import annotations
@@ -23,6 +27,8 @@ def add_broker_requirements(
 ) -> Settings:
     """Add what the steps need: second disks, a spare broker that keeps a reassignment open, and unannounced stops."""
     actions = {action for action, _ in steps}
+    # To stop a broker that the controller still takes for alive, controlled shutdown must be off. That setting then
+    # applies to the whole run.
     stops_while_unfenced = (
         arguments["replica"] not in state["quorum"]["fenced"]
         for state, (action, arguments) in zip(states, steps, strict=False)
@@ -59,7 +65,7 @@ def operations(position: Position, settings: Settings) -> Operations | None:
                 raise CannotForce("lab fails only one directory of a broker")
             return [partial(Driver._fail_directory, broker=position.broker("replica"))]
         case "drop_directory":
-            # That control replaces the failed disk instead of dropping it.
+            # With `--control failed-directory=replaced`, the user asks what happens if the disk is replaced instead.
             is_replaced = FAILED_DIRECTORY in position.controls
             return [
                 partial(Driver._remove_failed_directory, broker=position.broker("replica"), is_replaced=is_replaced)
@@ -73,6 +79,7 @@ def operations(position: Position, settings: Settings) -> Operations | None:
 
 def plan_preferred_successor(position: Position) -> Operations:
     """Put the model's next leader first in the assignment, since Kafka elects the first candidate and the model any."""
+    # The order matters only if a third replica is active, besides the leaving leader and its successor.
     if "successor" in position.given and fitting.find_active_replicas(position.before) - {
         position.given["replica"],
         position.given["successor"],
@@ -82,6 +89,7 @@ def plan_preferred_successor(position: Position) -> Operations:
 
 
 def _require_started(position: Position) -> None:
+    """Refuse the step if its broker is still starting: it has registered, and has not been unfenced since."""
     replica_actions = (
         action for action, arguments in position.earlier if arguments.get("replica") == position.given["replica"]
     )
@@ -97,7 +105,9 @@ def is_cancelled(position: Position) -> bool:
 
 
 def _plan_cancellation(position: Position) -> Operations:
-    # `NAMES` has a letter for each broker that lab can start.
+    """Cancel the addition of one replica, which must be the only one that is being added."""
+    # The reassignment is kept open by a spare broker that never catches up. There is no room for it if the trace
+    # already uses all brokers that lab can start (`NAMES`).
     if len(position.before["replicas"]) == len(NAMES):
         raise CannotForce("it needs a further broker to keep the reassignment from completing")
     if position.before["quorum"]["adding"] != [position.given["replica"]]:

@@ -1,10 +1,15 @@
-"""The sets that a model's functions see while they are staged (run once on symbolic values, for all states).
+"""Lets a model use sets, as in `isr.has(leader)` or `isr.add(follower)`, without knowing what they contain.
 
-A set has one Boolean expression, or flag, for each value of its element domain. Values are identified by integer codes.
-For example, `isr.has(leader)` becomes "leader is A and A's flag is set, or leader is B and B's flag is set, …".
+The checker runs a model's function on placeholders, to get formulas that are valid in every state ("staging"). So a set
+is one Boolean formula, or flag, for each value that its type (`_domain`) allows. With the replicas A and B,
+`isr.has(leader)` becomes "leader is A and A's flag is set, or leader is B and B's flag is set". Each value has an
+integer code, and an `index` is a formula for an item's code, which lies between `index.low` and `index.high`.
 
-A computed set may also have stray members, which are outside its domain: `isr.including(leader)` contains none in the
-states without a leader. Strays have flags of their own, and are an error only if the set is assigned to the state.
+`add`, `remove` and `clear` overwrite the flags of a state variable. `including`, `without`, `union` and the like build
+a temporary set. Questions return a `Truth`, which wraps a formula with its structure and source line for reports.
+
+A temporary set may hold a value that its type does not allow, called a stray: `isr.including(leader)` contains none in
+the states without a leader. Strays get extra flags, and are an error only if the set is assigned to the state.
 """
 
 from __future__ import annotations
@@ -68,10 +73,12 @@ class SetValue(Composite):
         # `lift_key` gives the expression for the item's code.
         index = lift_key(item, element)
         if _is_never_in(index, element) and not stray_members(self) and not isinstance(item, Stray):
-            # The result is a placeholder. Staging refuses the model only if something depends on it.
+            # The item can never be a member, which looks like a mistake. Return a dummy value that carries the error
+            # message, so that the model is refused only if something depends on that value.
             obligation = Reliance(index, element, "the argument of has()", here(), "Pass a value of the set's domain")
             return Truth(Formula(Shape.ATOM, read_nothing(obligation, Bool()), place=here()))
         matches = (ex.conjunction((self._has_code(index, code), flag)) for code, flag in self._flags())
+        # For a known item, such as replica A, the answer is simply that item's flag.
         if index.is_constant and type(item) is Member:  # as in most calls
             matches = (flag for code, flag in self._flags() if code == index.value)
         return Truth(Formula(Shape.ATOM, ex.disjunction(matches), place=here()))
@@ -80,11 +87,13 @@ class SetValue(Composite):
         """The set with one more member. That may be outside the domain, as long as the set is not assigned."""
         index = self._element_of(item)
         flags = dict(self._including(index)._flags()) | stray_members(self)
+        # Add a flag for each value outside the domain that the item may have.
         for code, flag in strays_of(index, self._domain.element).items():
             flags[code] = ex.disjunction((flags.get(code, ex.FALSE), flag))
         return _make_set(self._domain, flags)
 
     def _including(self, index: Expr) -> SetValue:
+        """Set the item's flag if it has one. Unlike `including`, this never adds a stray."""
         return self._map_flags(lambda code, flag: ex.disjunction((flag, self._has_code(index, code))))
 
     def without(self, item: object) -> SetValue:
@@ -123,18 +132,19 @@ class SetValue(Composite):
         """Finish `|=`, `&=` or `-=`. A set in the state changes in place, and a computed set behaves like a
         frozenset.
         """
-        # Only a set that is stored in the state has addresses.
+        # A temporary set has no position in the state, so there is nothing to overwrite.
         if not self._source._addresses(self._base):
             return result
-        # The draft records the function's effects. `_augmented` has the flags that only such an operator has changed,
-        # which even a property may do.
+        # The draft records which parts of the state the running function has `assigned`. A property must not assign
+        # any, but may use these operators. So `_augmented` lists the flags that nothing else has changed.
         draft = draft_of("a set")
         assigned_before = draft.assigned.keys() - draft._augmented
         self._assign(self._domain, 0, result)
         draft._augmented = draft.assigned.keys() - assigned_before
         self._is_updated = True
-        # Through a local name, the change may be unintended. So the user's line, two frames up, gets a warning, unless
-        # the same statement stores the set back into the state, as `state.a |= b` does.
+        # `s = state.a; s |= b` changes the state, perhaps by accident. So note the user's line, two frames up, for a
+        # warning. Also note the statement's place in the bytecode: there is no warning if the same statement stores the
+        # set back, as `state.a |= b` does.
         frame = sys._getframe(2)
         draft._in_place.append(here())
         draft._awaited_store = find_statement_offsets(frame.f_code, frame.f_lasti)
@@ -158,7 +168,7 @@ class SetValue(Composite):
 
     def add(self, item: object) -> None:
         element = self._domain.element
-        # The state has no flag for a stray, so interval analysis must show that the item is in the domain.
+        # The state has no flag for a stray. `rely_on` asks for a later check that the item's possible values all fit.
         self._source.rely_on(lift_key(item, element), element, "the added member")
         self._assign(self._domain, 0, self._including(self._element_of(item)))
 
@@ -203,6 +213,7 @@ class SetValue(Composite):
         """
         variable_name = next(iter(inspect.signature(holds).parameters), "")
         parts = []
+        # Each part is "x is a member implies holds(x)" for `all`, and "x is a member and holds(x)" for `any`.
         for code, flag in self._flags():
             body = as_truth(holds(self._member(code)))
             guard = ex.negate(flag) if shape is Shape.ALL else flag
@@ -249,6 +260,7 @@ def combine_sets(domain: Set, left_set: object, right_set: object, combine: Call
     """Combine two sets flag by flag, including their strays."""
     sides = []
     for operand in (left_set, right_set):
+        # Get the operand's flags, converting it first unless it is a set of this very type.
         flags = (
             load(operand)
             if isinstance(operand, SetValue) and operand._domain == domain

@@ -1,11 +1,21 @@
-"""Tracks the model errors of one step while it is staged, so that the rest of the step cannot hide them.
+"""Keeps the later lines of a model's action from hiding an error that an earlier line has made.
 
-The search notices an error as a cell (a scalar of the state, or leaf) that is outside its domain after an enabled step.
-That alone would miss some. For example, a step may append to a full log, read the lost element, and truncate the log,
-which brings the length back into range. Or a later `require` may disable the step because of the wrong value.
+A search notices an error only when a variable is out of range after a step. With `x` declared as 0 to 3, it would miss
+this one from the state x = 3:
 
-Each error is a `Clash`, which has the condition under which it occurs. `Draft` reports errors and reads to `Faults`,
-and `updates` builds the errors that matter into the step.
+    state.x += 1
+    state.flag = state.x > 3  # uses the impossible value 4
+    state.x = 0  # back in range
+
+A later `require` could hide it too, by disabling the step because of the wrong value.
+
+An action is run once on placeholders, to turn it into formulas. Meanwhile, `Faults.add` is told of each possible error,
+as a `Clash` whose formula `occurs` says in which states it happens. `read` and `read_overflow` are told when a wrong
+value is used. Each `require` asks `failed` for the states that it must not disable. At the end, `updates.py` asks `of`
+for the errors that need an explicit test.
+
+A `leaf` is the number of one scalar variable. `known` has the ranges of values that the step's `require` conditions
+(its guard) imply. They rule errors out: after `require(state.x < 3)`, the example needs no test.
 """
 
 from __future__ import annotations
@@ -34,20 +44,26 @@ class Faults:
         self.reported: dict[int, list[Clash]] = {}
         # The wrong values that the step has not read yet.
         self.unread: dict[int, list[Clash]] = {}
+        # The appends to a sequence that may be full.
         self.overflows: list[tuple[int, Clash]] = []
         # Whether a `require` follows a possible error. The step is then enabled wherever that error occurs.
         self.widens_guard = False
+        # The out-of-range values and overflows that the step has used.
         self._outside: dict[int, list[Clash]] = {}  # need reporting only if the leaf returns to its domain
-        # The conditions under which the step has gone wrong, before and after interval analysis has filtered them.
+        # The conditions under which the step has gone wrong. `failed` moves each from the first list to the second,
+        # unless the known ranges rule it out.
         self._suspected: list[Expr] = []
         self._failures: list[Expr] = []
 
     def add(self, leaf: int, clash: Clash) -> None:
+        """Record a possible error at the model's current line."""
         if clash.occurs is ex.FALSE:
             return
         clash = replace(clash, _place=here())
+        # These two leave no value out of range, so the search would never notice them by itself.
         if clash._effect in (Effect.STOPS, Effect.CHANGES):
             self.reported.setdefault(leaf, []).append(clash)
+        # An exception derails the step at once. The other errors do so only when their result is used.
         if clash._effect is Effect.STOPS:
             self._suspected.append(clash.occurs)
         elif clash._effect is Effect.OVERFLOWS:
@@ -69,6 +85,7 @@ class Faults:
 
     def _note_wrong_value_used(self, leaf: int, clash: Clash) -> None:
         self._suspected.append(clash.occurs)
+        # `add` has already put an error of the kind `CHANGES` into `reported`.
         if clash._effect is not Effect.CHANGES:
             self._outside.setdefault(leaf, []).append(clash)
 
@@ -88,6 +105,7 @@ class Faults:
         errors = [clash for clash in self.reported.get(leaf, ()) if self.is_possible(clash, known)]
         known = self.trusted(known)
         for clash in self._outside.get(leaf, ()):
+            # Consider only the states in which the error occurs, if there are any.
             if (
                 may_hold(clash.occurs, known)
                 and (narrowed_ranges := assuming(known, [(clash.occurs, True)])) is not None
@@ -102,7 +120,7 @@ class Faults:
         return clash.is_possible(self.trusted(known))
 
     def trusted(self, known: Known) -> Known:
-        """Drop the ranges that the guard implies if the step may be enabled only because it has failed."""
+        """Return the ranges that are safe to assume: none, if an error can make the step run despite a false guard."""
         return {} if self.widens_guard else known
 
 
@@ -112,6 +130,7 @@ def may_hold(condition: Expr, known: Known, depth: int = 3) -> bool:
     narrowed_ranges = None if condition is ex.FALSE else assuming(known, [(condition, True)])
     if narrowed_ranges is None or depth == 0:
         return narrowed_ranges is not None
+    # "Not (a and b)" can hold only if "not a" or "not b" can.
     if condition.op is Op.NOT and condition.args[0].op is Op.AND:
         return any(may_hold(ex.negate(part), narrowed_ranges, depth - 1) for part in condition.args[0].args)
     if condition.op in (Op.AND, Op.OR):
@@ -121,7 +140,7 @@ def may_hold(condition: Expr, known: Known, depth: int = 3) -> bool:
     atom = condition.args[0] if condition.op is Op.NOT else condition
     if atom.op not in (Op.LESS, Op.EQUAL):
         return True
-    # `span` also bounds a side by its operands, which may leave it no possible value.
+    # `span` computes the lowest and highest value of each side of the comparison. An empty range is a contradiction.
     for arg in atom.args:
         low, high = span(arg, narrowed_ranges)
         if low > high:

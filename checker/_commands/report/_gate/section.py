@@ -1,7 +1,12 @@
-"""One spec's section in the text report of a gate (the CI check of specs).
+"""Prints one spec's part of the CI log of `tidegauge gate`, which compares each spec's results with what it expects.
 
-A team reads it in a CI log, so it has the layout of `check`: what has failed, then a line for each verdict, the
-labelled caveats, and the next step.
+Suppose that a spec expects Durability and Agreement to hold, and an edit breaks Durability. The section has the spec's
+name, that failure with its file and line, and the counterexample. Then come Agreement's verdict, if it was decided, and
+the command that explains the saved counterexample.
+
+The `Entry` has the content. Its `judged.outcome` is the raw result of the check, if there is one, and `judged.findings`
+are the gate's statements about that result. `items` are those statements that need attention, failures before warnings.
+`is_shown_in_full` is false for the specs that come with tidegauge, which are too many to list what went well.
 """
 
 from __future__ import annotations
@@ -34,7 +39,8 @@ def format_section(entry: Entry, stored: Mapping[str, Path], width: int) -> Iter
     next_step: list[Line] = []
     yield from (BLANK, *wrapped(entry.name, width, Style.HEADING))
     if outcome and outcome.verdict is Verdict.INCONCLUSIVE:
-        # The search and each open property have a finding with the same reason, which is given once in their place.
+        # The search and each undecided property would all repeat why the check gave up. Say it once, and skip their
+        # items below.
         open_names = [invariant.name for invariant in outcome.invariants if invariant.verdict is Verdict.INCONCLUSIVE]
         summarised_names = ["search", *open_names]
         yield from wrapped(f"inconclusive: {explain_inconclusive(outcome)}", width, Style.WARNING, "  ")
@@ -46,32 +52,39 @@ def format_section(entry: Entry, stored: Mapping[str, Path], width: int) -> Iter
     for label, finding, place, is_warning in entry.items:
         if finding.is_inconclusive and finding.name in summarised_names:
             continue
+        # `CHANGED` says that the user's code changes what an action does.
         if finding.kind is Kind.CHANGED and entry.is_shown_in_full:
-            continue  # It has a row among the caveats.
+            continue  # `_format_expected_results` prints that.
         yield from wrapped(f"{label}: {finding.sentence}", width, Style.WARNING if is_warning else Style.BAD, "  ")
         yield line(place, Style.FAINT, "    ")
         if finding.kind is Kind.ERROR and (quotation := quote_source(finding.place)):
             yield line(quotation, margin="  ")  # Wrapped code would read as part of the message.
     for trace in entry.traces:
         yield from (BLANK, *entry.lines(trace, width))
+    # Name the properties that were left open because the check stopped at a counterexample.
     yield from wrapped(entry.undecided, width, Style.FAINT)
     if spec and outcome and entry.is_shown_in_full:
         yield from _format_expected_results(entry, spec, outcome, width)
     yield from next_step
+    # End with a `tidegauge explain` command for each saved counterexample.
     if stored and spec:
         yield from (BLANK, *(line(f"  {explaining(spec, path)}") for path in stored.values()))
 
 
 def _format_expected_results(entry: Entry, spec: Spec, outcome: Outcome, width: int) -> Iterator[Line]:
-    """Yield the verdicts that are as expected, and the caveats that the gate has not already listed as findings."""
-    findings = outcome._findings(spec)
+    """Yield the verdicts that are as expected, followed by labelled rows that say how far they can be relied on."""
+    qualifications = outcome._findings(spec)
     if verdicts := entry.select_expected_verdicts(outcome):
         yield from (BLANK, *verdict_lines(spec, replace(outcome, invariants=verdicts), width))
     rows = []
+    # Say under which conditions the invariants hold. A kind of caveat that has a `notice` is left out, since the gate
+    # lists it as an item of its own.
     if any(invariant.verdict is Verdict.HOLDS for invariant in outcome.invariants):
-        caveats = findings.caveats(*(kind for kind in CaveatKind if not kind.notice))
+        caveats = qualifications.caveats(*(kind for kind in CaveatKind if not kind.notice))
         rows = [*format_conditions(spec, outcome, Findings(tuple(caveats)), width, without=("bounds",))]
-    rows += labelled(findings.subject, findings.intended, width)
+    # List what the user's code does on purpose: the restrictions that the spec declares, and changed effects.
+    rows += labelled(qualifications.subject, qualifications.intended, width)
+    # Add what the verdict on recovery assumes.
     rows += format_provisos(outcome, width)
     for finding in entry.judged.findings:
         if finding.name == "proof" and finding.passed:

@@ -1,19 +1,21 @@
-"""Refutes quantified formulas with z3's quantifier-free solver for linear integers and uninterpreted functions.
+"""Proves claims about logs of any length with z3, without ever giving z3 a quantifier.
 
-`goals.py` asks the questions. Each is a step's guard with the negation of a goal, so to refute the question is to prove
-the goal. `Solver.refutes` loops:
+To prove that a step keeps an invariant, `goals.py` asks whether the step can run and break it. Refuting that question
+proves the invariant. Suppose that a premise is "for all i, log[i] <= epoch", and the question is "log[k] > epoch". z3
+sees the premise only as a Boolean variable P, so it finds a solution (a model). After adding the instance "P implies
+log[k] <= epoch", z3 answers `unsat`.
 
-1. Ask z3. If the answer is `unsat`, the question is refuted.
-2. Otherwise, find instances of the quantifiers that z3's model violates (`instances.py`), and assert them.
+`Solver.refutes` repeats this: it asks z3, lets an `InstanceChooser` pick instances that the solution violates, and adds
+them. Only valid facts are added, so a poor choice can lose a proof but never make a false one. `SolverContext` converts
+formulas to z3's terms, through its C interface, which is several times faster than its Python classes.
 
-z3 sees each binder as an opaque constant. That covers quantifiers (`ALL`), counts, and folds, which pick an index such
-as the first with some property. Beside the caller's formulas, z3 gets only valid axioms about binders, so `unsat` is
-sound whichever instances are picked. z3 is called through its C interface, which is several times faster than its
-Python classes.
+A `Formula` is a tree, whose nodes have a `kind` and `args`. A `CELL` reads a state variable, as in `log[k]`, and a
+`BOUND` is an unknown size such as `log_size`. A binder is a node that ranges over an index, and z3 sees each binder as
+a mere variable. Kinds are ordered:
 
-A formula's kinds are ordered: plain operations are below `ALL`, and the other binders above it. A `CELL` reads an
-unknown function, such as a log at an offset, and a `BOUND` is an unknown bound such as `log_size`. `binder_depth`
-counts nested binders.
+    kind < ALL    no binder
+    kind is ALL   "for all i"
+    kind > ALL    a binder that gives a number: a count, or a fold such as "the first i at which …"
 """
 
 from __future__ import annotations
@@ -139,13 +141,14 @@ def _ranges_of_cells(in_domains: Formula) -> dict[object, list[Formula]]:
             reads = (node for node in f.walk([part]) if node.kind is CELL)
             # The read with the most arguments is the one that is constrained. Another may be the length in the limit.
             read = max(reads, key=lambda node: len(node.args))
+            # `binder_depth` counts the nested quantifiers. There must be one for each index of the read.
             if len(read.args) == part.binder_depth:
                 ranges[read.value].append(part)
     return ranges
 
 
 class Solver:
-    """Refutes one question after another. `hypothesis` and `in_domains` are assumed in every question."""
+    """Refutes one question after another, assuming `hypothesis` and that all variables are in range (`in_domains`)."""
 
     def __init__(self, context: SolverContext, hypothesis: Formula, in_domains: Formula) -> None:
         self._context = context
@@ -154,16 +157,18 @@ class Solver:
         # The arguments are pairs of a name and a value. Solver 2 is z3's older one for arithmetic, based on simplex.
         self._z3.set("random_seed", context.seed, "arith.solver", 2, "rlimit", MAX_RESOURCE_UNITS)
         self._z3.set("ctrl_c", False)  # z3 would swallow it. Python gets it after the call, which `rlimit` bounds
+        # The parts of the hypothesis that contain no binder.
         self._ground_hypothesis = f.and_(
             *(conjunct for conjunct in f.conjuncts(hypothesis) if not conjunct.binder_depth)
         )
-        # What `_assert_axioms` has visited, with its polarity, and the terms whose values z3 chooses. Both are ordered
-        # sets, so that what a question has added can be removed from their ends.
+        # The formulas that `_assert_axioms` has visited, each with its `is_positive`, and the terms whose values z3
+        # chooses. Both are ordered sets, so that what a question has added can be removed from their ends.
         self._visited: dict[tuple[Formula, bool], None] = {}
         self._unknowns: dict[Formula, None] = {}
         self._ranges = _ranges_of_cells(in_domains)
         #: The quantifier instances and set-size comparisons of the latest question.
         self.asserted_facts: dict[ValidFact, None] = {}
+        # For each quantifier, the indices at which the current question has instances of it.
         self._instantiated_at: dict[Formula, list[Formula]] = defaultdict(list)
         self._assert(f.and_(hypothesis, in_domains))
 
@@ -173,10 +178,11 @@ class Solver:
         self._assert_axioms(formula, True)
 
     def _assert_axioms(self, formula: Formula, is_positive: bool) -> None:
-        """Assert the axioms of what is new in a formula, which occurs negated unless `is_positive`.
+        """Tell z3 the basic facts about the parts of a formula that it sees only as variables.
 
-        Only a negated quantifier needs a witness, which is an index at which its body is false. A missing axiom can
-        lose a proof, but cannot make a wrong proof.
+        A size is at least its minimum, a state variable is in range, and a count or fold meets its definition. A false
+        "for all" has an index at which it fails (a witness). That is needed only under a negation, where `is_positive`
+        is false. A missing fact can lose a proof, but cannot make a wrong one.
         """
         if (formula, is_positive) in self._visited:
             return
@@ -223,6 +229,7 @@ class Solver:
         instances_left = MAX_INSTANCES
         with self._question_scope(question, selected_premises):
             self._prepare_search(further_premises, rounds)
+            # Go on while z3 finds a solution, which may exist only because an instance is missing.
             while (answer := self._check()) == z3.Z3_L_TRUE:
                 rounds -= 1
                 if rounds == 0 or instances_left <= 0:
@@ -236,6 +243,7 @@ class Solver:
                 chooser.collect_relevant(self._ground_hypothesis, distance=2)
                 new_facts = chooser.choose_facts()
                 self._context.work_spent += chooser.evaluation_count
+                # With nothing to add, asking again would not help.
                 if not new_facts:
                     break
                 instances_left -= len(new_facts)

@@ -1,16 +1,20 @@
-"""Checks that a user's edited copy of a shipped state machine has not made a shortcut of the original unsafe.
+"""Checks that a user's edit of a shipped model has not made one of that model's simplifications unsafe.
 
-A shortcut is an action that would break a rule, such as "a sender cannot take a request back", but only in states that
-the original never reaches. An edit may make those states reachable, and the action could then hide a loss. So a verdict
-on a copy needs the premise that they are still unreachable, in the verdict's scope (the bounds that it covers). This is
-trusted code, and there are three outcomes:
+For example, the original forgets a request in flight once it must be outdated. A real sender cannot take a request
+back, but that is harmless as long as the request would be rejected anyway. An edit elsewhere may keep it valid for
+longer. Forgetting it could then hide a loss, and the check would pass wrongly.
 
-    The premise is proved, and the report says nothing.
-    A replayed run breaks the rule. That is a restriction (a `Difference`), which the spec must declare.
-    Neither is found, and the report warns with a `Caveat`.
+A `Shortcut` describes such a case: the `action`, the `rule` that it must keep, and the states from which it would break
+the rule (`breaches`). Those must be unreachable at all the bounds that a verdict covers (its scope). This is trusted
+code, with three outcomes:
 
-A proof for all sizes calls `prove_for_all_sizes` while it still has its lemmas. The plan `FINDINGS` later calls
-`check_shortcuts`, which handles verdicts within bounds, looks for runs, and reports.
+    They are proved unreachable, and the report says nothing.
+    A run reaches one. That gives a `Difference`, which the user must accept under the spec's key `restricts`.
+    Neither is shown, and the report warns with a `Caveat`.
+
+`prove_for_all_sizes` runs right after the invariants were proved for all sizes, to reuse that proof's helper invariants
+(lemmas). `check_shortcuts` runs once the verdicts are in, and handles the rest with a `plan`, which is a list of
+searches and proofs to try.
 """
 
 from __future__ import annotations
@@ -56,6 +60,8 @@ def prove_for_all_sizes(check: MachineCheck, induction: Induction, scope: Scope)
     # If the model or the solver refuses the bounds, nothing is noted, and `check_shortcuts` takes over.
     with suppress(*BOUNDS_ERRORS), check.clock.phase(COMPARING), solver_tuning():
         for shortcut in check.edits.list_shortcuts():
+            # A step that always satisfies `exemption` need not keep the rule. `further_lemma` is a helper invariant
+            # that only this shortcut needs.
             if induction.proves_rule(shortcut.action, shortcut.rule, shortcut.exemption, shortcut.further_lemma):
                 check.base_check.update_notes(
                     safe_shortcuts=(*check.base_check.notes.safe_shortcuts, (shortcut.action, scope.bounds))
@@ -76,6 +82,7 @@ def check_shortcuts(check: Conclusion, plan: Plan) -> None:
 def _judge_shortcut(check: Conclusion, shortcut: Shortcut, plan: Plan) -> Difference | Caveat | None:
     """Return a restriction with its run, a warning, or None if the shortcut is safe in the scope of every verdict."""
     outcome = check.build_outcome()
+    # A verdict without bounds of its own covers those of the spec that the report shows.
     shown_spec = outcome._spec or check.spec
     shown_bounds = Scope.of_any(shown_spec.unbounded, shown_spec).bounds
     # Collect the bounds of each invariant that holds, leaving out temporal properties (`is_about_runs`). Bounds are
@@ -86,16 +93,18 @@ def _judge_shortcut(check: Conclusion, shortcut: Shortcut, plan: Plan) -> Differ
         if result.verdict is Verdict.HOLDS and not result.is_about_runs
     ]
     for bounds in dict.fromkeys(scopes or [shown_bounds]):
+        # Skip what `prove_for_all_sizes` has already noted as safe.
         if (shortcut.action, bounds) in outcome._account.safe_shortcuts:
             continue
         numbers = {name: value for name, value in bounds if isinstance(value, int)}
         is_bounded = len(numbers) == len(bounds)
-        # A run is cheapest to find at the spec's own bounds, so those come first.
+        # A run is cheapest to find at the spec's own bounds, which `window` makes finite. Then try the verdict's bounds
+        # or, if it covers any size, bounds above the numbers in the edited code.
         specs = [check.spec.window()]
         larger_spec = check.spec._resized(numbers) if is_bounded else spec_above_edited_constants(check.spec)
         if larger_spec and larger_spec.all_bounds() != specs[0].all_bounds():
             specs.append(larger_spec)
-        # Checks at fixed bounds can refute the premise for all sizes, but cannot prove it.
+        # Checks at fixed bounds can show that a shortcut is unsafe, but not that it is safe for all sizes.
         is_proved = is_bounded
         for spec in specs:
             answer = _decide_at_bounds(check, spec, shortcut.action, plan)
@@ -108,11 +117,12 @@ def _judge_shortcut(check: Conclusion, shortcut: Shortcut, plan: Plan) -> Differ
 
 
 def _decide_at_bounds(check: Conclusion, spec: Spec, action: str, plan: Plan) -> Difference | bool:
-    """Return a restriction if a run breaks the action's rule at these bounds, or else whether none is proved to."""
+    """Return a `Difference` if a run breaks the rule at these bounds, True if provably none does, and else False."""
     # Any counterexample will do here, and the user's limits and folders are meant for the main search only.
     options = replace(check.options, method=QUICK, depth=None, max_states=None, coverage=False)
     options = replace(options, scratch=None, checkpoint=None, resume=None, cluster=None)
     edits = _get_edits(spec)
+    # If the model or the solver refuses these bounds, the question stays open.
     with suppress(*BOUNDS_ERRORS), sized_for_proofs(), prints_aside():
         with check.clock.phase(COMPARING):
             full_protocol = spec.full_protocol()
@@ -123,6 +133,8 @@ def _decide_at_bounds(check: Conclusion, spec: Spec, action: str, plan: Plan) ->
             goal = Predicate(shortcut.name, Formula(Shape.ATOM, is_safe), None, "")
             if _follows_from_lemmas(check, full_protocol, goal, shortcut):
                 return True
+        # The quick proof has failed. If a state is small enough for a search, run a check with this goal as its only
+        # property.
         if has_storable_states(full_protocol):
             question = replace(full_protocol, invariants=(goal,), witnesses=(), progress=())
             search = BoundedCheck(question, full_protocol, None, options, check.clock).run_plan(plan)
@@ -176,6 +188,7 @@ def _find_cause(edits: Edits, trace: Trace) -> SourceLocation | None:
     """Return the line of the last edit that the trace needs. If it needs no single edit, return its first."""
 
     def still_fails(state: State, steps_done: int) -> bool:
+        """Replay the rest of the trace from another state, skipping disabled steps, and test for the same failure."""
         with suppress(ModelFault):
             for step in trace.steps[steps_done:]:
                 if evaluate(step.enabled, state):

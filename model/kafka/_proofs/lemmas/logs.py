@@ -1,10 +1,15 @@
-"""Step 2 of the safety proof: an offset and an epoch identify a log's prefix, so truncating by epochs makes logs match.
+"""Helper invariants (lemmas) about logs, for step 2 of the proof that Kafka loses no committed record.
 
-A broker's `own` has its variables, and its `log` also includes the records of a fetch response in flight. In a pair of
-brokers, `ahead` is the leader and `behind` the follower.
+A follower decides where to truncate by comparing leader epochs, and never the records. These lemmas say why that is
+enough. For example, if A and B both have a record of epoch 3 at offset 5, their logs are equal from offset 0 to 5. The
+checker proves each lemma before it relies on it.
 
-`pairs` yields a name and a broker for each of two different replicas. A broker `leads_afresh` if its epoch had no
-records when it started, which only a spec's own initial state can make false.
+`each_broker` yields each replica's name with a `Broker`, and `pairs` does so for any two different replicas. Of such a
+pair, `ahead` is the leader and `behind` the follower. `broker.own` has the broker's actual variables. `broker.log` has
+an entry for every possible offset, which `exists` if the record is stored, or is on its way in a fetch response. Two
+entries match if both exist and have the same record and epoch. `numbered` is `enumerate`.
+
+`rules` and `features` describe the variant of Kafka that is being checked.
 """
 
 from __future__ import annotations
@@ -38,6 +43,8 @@ def high_watermark_is_in_the_log(state: State, *, rules: Rules) -> Truth:
 @lemma
 def epoch_start_splits_the_log(state: State, *, rules: Rules) -> Truth:
     """A leader's records have its epoch from its epoch start offset on, and earlier epochs below it."""
+    # `leads_afresh` excludes a leader whose epoch already had records when it started, which only a spec's own initial
+    # state can bring about.
     return all_of(
         implies(
             broker.leads_afresh,
@@ -56,12 +63,14 @@ def epoch_cache_indexes_the_log(state: State, *, rules: Rules) -> Truth:
 
 
 def _cache_is_right(broker: Broker) -> Truth:
+    """Return whether the cache agrees with the log. Records of the epochs 0, 0, 2 need the cache {0: 0, 2: 2}."""
     own, log = broker.own, broker.own.log
 
     def is_led(epoch: Epoch) -> Truth:
         return broker.leads_afresh & (broker.epoch == epoch)
 
     def starts_in_place(epoch: Epoch) -> Truth:
+        """Return whether the cached offset is where the current leadership began, or else at a record of that epoch."""
         start = own.epoch_cache[epoch]
         is_in_log = log.has(start) & (log[start].epoch == epoch)
         # A former leader may still have the entry of an epoch in which it wrote nothing.
@@ -69,16 +78,19 @@ def _cache_is_right(broker: Broker) -> Truth:
         if features.recovery == "keep-everything":  # the file may be ahead of the log
             is_left_over = start >= log.length
         is_at_start = start == own.epoch_start
+        # In this variant, a new leader has no cache entry until it writes its first record.
         if features.epoch_cache == "at-first-append":
             is_at_start |= start.is_none & (log.length == own.epoch_start)
         is_right: Truth = where(is_led(epoch), is_at_start, start.is_none | is_in_log | is_left_over)
         return is_right
 
     def is_indexed(offset: int) -> Truth:
+        """Return whether the record's epoch starts no later in the cache. The epoch being led is covered above."""
         epoch = log[offset].epoch
         start = own.epoch_cache.get(epoch, none)
         return implies(log.has(offset) & ~is_led(epoch), start.is_some & (start <= offset))
 
+    # Nothing is claimed of a log from which retention or compaction has removed records.
     is_whole = own.log_start == 0 if features.retention != "none" else True  # deletion trims the cache
     if features.compaction != "none":  # a follower skips the gaps
         is_whole = all_of(is_whole, *(own.compacted[offset] == 0 for offset in log.offsets))
@@ -87,8 +99,9 @@ def _cache_is_right(broker: Broker) -> Truth:
     return implies(is_whole, all_of(entries, (is_indexed(offset) for offset in log.offsets)))
 
 
-# Hints for proofs for all sizes: what the epoch cache means for one step of a follower. Where a hint is proved of a
-# step, the other lemmas can do without the cache. Where it is not, it is left out.
+# The `HINTS` help the proof for logs of any length. Each says what one step may mean for a follower's log, without
+# mentioning the epoch cache. Where a hint is proved of a step, the lemmas can use it in place of the cache. Elsewhere
+# it is left out, so a hint need not be true of every step.
 
 
 def _shares(own: ReplicaState, source: ReplicaState, offset: int) -> Truth:
@@ -96,11 +109,13 @@ def _shares(own: ReplicaState, source: ReplicaState, offset: int) -> Truth:
 
 
 def _had_a_prefix(before: State, _after: State, follower: Replica, leader: Replica) -> Truth:
+    """Before the step, the leader had every record of the follower."""
     old, source = before.replicas[follower], before.replicas[leader]
     return all_of(implies(old.log.has(index), _shares(old, source, index)) for index in old.log.offsets)
 
 
 def _keeps_only_a_prefix(before: State, after: State, follower: Replica, leader: Replica) -> Truth:
+    """If the follower has finished truncating, the leader had every record that it kept."""
     old, new, source = before.replicas[follower], after.replicas[follower], before.replicas[leader]
     return all_of(
         implies(old.log.has(index) & new.log.has(index) & ~new.truncating, _shares(old, source, index))
@@ -109,11 +124,13 @@ def _keeps_only_a_prefix(before: State, after: State, follower: Replica, leader:
 
 
 def _keeps_everything(before: State, after: State, follower: Replica) -> Truth:
+    """The step does not shorten the follower's log."""
     old, new = before.replicas[follower], after.replicas[follower]
     return all_of(implies(old.log.has(index), new.log.has(index)) for index in old.log.offsets)
 
 
 def _keeps_what_the_leader_has(before: State, after: State, follower: Replica, leader: Replica) -> Truth:
+    """The step cuts off no offset at which follower and leader agreed."""
     old, new, source = before.replicas[follower], after.replicas[follower], before.replicas[leader]
     return all_of(implies(_shares(old, source, index), new.log.has(index)) for index in old.log.offsets)
 
