@@ -1,8 +1,12 @@
-"""Replays a counterexample under other rules, such as those of its spec's base (the spec that it extends).
+"""Replays a counterexample in another version of the model, to tell the user whether their change caused the bug.
 
-Reports call `also_in_base` to say that a bug is inherited, and `departure.py` looks for the step at which the rules
-differ. Two protocols are compared by the variables that they share, and their steps by name and parameters. Nothing
-here changes a verdict, so rules that cannot be loaded or built are skipped.
+Suppose that `mine.toml` extends `current/kafka`, its base, and loses a record in six steps. If the same steps lose it
+in the base too, `also_in_base` returns "current/kafka", and the report says that the bug is inherited. For that,
+`load_at_trace_bounds` loads the other spec, `pair_trace_with_spec` builds its model (a `Protocol`), and
+`CrossReplay.violates_too` takes the steps. `departure.py` uses such a replay to find the step at which two models part.
+
+The models may have different variables and actions. So states are compared by the variables that both have, and steps
+by name and arguments. Nothing here changes a verdict, so a spec that cannot be loaded or built is skipped.
 """
 
 from __future__ import annotations
@@ -21,8 +25,10 @@ from tidegauge.model.language.protocol import Protocol, State, Step
 
 
 class CrossReplay(Beside):
-    """A trace paired with another protocol. `shared` maps positions in the trace's states to those in the other's
-    states.
+    """A trace, and the `other` protocol in which to replay it.
+
+    A state is a tuple of integers. The inherited `shared` maps the index of each common variable in the trace's states
+    to its index in the other's. `start` is the other's initial state that matches the trace's, if there is one.
     """
 
     def __init__(self, trace: Trace, other: Protocol) -> None:
@@ -34,10 +40,14 @@ class CrossReplay(Beside):
         return all(trace_state[cell] == other_state[other_cell] for cell, other_cell in self.shared.items())
 
     def find_counterpart(self, trace_step: Step, state: State, after: State) -> Step | None:
-        """The other's step of that name or, for a custom action, one that leads from `state` to the trace's `after`."""
+        """Return the other protocol's step that corresponds to `trace_step`, or None.
+
+        `state` is the other protocol's state before the step, and `after` is the trace's state after it.
+        """
         if trace_step.action in self.other.action_named:
             # `twin` finds the other protocol's step with the same action and arguments.
             return self.twin(trace_step)
+        # The other protocol lacks the action. If the user wrote it, accept any step with the same effect.
         steps = successors(self.other, state) if is_user_step(self.trace.protocol, trace_step) else ()
         return next((step for step, other_state in steps if self.states_agree(after, other_state)), None)
 
@@ -67,11 +77,11 @@ def is_user_step(protocol: Protocol, step: Step) -> bool:
 
 
 def pair_trace_with_spec(trace: Trace, other: Spec) -> CrossReplay:
-    """Prepare a replay. To save time, build only the trace's steps where possible: any step may stand in for a
-    user's step.
-    """
+    """Build the other spec's protocol for a replay. To save time, build only the trace's steps where possible."""
     protocol = trace.protocol
     excerpt = None
+    # The whole protocol is built for a spec with custom code, queries or unlimited bounds. It is also needed if the
+    # trace has a user's action, since any step may be its counterpart.
     if not (
         other.code or other.queries or other.unbounded or any(is_user_step(protocol, step) for step in trace.steps)
     ):
@@ -83,8 +93,12 @@ def pair_trace_with_spec(trace: Trace, other: Spec) -> CrossReplay:
 
 
 def also_in_base(trace: Trace | None, spec: Spec) -> str | None:
-    """The name of the spec's base, if that has the same counterexample at the same bounds. After `--set`, the spec as
-    written must have it too: otherwise the option has undone a fix."""
+    """Return the name of the spec's base if that has the same counterexample at the same bounds, and otherwise None.
+
+    If `--set` has changed a rule (`changed_features`), the spec as written must have the counterexample too. Otherwise
+    the option has undone a fix, and is itself to blame.
+    """
+    # Counterexamples to liveness properties (`is_about_runs`) are not compared.
     if trace and spec.document.base and not trace.is_about_runs:
         with suppress(TidegaugeError):
             # File 0 is the spec as written, and file 1 is its base.
@@ -101,6 +115,8 @@ def load_at_trace_bounds(trace: Trace, spec: Spec, file: Path) -> Spec | None:
     trace_spec = spec._resized(dict(trace.bounds))
     bounds = trace_spec.used_bounds()
     resized_spec = loaded_spec._resized({name: bounds[name] for name in loaded_spec.used_bounds() if name in bounds})
+    # `protocol_source` is a model with its bounds. If resizing made the two equal, the bounds were the user's only
+    # change, and a replay would compare the model with itself.
     if trace_spec.protocol_source == resized_spec.protocol_source != loaded_spec.protocol_source:
         return None
     return replace(resized_spec, invariants=(trace.predicate.name,))

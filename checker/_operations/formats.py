@@ -54,9 +54,13 @@ _TOP_LEVEL_KEYS: Final = {
     "a Kafka Connect configuration": r"connector\.class",
     _HELM_VALUES: r"replicaCount|(?:full)?nameOverride|extraConfig(?:Yaml)?|overrideConfiguration|kraft|cp-kafka",
 }
+# A key and its colon, as in `name: kafka`.
 _YAML_KEY: Final = re.compile(r"""(?:"[^"]*"|'[^']*'|[^\s=:]+)\s*:(?:\s|$)""")
+# A key whose value is on the next lines. It may have an `&anchor`, a `|` or `>` that opens a text, and a comment.
 _YAML_PARENT: Final = re.compile(_YAML_KEY.pattern + r"\s*(?:&\S+\s*)?(?:(?P<block>[|>][+-]?)\s*)?(?:#.*)?")
+# An environment variable, as in `export KAFKA_NODE_ID=1`.
 _VARIABLE: Final = re.compile(r"(?:export\s+)?[A-Z][A-Z0-9]*_\w+\s*[=:]")
+# A plausible property: `key=`, `key:`, or a dotted or known key with only a space before its value.
 _SETTING: Final = re.compile(r"[\w.$/\[\]-]+\s*[=:]|[\w-]+\.[\w.-]+(?:\s|$)|(?:acks|retries|listeners)\s")
 _HELM: Final = re.compile(r'\{\{.*(?:\.Values|\.Release|\.Chart|include ")')
 _KAFKA_KEY: Final = re.compile(r"acks|bootstrap\.|min\.insync|unclean\.|default\.replication|log\.flush")
@@ -83,6 +87,7 @@ def other_format(text: str, file: str) -> Format | None:
     name, line = next(_find_format_signs(text, entries), ("", 0))
     if name not in (YAML, JSON):
         return Format(name, SourceLocation(file, line)) if name else None
+    # For YAML or JSON, try to name the program too: by its keys, or by a file name such as `values-prod.yaml`.
     top_level_keys = [entry.key for entry in entries if not entry.start[0].isspace()]
     keys = re.findall(r'"([\w.]{1,40})"\s*:', text) if name == JSON else top_level_keys
     name = next(
@@ -103,6 +108,7 @@ def _find_format_signs(text: str, entries: Sequence[PropertyEntry]) -> Iterator[
         yield "a script", 1
     if not entries:
         return
+    # JSON opens an object or an array, perhaps after a `//` comment. An INI heading such as `[kafka]` does not match.
     if re.match(r'\s*(?://.*\n\s*)?(?:\{\s*(?:["}]|\w+:)|\[\s*[{\["\]])', text):
         yield JSON, entries[0].line
     yaml_line = min(_find_yaml_lines(entries), default=None)
@@ -119,6 +125,7 @@ def _find_format_signs(text: str, entries: Sequence[PropertyEntry]) -> Iterator[
             yield name, lines[0]
     if yaml_line:
         yield YAML, yaml_line
+    # An env file has over twice as many variables as properties, and none of Kafka's well-known keys.
     variable_lines = [entry.line for entry in entries if _VARIABLE.match(entry.start.lstrip())]
     settings = [entry.key for entry in entries if "." in entry.key or entry.key in _KAFKA_KEYS_WITHOUT_DOT]
     if len(variable_lines) > 2 * len(settings) and not any(
@@ -141,6 +148,8 @@ def _find_yaml_lines(entries: Sequence[PropertyEntry]) -> Iterator[int]:
         if parent.startswith("apiVersion:") or (parent.rstrip() == "---" and _YAML_KEY.match(child)):
             yield entry.line
         elif match := _YAML_PARENT.fullmatch(parent):
+            # A bare `key:` is also an empty property. It shows YAML only before a list item, or an indented key or
+            # text.
             is_deeper = len(next_entry.start) - len(child) > len(entry.start) - len(parent)
             if child.startswith("- ") or (is_deeper and (match["block"] or _YAML_KEY.match(child))):
                 yield entry.line
@@ -153,10 +162,12 @@ def _find_non_node_signs(entries: Sequence[PropertyEntry]) -> Iterator[tuple[str
     keys = {entry.key for entry in entries}
     if {"listeners", "bootstrap.servers"} <= keys:
         yield "the configuration of a service that is a client of Kafka", entries[0].line
+    # Flat `key: value` lines are valid in both formats. A key without a dot, unlike Kafka's keys, decides for YAML.
     if all(_YAML_KEY.match(entry.start) for entry in entries) and "bootstrap.servers" not in keys:
         yield from (
             (YAML, entry.line) for entry in entries if "." not in entry.key and entry.key not in _KAFKA_KEYS_WITHOUT_DOT
         )
+    # If most lines do not even look like settings, this is some other text.
     non_setting_lines = [entry.line for entry in entries if not _SETTING.match(entry.start.lstrip())]
     if 2 * len(non_setting_lines) > len(entries):
         yield UNKNOWN, non_setting_lines[0]

@@ -1,12 +1,17 @@
-"""Builds the `Outcome` of a check that has chosen its own bounds, for `chosen_bounds.py`.
+"""Turns a check that has tried several sizes of a model into the one `Outcome` that the user sees.
 
-Such a check has run several subchecks at fixed bounds, and perhaps a proof for all sizes. Its verdicts come from all
-their evidence. But a report also shows state counts and vacuity results, and those come from a single subcheck.
+Suppose that a user adds the guard `offset > 5` to a machine (a copy of a shipped Kafka model), whose spec has logs of 3
+records. The checker first decides the invariants at those base bounds, and then tries to prove them for all sizes. If
+that fails, it tries a fallback proof at fixed bounds above the 5. If that fails too, the result is "holds, not
+exercised": it is true for logs of 3, but those never trigger the edit. A note says why there is no stronger result.
 
-A machine (a user's edited copy of a shipped state machine) may be proved for all sizes, refuted, or proved only within
-bounds. Those are the base bounds in its spec, or the larger bounds of a fallback proof. A note then says why there is
-no stronger result. A verdict is marked as not exercised if its bounds may be too small to test the edit, as logs of 3
-records are for the threshold `offset > 5`. A cluster is a number of replicas with a min ISR.
+The parameter `check` is the record of all that work. It has the `verdicts` so far, a subcheck for each set of fixed
+bounds that was tried, and in `limit` the resource limit or Ctrl-C that cut it short, if any. Verdicts combine all
+subchecks, but a report's state counts and warnings about untested code come from just one.
+
+`chosen_bounds.py` is the caller. `build_liveness_outcome` covers the temporal properties, `build_all_sizes_outcome`
+adds the invariants, and `build_machine_outcome` also handles the weaker results above. It adds notes on clusters too (a
+cluster is a number of replicas with a min ISR), since a proof for all sizes may cover only one.
 """
 
 from __future__ import annotations
@@ -56,10 +61,12 @@ def build_all_sizes_outcome(check: AllSizesCheck) -> Outcome:
     spec = check.spec
     liveness = build_liveness_outcome(check)
     invariants = check.verdicts
+    # Keep the verdicts as partial results, in case the check is cut short from here on.
     current_results().record((*invariants, *liveness.invariants))
     verdicts = {prop.verdict for prop in (*invariants, *liveness.invariants)}
     # After a proof, show the statistics of the small bounds. Otherwise show those of the last subcheck.
     shown_check = check.last_subcheck if check.is_refuted or check.is_undecided else check.small_bounds_check
+    # A violated temporal property brings its own statistics, which also serve if no subcheck has run.
     statistics = (
         liveness
         if liveness.verdict is Verdict.VIOLATED or not shown_check
@@ -120,17 +127,20 @@ def build_machine_outcome(check: MachineCheck) -> Outcome:
     if check.is_refuted or check.is_undecided:
         return _build_bounded_outcome(check)
     # The machine is proved for all sizes.
+    # Other clusters remain an open question, unless the proof covers them or the spec asks for just one.
     holds_in_any_cluster = all(is_for_any_cluster(verdict._bounds) for verdict in check.verdicts)
     leaves_clusters_open = not (holds_in_any_cluster or check.spec_states_cluster)
-    # `limiting_bounds` has the bounds that may still keep a threshold out of reach, which are now only the fixed
-    # bounds. The number of replicas is exempt, since other clusters were tried. It is not exempt after learned lemmas,
-    # which often fit only one cluster, and so say nothing of where to look in the others.
+    # Choose the bounds that may still be blamed if a comparison such as `x > 5` is never true. Only those that the
+    # proof kept fixed qualify. Other numbers of replicas were tried, so that bound is not blamed. The exception is a
+    # proof for one cluster with learned lemmas (`suggestion`): those often fit only that cluster, and so say nothing of
+    # where to look in the others.
     check.base_check.limiting_bounds = check.fixed_bounds - {REPLICAS_BOUND}
     if leaves_clusters_open and check.base_check.notes.suggestion:
         check.base_check.limiting_bounds = check.fixed_bounds
     notes = [_describe_audit_gap(check)]
     outcome = build_all_sizes_outcome(check)
-    if leaves_clusters_open and not check.warnings:  # else there is nothing more to say of clusters
+    # Each of the `warnings` reports a counterexample in another cluster, which needs no further explanation.
+    if leaves_clusters_open and not check.warnings:
         notes.append(_explain_single_cluster(check))
     if check.possibly_blocked_actions:
         action_names = listed(check.possibly_blocked_actions)
@@ -140,8 +150,9 @@ def build_machine_outcome(check: MachineCheck) -> Outcome:
 
 
 def _describe_audit_gap(check: MachineCheck) -> str:
-    """Warn if a constant is too large for the audit, which compares the symbolic and bounded encodings. Else return
-    "".
+    """Return a warning if the code has a constant that is too large for the proof's self-test, and otherwise "".
+
+    That test, the audit, checks that the formulas for all sizes agree with the formulas for some fixed bounds.
     """
     from tidegauge.checker._core.prove.all_sizes.audit import LARGEST_CONSTANT
 
@@ -157,6 +168,8 @@ def _describe_audit_gap(check: MachineCheck) -> str:
 
 
 def _explain_single_cluster(check: MachineCheck) -> str:
+    """Say why the proof covers only the spec's number of replicas and min ISR."""
+    # `in_any_cluster` is None if even the unedited machine has no proof for any cluster, so the edit is not at fault.
     if check.edits.in_any_cluster() is None and check.min_isr_fits_replicas:
         return f"{SINGLE_CLUSTER_PREFIX}, as it always is for this machine."
     return check.single_cluster_reason
@@ -166,6 +179,7 @@ def _build_bounded_outcome(check: MachineCheck) -> Outcome:
     """Return the verdicts at the largest bounds that were decided, with the vacuity results of the base bounds."""
     base_check = check.base_check
     outcome = build_bounded_outcome(base_check, QUICK)
+    # Notes on larger sizes only qualify a pass.
     if base_check.undecided_invariants or base_check.violated_invariants or check.is_refuted_elsewhere:
         return outcome
     if check.limit:  # a pass must not depend on a resource limit
@@ -206,6 +220,7 @@ def _use_fallback_verdicts(check: MachineCheck, base_outcome: Outcome) -> Outcom
         if verdict.exercise and (check.failed_action or not verdict.exercise._threshold)
     }
     fallback_verdicts = build_bounded_outcome(check.fallback_check, QUICK).invariants
+    # If the fallback proof has itself left an invariant untested (`unexercised`), that takes precedence.
     verdicts = (
         replace(verdict, exercise=verdict.unexercised or base_exercises.get(verdict.name))
         for verdict in fallback_verdicts
@@ -215,6 +230,8 @@ def _use_fallback_verdicts(check: MachineCheck, base_outcome: Outcome) -> Outcom
 
 def _explain_missing_fallback(check: MachineCheck) -> str:
     """Say why there is no proof at bounds above the constants in the edit."""
+    # This line does more than add and compare, as in `offset * offset`, so its constants do not show which size
+    # matters. Line 0 stands for a whole file.
     if line := check.opaque_line:
         return f"No bounds are known to be enough, since {line.portable.removesuffix(':0')} may hide a number."
     if check.fallback_check:
@@ -245,6 +262,7 @@ def _add_size_notes(check: MachineCheck, outcome: Outcome, sizes_note: str) -> O
     if check.searched_clusters and not check.warnings:
         clusters = listed([*map(str, sorted(check.searched_clusters))])
         sizes_note = f"{sizes_note} A short search found no loss with (replicas, min ISR) = {clusters}.".lstrip()
+    # `never_enabled` actions are proved never to run at the base bounds. `_unseen` actions were only not seen to run.
     dead_actions = tuple(name for name in outcome.never_enabled if name not in check.actions_at_larger_bounds)
     uncovered_actions = tuple(name for name in outcome._unseen if name not in check.actions_at_larger_bounds)
     return replace(outcome, never_enabled=dead_actions, _unseen=uncovered_actions)._with_findings(

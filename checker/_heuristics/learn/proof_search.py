@@ -1,17 +1,23 @@
-"""The main loop of invariant inference: which lemma to prove next, what to guess, and when to start afresh.
+"""Searches for the lemmas that are missing from a proof by induction of the user's invariants, the goals.
 
-`Learner` calls `initialise`, perhaps `repair`, and then `prove_goals`. For each needed lemma and each step, SAT looks
-for a counterexample to induction (CTI): a state in which the candidates hold and from which the step breaks the lemma.
-If the step does so from a sampled reachable state, the lemma is false and is removed. Otherwise the search guesses a
-new lemma, which forbids a cube (a conjunction of simple conditions) that contains CTIs and no sample.
+Suppose that the goal is "at most one client writes". A SAT solver finds a state from which one step breaks it: A writes
+without the lock, and B is about to take the lock and write. That is a counterexample to induction (CTI). No sample (a
+state that random runs have reached) looks like this. So the search picks a cube, a conjunction of simple conditions
+(`Atoms`) that is true in the CTI and in no sample: "A writes, and A has no lock". It guesses the lemma that this never
+happens, which must be proved in turn. A lemma that a later sample violates is removed.
 
-A guess has a price, which is low if it is simple and excludes many CTIs. Expensive guesses are postponed, since a cheap
-guess elsewhere may make them unnecessary. Samples come from random walks, and are held in a large pool that is renewed
+`Learner` calls `initialise`, perhaps `repair` for a quick attempt, and then `prove_goals`. The last two pick lemmas for
+`_prove_lemma`, which asks for CTIs, and `_block_cti` answers each with a guess. A guess has a low price if it is simple
+and excludes many CTIs. Expensive guesses wait, since a cheap guess elsewhere may make them unnecessary.
+
+`self.graph` is the to-do list, and uses dicts as ordered sets:
+
+    candidates[lemma][prover]   a step that may still break the lemma, with the price of its postponed guess or 0
+    support[lemma][prover]      the lemmas that the proof for that step has assumed
+    needed                      the goals, and all that their proofs depend on
+
+A `prover` asks the solver about one step. `self.samples` has a large pool of states that is renewed from time to time,
 and a small permanent corpus.
-
-`ProofGraph` keeps the books. `candidates[lemma]` has the steps that are not yet shown to preserve a lemma, each as a
-`StepProver` that asks SAT about it. `support[lemma]` has the lemmas that each step's proof used, and `needed` is all
-that the goals depend on. A lemma's `violations` are the conditions that it forbids, one for each renaming of replicas.
 """
 
 from __future__ import annotations
@@ -73,9 +79,12 @@ class ProofSearch:
         # The names of the lemmas that a sample has refuted. A guess has the name "".
         self.refuted_names: set[str] = set()
         self._provers_by_last_failure = list(self.graph.step_provers)
-        self._guesses: set[Lemma] = set()  # This includes refuted guesses, but no shifted copies.
+        # All cube lemmas that were chosen, even if refuted since, but not the copies that `_add_guess` makes.
+        self._guesses: set[Lemma] = set()
         self._price_limit = _INITIAL_PRICE_LIMIT
         self._pool_blocks = _INITIAL_POOL_BLOCKS
+        # `_next_renewal` is the number of guesses at which the pool is next replaced. `_followed_up_count` says how
+        # many of the samples that refuted a lemma have been used to start further random runs.
         self._refuted_guess_count = self._next_renewal = self._followed_up_count = 0
 
     def initialise(self, goals: Iterable[tuple[str, Expr]], candidates: Iterable[tuple[str, Expr]]) -> Iterator[None]:
@@ -84,6 +93,7 @@ class ProofSearch:
         A candidate is assumed until it is refuted, and is proved only if a goal needs it.
         """
         graph = self.graph
+        # A lemma's `violations` are the conditions that it forbids, one for each renaming of the replicas.
         known_violations = {FALSE}
         for clauses in goals, candidates:
             # On the second pass, the graph holds exactly the goals.
@@ -106,6 +116,7 @@ class ProofSearch:
                 support = dict.fromkeys(
                     lemma_by_activation[literal] for literal in sorted(solver.unsat_core() & lemma_by_activation.keys())
                 )
+                # Leave no step open, and let the goal depend on the candidates that imply it.
                 graph.candidates[goal] = {}
                 graph.support[goal] = dict.fromkeys(graph.step_provers, support)
 
@@ -131,6 +142,7 @@ class ProofSearch:
             prices = [price for provers in open_obligations.values() for price in provers.values()]
             if not prices:
                 return True
+            # Raise the limit just far enough for the cheapest postponed guess.
             self._price_limit = max(_INITIAL_PRICE_LIMIT, min(prices))
             guess_count = len(self._guesses)
             for lemma, provers in open_obligations.items():
@@ -158,6 +170,7 @@ class ProofSearch:
             if self._refuted_guess_count >= restart_at:
                 for guess in graph.unproved_guesses():
                     graph.remove(guess)
+                # Forget the prices of the postponed guesses, so that every open step is tried again.
                 graph.candidates = {lemma: dict.fromkeys(provers, 0) for lemma, provers in graph.candidates.items()}
                 self._price_limit = _INITIAL_PRICE_LIMIT
                 restart_at = 2 * restart_at
@@ -179,6 +192,9 @@ class ProofSearch:
             new_premises = set[Lemma]()
             support = LemmaSet()
             postponed_price = 0
+            # Each query is a condition on the state before the step, and describes one way to break the lemma. Keep
+            # guessing until no state satisfies it. The guesses collect in `new_premises`, and the lemmas used in
+            # `support`.
             for query in prover.violations_after_step(lemma):
                 while not postponed_price and prover.find_cti(lemma, query, new_premises, support) is not None:
                     postponed_price = self._block_cti(prover, lemma, query, new_premises)
@@ -209,6 +225,7 @@ class ProofSearch:
 
     def _remove_refuted(self, batch: SampleBatch) -> None:
         """Remove each candidate that is false in a batch of reachable states. Raise `GoalViolated` for a goal."""
+        # Evaluate all forbidden conditions on all states at once, and keep those that are true in some state.
         evaluator, lemma_of_output = self.graph.watched
         true_outputs = np.flatnonzero(evaluator.evaluate_table(batch.table).any(axis=1))
         for lemma in dict.fromkeys(lemma_of_output[index] for index in true_outputs):
@@ -231,7 +248,8 @@ class ProofSearch:
         cube_search = None
         evaluator = CircuitEvaluator(self.system.circuit, cti_conditions)
         pool_cti = samples.find_in_pool(cti_conditions)
-        # A cube that turns out to be reachable adds a sample to the corpus, so the next round finds other cubes.
+        # Guess for as long as no sample is itself a CTI. A cube that turns out to be reachable adds a sample to the
+        # corpus, so the next round finds other cubes.
         while not (reachable_cti := next(iter(samples.find_in_corpus(evaluator)), pool_cti)):
             # First try the weakest precondition of the lemma, which often suits a message that the user added.
             if cube_search is None and (
@@ -252,14 +270,15 @@ class ProofSearch:
             if (price := min(cube_prices.values())) > self._price_limit:
                 return price
             if viable_cubes := self._select_unrefuted(cube_prices):
-                # Prefer a cube that needs no further lemma. Otherwise take the cheapest, unless walks aimed at it reach
-                # it.
+                # Prefer a cube whose lemma needs no further lemma. Otherwise take the cheapest cube, unless random runs
+                # that are steered towards it show that it is reachable.
                 inductive_cube = next(filter(self._is_inductive, viable_cubes), None) if len(viable_cubes) > 1 else None
                 if inductive_cube or not samples.try_reach_cube(viable_cubes[0]):
                     guess = self._add_guess(inductive_cube or viable_cubes[0])
                     new_premises.add(guess)
                     self._guesses.add(guess)
                     return 0
+        # The step breaks the lemma from a reachable state, so the state after the step refutes the lemma.
         self._remove_refuted(SampleBatch.from_samples([reachable_cti.after(prover.transition)]))
         return 0
 
@@ -293,10 +312,11 @@ class ProofSearch:
         return CubeSearch(self.system, self._atoms, self.samples, [strict_ctis, relaxed_ctis])
 
     def _select_unrefuted(self, cubes: Iterable[Cube]) -> list[Cube]:
-        """Return the first few cubes that contain no sample.
+        """Return the first few cubes that are true in no sample.
 
-        A cube is also skipped if its copy at a neighbouring offset or epoch is refuted only now, since that raises its
-        price.
+        A shifted cube says the same of a neighbouring offset or epoch. If a sample satisfies a shifted cube, the
+        original has a higher price. So a cube is also skipped if such a sample is found only now, since its price is
+        out of date.
         """
         samples = self.samples
         atoms = self._atoms

@@ -1,8 +1,12 @@
-"""The report of `tidegauge overview`: tables of verdicts that fit one screen, notes on their limits, and a JSON form.
+"""Prints `tidegauge overview`, which shows on one screen which designs of Kafka's replication keep which invariants.
 
-Each table row (an `Entry`) is a log truncation policy or a version of Kafka, and each column is an invariant. An entry
-may need several checks, whose results (`Row`) arrive in any order. It is printed as soon as it and all entries above it
-are complete. Only one table, `ALL_OPERATIONS_TABLE`, models the operations that an administrator can perform.
+Each table row (an `Entry`) is a log truncation policy or a version of Kafka, and each column is an invariant. So one
+cell says, for example, whether `Durability` holds under the policy `kip-101`. Only `ALL_OPERATIONS_TABLE` models the
+operations that an administrator can perform.
+
+An entry may need several checks, one for each of its `specs`. The caller runs all of `Overview.specs`, and passes each
+result (a `Row`, which is not a table row) to `add`, in any order. An entry is printed as soon as it and all entries
+above it are complete. At the end, `notes` gives the footnotes and `document` the JSON.
 """
 
 from __future__ import annotations
@@ -67,9 +71,12 @@ class Overview:
             dict.fromkeys(name for spec in self.specs for name in spec.invariants if name not in hidden)
         )
         self._shown_entries = [entry for entry in entries if any(map(self._is_shown, entry.specs))]
+        # One spec stands for each table when the notes describe its bounds and assumptions.
         self._spec_by_table = {entry.table: entry.specs[-1] for entry in self._shown_entries}
         label_width = max(len(f"  {entry.label}") for entry in self._shown_entries)
         self._widths = [label_width, *(max(len(name), _WIDEST_CELL) for name in self._columns)]
+        # These are the results so far by position in `specs`, and the merged results of the entries that are done, in
+        # order.
         self._spec_results: dict[int, Row] = {}
         self._entry_results: list[Row] = []
 
@@ -84,6 +91,7 @@ class Overview:
         positions = iter(range(len(self.specs)))
         for number, entry in enumerate(self._entries):
             entry_positions = list(islice(positions, len(entry.specs)))
+            # Take this entry only if it is the next one due and all its checks have finished.
             if number == len(self._entry_results) and all(index in self._spec_results for index in entry_positions):
                 self._entry_results.append(merge_results([self._spec_results[index] for index in entry_positions]))
                 if entry in self._shown_entries:
@@ -149,13 +157,18 @@ class Overview:
             yield from wrapped(text, width, style)
         if not self._is_pinned:
             yield from wrapped(totals(rows, seconds), width)
-        for name in self._columns:  # a loss before a divergence
+        # Suggest one picture, for the leftmost column with a saved trace, so that a lost record comes before diverged
+        # logs.
+        for name in self._columns:
             if paths := [str(path) for spec in self.specs if (path := stored.get(spec.name, {}).get(name))]:
                 command = shlex.join(["tidegauge", "export", min(paths, key=len), "-o", "out.svg"])
                 yield Line((("Picture: ", Style.HEADING), plain(command)))
                 break
 
     def _format_assumptions(self, width: int) -> Iterator[Line]:
+        """Yield what the verdicts assume. The heading names `Durability` and `Agreement` (`STRONG`) if there are
+        other columns.
+        """
         names = [name for name in self._columns if name in STRONG]
         scope = "" if names == self._columns else f" for {listed(names)}"
         if operations_spec := self._spec_by_table.get(ALL_OPERATIONS_TABLE):
@@ -202,6 +215,7 @@ def _describe_pinned_bounds(policy_spec: Spec, operations_spec: Spec | None) -> 
 
 def _suggest_another_election(rows: Sequence[Row], width: int) -> Iterator[Line]:
     """Suggest one more epoch if logs diverge but no record is lost, which may only mean that the epochs ran out."""
+    # Each pair names an invariant against lost records, and its counterpart against diverging logs.
     for loss, divergence in (STRONG, (LOSS, DIVERGENCE)):
         diverged_specs = (row.spec for row in rows if divergence in row.traces and loss not in row.traces)
         # The suggested command starts from the bounds in the spec's file, so it fits only a check at those bounds.

@@ -1,7 +1,11 @@
-"""Sorts the known ways in which a Kafka release loses data by how `assess` treats them.
+"""Says which of a Kafka release's known data-loss bugs `tidegauge assess` can model, and how to switch them on.
 
-A bug in `TRIGGERS` is modelled, and `settings.py` switches it on or off in a spec. Some losses count as ordinary
-behaviour, and reports list the rest as not assessed. A feature is a switch of the model that selects a rule of Kafka.
+`assess` checks a user's configuration under several failure scenarios, such as "elections" or "reassignment". The model
+has named switches (features) that select between Kafka's faulty rules and their fixes. For example, with `{"positions":
+"kept"}` a re-elected leader keeps stale follower offsets, which is the bug `RE_ELECTION`.
+
+`TRIGGERS` has the scenario and the switches of each modelled bug, from which `settings.py` builds specs. The functions
+tell a report which bugs a release has, which of them were not assessed, and which a verdict assumes to be fixed.
 """
 
 from __future__ import annotations
@@ -37,9 +41,9 @@ TRIGGERS: Final = {
     _bugs.CANCELLED_REASSIGNMENT: Trigger("reassignment", _STAYS_ELIGIBLE, {"reassignment_completes": "all-in-sync"}),
     _bugs.RAISED_MIN_ISR: Trigger("min-isr-change", {"min_insync_fencing": "none"}),
 }
-#: These are scenarios of their own, so every verdict counts them.
+#: Losing a log directory or unflushed data is a failure scenario of its own, so neither is listed as a bug.
 _ORDINARY_BEHAVIOUR: Final = (_bugs.DROPPED_DIRECTORY, _bugs.UNFLUSHED_RESTART)
-#: Both let a follower join the ISR that the leader does not wait for.
+#: In both bugs, a follower joins the in-sync replicas (ISR), but the leader commits without waiting for it.
 EXPANSIONS: Final = (_bugs.FORGOTTEN_EXPANSION, _bugs.OVERTAKEN_REQUEST)
 
 
@@ -50,18 +54,21 @@ def bugs_of(release: Release) -> tuple[KnownBug, ...]:
 
 
 def not_assessed(release: Release) -> tuple[KnownBug, ...]:
-    """Return the bugs that `assess` does not model. One is in the shipped specs of the releases, but needs delayed
-    fetch requests, which `assess` leaves out.
+    """Return the release's bugs that `assess` does not model, those with the strongest evidence first.
+
+    The shipped specs of the releases do model one of them, but with delayed fetch requests, which `assess` leaves out.
     """
     return _bugs.by_evidence(bug for bug in release.bugs if bug not in TRIGGERS and bug not in _ORDINARY_BEHAVIOUR)
 
 
 def list_assumed_fixes(features: Mapping[str, str], release: Release, has_elr: bool, scenario: str) -> list[str]:
-    """Name the bugs of this scenario that these features switch off.
+    """Name the bugs that a verdict for this scenario and these features assumes to be fixed.
 
-    The bug of a raised min ISR counts even without ELR (eligible leader replicas), since the proof uses its fix,
-    although no loss is known there.
+    `has_elr` says that the cluster uses eligible leader replicas, which some bugs need. The bug of a raised min ISR
+    counts even without them, since the proof uses its fix, although no loss is known there.
     """
+    # The first filter keeps the bugs that this cluster can have. The second keeps those that belong to the scenario
+    # (bugs of elections belong to every scenario) and whose switches are not all set.
     return [
         bug.name
         for bug, trigger in TRIGGERS.items()

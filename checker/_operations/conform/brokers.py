@@ -1,10 +1,18 @@
-"""Compares every step of Kafka's Partition, UnifiedLog and AbstractFetcherThread within bounds with the model.
+"""Tests that the model describes Kafka's real replication code, by running both side by side for `tidegauge conform`.
 
-In this part of `tidegauge conform`, the model's controller fences, elects and alters the ISR, and Kafka's brokers
-receive its changes through `ask`. After each move (a command for a broker, or a step of the controller) they must match
-a state that the model reaches by the same step, followed by hidden steps: those that brokers take by themselves, such
-as advancing the high watermark. `Likeness` decides what matches. A `Node` pairs the model's `state` with Kafka's
-brokers, which are its field `real`.
+A Java program hosts Kafka's Partition, UnifiedLog and AbstractFetcherThread. The callback `ask` sends it a list of
+commands, and returns the brokers' state after each. The model plays the controller. A move is a command for a broker,
+or a step of the controller.
+
+Take the move "B fetches". Kafka's leader may also advance its high watermark during that fetch, which is a separate
+step in the model. Such steps, which brokers take by themselves, are called hidden. So the move passes if the model's
+fetch, followed by any hidden steps, leads to a state that matches Kafka's (`Likeness.is_like`). Otherwise it gives a
+`Difference`, with the moves that reproduce it.
+
+`compare` tries every move in every state within the bounds, and `replay` retests one stored difference. The graph
+`Walked` remembers where each move led and which are untried. Its `Node` pairs the model's `state` with Kafka's, which
+is JSON text in `brokers` and parsed in `real`. Real brokers cannot jump to a saved state, so they return to a node only
+by repeating moves.
 """
 
 from __future__ import annotations
@@ -183,12 +191,14 @@ class Replication:
         """The moves from that initial state, and both sides' results of the last one. The model's closest result comes
         first; each lists the parts in which it differs from Kafka's."""
         node, name, answer = mismatch
+        # `START` is no real move, so describe it by the last command of the setup, which should give the initial state.
         move = self._moves(node).get(name, Move(self._build_start_commands(node.state)[-1], (node.state,)))
         model_states = [path[-1] for path in self._expand_hidden_steps(_list_model_outcomes(node, move))]
         differing_fields = list[list[str]]()
         if "error" not in answer:
             model_states.sort(key=lambda state: sum(map(len, self._likeness.differing(state, answer))))
             differing_fields = self._likeness.differing(model_states[0], answer)
+        # This is the failing move, with all that `replay` needs. "at" has Kafka's state before the move.
         question = {
             "program": PROGRAM,
             "bounds": asdict(self.bounds),
@@ -198,6 +208,8 @@ class Replication:
             "at": node.real,
             "parted": differing_fields,
         }
+        # These are the moves that lead there, each with the model's steps in words ("told") and Kafka's state
+        # afterwards.
         before = (
             (
                 {"move": edge.name, "command": edge.command, "told": self._describe_path(start.state, edge.path)},
@@ -217,7 +229,11 @@ class Replication:
         return sentences
 
     def _count_model_only_states(self, reached: Set[State]) -> tuple[tuple[str, int], ...]:
-        """The model's states that Kafka never reached, counted by the first hidden step enabled in each."""
+        """Search the whole model, and count the states that were never paired with a state of Kafka.
+
+        Kafka may pass through a state in the middle of a move. So the states are grouped by the first hidden action
+        that is enabled in them, or under "" if there is none.
+        """
         visited_states = dict.fromkeys(self._protocol.initial)
         waiting = deque(visited_states)
         count_by_action = Counter[str]()
@@ -253,15 +269,20 @@ def _apply_to_kafka(node: Node, move: Move, ask: Ask) -> Any:
 
 
 def _list_model_outcomes(node: Node, move: Move) -> list[State]:
-    """The model's possible results of the move. Kafka's broker may do nothing in two cases where the model's acts: it
-    or its leader has learned that the partition has no leader; or it follows and still has to forget an epoch."""
+    """Return the states that the model allows right after the move, before any hidden steps.
+
+    These include the unchanged state in two cases, in which Kafka's broker may do nothing although the model's acts.
+    """
     may_stand_still = False
     # A "replay" command makes a broker apply a record of the controller, which it must never skip.
     if move.command is not None and move.command["do"] != "replay":
         broker = node.real[move.command["broker"]]
         cache = broker["epoch_cache"]
         leader = broker["leader"]
+        # The first case: the broker or its leader has learned that the partition has no leader.
         is_leaderless = leader == NOBODY or node.real[leader]["leader"] == NOBODY
+        # The second case: a follower has yet to forget an epoch without records. The cache lists (epoch, start offset),
+        # so such an epoch starts at or beyond the log's end.
         has_empty_epoch = move.command["do"] == "fetch" and bool(cache) and cache[-1][1] >= len(broker["log"])
         may_stand_still = is_leaderless or has_empty_epoch
     if may_stand_still:

@@ -1,9 +1,15 @@
-"""Adds history variables that remember each leader epoch's log, and defines facts about them for use in lemmas.
+"""Lets a lemma speak of what earlier leaders had in their logs, by adding variables that remember each leader epoch.
 
-A message may outlive its sender's leadership, so a lemma about it cannot refer to the sender's current log. It can say
-instead that the leader of the message's epoch `had_record` at some offset.
+Suppose that the leader of epoch 1 sends record 7 at offset 0, is deposed, and truncates its log while the message is in
+flight. The lemma "a message's record is in its sender's log" is now false. But `had_record(state, 1, 0, 7)` stays true,
+so a lemma can say that instead.
 
-Only the proof of a machine (a user's copy of the one-file model) has these variables. No guard or property reads them.
+`history_variables` declares the variables, `note_step` updates them after each step, and lemmas read them through the
+functions in `FACTS`. Only the proof of a machine (a user's copy of the one-file model) has these variables. No guard or
+property reads them, so they change no behaviour.
+
+The code builds formulas over all states. So it writes `&` and `~` for `and` and `not`, `where(c, a, b)` for `a if c
+else b`, and `any_of()` for false. `table.mapped(f)` is the table with `f(key, value)` in place of each value.
 """
 
 from __future__ import annotations
@@ -54,13 +60,15 @@ def note_step(state: Any, before: Any) -> None:
 
 
 def _note_broker(state: Any, name: Any, old: Any, own: Any) -> None:
+    """Record the progress of the broker `name`, whose variables are `old` before the step and `own` after it."""
     has_changed = any_of(
         own.log.length != old.log.length,
         own.high_watermark != old.high_watermark,
         own.leader_epoch != old.leader_epoch,
         own.truncating != old.truncating,
     )
-    # Until a broker has truncated, its log need not be a prefix of its leader's.
+    # A change is recorded (is news) only once the broker has finished truncating. Until then, its log need not be a
+    # prefix of its leader's.
     is_news = has_changed & ~own.truncating
     restarts = own.up & ~old.up
     # `is_false` means false in every state, so a step that cannot affect this broker gets no further updates.
@@ -71,6 +79,8 @@ def _note_broker(state: Any, name: Any, old: Any, own: Any) -> None:
         """Return the table with a new value for the broker's epoch, if the condition holds."""
         return table.mapped(lambda epoch, was: where(condition & (own.leader_epoch == epoch), value(was), was))
 
+    # Every broker records its log end and high watermark, and a restart first erases its earlier log ends. Only the
+    # leader records the epoch's log and start offset.
     leads = is_news & (own.leader == name)
     ends = state.past_ends[name].mapped(lambda _, was: where(restarts, none, was))
     state.past_ends[name] = updated(ends, is_news, lambda _: own.log.length)
@@ -95,6 +105,7 @@ def past_of(state: Any, epoch: Any) -> Past:
 
 
 def _want_history() -> None:
+    """Raise `ModelError` if a fact is used where the history variables do not exist."""
     # The draft is the record of the function being translated. Its `rules` describe the proof that is under way.
     if not getattr(draft_of("a fact about an epoch").mechanisms.get("rules"), "has_history", False):
         raise ModelError(
@@ -105,12 +116,17 @@ def _want_history() -> None:
 
 
 def _in_epoch(state: Any, epoch: Any, fact: Callable[[Past], Any]) -> Any:
+    """Return the condition that the epoch is not None, and that `fact` is true of its history."""
     _want_history()
     # None is stored as -1, so `maximum` keeps the index in range.
     return all_of(epoch >= 0, fact(past_of(state, maximum(epoch, 0))))
 
 
 def _of_record(state: Any, epoch: Any, offset: Any, fact: Callable[[Any], Any]) -> Any:
+    """Return the condition that the epoch's leader had a record at the offset, and that `fact` is true of that
+    record.
+    """
+
     def at_offset(past: Past) -> Any:
         if is_false(past.log.has(offset)):  # no log is that long, so there is nothing to read
             return any_of()

@@ -1,8 +1,13 @@
-"""Works out when a computed set has a stray member, which is one outside the set's domain.
+"""Works out when a model adds a value to a set whose type has no room for it. Such a value is called a stray.
 
-For example, `isr.including(leader)` contains none in the states that have no leader. A symbolic set has a Boolean flag
-only for each value of its domain. So `SetValue.including` calls `strays_of` to get further flags, and the set's size
-and comparisons come out as they would in Python. Values are identified by their integer codes.
+A set of the replicas A, B and C is held as three Boolean formulas (flags), which say in which states each replica is a
+member. Values are identified by integer codes, here 0, 1 and 2. But `isr.including(leader)` also contains none, with
+code -1, in the states that have no leader. Dropping it would make the set's size and comparisons differ from Python's.
+
+So `SetValue.including` calls `strays_of`, which here returns one further flag: `{-1: leader == none}`. When a user's
+function is applied to each member, `stray` turns such a code back into a value.
+
+A formula (`Expr`) has an operator `op`, operands `args`, a type `sort`, and a range of codes from `low` to `high`.
 """
 
 from __future__ import annotations
@@ -41,24 +46,25 @@ def stray(element: Scalar, code: int) -> Number | Member:
 
 
 def strays_of(item: Expr, element: Scalar) -> dict[int, Expr]:
-    """Map each code outside the domain that the item may have, given the guard so far, to the condition that it
-    does.
-    """
+    """Map each code outside the type `element` that the item may have to the condition that the item has it."""
     if element.covers(item.low, item.high):
         return {}
-    # `drafts[-1]` records the action being run. `span` bounds the item by interval analysis under its guard.
+    # Use what the running action (`drafts[-1]`) has required so far, its guard, to narrow the item's range. After
+    # `require(leader != none)`, for example, there is no stray.
     known_ranges = known_so_far()
     low, high = span(item, known_ranges)
     guard = [conjunct.expr for draft in drafts[-1:] for conjunct in draft.guard]
     flags = {code: _has_code(item, code) for code in range(low, high + 1) if code not in element.codes()}
+    # Drop the flags that are seen to contradict the guard.
     return {code: flag for code, flag in flags.items() if may_hold(ex.conjunction((*guard, flag)), known_ranges)}
 
 
 def _has_code(item: Expr, code: int) -> Expr:
-    """Return the condition that the item equals a code outside its domain.
+    """Return the condition that the item equals a code outside its type. Usually that is just `item == code`.
 
-    A sequence of scalarset members has none in its unused slots and nowhere else. Neither interval analysis nor the
-    provers know that, so for an element of such a sequence the condition is stated in terms of the length.
+    A sequence of interchangeable names (a `Scalarset`, such as the replicas) has none in its unused slots and nowhere
+    else. Neither the analysis of ranges nor the provers know that. So `queue[1] == none` is written as `queue.length <=
+    1`, which they can rule out from a guard on the length.
     """
     direct_comparison = ex.equal(item, ex.constant(code, item.sort))
     # `_record` has the state's variables. It is None for an initial state, which reads none of them.
@@ -81,16 +87,19 @@ def _has_code(item: Expr, code: int) -> Expr:
 
 def _is_beyond_end(node: Expr, variables: Record) -> Expr | None:
     """If the node reads a scalarset member in a sequence, return the condition that its slot is unused, else None."""
-    # A read's `value` numbers a scalar (leaf) of the state. A negative number stands for a missing entry.
+    # The state is a flat list of integers (leaves), and a read's `value` is an index into it. A negative index stands
+    # for an entry that does not exist.
     if node.op is not Op.READ or node.value < 0:
         return None
     leaves = leaves_of(variables)
-    leaf = node.value % len(leaves)  # a step invariant has a second state
+    # An invariant about a step reads two states, and the indices of the second follow those of the first.
+    leaf = node.value % len(leaves)
     # For a leaf in a sequence, this is (leaf of the length, index in the sequence, domain as declared).
     slot = slots_of(variables)[leaf]
     if slot is None or not isinstance(slot[2], Scalarset):
         return None
     length_leaf, index, _ = slot
+    # Read the length from the same one of those states as the element.
     length_cell = node.value - leaf + length_leaf
     current_length = ex.read(length_cell, INT, 0, leaves[length_leaf].domain.high)
     return ex.at_most(current_length, ex.constant(index))

@@ -1,10 +1,15 @@
-"""Records the comparisons in a user's code, and measures how far the bounds are from letting each go either way.
+"""Finds comparisons in a user's model that always come out the same, perhaps only because the bounds are too small.
 
-With a length in 0..2, `length > 4` is always false, so the code that it guards is never checked. Its margin is 3, the
-amount by which the length would have to grow. Symbolic numbers call `compared` while a model is staged (run to build
-its expressions). `_decide/outcome/thresholds.py` reports the comparisons whose margin shrinks at larger bounds.
+If a log holds at most 2 records, `length > 4` is always false, so the code that it guards is never checked. The margin
+of that comparison is 3, the amount by which the length would have to grow. `_decide/outcome/thresholds.py` reports the
+comparisons whose margin shrinks at larger bounds.
 
-A site is one comparison together with the user's calls that lead to it, so a helper counts once for each caller.
+The checker runs the user's functions on placeholder numbers, whose operators build expressions (`Expr`). It wraps such
+a run in `recorded`, and each comparison operator calls `compared`, which stores its two sides. Later, `measure_margin`
+computes the margin from the lowest and highest value that each side can have.
+
+Comparisons are grouped by site: a place in the code together with the user's calls that lead to it. So a comparison in
+a helper counts once for each caller.
 """
 
 from __future__ import annotations
@@ -24,17 +29,21 @@ from tidegauge.model.language.domains import INT
 from tidegauge.model.language.expr import Expr
 from tidegauge.model.language.ranges import Known, facts, span
 
-#: The operand of a minimum or maximum, and the file, line and instruction of each frame, the innermost first.
+#: A site is (operand, calls). The operand's number tells apart several comparisons of one call, as in `max(a, b, c)`.
+#: Each call is a file, a line and a checksum for the position in that line, the innermost call first.
 Site: TypeAlias = tuple[int, tuple[tuple[str, int, int], ...]]
-#: `<>` picks one of two numbers, so a tie goes neither way. `//` asks whether a number reaches its divisor.
+#: `<>` is a minimum or maximum, which should pick each side without a tie. `//` asks if a number reaches its divisor.
 ComparisonKind: TypeAlias = Literal["<", "==", "<>", "//"]
-#: Each time that a site was staged: its sides and, if one is a constant, what the action had required by then.
+#: An ordered set of (left, kind, right, guard), for the times that a site ran. If one side is a constant, the guard has
+#: the conditions that the action had required by then. Otherwise it is empty.
 Uses: TypeAlias = dict[tuple[Expr, ComparisonKind, Expr, tuple[Expr, ...]], None]
 Margins: TypeAlias = dict[Site, Uses]
 #: Margins are kept by the name of a property, and under this one for all actions.
 ACTIONS: Final = ""
 
+# The path of the package that runs `in`, `min` and the like for models that are written in plain Python.
 _PLAIN_PACKAGE: Final = f"{LANGUAGE}_plain"
+# For each open `recorded` block: where to collect, the frame of its `with` statement, and its `drafts`.
 _recording: list[tuple[Margins, FrameType, Sequence[Any]]] = []
 _is_outside_language = cache(is_client_file)
 _is_user_file = cache(lambda file: is_client_file(file) and not SourceLocation(file, 0).is_ours)
@@ -42,8 +51,10 @@ _is_user_file = cache(lambda file: is_client_file(file) and not SourceLocation(f
 
 @contextmanager
 def recorded(margins: dict[str, Margins], name: str, drafts: Sequence[Any]) -> Iterator[None]:
-    """Collect the comparisons that the block makes in `margins[name]`. The last of the `drafts` has the current
-    guard.
+    """Collect the comparisons that the block makes in `margins[name]`.
+
+    `drafts` is a live stack with a record of each model function that is running. The `guard` of the top record lists
+    the conditions that the function has required so far.
     """
     # Two frames up, past `contextmanager`, is the `with` statement, where the search for the user's calls stops.
     _recording.append((margins.setdefault(name, {}), sys._getframe(2), drafts))
@@ -57,6 +68,7 @@ def compared(left: Expr, how: ComparisonKind, right: Expr, operand: int = 0) -> 
     """Record a comparison of integers, and return its two sides unchanged."""
     if _recording and left.sort == INT and (calls := _list_user_calls(_recording[-1][1])):
         margins, _, drafts = _recording[-1]
+        # Earlier conditions can put a constant out of reach: after `require(x < 2)`, `x > 2` is never true.
         guard = tuple(
             conjunct.expr for draft in drafts[-1:] if left.is_constant or right.is_constant for conjunct in draft.guard
         )
@@ -65,31 +77,37 @@ def compared(left: Expr, how: ComparisonKind, right: Expr, operand: int = 0) -> 
 
 
 def measure_margin(uses: Uses, option_ranges: Known) -> float:
-    """Return a site's distance from the result that it cannot have, or 0 if both results are within reach.
+    """Return how far a number must move for the comparison to go both ways, or 0 if it already can.
 
-    `option_ranges` has the ranges of the state's optional numbers, without the code for none.
+    An optional number stores none as the value just below its range, so "0..2 or none" is stored as -1..2.
+    `option_ranges` maps each such variable to its real range, here (0, 2), so that none does not count as a number.
     """
     distance_to_true = distance_to_false = inf
     for lhs, kind, rhs, guard in uses:
-        # `facts` gives the ranges that the guard implies. They may include an option's none, which is cut off again.
+        # Narrow each variable's range to what the guard implies. If that has let none back in, raise the lower end
+        # again.
         ranges = option_ranges | facts(guard)
         ranges |= {
-            read: (low, ranges[read][1])
-            for read, (low, _) in option_ranges.items()
-            if ranges[read][0] < low <= ranges[read][1]
+            variable: (low, ranges[variable][1])
+            for variable, (low, _) in option_ranges.items()
+            if ranges[variable][0] < low <= ranges[variable][1]
         }
+        # `span` gives the lowest and highest value of an expression. A use with an empty range cannot happen.
         lhs_low, lhs_high = span(lhs, ranges)
         rhs_low, rhs_high = span(rhs, ranges)
         if lhs_low <= lhs_high and rhs_low <= rhs_high:
             min_difference = lhs_low - rhs_high
             max_difference = lhs_high - rhs_low
             if kind == "==":
+                # Equality is as far from true as the gap between the ranges. It can be false unless both sides are one
+                # and the same number, which counts as a distance of 1.
                 distance_to_true = min(distance_to_true, max(min_difference, -max_difference))
                 distance_to_false = min(distance_to_false, min_difference == max_difference == 0)
             else:
                 # `lhs < rhs` needs a difference of -1 to be true, and of 0 to be false. For `<>`, that is -1 and 1.
                 distance_to_true = min(distance_to_true, min_difference + 1)
                 distance_to_false = min(distance_to_false, (kind == "<>") - max_difference)
+        # There is nothing to report once both results are possible, even in different uses, or if this tests for none.
         if (
             max(distance_to_true, distance_to_false) <= 0
             or _is_test_for_none(lhs, rhs, option_ranges)
@@ -112,11 +130,13 @@ def _list_user_calls(outermost: FrameType) -> tuple[tuple[str, int, int], ...]:
     frame: FrameType | None = sys._getframe(3)
     while frame and frame is not outermost:
         if _is_user_file(file := frame.f_code.co_filename):
-            # The table tells the lambdas of one line apart.
+            # Two lambdas on one line can have the same instruction offset (`f_lasti`), so hash their position tables
+            # too.
             calls.append((file, frame.f_lineno, crc32(frame.f_code.co_linetable + runtime_lines, frame.f_lasti)))
         elif not calls and file.startswith(_PLAIN_PACKAGE):  # one operation of plain Python may compare several times
             runtime_lines += b"%d," % frame.f_lineno
         elif not calls and _is_outside_language(file):
+            # The comparison was written in tidegauge's own model, and not by the user.
             break
         frame = frame.f_back
     return tuple(calls)

@@ -1,12 +1,18 @@
-"""Gives Python's operators, comparisons and truth tests their usual meaning on symbolic values.
+"""Implements Python's operators for models in plain Python, whose values may be formulas over an unknown state.
 
-A model in plain Python is rewritten so that it can run once for all states. `a + b` becomes `binary("Add", a, b)`, with
-the operator named as in the module `ast`. `a and b` becomes `junction(True, a, lambda: b)`, so that errors and effects
-of `b` count only in the states where `a` is true.
+The checker runs a model's function once for all states, so `leader is not None and epoch > 0` must give a formula and
+not a bool. Python cannot overload `and`, `not` or `is`, so the source is rewritten into calls of this module. `a + b`
+becomes `binary("Add", a, b)`, with the operator named as in `ast`. `a and b` becomes `junction(True, a, lambda: b)`, so
+that errors and effects of `b` count only in the states where `a` is true. Comparisons go through `compare`.
 
-A condition is a Python bool or a symbolic `Truth`. An `Either` is one of two Python objects, depending on the state,
-and `@in_each_case` runs a function on both. The `note_…` calls change no result. They feed the reports on coverage and
-on comparisons that the bounds are too small to reach.
+An operand is an ordinary (concrete) Python value, or a formula: a `Truth`, a `Number`, a `Member` such as a replica, or
+a container (`Composite`) such as a `SetValue`. `both`, `either` and `negated` are and, or and not for both kinds. An
+operand may also be an `Either`: one of two Python objects, depending on the state, as from `(1, 2) if up else (3, 4)`.
+`@in_each_case` runs a function on both objects and merges the results. That is why `binary`, `compare_order` and
+`contains` have private twins: they first rule out None, and the twin then handles each case.
+
+`refuse` raises an error with advice for the model's author. The `note_…` calls change no result. They feed the reports
+on coverage and on comparisons that the bounds are too small to reach.
 """
 
 from __future__ import annotations
@@ -103,6 +109,8 @@ def truth(value: Any) -> Any:
 def decision(value: Any) -> Any:
     """Return the condition of an `if`, and record it for coverage reports."""
     test = fold_condition(truth(value))
+    # A constant test has become a bool and is no branch. Runs with unknown bounds (`symbolic_draft`) record no
+    # coverage.
     if isinstance(test, Truth) and not symbolic_draft():
         # An `if` has a single case, which is number 0.
         note_choice(test.expr, 0)
@@ -164,14 +172,18 @@ def _apply_binary(name: str, lhs: Any, rhs: Any) -> Any:
         refuse("this operator is not supported in a function of the state", "Write it with !=, *, //, | or -")
     apply = _OPERATORS[name]
     operands = lhs, rhs
+    # `a // b` is always 0 unless the bounds let `a` reach `b`, so record that for the report.
     if name in ("FloorDiv", "Mod") and type(lhs) is type(rhs) is int:
         note_reach(lhs, rhs)
     if is_number(lhs) and is_number(rhs):
+        # Arithmetic counts a condition as 0 or 1, while `&` and `|` keep it a condition.
         return apply(*operands) if name.startswith("Bit") else apply(*map(as_number, operands))
     if isinstance(lhs, SetValue) or isinstance(rhs, SetValue):
+        # Convert a Python set on the left, by adding it to an empty set of the right side's type.
         lhs = lhs if isinstance(lhs, SetValue) else empty_set(rhs._domain.element) | lhs
         return apply(lhs, rhs)
-    # Python computes anything else, so `concrete` refuses operands that depend on the state.
+    # Leave anything else to Python, which needs operands that do not depend on the state. If a string is being built,
+    # the error says how else to see values.
     return apply(*(concrete(operands, SEE_VALUES) if isinstance(lhs, str) else concrete(operands)))
 
 
@@ -203,6 +215,8 @@ def equal(lhs: Any, rhs: Any) -> Any:
     """Run `==`. Two values are equal if both are None, or if neither is and their contents are equal."""
     if _is_stored_alike(lhs, rhs) or _is_stored_alike(rhs, lhs):
         return lhs == rhs
+    # Split each side into the condition that it is None, and its value otherwise. Then handle three cases: one side is
+    # always None, neither ever is, or it depends on the state.
     lhs_cases, rhs_cases = map(split_none, (lhs, rhs))
     lhs_is_none, lhs_value = lhs_cases
     rhs_is_none, rhs_value = rhs_cases
@@ -215,7 +229,11 @@ def equal(lhs: Any, rhs: Any) -> Any:
 
 
 def _is_stored_alike(number: Any, other: Any) -> bool:
-    """Return whether comparing two numbers' stored codes is enough, although None is stored as a number too."""
+    """Return whether `==` on two stored integers is right without a separate test for None.
+
+    "0..2 or None" is stored as -1..2. That can be compared directly with the same type, or with a number that is never
+    negative. But a real -1 would be mistaken for None.
+    """
     if type(number) is not Number or type(other) not in (Number, int):
         return False
     if split_none(other)[1] is other and split_none(number)[1] is not number:  # only the first is an option
@@ -225,9 +243,12 @@ def _is_stored_alike(number: Any, other: Any) -> bool:
 
 
 def _equal_values(lhs: Any, rhs: Any) -> Any:
+    """Compare two values, of which neither is None."""
     operands = lhs, rhs
     if is_number(lhs) and is_number(rhs) and not all(isinstance(side, Truth | bool) for side in operands):
         return as_number(lhs) == as_number(rhs)
+    # A container may be on either side. Comparing it with `{}` or `[]` tests for emptiness, and comparing it with
+    # another dict, list or tuple is refused. Anything else is first converted to the container's type.
     for container, other in (operands, operands[::-1]):
         match container, other:
             case (MapValue(), dict()) | (SequenceValue(), list()) if not other:
@@ -251,6 +272,7 @@ def compare_order(name: str, lhs: Any, rhs: Any) -> Any:
 
 @in_each_case
 def _compare_order(name: str, lhs: Any, rhs: Any) -> Any:
+    # Tuples are in lexicographic order: the first elements decide, unless they are equal.
     if isinstance(lhs, tuple) and isinstance(rhs, tuple):
         if not lhs or not rhs:
             return RELATIONS[name](len(lhs), len(rhs))
@@ -280,23 +302,24 @@ def _contains(item: Any, items: Any) -> Any:
         return concrete(item) in items
     if isinstance(items, SetValue) and isinstance(item, Member | str) and fold_condition(is_none(item)) is not True:
         return items.has(item)
-    # Read only one entry of a dict, so that the iterations of a loop stay independent. With known bounds, a named key
-    # takes the general path below, since another expression would change the content hashes of existing models.
-    # `Member` is a named value, such as a replica, and `is_symbolic` means unknown bounds. A sparse map is a dict that
-    # stores none for an absent key.
+    # A dict of the state (a sparse map) stores none for each absent key. Read only the key's own entry, so that the
+    # iterations of a loop stay independent. A named key does so only with unknown bounds (`is_symbolic`). Otherwise it
+    # takes the general path below, since another formula would change the content hashes of existing models.
     is_key = isinstance(item, Number) or (isinstance(item, Member) and is_symbolic(item))
     if isinstance(items, MapValue) and items._domain._is_sparse and is_key:
         is_missing, key = split_none(item)
         return both(negated(is_missing), items.get(key, none) != none)
     if isinstance(items, MapValue) and isinstance(item, Number | Member) and getattr(drafts[-1], "shows_gaps", False):
-        # This run checks that no missing key is read. Only a test of the range shows it that a read is guarded.
+        # `shows_gaps` marks an extra run of the function, which checks that no missing key is read. That check sees
+        # that `if k in m` protects `m[k]` only if the test has the form `low <= k <= high`.
         keys = items._domain.key
         is_some = negated(is_none(item))
         if not items._domain._is_sparse:
             return both(is_some, isinstance(item, Member) or (item + 0 >= keys.low) & (item + 0 <= keys.high))
     if isinstance(item, SetValue | SequenceValue | MapValue | list):  # which a set or a dict could not hash
         refuse("`in` cannot look for a container", "Write any(x == each for each in items)")
-    # Sort a set, so that the result does not depend on the hash seed.
+    # The general path is `any(item == x for x in items)`. Sort a set, so that the formula does not depend on the hash
+    # seed.
     ordered_items = sorted(items, key=repr) if isinstance(items, set | frozenset) else items
     return quantify(map_items(items_of(ordered_items), partial(equal, item)), is_all=False)
 

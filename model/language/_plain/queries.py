@@ -1,9 +1,17 @@
-"""Prepares the syntax tree of a query, a condition on the state that a user gives as text, for `checker/spec` to run.
+"""Prepares a query, a condition on the model's state that a user gives as text, for `checker/spec` to run.
 
-A query may be in either dialect of the language. The plain dialect is ordinary Python, and is rewritten like a model's
-file. The explicit dialect uses `&`, `|` and `all_of` directly on symbolic values, and so sees a `Dict` as it is stored:
-a sparse map that has every key, with none for the absent ones. `k in d` would then always be true, so it is rewritten
-to test for none. Other uses that would see the absent keys get a warning.
+Running the query must give a formula over all states, and the user can write it in two styles. `as_plain` takes
+ordinary Python, such as `a and not b`, and rewrites its operators into calls of the module `runtime`. `as_explicit`
+takes `a & ~b`, whose overloaded operators already build formulas. Both return a syntax tree and the globals it needs.
+
+The explicit style has one trap. It sees a `Dict` as it is stored: as a map (marked `_is_sparse`) that has every
+possible key, with the value none for the absent ones. So `as_explicit` inserts calls of helpers:
+
+    k in d           <In>(k, d)                     tests that the value is not none
+    for k in d       for k in <whole>(d)            warns that the loop sees absent keys
+    k in d.keys()    <In>(k, <refused>(d).keys())   raises an error
+
+Types are not known until the query runs, so the helpers keep the usual meaning for anything but a `Dict`.
 """
 
 from __future__ import annotations
@@ -33,9 +41,10 @@ _ABSENT_KEYS_WARNING: Final = (
 def as_plain(
     tree: ast.Module, file: str, scope: Mapping[str, Any], hooks: Mapping[str, Any]
 ) -> tuple[ast.Module, dict[str, Any]]:
-    """Return the rewritten query and its globals.
+    """Return the rewritten query and its globals. `scope` has the names that the query may use.
 
-    A query only reads, so it may call a user's explicit function even under a condition. `Method` permits the call.
+    A query only reads, so it may call a user's function in the explicit style even under a condition. Wrapping a
+    function in `Method` tells the rewritten code that the call is allowed.
     """
     explicit_functions = {
         name: function

@@ -1,12 +1,16 @@
 """The records, maps, sets and sequences that a model's functions see when the bounds are unknown.
 
-Proofs for all sizes and the export to TLA+ run the model without knowing, say, the capacity of a log. A container then
-cannot be split into scalars, as its base class in `_internal` does. These subclasses keep the same methods, but build
-terms over whole containers: `log.append(x)` assigns the term `APPEND(log, x)`, and adds a check that the log is not
-full.
+A search stores a log of capacity 3 as a length and three slots, using the base classes in `_internal`. Proofs for all
+sizes and the export to TLA+ do not know the capacity. So these subclasses have the same methods, but build formulas
+(`Term`) over whole containers. `state.log.append(x)` assigns `APPEND(log, x)` to the log. It also adds a check that the
+log is not full to `symbolic_draft()`, the record of the running action.
 
-`term_of` converts a value to its term, and `wrap` converts back. `every(domain)` is the set of a domain's values, and a
-`Span` lets a quantifier iterate over such a set. An operation that no term can express raises `Refused`.
+Every method follows one pattern: `term_of` turns its arguments into terms, the module `t` builds a larger term, and
+`wrap` turns that into an object for the model's code. What no term can express raises `Refused`.
+
+Python cannot loop over an unknown number of keys. So the body of a loop such as `all_of(... for key in table)` runs
+once, on a variable that stands for any key. `Span(every(domain))` is such an iterable over all values of a type. If the
+body needs a concrete value, the function is run again with that loop unrolled, member by member.
 """
 
 from __future__ import annotations
@@ -45,7 +49,12 @@ def _is_never_negative(number: Term) -> bool:
 
 
 class _Container(Value):
-    """A container whose `_held` is either a computed term or a `Place` in the state, which is read anew at each use."""
+    """A container that is either a computed value, such as `a | b`, or a part of the state, such as `state.log`.
+
+    For a computed value, `_held` is its term. Otherwise it is a `Place`: a reference into the state, with `read()`,
+    `write(term)`, and `part(...)` for a field or entry. A place is read anew at each use, so that `log = state.log`
+    sees later appends, as in Python. `_domain` is the container's declared type.
+    """
 
     # An inherited method that works on single scalars needs `_source`, and is thereby refused.
     _source: Any = property(unsupported("this operation"))
@@ -54,6 +63,7 @@ class _Container(Value):
     __hash__: Any
 
     def __init__(self, term_or_place: Any) -> None:
+        # Bypass `RecordValue.__setattr__`, which would take these for fields of the model.
         object.__setattr__(self, "_held", term_or_place)
         object.__setattr__(self, "_domain", term_or_place.domain)
 
@@ -83,10 +93,9 @@ class _Container(Value):
         return self._held
 
     def _set(self, selector: str | Term, domain: Domain, value: object) -> None:
-        """Assign to a field or an entry. Storing a container back in its own place, as `a.b |= c` does, changes
-        nothing.
-        """
+        """Assign to a field or an entry."""
         place = self._place.part(selector, domain)
+        # Skip the write if the value already refers to this very place, as it does at the end of `a.b |= c`.
         if not (isinstance(value, _Container) and not isinstance(value._held, Term) and value._held.is_at(place)):
             # With `replaces`, existing references to a container in this place keep its old value.
             place.write(term_of(value, domain), replaces=not isinstance(domain, Scalar))
@@ -116,6 +125,7 @@ class _Entries(Span):
         self._pick = pick
 
     def _copy_of(self) -> Span:
+        """Return the same view of a snapshot of the map, which later assignments do not affect."""
         return _Entries(containers.copy_of(self._table), self._pick)
 
 
@@ -140,12 +150,15 @@ class MapValue(_Container, containers.MapValue):
         self._set(term_of(key, self._domain.key), self._domain.value, value)
 
     def get(self, key: object, default: object) -> Any:
+        # The result is a computed value, which would not follow later changes to a container in the state.
         if not isinstance(self._domain.value, Scalar) and not isinstance(self._held, Term):
             raise Refused("get() refers to a container that may still change", "Write copy_of(m).get(key, default)")
         return loops.where(wrap(t.has(every(self._domain.key), term_of(key, self._domain.key))), self[key], default)
 
     def mapped(self, entry: Callable[[Any, Any], object]) -> Any:
+        """Return a map with the same keys, and with `entry(key, value)` in place of each value."""
         domain = self._domain
+        # An unrolled loop starts from a map of default values, and overwrites one key at a time.
         new_map = t.lowest(self._domain)
         for loop, key, value in loops.apply_over_range(every(domain.key), lambda key: entry(key, self[key]), entry):
             term = term_of(value, domain.value)
@@ -153,7 +166,8 @@ class MapValue(_Container, containers.MapValue):
             if loop is None:
                 new_map = t.with_part(new_map, key, term)
             else:
-                # `closed` binds the variable, which gives the map with this term for each key.
+                # If `entry` returns each value unchanged, keep the map. Otherwise build "the map from each key to
+                # `term`".
                 new_map = self._term if term is term_of(self[wrap(key)]) else loop.closed(Op.MAPPED, domain, term)
         return wrap(new_map)
 
@@ -187,6 +201,7 @@ class SequenceValue(_Container, containers.SequenceValue[Any]):
     def truncate(self, to: object) -> None:
         kept_count = term_of(to)
         symbolic_draft().check(t.compare(Op.AT_MOST, t.ZERO, kept_count), "truncates at a negative offset")
+        # The `lowest` value of a sequence or set is the empty one.
         self._place.write(t.lowest(self._domain) if kept_count is t.ZERO else self._changed(Op.TAKE, kept_count))
 
     def pop(self, offset: object = None) -> Any:
@@ -194,6 +209,7 @@ class SequenceValue(_Container, containers.SequenceValue[Any]):
         if not (offset is None or (isinstance(offset, int) and offset in (0, -1))):
             raise Refused("pop() at this offset has no symbolic form", "Pop the first or the last element")
         symbolic_draft().check(term_of(self.length > 0), "pops from an empty sequence")
+        # Popping the first element leaves `s[1:]`. Otherwise `remainder` is None, and `s[:length - 1]` is written.
         element, remainder = (self[0], self.drop(1)._term) if offset == 0 else (self.last, None)
         self._place.write(remainder or self._changed(Op.TAKE, term_of(self.length - 1)))
         return element
@@ -283,9 +299,7 @@ class SetValue(_Container, sets.SetValue):
         return self == self.just(item)
 
     def _bind_members(self, op: Op, holds: Callable[[Any], Any]) -> Any:
-        """Build `all`, `any` or `filter` with a bound variable, or member by member if `holds` needs concrete
-        values.
-        """
+        """Build the formula for `all`, `any` or `filter`, as `op` says, with the user's predicate `holds`."""
         set_term = self._term
         # If `holds` needed a concrete value in an earlier run, its code is now listed in `unrolled`.
         if getattr(holds, "__code__", type(holds)) in symbolic_draft().unrolled:
@@ -303,6 +317,7 @@ class SetValue(_Container, sets.SetValue):
         ((loop, _, condition),) = loops.apply_over_range(set_term, holds, holds)
         assert loop is not None
         body = term_of(condition, t.BOOLEAN)
+        # This gives "the members for which `body` is true", or "`body` is true for all (or some) members".
         return wrap(loop.closed(op, self._domain, body) if op is Op.FILTER else loops.quantify_loops(op, [loop], body))
 
     def all(self, holds: Callable[[Any], Any]) -> Any:

@@ -1,11 +1,17 @@
-"""The conditions, numbers and members that a model's functions compute with when the bounds are unknown.
+"""Stand-ins for conditions, numbers and named values, which turn a model's Python code into formulas for all sizes.
 
-Each class wraps a `Term` and overloads Python's operators, so `length + 1 < limit` builds a larger term. `term_of`
-converts any value to a term, and `wrap` converts back. The whole package `_symbolic` is built on these two.
+To prove a model for logs of any length, the checker runs its functions on these objects. Each holds a `Term`, a formula
+tree with an operator `op`, operands `args` and a type `domain`. Python's operators build larger trees: for two
+`Number`s, `length + 1 < limit` gives a `Truth` that holds that formula. `term_of` converts any value to a term, and
+`wrap` puts a term in the right class.
 
-The same functions also run with known bounds, on the base classes, which is called ordinary staging. Both runs must
-mean the same, so an operation raises `Refused` wherever they could differ. For example, none is always -1 here, while
-ordinary staging stores it as the number just below the variable's range.
+Searches run the same functions with known bounds, on the base classes. That run is called ordinary staging. Both runs
+must mean the same, so an operation raises `Refused` wherever they could differ. For example, `log_size > 2` is a Python
+bool there, which `~` does not negate, so `~` is refused on it here.
+
+The operators also gather hints on which fixed bounds are large enough to test the code. `_note_constants` records the 5
+in `offset > 5`, and `note_opaque` records lines where such constants say too little. The constants go to the draft,
+which is the record of the model function that is running.
 """
 
 from __future__ import annotations
@@ -33,7 +39,11 @@ _USE_WHERE = "Choose with where(condition, a, b), restrict with implies(...), an
 
 
 class Refused(ModelError):
-    """Code that has no symbolic form. It may have one once the `variables` are replaced by each of their values."""
+    """An error for code that cannot become a formula for all sizes.
+
+    `needed_terms` are the terms whose concrete values the code needs, and `variables` are the loop variables in them.
+    The code may still work if those loops are unrolled, so that it runs once for each value.
+    """
 
     def __init__(self, what: str, instead: str, *needed_terms: Term) -> None:
         why = "Proofs for all sizes and the export to TLA+ run the model without values for its bounds"
@@ -64,6 +74,7 @@ def note_opaque(term: Term) -> None:
     # `OPAQUE` holds a list only while a caller is collecting such lines.
     if (opaque_lines := OPAQUE.get()) is not None:
         draft = symbolic_draft()
+        # Look at the number itself, or at the numbers inside another value. One is fixed if no bound affects it.
         parts = [term] if term.domain is t.INTEGER else t.walk([term])
         is_fixed = draft._is_fixed if draft else lambda part: part.op is Op.CONSTANT
         if any(part.domain is t.INTEGER and not is_fixed(part) for part in parts):
@@ -98,6 +109,8 @@ class Value:
 
 
 def _make_operator(build: Callable[[Term, Term], Term], is_reflected: bool = False) -> Any:
+    """Return a method such as `__add__`, which calls `build` on the operands' terms, swapped if `is_reflected`."""
+
     def apply(self: Value, other: object) -> Any:
         self_term = self._term
         other_term = term_of(other, self._term.domain)
@@ -118,6 +131,7 @@ def _wrap_result(term: Term, *operands: object) -> Any:
 
 
 class _Scalar(Value):
+    # The base classes offer these two, which exist only with known bounds.
     expr: Any = property(unsupported("the expression of a value"))
     domain: Any = property(unsupported("the range of a value"))
 
@@ -140,9 +154,9 @@ class _Scalar(Value):
         return bool(self._require_constant())
 
     def __repr__(self) -> str:
-        """Ordinary staging shows the value of whatever does not depend on the state."""
-        # `UNSTAGED` is set while a model is built with unknown bounds. `STATE` and `NEXT` read the state before and
-        # after a step. Any other text could steer the model's code, so it must be the same in both runs.
+        """Return a constant's value as text, as ordinary staging does, since a model may branch on `str(value)`."""
+        # A placeholder will do if no model code is running (neither a function, nor the model's construction, which
+        # sets `UNSTAGED`), or if the value reads the state before or after a step. Anything else must be a constant.
         if not (symbolic_draft() or UNSTAGED.get()) or any(
             term.op in (Op.STATE, Op.NEXT) for term in t.walk([self._term])
         ):
@@ -195,8 +209,12 @@ class Number(_Scalar, scalars.Number):
 
 
 class Choice(Number):
-    """A computed number or none. Ordinary staging puts none just below the range that it infers for the number, which
-    is unknown here. So the two agree only once it is assigned."""
+    """A value that is either a computed number or none, as in `where(found, offset + 1, none)`.
+
+    None is always -1 here. Ordinary staging stores it just below the range that it infers for the number, which is
+    unknown here. The two agree only once the value is assigned to an optional variable. So `_term_of` reads `assigned`
+    for that purpose, and any use of `_term` is refused.
+    """
 
     def __init__(self, term: Term) -> None:
         self.assigned = term
@@ -208,6 +226,8 @@ class Choice(Number):
 
 
 class Member(_Scalar, scalars.Member):
+    """A named value, such as a replica or a member of an enumeration."""
+
     @property
     def position(self) -> int:
         return self._require_constant()
@@ -238,6 +258,7 @@ def to_common_terms(value: object, other: object) -> tuple[Term, Term]:
 def term_of(value: Any, domain: Domain | None = None) -> Term:
     """Convert a value to a term of the domain. Without a domain, a Python literal is taken for a number."""
     term = _term_of(value, domain)
+    # If the target's range may depend on a bound, even a plain constant says how large that bound must be.
     return _note_constants(term, meets_bound=not is_fixed(domain)) if term.domain is t.INTEGER else term
 
 
@@ -249,6 +270,7 @@ def _term_of(value: Any, domain: Domain | None = None) -> Term:
         require_none_is_minus_one(value.domain)
         term = t.constant(value.expr.value, value.domain)
     elif isinstance(value, composites.Composite) and isinstance(value._domain, Set):
+        # Such a set is stored as one Boolean flag for each possible member. List the members whose flag is true.
         element = value._domain.element
         flags = composites.load(value)
         codes = (code for code, flag in zip(element.codes(), flags, strict=True) if flag.value)
@@ -266,8 +288,9 @@ def is_fixed(domain: Any) -> bool:
 
 
 def _note_constants(term: Term, *others: Term, meets_bound: bool = False) -> Term:
-    """Tell the draft, which tracks the model's largest constant, of these numbers before simplification can drop
-    them.
+    """Record the constants in these terms before simplification can drop them, and return the first term.
+
+    The draft keeps the largest. It ignores numbers that no bound affects, as in `timer < 100`, unless `meets_bound`.
     """
     if term.domain is t.INTEGER and (draft := symbolic_draft()):
         draft.note(term, *others, meets_bound=meets_bound)
@@ -275,7 +298,11 @@ def _note_constants(term: Term, *others: Term, meets_bound: bool = False) -> Ter
 
 
 def _domain_signature(domain: Domain, is_slot: bool = False) -> object:
-    """Return what two domains must share to be mixed: keys, capacity, and the value beyond the end of a sequence."""
+    """Return a key that is equal for two types if their values can be mixed at all bounds.
+
+    Containers must have the same keys and capacity. Scalars need only be of the same kind (`sort`). But in a sequence
+    (`is_slot`) they must also have the same lowest value, since a read beyond the end gives that value.
+    """
     match domain:
         case Record(fields=fields):
             return [(name, _domain_signature(part, is_slot)) for name, part in fields.items()]
@@ -306,6 +333,7 @@ def _convert_literal(value: Any, domain: Domain) -> Term:
 
 
 def require_none_is_minus_one(domain: Scalar) -> None:
+    """Refuse a type such as "1..3 or none". Ordinary staging stores its none as 0, while none is always -1 here."""
     if isinstance(domain, Option) and domain.none != -1:
         raise Refused("an option of numbers that do not begin at 0 has no symbolic form", "Let the range begin at 0")
 

@@ -1,9 +1,17 @@
-"""Live-variable analysis around a `with when(condition):` block, on the syntax tree of the user's function.
+"""Detects Python locals that leak out of a `with when(condition):` block, the modelling language's form of `if`.
 
-The condition is symbolic, so the block always runs, and an assignment to a local would also apply in the states where
-the condition is false. That is harmless for a temporary. So `when` asks `Block.reads_later` whether a local that the
-block changed is live afterwards, meaning that some path reads it before assigning it again. It also asks whether the
-block was left by a jump. Code without source gets `bytecode.Block`, which answers the same questions.
+    count = 0
+    with when(state.up):
+        count = 1
+    state.total = count
+
+The condition is a formula, so the block always runs. Only changes to the model's state become conditional, and `count`
+would be 1 even where `up` is false. Without the last line, `count` would be a harmless temporary.
+
+So `when` gets its `Block` from `find_entered_block`, and asks `reads_later` about each local that the block changed.
+`_Liveness` answers from the syntax tree: a name is live at a point if some path from there reads it before assigning
+it. `when` also asks `is_left_early`, since `return`, `break` or `continue` would ignore the condition too. Code without
+source gets a `bytecode.Block`, which answers the same questions.
 """
 
 from __future__ import annotations
@@ -30,13 +38,17 @@ def find_entered_block(frame: FrameType) -> Block | bytecode.Block | None:
     if not scope_depths:
         fallback = bytecode.Block(frame.f_code, frame.f_lasti)
         return None if fallback.end is None else fallback
-    # Python may place the instruction on the context expression, two nodes below the statement.
+    # Keep the path from the innermost scope down to the statement. Python may attribute the running instruction to the
+    # expression `when(...)`, which is two nodes further down.
     path = path[scope_depths[-1] : -2 if isinstance(path[-2], ast.withitem) else None]
     return Block(path, frame.f_code, frame.f_lasti) if isinstance(path[-1], ast.With) else None
 
 
 class Block:
-    """One `with` statement. `path` lists the nodes from the enclosing function down to the statement."""
+    """One `with` statement. `path` lists the nodes from the enclosing function down to the statement.
+
+    `entered_at` and `left_at` are the bytecode offsets at which the function entered and left the block.
+    """
 
     def __init__(self, path: list[Any], code: CodeType, entered_at: int) -> None:
         self._path = path
@@ -50,11 +62,14 @@ class Block:
         return self._jumps is not None and (self._jumps.end is None or self._jumps.is_left_early(left_at))
 
     def _reads(self, name: str) -> bool:
+        """Return whether the block may read the value that the name had before the block."""
         # The first item, normally the `when(...)` itself, is evaluated before the block.
         return _Liveness(name).is_live_before([self._node.items[1:], self._node.body], False, _LiveAtJumps())
 
     def _reads_later(self, name: str, is_in_template: bool) -> bool:
+        """Return whether the function may read the value that the name has at the end of the block."""
         liveness = _Liveness(name, is_in_template)
+        # Analyse the whole function, only to fill in `live_after`.
         liveness.is_live_before(self._path[0].body, False, _LiveAtJumps())
         # A generator or lambda in the head of a loop around the block runs again in the next turn.
         iterable_nodes = (
@@ -100,6 +115,7 @@ class _Liveness:
     def is_live_before(self, node: Any, live_out: bool, exits: _LiveAtJumps) -> bool:
         """Whether the name is live before a node, or a list of them, given whether it is live after."""
         live = partial(self.is_live_before, exits=exits)
+        # `live([a, b], live_out)` analyses "a, then b", so each case lists a node's parts in their order of evaluation.
         match node:
             case list():
                 # Any statement may raise, so a name that a handler reads is live before each statement.
@@ -107,6 +123,7 @@ class _Liveness:
                     live_out = live(child, live_out) or (exits.raised and isinstance(child, ast.stmt))
                 return live_out
             case ast.Name(id=name, ctx=context) if name in self._names:
+                # A read makes the name live, an assignment makes it dead, and `del` changes nothing.
                 return live_out if isinstance(context, ast.Del) else isinstance(context, ast.Load)
             case (
                 ast.Call(ast.Attribute(text, "format"), [], [ast.keyword(None, names)])
@@ -117,6 +134,7 @@ class _Liveness:
             case ast.Call(ast.Name("locals" | "vars"), []) | ast.Call(
                 ast.Name("eval" | "exec"), [_] | [_, ast.Constant(None), *_]
             ):
+                # These calls can read any local.
                 return True
             case ast.Dict(keys, values):
                 return live([*map(list, zip(keys, values, strict=True))], live_out)
@@ -137,19 +155,24 @@ class _Liveness:
                 live_in_cases = [live(child, live_out) for child in cases]
                 last_pattern = cases[-1].pattern
                 has_catch_all = isinstance(last_pattern, ast.MatchAs) and not (last_pattern.pattern or cases[-1].guard)
+                # Without a final `case _`, no case may match, and the code after the statement runs directly.
                 return live(subject, any(live_in_cases) or (live_out and not has_catch_all))
             case ast.Return() | ast.Raise() | ast.Break() | ast.Continue():
+                # What counts after a jump is its target, and not the next statement.
                 live_out = exits[(ast.Raise, ast.Return, ast.Break, ast.Continue).index(type(node))]
             case ast.For() | ast.While() | ast.With() | ast.Try() | ast.TryStar():
                 return self._is_live_before_compound(node, live_out, exits)
             case ast.GeneratorExp() | ast.ListComp() | ast.SetComp() | ast.DictComp():
+                # Only the first iterable is evaluated in this scope. The rest has a scope of its own.
                 return live(node.generators[0].iter, live_out or self.is_captured(node))
             case ast.FunctionDef() | ast.AsyncFunctionDef() | ast.Lambda():
+                # A `def` assigns its own name. A read in its body counts as a read at the definition.
                 live_out = (live_out and getattr(node, "name", "") not in self._names) or self.is_captured(node)
                 return live([getattr(node, "decorator_list", None), node.args], live_out)
             case ast.alias(name, alias):
                 return live_out and (alias or name) not in self._names
             case ast.ClassDef():
+                # An assignment in a class body does not touch the function's local, so only reads count.
                 return live_out or any(live(child, False) for child in ast.iter_child_nodes(node))
             case ast.MatchAs(name=bound_name) | ast.MatchStar(name=bound_name) | ast.ExceptHandler(name=bound_name):
                 return bound_name not in self._names and live(list(ast.iter_child_nodes(node)), live_out)
@@ -184,6 +207,7 @@ class _Liveness:
             return self.is_live_before(
                 node.body, live_out, exits._replace(raised=exits.raised or any(live_in_handlers))
             )
+        # This is a loop. A `for` has no test, and a `while` has no iterable or target, so those are None.
         iterable, target, test = (getattr(node, field, None) for field in ("iter", "target", "test"))
         live_at_head = False
         live_at_end = self.is_live_before(node.orelse, live_out, exits)

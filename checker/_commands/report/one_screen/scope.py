@@ -1,8 +1,17 @@
-"""The labelled rows of the report of `check`, such as `bounds`, `assumes` and `method`, which give a verdict's scope.
+"""Formats the rows below a verdict of `tidegauge check`, which tell the user what was checked and how. For example:
 
-An outcome's `_findings` are the caveats about the model, and its `_account` has notes on how the verdict was reached.
-Witnesses are conditions that some run should reach, and `sought` names those that the user has asked for. `labelled`
-prints no row for an empty text.
+    explored     120 states, 480 successors, depth 9: complete
+    symmetry     none
+    not enabled  elect
+
+`scope_lines` chooses the rows for the short report, which differ for a trace, a proof, and any other result. The
+`format_` functions each make one group of rows. `labelled(label, text, width)` makes one row, or nothing for an empty
+text, so `"" if … else text` hides a row.
+
+The `Spec` is what the user asked for, and the `Outcome` is the result. An outcome's `_findings` are the assumptions and
+warnings that qualify it, and its `_account` says how it was reached. Its `witnesses` are conditions that some run
+should reach, to show that the model does something. Those that the user asked to reach are `sought`, and the outcome
+`is_answered` if all of them were reached and nothing else was asked.
 """
 
 from __future__ import annotations
@@ -63,15 +72,20 @@ def scope_lines(spec: Spec, outcome: Outcome, width: int) -> Iterator[Line]:
     """The rows of the short report. `--verbose` has those that it leaves out."""
     findings = outcome._findings(spec)
     has_trace = outcome.is_answered or any(invariant.trace for invariant in outcome.invariants)
+    # First say which model was checked. A proof only lists the rules that were changed from the spec's file.
     if is_proof(outcome):
         is_renamed = spec.name != spec.document.name  # then its name has the changed rules
         yield from labelled("changed", "" if is_renamed else rules_of(spec.changed_features), width)
     else:
         title = spec.title + (spec.source and f" ({spec.source})")
+        # A user's edited copy of a shipped model (which has `_edits`) gets no title.
         yield from labelled("rules", "" if spec._edits else title, width)
         is_shipped = spec.path is not None and spec.path.resolve() in shipped_specs().values()
-        is_plain = has_trace and is_shipped and not spec.changed_features
-        yield from labelled("built on" if spec.built_on else "changed", "" if is_plain else rules_text(spec), width)
+        title_says_enough = has_trace and is_shipped and not spec.changed_features
+        yield from labelled(
+            "built on" if spec.built_on else "changed", "" if title_says_enough else rules_text(spec), width
+        )
+    # Then say under which conditions the result stands. The tuples of labels name the rows to leave out.
     if has_trace:
         yield from _scope_lines_for_trace(spec, outcome, width)
     elif is_proof(outcome):
@@ -92,12 +106,17 @@ def scope_lines(spec: Spec, outcome: Outcome, width: int) -> Iterator[Line]:
 
 
 def format_provisos(outcome: Outcome, width: int) -> list[Line]:
+    """Return the row that qualifies the verdict that a partition can recover, as when its bounds miss a threshold."""
     provisos = (text for invariant in outcome.invariants for text in invariant._provisos)
     return labelled("recovery", " ".join(provisos), width)
 
 
 def _scope_lines_for_trace(spec: Spec, outcome: Outcome, width: int) -> Iterator[Line]:
-    """Assumptions and restrictions only qualify what holds, and declaring one would not end a violation."""
+    """Yield the rows for a result that has a counterexample, or a run to a requested condition.
+
+    Assumptions, and the steps that custom code rules out, only qualify what holds. So they are left out, and so is the
+    advice to declare an assumption in the spec, which would not end a violation.
+    """
     findings = outcome._findings(spec)
     caveats = [
         finding
@@ -107,6 +126,7 @@ def _scope_lines_for_trace(spec: Spec, outcome: Outcome, width: int) -> Iterator
     yield from format_conditions(spec, outcome, Findings((*caveats,)), width, ("fixes", "merges", "assumes"))
     if any(invariant.verdict is Verdict.HOLDS for invariant in outcome.invariants) and findings.found:
         yield from labelled("assumes", "--verbose lists the assumptions.", width)
+    # The method matters here only if its text warns that a shorter trace may exist.
     if "shorter" in (method := method_text(outcome)):
         yield from labelled("method", method, width)
     yield from slice_lines(outcome, width, with_count=False)
@@ -125,6 +145,8 @@ def format_conditions(
     spec: Spec, outcome: Outcome | None, findings: Findings, width: int, without: Collection[str]
 ) -> Iterator[Line]:
     """A row for each kind of finding and for the bounds, except those with the labels in `without`."""
+    # "fixes" are fixes that the model has and Kafka has not released. "merges" are steps of Kafka that the model takes
+    # as one. `intended` describes the effects of the user's code that need no warning, and `subject` names that code.
     rows = [
         ("assumes", findings.text(CaveatKind.ASSUMES)),
         ("fixes", findings.text(CaveatKind.FIXES)),
@@ -146,6 +168,7 @@ def format_conditions(
 
 def format_statistics(outcome: Outcome, width: int, *, with_time: bool) -> Iterator[Line]:
     """What the search explored and reduced, and which witnesses it reached."""
+    # If another method needed no search, there are no counts to show.
     if outcome.method != SEARCH and not outcome.explored.distinct:
         yield from labelled("time", _describe_phases(outcome) if with_time else "", width)
     else:
@@ -157,7 +180,7 @@ def format_statistics(outcome: Outcome, width: int, *, with_time: bool) -> Itera
 
 
 def method_text(outcome: Outcome) -> str:
-    """Empty for the complete search, which is the default."""
+    """Say how the verdict was reached, and whether a shorter trace may exist. Return "" for a plain search."""
     if outcome.method == SEARCH:
         return ""
     if outcome._account.replayed == KNOWN:  # The user has never seen the shipped run that was replayed.
@@ -170,11 +193,13 @@ def method_text(outcome: Outcome) -> str:
         if any(invariant.trace for invariant in outcome.invariants):
             return f"{SIZELESS}: growing bounds; a shorter trace may exist"
         return f"{SIZELESS}: growing bounds, and induction"
+    # A quick check has found a counterexample to an invariant (`is_about_runs` marks the liveness properties). Each
+    # verdict has its own method, which is `QUICK` only if its trace need not be a shortest one.
     if outcome.method == QUICK and any(
         invariant.trace and not invariant.is_about_runs for invariant in outcome.invariants
     ):
-        is_known = all(invariant.method != QUICK for invariant in outcome.invariants)
-        return f"{QUICK}: " + ("the trace is a shortest one" if is_known else "a shorter trace may exist")
+        is_shortest = all(invariant.method != QUICK for invariant in outcome.invariants)
+        return f"{QUICK}: " + ("the trace is a shortest one" if is_shortest else "a shorter trace may exist")
     if any(invariant.method == QUICK for invariant in outcome.invariants):
         return f"{outcome.method}: a shorter trace may exist"
     proved = sum(invariant.method == PROOF for invariant in outcome.invariants)
@@ -193,6 +218,7 @@ def slice_lines(outcome: Outcome, width: int, with_count: bool = True) -> Iterat
     if (sliced := outcome._account.sliced) is None:
         return
     text = f"{count_text(sliced.states, 'states')}, by width search"
+    # `found_at` has the smaller bounds at which the trace was found, if it was not found at the user's own.
     if sliced.found_at:
         text += f". The trace was found with {flags_text(sliced.found_at)}, and replayed at the bounds above."
     yield from labelled("sampled", text if sliced.slices and (with_count or sliced.found_at) else "", width)
