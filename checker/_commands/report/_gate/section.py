@@ -52,7 +52,7 @@ def format_section(entry: Entry, stored: Mapping[str, Path], width: int) -> Iter
     for label, finding, place, is_warning in entry.items:
         if finding.is_inconclusive and finding.name in summarised_names:
             continue
-        # `CHANGED` says that the user's code changes what an action does.
+        # `CHANGED` lists what the user's code changes or restricts on purpose.
         if finding.kind is Kind.CHANGED and entry.is_shown_in_full:
             continue  # `_format_expected_results` prints that.
         yield from wrapped(f"{label}: {finding.sentence}", width, Style.WARNING if is_warning else Style.BAD, "  ")
