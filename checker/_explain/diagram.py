@@ -1,8 +1,15 @@
-"""Lays out a trace as a space-time diagram, which the exporters of pictures and graphs draw.
+"""Lays out a trace as a diagram of messages between participants, which the exporters of pictures and graphs draw.
 
-A `Flight` is one message, from the step that sends it to the step that receives or loses it. Kafka's model has no
-queues, and only lists the messages in flight in each state. This module matches the lists of consecutive states: a
-message that appears was sent, and a message that disappears without arriving was lost.
+A trace has only states and steps, so the arrows must be reconstructed. Kafka's model has no queues, but can list the
+messages in flight in a state (`protocol._in_flight`). Suppose that a fetch from B to A is first listed after step 3,
+and is gone after step 6. That gives one `Flight`, sent at 3 and ended at 6. It was received if step 6 is its delivery,
+and lost otherwise. It is marked late if another message from B to A overtook it.
+
+Each action may also draw arrows and notes for its own step. Those are matched with the flights, so that no message
+appears twice. An `Event` is the appearance of a flight in one step's row of the diagram.
+
+For each step, `follow` ends the delivered flights (`_end_flights`), pairs the listed messages with old or new flights
+(`_match_flights`), and builds the row (`_order_events`). `diagram_of` adds the participants.
 """
 
 from __future__ import annotations
@@ -77,8 +84,8 @@ def follow(trace: Trace) -> tuple[list[Flight], list[tuple[Event | Note, ...]]]:
     for number, state in enumerate(trace.states):
         step = trace.steps[number - 1] if number else None
         step_drawing = drawn_step(trace.protocol, step, trace.states[number - 1], state) if step else ()
-        # `telling.answer` calls the model's display code. It takes a label for errors, the function, a check of the
-        # result, and the arguments. An error there becomes a note in the diagram.
+        # Both calls run the model's display code, which may fail. `telling.answer(label, function, check, arguments)`
+        # calls the function and checks its result. After an error, keep the open flights and show a note.
         try:
             telling.answer(
                 "following the messages",
@@ -92,21 +99,26 @@ def follow(trace: Trace) -> tuple[list[Flight], list[tuple[Event | Note, ...]]]:
         except ModelError as error:
             pending_messages = [pending for flight, pending in in_flight.items() if flight.ended is None]
             step_drawing = (*step_drawing, Note((), telling.remark(error)))
-        ends = [flight for flight in in_flight if flight.ended is not None]
-        before = in_flight
+        ended_flights = [flight for flight in in_flight if flight.ended is not None]
+        previous_flights = in_flight
         in_flight = _match_flights(in_flight, pending_messages, step_drawing, number)
-        for flight in before:
+        # A message that is no longer listed, and was not received, is lost.
+        for flight in previous_flights:
             if flight not in in_flight and flight.ended is None:
                 flight.ended = number
                 flight.is_lost = True
-                ends.append(flight)
-        starts = [flight for flight in in_flight if flight not in before]
-        rows.append(tuple(_order_events(step_drawing, ends, starts, number)))
-        flights |= dict.fromkeys((*(event.flight for event in rows[-1] if isinstance(event, Event)), *starts))
+                ended_flights.append(flight)
+        new_flights = [flight for flight in in_flight if flight not in previous_flights]
+        rows.append(tuple(_order_events(step_drawing, ended_flights, new_flights, number)))
+        # Collect the flights in an ordered set, including those that begin and end within this step.
+        flights |= dict.fromkeys((*(event.flight for event in rows[-1] if isinstance(event, Event)), *new_flights))
         # A lost message is not late if later messages are expected to make it obsolete.
-        for flight in (flight for flight in ends if not (flight.is_lost and before[flight].may_be_skipped)):
+        for flight in (
+            flight for flight in ended_flights if not (flight.is_lost and previous_flights[flight].may_be_skipped)
+        ):
             flight.is_late = any(_overtakes(other, flight) for other in flights)
-    # Add the messages of explicit `Messages` variables. A step's receipts come before its other events.
+    # A model may also declare network variables (`Messages`), whose flights another module finds. Merge those in, with
+    # a step's receipts before its other events.
     declared, events = declared_flights(trace)
     for flight in declared:
         flight.is_late = any(_overtakes(other, flight) for other in (*flights, *declared))
@@ -161,9 +173,11 @@ def _order_events(
     once.
     """
     arrived = [flight for flight in ends if not flight.is_lost]
+    # These flights arrive or leave in this step. Each drawn arrow claims the first with its sender and receiver.
     undrawn_flights = [*reversed(arrived), *(flight for flight in starts if flight.sent == number)]
     drawn_events: list[Event | Note] = []
     for element in step_drawing:
+        # The step sends this message and loses it at once.
         if isinstance(element, Dropped):
             drawn_events.append(Event(Flight(element.message, number, number, is_lost=True), element.text))
         elif isinstance(element, Message):
@@ -174,6 +188,7 @@ def _order_events(
             drawn_events.append(Event(flight or Flight(element, number, number), element.text))
         else:
             drawn_events.append(element)
+    # The order is: unclaimed arrivals, the step's own drawing, losses, and unclaimed departures.
     yield from (Event(flight) for flight in ends if flight in undrawn_flights)
     yield from drawn_events
     yield from (Event(flight) for flight in ends if flight.is_lost)

@@ -1,13 +1,16 @@
 """Explains to the user why an inductive proof has failed. Nothing here affects a verdict.
 
-The explanation is a counterexample to induction (CTI): a state that satisfies the induction hypothesis but may be
-unreachable, and a step from there that breaks a lemma or an invariant. The failed proof's certificate says which of
-those predicates were proved, and at which step each of the others was dropped.
+Such a proof shows that if the invariants and lemmas (helper invariants) hold before a step, they hold after it. If it
+fails, the user reads a sentence like "Induction fails: write(leader=A) is not shown to preserve Durability." With it
+comes a counterexample to induction (CTI): a state, possibly unreachable, from which that step breaks the predicate.
 
-The plans call `explain_failed_step` soon after the failure, and `record_final_cti` once the search for lemmas has
-failed too. Both write to `check.notes`, the notes for the report: a sentence on the step, and lines of advice on
-which lemmas to fix or write. A machine, which is a user's edited copy of a shipped state machine, gets the fuller
-analysis of `review.py`.
+The prover drops each predicate that it cannot prove, and goes on without it, so one failure often causes many more. Its
+result, the certificate, has the proved predicates and a `Dropped` for each other, with the step that broke it. The work
+here is to find the failure with which the trouble began.
+
+`explain_failed_step` is called soon after the failure, so that the user has something to read while the check goes on.
+`record_final_cti` is called once the automatic search for more lemmas has failed too. Both get the running `check`, and
+fill its notes for the report: `failure` is the sentence, and `to_write` is advice on which lemmas to fix or write.
 """
 
 from __future__ import annotations
@@ -41,6 +44,7 @@ _MAX_DESCRIBED = 5
 def explain_failed_step(check: BoundedCheck) -> None:
     """Record where induction failed. If the rest of the check may take minutes, also show the user a CTI at once."""
     cause = _find_root_cause(check)
+    # `compute_once` returns the one object of this class that the whole check shares, here the earlier proof attempt.
     certificate = check.compute_once(InductionAttempt).certificate
     if cause is None or certificate is None:
         return
@@ -65,6 +69,7 @@ def explain_failed_step(check: BoundedCheck) -> None:
 
 
 def is_machine(check: BoundedCheck) -> bool:
+    """Return whether the user checks an edited copy of a shipped one-file model. Its failures get a fuller review."""
     return check.edits is not None
 
 
@@ -81,6 +86,7 @@ def record_review(check: BoundedCheck, certificate: InductionCertificate) -> Non
     assert check.spec is not None
     with suppress(TooWide), prints_aside():
         proof_review = review_failed_proof(*with_all_user_lemmas(check, certificate))
+        # Note the lemmas that come with tidegauge, and that a run of the edited model makes false.
         false_shipped_lemmas = (
             problem.name
             for problem in proof_review.unproved_claims
@@ -123,8 +129,10 @@ def _find_first_cause(
     from tidegauge.checker._heuristics.learn.refutation import refute_by_walks
 
     protocol = check.full_protocol
+    # A dropped lemma may be false, or true but unproved. Random runs expose false ones, and are then shortened.
     refutations = [*map(drop_needless_steps, refute_by_walks(protocol, dropped_lemmas, certificate, check.cache))]
     false_lemmas = [trace.predicate for trace in refutations]
+    # What is neither refuted nor proved goes to the solver again.
     decided_names = {*names_of(false_lemmas), *certificate.names}
     candidates = {
         predicate.name: predicate
@@ -138,6 +146,7 @@ def _find_first_cause(
     ordered_steps = sorted(distinct_steps, key=lambda step: step.action not in user_actions)
     step_failures = [*find_ctis(protocol, [*candidates.values()], ordered_steps, certificate.proved)]
 
+    # `is_ours` says that the lemma's source is in tidegauge, and not in the user's files.
     false_shipped_lemmas = (predicate.name for predicate in false_lemmas if predicate.place and predicate.place.is_ours)
     lines = (
         *_describe_false_lemmas(protocol, refutations),
@@ -202,12 +211,15 @@ def record_final_cti(check: BoundedCheck) -> None:
         learning.learner = None  # a search may need its memory
         cause = nearest_failure or cause
         with check.clock.phase("minimising"):
+            # The learner's state is kept as it is, since it was chosen for being near a reachable state.
             cti = counterexample(check.full_protocol, cause, _as_it_is=nearest_failure is not None)
         check.update_notes(failure=_describe_failure(check, cause), counterexample=cti)
 
 
 def _find_root_cause(check: BoundedCheck) -> Dropped | None:
-    """Return the dropped predicate with which the failure of the proof began."""
+    """Return the dropped predicate with which the failure began, from the certificate. `_find_first_cause` refines
+    that by new runs and solver queries.
+    """
     if (certificate := latest_certificate(check)) is None:
         return None
     from tidegauge.checker._core.results.certify.diagnosis import root_cause

@@ -1,16 +1,20 @@
 """Finds comparisons in a user's code that the bounds are too small to trigger, so that one branch goes unchecked.
 
-A guard such as `offset > 4000` is always false in short logs, so `holds` says nothing about the code that it guards.
-But many comparisons are constant for good reasons, at any bounds. To tell them apart, the protocol is built again at
-slightly larger bounds. A comparison's margin is how far its operands are from giving the other result. If a larger
-bound shrinks the margin, as longer logs do for `offset > 4000`, the comparison is a threshold that is out of reach.
-A margin of 0 means that both results are in reach.
+A guard such as `offset > 4000` is always false in logs of two records, so `holds` says nothing about the code that it
+guards. `out_of_reach` is called when a property holds. For that guard it returns an `Exercise`, which tells the report
+that the threshold at this line was never crossed, and which bounds to raise.
 
-A bound may have a partner, which is another bound that it limits. For example, the number of records limits the log
-length. Bounds rise far enough to change a quotient such as `offset // 3`, but Kafka's replicas only rise by one.
+But many comparisons, such as `offset >= 0`, are constant at any bounds. To tell them apart, `_measure_margins` builds
+the protocol and measures how far each comparison is from giving the other result. That is its margin, which is 0 if
+both results are in reach. It measures again at slightly larger bounds. Longer logs bring `offset > 4000` closer, so
+that is a threshold, while the margin of `offset >= 0` stays the same.
 
-`out_of_reach` is called when a property holds. Each `Exercise` that it returns marks a verdict as not exercised, and
-names the bounds to raise.
+Raising one bound may do nothing, because another limits it: a log cannot grow beyond the number of records. `partners`
+maps a bound to the bound that it limits, or to "", and the two rise together if they are equal. Bounds rise far enough
+to change a quotient such as `offset // 3`, but Kafka's replicas only rise by one.
+
+`spec.code` lists the user's Python files. A protocol counts as Kafka if it is the shipped model or an edited copy, and
+as custom otherwise.
 """
 
 from __future__ import annotations
@@ -59,6 +63,7 @@ def out_of_reach(
     # If the code refuses the lowered bounds, take the spec's own bounds.
     margins, increment = _measure_margins(spec, lowered_bounds) or _measure_margins(spec, {}) or ({}, 1)
     constant_margins = {comparison: distance for comparison, distance in margins.items() if distance}
+    # Rebuilding will be slow, so say so first. A large custom protocol skips it if no bound could matter.
     if constant_margins and bound_names and (is_kafka or _is_past_budget(spec)):
         if not is_kafka and _has_only_sign_tests(spec, constant_margins):
             return {}
@@ -93,6 +98,7 @@ def out_of_reach(
         if not bound and not is_threshold:
             continue
         to_raise = _add_limiting_bounds(bound, bound_names, partners, used_bounds) if bound else bound_names
+        # A threshold in an action concerns every invariant. Each property keeps the first threshold found.
         affected_properties = spec.invariants if owner == ACTIONS else [owner]
         thresholds = dict.fromkeys(affected_properties, _describe_threshold(site, to_raise)) | thresholds
     return thresholds
@@ -161,6 +167,7 @@ def _measure_margins(
     try:
         # `IS_QUIET` silences warnings about bounds that the user has not asked for.
         with sized_for_proofs(), switched(IS_QUIET, bool(bounds)):
+            # Without new bounds, take the spec's own. `window` puts a number in place of any that is unbounded.
             resized_spec = spec._resized(bounds) if bounds else spec.window()
             # An edited copy of a shipped machine is quicker to build without Kafka's properties and lemmas. That will
             # not do if the user has added properties or queries, whose comparisons count too.
@@ -185,6 +192,8 @@ def _measure_margins(
     for owner in (ACTIONS, *spec.invariants):
         for site, uses in protocol._margins.get(owner, {}).items():
             margins[owner, site] = measure_margin(uses, ranges)
+            # Divisions are recorded too. Collect the divisors that the dividend can reach, since the largest sets the
+            # rise.
             divisors += [
                 divisor.value
                 for dividend, operator, divisor, _ in uses

@@ -1,16 +1,20 @@
-"""The bookkeeping of invariant inference: the candidate lemmas, and what is proved about each.
+"""Keeps track of what is proved, and from what, while `proof_search.py` looks for lemmas that prove the user's
+invariants.
 
-`proof_search.py` looks for a set of lemmas that is inductive and includes the goals. Each pair of a lemma and a step is
-a proof obligation: if the lemmas hold before the step, this lemma holds after it. SAT gives either a counterexample to
-induction (CTI), or an unsat core with the other lemmas that the proof used, which are its support. For example, if
-`fetch` preserves the goal G with support {A}, then A must be proved too. If a sampled run later refutes A, the
-obligation (G, `fetch`) is reopened.
+Those invariants are the goals. Each pair of a lemma and a step is an obligation: if the lemmas hold before the step,
+this lemma holds after it. For example, a SAT solver shows that `fetch` preserves the goal G, and its unsat core says
+that it used the lemma A. Then {A} is the support of that proof, and A must be proved too. If a sampled run later
+refutes A, the obligation (G, `fetch`) is reopened. Where there is no proof, the solver gives a state from which the
+step breaks the lemma: a counterexample to induction (CTI).
 
-A lemma forbids a cube (a conjunction of literals) and its copies with the replicas renamed. A lemma from the search for
-cubes has a positive `cost`, which grows with its complexity. Goals and handwritten lemmas cost 0.
+`ProofGraph` stores the obligations and supports. It has a `StepProver` for each step, which asks the solver.
 
-Conditions are literals of the protocol's Boolean circuit, negated by a minus sign. A lemma's `violations` are those of
-its cubes, and `system.proved_facts` are the invariants that were proved before this search began.
+A `Lemma` forbids a combination of conditions (a cube), such as "A leads and A is down", and its copies with the
+replicas renamed. Its `violations` have a condition for each copy, which is true in the forbidden states. A guessed
+lemma has a positive `cost`, which grows with its complexity. Goals and handwritten lemmas cost 0.
+
+`system` is the protocol as a Boolean circuit, in which a condition is an integer that a minus sign negates. Its
+`proved_facts` are the invariants that were proved before this search began.
 """
 
 from __future__ import annotations
@@ -49,6 +53,7 @@ class ProofGraph:
         # For each unrefuted lemma, the steps that are not yet shown to preserve it. The number is the price of the
         # postponed guess that the step needs, or 0.
         self.candidates: dict[Lemma, dict[StepProver, int]] = {}
+        # For each lemma and step, the other lemmas that the latest proof used.
         self.support: dict[Lemma, dict[StepProver, LemmaSet]] = {}
         self.goals: LemmaSet = {}
         # The goals, and all that their proofs depend on. Other candidates need no proof.
@@ -122,6 +127,7 @@ class ProofGraph:
             if guess not in self.needed:
                 continue
             self.excluded_lemma = guess
+            # Collect the finished proofs that rely on the guess. An obligation that is open again has no proof to redo.
             proofs_using_guess = [
                 (dependent, prover)
                 for dependent in self.needed
@@ -142,6 +148,8 @@ class ProofGraph:
 
     def unproved_guesses(self) -> list[Lemma]:
         """Update `proved` by a greatest fixed point, and return the guessed candidates that are not in it."""
+        # Start with the needed lemmas that have no open obligation, and keep removing those that rely on a lemma
+        # outside this set. The rest support each other, which is a proof by induction.
         closed = {lemma: self._dependencies(lemma).keys() for lemma in self.needed if not self.candidates[lemma]}
         while unsupported := [lemma for lemma, premises in closed.items() if not premises <= closed.keys()]:
             for lemma in unsupported:
@@ -178,6 +186,9 @@ class StepProver:
         treats B and C alike, so the cube about B stands for the cube about C.
         """
         for violation, swaps_to_earlier_cube in zip(lemma.violations, lemma.swaps_to_earlier_cube, strict=True):
+            # Skip a cube if a swap that keeps the step turns it into an earlier cube. `preimage` is the condition
+            # before the step for a violation after it. If that is the violation itself, or FALSE, the step cannot cause
+            # one.
             if not swaps_to_earlier_cube & self._stabilizer and (query := self.transition.preimage(violation)) not in (
                 violation,
                 FALSE,
@@ -206,11 +217,14 @@ class StepProver:
         """
         graph = self._graph
         solver = self._solver_with(lemma)
+        # Switch off the lemmas that have been removed since the last query.
         for refuted in [
             premise for premise in self._activation_literals if premise not in graph.candidates and premise is not lemma
         ]:
             solver.deactivate(self._activation_literals.pop(refuted))
         while True:
+            # Whatever enters the support must be proved too. So if support is recorded, assume a costly guess only once
+            # a state has shown the need for it.
             premises = [
                 premise
                 for premise in self._activation_literals
@@ -232,6 +246,7 @@ class StepProver:
                         if self._activation_literals[premise] in core and premise is not lemma
                     }
                 return None
+            # The solver knows only some premises. If its state violates another, add that and ask again.
             state = solver.model()
             if not self._add_violated_premises(solver, state, new_premises):
                 return state

@@ -1,11 +1,17 @@
-"""Weighted random walks, which find bugs that need long runs. Finding nothing proves nothing.
+"""Looks for bugs that need long runs, by weighted random walks. Finding nothing proves nothing.
 
 A deep bug usually needs a long stretch of ordinary work, such as five records that are written and committed, and then
-a few precise steps. Uniform walks spend their epochs and crashes too early for the first part, and are too blind for
-the second. So these walks seldom take a disturbance, such as a crash or an election, and a short width search continues
-from the states in which they have made a lemma false.
+a few precise steps. Uniform walks use up the allowed elections and crashes too early for the first part, and are too
+blind for the second. So the search alternates between two phases.
 
-As in swarm testing (Groce and others, 2012), each batch of walks also does without some of the disturbances.
+First, a batch of walks seldom takes a disturbance, such as a crash or an election. As in swarm testing (Groce and
+others, 2012), each batch also does without some disturbances. The walks watch the lemmas, which are the helper
+invariants of a proof. More and more lemmas fail on the way to a violation, so `_Starts` saves states with false lemmas.
+
+Second, a short width search continues from one saved state. It tries the steps systematically, but keeps a successor
+only if its step gives some variable a value not seen before. It judges that separately for each set of false lemmas,
+and the states with the same set are called a partition.
+
 `_decide/methods/walks.py` runs this search. Budgets count states, so a seed always gives the same result.
 """
 
@@ -38,12 +44,10 @@ _FURTHER_STARTS: Final = 10
 
 
 class WalkSearch(WidthSearch):
-    """A search that alternates between a batch of walks and a short pass of width search. Do not `release` it.
+    """Alternates between a batch of walks and a short width search. Do not call the inherited `release` on it.
 
-    Width search keeps only the states that show a new value, and groups them into partitions by their false lemmas. The
-    base class draws from `_batches` until its budget is spent. Each item is a `SearchPass`, from which it reads any
-    counterexample, and the cost of the batch in states. It also supplies the compiled protocol and the default
-    settings.
+    The base class supplies the compiled protocol and the default settings, and draws from `_batches` until its budget
+    is spent.
     """
 
     #: The actions that a walk seldom takes.
@@ -54,28 +58,35 @@ class WalkSearch(WidthSearch):
 
     @cached_property
     def _batches(self) -> Iterator[tuple[SearchPass, int]]:
+        """Work forever, and after each piece of work yield its `SearchPass` and its cost in states.
+
+        A `SearchPass` runs either phase in machine code, and holds the states found, including any counterexample.
+        """
         rng = np.random.RandomState(self._seed)
         starts = _Starts(rng)
-        kernels = load_width_kernels(self._options.kept())
+        native_loops = load_width_kernels(self._options.kept())
         for initial in cycle(self._protocol.initial):
+            # Phase 1: walk from an initial state, with newly drawn limits and weights.
             settings = replace(self._base_settings, initial=[initial], seed=rng.randint(2**31))
             ceiling = self.ceilings[rng.randint(len(self.ceilings))]
             rarities = {
                 action: rng.choice(_DISTURBANCE_RARITIES if action in self.disturbances else _ORDINARY_RARITIES)
                 for action in self._protocol.action_named
             }
-            walks = SearchPass(self._compiled, kernels, settings)
+            walks = SearchPass(self._compiled, native_loops, settings)
             yield walks, walks.run_walks([rarities[step.action] for step in self._protocol.steps], ceiling)
             starts.collect_from(walks)
             if not starts.by_partition:
                 continue
+            # Phase 2: search from a saved state. The path to that state becomes the `prefix` of any trace found.
             state, path = starts.choose()
-            # States that differ in these bits do not compete for being new, so each pass keeps different states.
+            # Pick a few random bits of the packed state. States that differ in them are judged new separately, so each
+            # pass keeps different states.
             split_bits = rng.permutation(list_used_bits(self._compiled.packing))[
                 : rng.randint(_MAX_SPLIT_BITS)
             ].tolist()
             settings = replace(settings, initial=[state], prefix=path, split_bits=split_bits)
-            search_pass = SearchPass(self._compiled, kernels, settings)
+            search_pass = SearchPass(self._compiled, native_loops, settings)
             for count in islice(search_pass.run_batches(), _BATCHES_PER_PASS):
                 yield search_pass, count
             starts.collect_from(search_pass)
@@ -95,6 +106,7 @@ class _Starts:
         self.by_partition: defaultdict[int, dict[int, tuple[State, Path]]] = defaultdict(dict)
 
     def collect_from(self, search_pass: SearchPass) -> None:
+        """Save a state for each partition of the pass that is new, and for a few random others."""
         # The pass offers the shallowest state of each partition. A path is an initial state and a list of steps.
         for position, (partition, index) in enumerate(self._rng.permutation(search_pass.list_shallowest()).tolist()):
             if position < _FURTHER_STARTS or partition not in self.by_partition:

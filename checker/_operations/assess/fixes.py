@@ -1,7 +1,12 @@
 """Words a change of settings for the reports of `assess`: what it costs, and the commands or lines that apply it.
 
-The instructions follow the group's `Scope`, which says where its settings came from. For example, a running topic gets
-a kafka-configs command, and a Strimzi resource gets lines of YAML. ELR is eligible leader replicas (KIP-966).
+For example, for `min.insync.replicas=2` with three replicas, `costs` says "writes stop when 2 replicas are out of
+sync". `instructions` gives a kafka-configs command if the topic is running, or lines of YAML if the Kubernetes operator
+Strimzi manages it.
+
+A change is for a group of topics. The group's `Scope` lists the places in the user's input that its settings came from,
+and each `_describe_*` function handles one kind of place. A static setting is in a broker's files. A dynamic setting is
+stored in the cluster, and overrides the files. ELR is eligible leader replicas (KIP-966).
 """
 
 from __future__ import annotations
@@ -31,6 +36,7 @@ _SERVER: Final = "--bootstrap-server HOST:9092"
 _MAX_NAMES: Final = 3
 _LOOP_WIDTH: Final = 70
 _ENTITY_WIDTH: Final = 56
+# For each format of a broker's configuration: the sentence that says where to edit, and the form of one setting.
 _TEMPLATES_BY_SYNTAX: Final = {
     Syntax.PROPERTIES: ("In {}", "{name}={value}"),
     Syntax.STRIMZI: ("Under spec.kafka.config at {}", "{name}: {value}"),
@@ -75,16 +81,18 @@ def instructions(group: Group, changes: Mapping[str, str], most_topics: int | No
     scope = group._scope
     configs = {name: value for name, value in changes.items() if name in TOPIC_SETTINGS}
     factor = changes.get(REPLICATION)
+    # The number of brokers is 0 if the input does not list the whole cluster.
     if factor and 0 < scope.brokers < int(factor):
         yield Instruction(f"First add brokers: the files define {scope.brokers}, and this needs {factor}.", ())
     if STORAGE in changes:
         is_strimzi = not any(node.syntax in (Syntax.COMPOSE_MAPPING, Syntax.COMPOSE_LIST) for node in scope.nodes)
         yield Instruction(*_PERSISTENT_STORAGE_ADVICE[Syntax.STRIMZI if is_strimzi else Syntax.COMPOSE_MAPPING])
+    # `running` has the existing topics that no operator manages. They get more replicas only by a reassignment.
     if factor and scope.running:
         yield from _describe_reassignment(
             f"each partition of {_list_briefly(scope.running)}", scope.running[0], int(factor)
         )
-    # the controller caps min ISR at the replicas of partition 0
+    # The controller caps min ISR at the replicas of partition 0, so `capped` topics need more replicas there.
     elif MIN_ISR in changes and scope.capped:
         yield from _describe_reassignment(
             f"partition 0 of {_list_briefly(scope.capped)}", scope.capped[0], int(changes[MIN_ISR])
@@ -93,6 +101,7 @@ def instructions(group: Group, changes: Mapping[str, str], most_topics: int | No
         yield _describe_topic_change(scope.running, configs, most_topics)
     if configs or factor:
         yield from _describe_declaration_edits(scope, configs, factor)
+    # The group includes the topics that are created with the brokers' defaults.
     if scope.defaults:
         yield from _describe_default_change(scope, configs, factor, group.settings.elr)
         yield from _describe_override_removal(scope, list(configs))
@@ -133,6 +142,7 @@ def _configs_command(entity: str, change: str) -> tuple[str, ...]:
 
 
 def _describe_topic_change(topics: Sequence[str], configs: Mapping[str, str], max_topics: int | None) -> Instruction:
+    """Give a command for one topic, a shell loop for several, or a command with a placeholder for too many."""
     text = f"For the {count_text(len(topics), 'topics')}"
     if len(topics) == 1:
         return Instruction("For the topic:", _add_config_command(f"topics --entity-name {topics[0]}", configs))
@@ -148,6 +158,7 @@ def _describe_topic_change(topics: Sequence[str], configs: Mapping[str, str], ma
 
 
 def _describe_declaration_edits(scope: Scope, configs: Mapping[str, str], factor: str | None) -> Iterator[Instruction]:
+    """Say how to edit the files that create the topics: KafkaTopic resources, and `kafka-topics --create` commands."""
     if scope.resources:
         lines = []
         if factor:
@@ -174,6 +185,8 @@ def _describe_default_change(
     # A broker may know a topic's setting under other names, of which the first has priority.
     node_configs = {node_names(name)[0]: value for name, value in configs.items()}
     is_strimzi = any(node.syntax is Syntax.STRIMZI for node in scope.nodes)
+    # Advise a command if the input has kafka-configs output for the brokers, or no broker's file (`nodes`) to edit. The
+    # default replication factor goes into the files either way.
     is_dynamic = not is_strimzi and (scope.has_dynamic or not scope.nodes)
     static = ({DEFAULT_REPLICATION: factor} if factor else {}) | ({} if is_dynamic else node_configs)
     if static:
@@ -198,6 +211,7 @@ def _describe_override_removal(scope: Scope, configs: Sequence[str]) -> Iterator
 
 
 def _describe_node_edits(nodes: Sequence[Origin], settings: Mapping[str, str]) -> Iterator[Instruction]:
+    """Give the lines for the brokers' files, once for each format and each prefix of environment variables."""
     places: dict[tuple[Syntax, str], list[object]] = {}
     for node in nodes:
         places.setdefault((node.syntax, node.prefix), []).append(node.where)

@@ -1,7 +1,12 @@
-"""Works out how far a real leader must have read the metadata log at each step of a trace that `tidegauge lab` forces.
+"""Works out how far a real leader must have read the metadata log, when `tidegauge lab` replays a trace on real Kafka.
 
-This matters if the model has separate messages for ISR changes. Its states then have the controller's view as `quorum`,
-and the records that the leader has yet to read as `unread`.
+A bug may need a leader that lags behind the controller. For example, the controller elects A in step 2 and shrinks the
+ISR in step 3, and A becomes leader in step 4. The real A must then see the election but not the new ISR. So for these
+four steps, `find_metadata_read` returns ("A", 2): let A read what was written up to step 2.
+
+A step is an action's name with its arguments. Steps count from 1, and `states[n]` is the model's state after step n, as
+nested dictionaries. `quorum` is the controller's view. `unread` has, for each leader epoch, the ISR changes that its
+leader has yet to read. It exists only if the model delivers those changes as separate messages.
 
 The model has only the partition's records. A real leader also reads who is fenced, and neither asks to add such a
 follower nor waits for it. So a leader reads of a fencing at once, and of its end only when the trace needs that.
@@ -23,6 +28,7 @@ SERVED_FETCHES: Final = (
     "send_fetch",
     "late_fetch_arrives",
 )
+# These actions write a metadata record for the partition even though its ISR stays the same.
 _SAME_ISR_RECORDS: Final = ("change_partition_otherwise", "assign_replica")
 
 
@@ -57,15 +63,21 @@ def list_steps_in_epoch(epoch: int, states: Sequence[ModelState]) -> list[int]:
 
 
 def find_metadata_read(states: Sequence[ModelState], steps: Sequence[Step]) -> tuple[str, int] | None:
-    """The leader that reads metadata in the last of these steps, and the step up to which it reads."""
+    """Return the leader that reads metadata in the last of these steps, and the step up to which it reads, or else
+    None.
+    """
     action, arguments = steps[-1]
     last_step = len(steps)
     leader = arguments.get("leader", states[last_step]["quorum"]["leader"])
     match action:
+        # The leader reads up to its election, which is the first step of its epoch.
         case "become_leader":
             return leader, list_steps_in_epoch(arguments["epoch"], states)[0]
+        # It reads up to the record with the ISR that it now has.
         case "leader_replays_partition":
             return leader, _find_isr_record_step(states, steps, leader)
+        # It reads a change that it already knows from an AlterPartition response. The controller wrote that record when
+        # it last accepted a request before the response.
         case "leader_replays_known_change":
             response_step = _find_last_step(steps, "leader_learns_isr", leader)
             return leader, _find_last_step(steps[:response_step], "controller_alters_isr", leader)
@@ -75,6 +87,8 @@ def find_metadata_read(states: Sequence[ModelState], steps: Sequence[Step]) -> t
         case "set_min_insync" if leader:
             before, after = (state["replicas"][leader]["min_insync"] for state in states[-2:])
             return (leader, last_step) if after < before else None
+        # It reads of a fencing or shutdown at once, unless it would also learn what the model's leader does not know
+        # yet.
         case "fence" | "begin_shutdown" if is_current(states[last_step], leader):
             return leader, last_step
     return None
@@ -85,7 +99,10 @@ def _find_last_step(steps: Sequence[Step], action: str, leader: str) -> int:
 
 
 def _find_isr_record_step(states: Sequence[ModelState], steps: Sequence[Step], leader: str) -> int:
-    """The step that wrote the ISR that the leader has in the last state. The model merges repetitions."""
+    """Return the step that wrote the ISR which the leader has in the last state.
+
+    The model merges repeated records, so take the latest such step in the leader's epoch, or else its election.
+    """
     replica = states[-1]["replicas"][leader]
     election_step, *later_steps = list_steps_in_epoch(replica["leader_epoch"], states)
     isrs = [state["quorum"]["isr"] for state in states]

@@ -1,14 +1,17 @@
-"""The invariants, and the witnesses without which they would hold vacuously.
+"""States what Kafka's replication must guarantee, as conditions that the checker tests in every reachable state.
 
-`state.quorum` is the controller's view of the partition. `state.visible[offset]` is the record first committed at an
-offset. `features` has the spec's choice of Kafka's behaviours.
+For example, a producer is told that the record m0 is at offset 0, and then a broker with an empty log takes over as
+leader. That state violates `durability`. This and `agreement` are the main guarantees. After them come their weaker
+forms, guarantees to consumers, and the invariants of earlier published models.
 
-A witness (`@reachable`) is a condition that some run must reach. Likewise, `exercised_by` lists the situations in which
-an invariant could fail, so that a report can say when the bounds are too small to test it.
+Beside the brokers (`state.replicas`) and the controller's view (`state.quorum`), the state remembers what clients saw.
+`state.acknowledged[record]` is the offset that the producer was told, and `state.visible[offset]` is the record first
+committed there. Either may be none, so `cases` gives an entry's value together with the condition that it is set.
+`keeps` says that a replica has a record at an offset, or that retention or compaction deleted it on purpose.
 
-`state.acknowledged[record]` is the offset that a producer was told, or none, and `cases` gives the value of such an
-entry with the condition that it is set. `keeps` says that a replica has a record at an offset. Under retention or
-compaction (`features.excuses_deleted`), it also accepts a record that was deleted on purpose.
+An invariant also holds if nothing ever happens. So some run must reach each `@reachable` condition (a witness).
+Likewise, `exercised_by` lists the situations in which an invariant could fail, so that a report can say when the bounds
+are too small to test it.
 """
 
 from __future__ import annotations
@@ -77,6 +80,7 @@ STRONGER: Final = {
 @invariant(exercised_by=LOSS)
 def no_acknowledged_loss(state: State) -> Truth:
     """Every acknowledged record is in the current leader's log, at its offset."""
+    # A true leader considers itself leader, and the controller agrees on both the leader and the epoch.
     return all_of(
         implies(is_true_leader(state, leader) & is_acknowledged, keeps(state, leader, offset, record))
         for leader in state.replicas
@@ -94,6 +98,7 @@ def no_divergence_below_high_watermark(state: State) -> Truth:
 def _do_not_diverge(state: State, one: Replica, other: Replica) -> Truth:
     left, right = state.replicas[one], state.replicas[other]
     same_epoch, ends = left.leader_epoch == right.leader_epoch, (left.high_watermark, right.high_watermark)
+    # Compare only replicas that are in the same epoch, and have no truncation left to do.
     settled = left.leader_epoch.is_some & same_epoch & ~left.truncating & ~right.truncating
     # `listed` and `numbered` are `map` and `enumerate` for logs whose size may be unknown.
     agree = numbered(listed(partial(agree_at, state, one, other), left.log.offsets))
@@ -125,6 +130,8 @@ def no_visible_rollback(state: State, *, serves: Serves = serves_reads) -> Truth
 
     def must_keep(replica: Replica, offset: Number, is_visible: Truth) -> Truth:
         leads, end = is_true_leader(state, replica), state.replicas[replica].high_watermark
+        # With retention or compaction, only the leader must keep the record. Otherwise, so must any replica that serves
+        # this offset to consumers.
         if features.excuses_deleted:
             return leads & is_visible
         return is_visible & (leads | serves_at(state, replica, offset, end, serves))
@@ -210,6 +217,7 @@ def leader_in_isr(state: State) -> Truth:
 
 def _agrees_with(state: State, leader: Replica, isr: SetValue, brokers: Brokers) -> Truth:
     """If the replica leads, every member that is up holds what it counts as committed."""
+    # For each offset, whether this leader counts it as committed.
     below = listed(partial(has_committed, state, leader), state.replicas[leader].log.offsets)
 
     def has_all(member: Replica) -> Truth:
@@ -230,6 +238,8 @@ def record_below_high_watermark(state: State) -> Truth:
 @reachable
 def second_election(state: State) -> Truth:
     """A second leader is elected."""
+    # `requests[epoch]` is what the controller announced for that epoch. Look for an epoch with another leader than the
+    # epoch before, which is not the first to have a leader.
     epochs = list(state.requests)
     return any_of(
         state.requests[later].leader.is_some
@@ -250,8 +260,11 @@ PUBLISHED: Final = (leader_in_isr, weak_isr, strong_isr)
 
 
 def invariants(features: Features) -> Iterator[PredicateFunction]:
-    """Those that can be stated of a variant, with the witnesses. `Durability` and `Agreement` come on request."""
+    """Yield the invariants and witnesses that can be stated with these features. `Durability` and `Agreement` come
+    on request.
+    """
     yield from (*PUBLISHED, record_below_high_watermark, second_election, epochs_used_up)
+    # These need a model that tracks epochs in logs, and what clients have seen.
     if features.uses_epoch_caches and features.acks != "unobserved":
         yield from (no_acknowledged_loss, no_divergence_below_high_watermark, no_visible_rollback)
         yield from (offset_epoch_identifies_record, no_epoch_ahead_of_replica)

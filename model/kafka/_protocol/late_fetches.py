@@ -1,14 +1,16 @@
-"""Fetch requests that take effect late, because the network delays them or a request thread stalls.
+"""Models fetch requests that take effect late, because the network delays them or a request thread stalls.
 
-Only the offset that the leader records matters: if the follower still waits for the response, that is an ordinary
-fetch. The state has room for one or three delayed requests of each follower, and one stalled thread.
+A leader takes a fetch offset as proof of what the follower has. For example, B sends a fetch for offset 2, crashes and
+loses its records. If the leader accepts the request afterwards, it wrongly believes that B has two records. Only that
+recorded offset (`positions`) is modelled here: if the follower still waits for the response, that is an ordinary fetch.
 
-`state.quorum` is the controller's view of the partition. A variable `own` is the state of one replica. `features` has
-the spec's choice of Kafka's behaviours.
+Each delay is a pair of actions. `delay_fetch` stores a request in the follower's state, and `late_fetch_arrives`
+delivers it. The two `further` actions do the same with extra slots, for specs that allow three delayed requests.
+`stall_fetch` and `record_stalled_fetch` put the delay inside the leader, after it has validated the request.
 
-A delayed request has the follower's leader epoch, its fetch offset and the epoch of its last record. It is marked
-`restarted` if the follower has restarted since, and `superseded` once the leader knows the new broker epoch.
-`announce("fetch_offset", ...)` tells users' handlers of each offset that arrives.
+A stored request is marked `restarted` if the follower has restarted since, and `superseded` once the leader knows the
+new broker epoch. `features` has the spec's choice of Kafka's behaviours, and `state.quorum` is the controller's view. A
+false `require` disables the step, and `where(c, a, b)` is `a if c else b`.
 
 Source: Partition.fetchRecords and updateFollowerFetchState, Replica.updateFetchStateOrThrow,
 KRaftMetadataCache.getAliveBrokerEpoch (4.3.1, read).
@@ -53,10 +55,13 @@ def delay_further_fetch(state: State, follower: Replica, slot: FetchSlot) -> Non
 
 
 def _delay(state: State, follower: Replica, fetch: Any) -> None:
+    """Store in the slot `fetch` the request that the follower would send now."""
     own = state.replicas[follower]
+    # In this variant, a follower reports an offset only once its whole log is on disk.
     if features.flush == "before-it-counts":
         require(flushed_end(own) == own.log.length)
     require(own.leader != none, own.leader != follower)
+    # The request names the epoch in which the follower's log ends, so that the leader can detect divergence.
     last_epoch = rules.truncation_policy.epoch_asked_by(own)
     is_unknown = last_epoch == UNDEFINED
     if features.has_idle_fetchers:
@@ -85,9 +90,13 @@ def further_fetch_arrives(state: State, follower: Replica, leader: Replica, slot
 
 
 def _arrive(state: State, follower: Replica, leader: Replica, fetch: Any) -> None:
+    """Have the leader record the offset of a stored request, and free its slot. The step is disabled if a check
+    fails.
+    """
     source = state.replicas[leader]
     if features.checks_log_start:
         _require_in_range(fetch, source)
+    # The receiver must consider itself leader, in the epoch that the request names.
     require(follower != leader, presumes_leadership(state, leader), source.leader_epoch == fetch.epoch)
     require(_is_accepted(state, follower, leader, fetch))
     # The leader applies its usual test for divergence, to the log that the follower had when it sent the request.
@@ -95,19 +104,24 @@ def _arrive(state: State, follower: Replica, leader: Replica, fetch: Any) -> Non
     require(check.served)
     require(fetch.offset <= source.log.length)
     _record_late(state, follower, leader, fetch)
+    # Run the handlers that users have attached to the arrival of an offset.
     announce("fetch_offset", state, follower, leader, fetch.offset)
     reset(fetch, "epoch", "offset", "last_epoch", "restarted")
 
 
 def _require_in_range(fetch: Any, leader: ReplicaState) -> None:
+    """Require that retention has not moved the leader's log start past the fetch offset."""
     require(fetch.offset >= leader.log_start)
+    # This variant also refuses a fetch exactly at the log start, if it names a last epoch.
     if features.fetch_at_log_start == "out-of-range":
         require(fetch.last_epoch.is_none | (fetch.offset > leader.log_start))
 
 
 def _is_accepted(state: State, follower: Replica, leader: Replica, fetch: Any) -> Any:
     """The model leaves out a fetch that does not matter, unless a custom handler would see it."""
+    # An empty `all_of` is true.
     is_accepted = all_of() if is_handled("fetch_offset") else _matters(state, follower, leader, fetch)
+    # A request with a broker epoch that the leader knows to be old gets through only if that check is skipped.
     if features.stale_broker_epoch == "accepted-if-fenced":
         return where(fetch.superseded, _skips_broker_epoch(state, follower, leader), is_accepted)
     return is_accepted
@@ -143,6 +157,8 @@ def _record_late(state: State, follower: Replica, leader: Replica, fetch: Any) -
 
 def _record(source: ReplicaState, follower: Replica, offset: Offset) -> None:
     source.positions[follower] = offset
+    # In this variant a re-elected leader also counts the stale offset of a follower that had left its ISR, so keep a
+    # copy.
     if features.outsider_offsets == "kept":
         source.last_offsets[follower] = source.positions[follower]
 

@@ -1,10 +1,17 @@
-"""Brokers shut down cleanly, restart, and register with a new broker epoch.
+"""Models how brokers shut down cleanly, restart, and register with the controller again.
 
-`state.quorum` is the controller's view of the partition. A variable `own` is the state of one replica. `features` has
-the spec's choice of Kafka's behaviours. `hook` runs the handlers that extensions have attached to an event.
+A restarted broker may have lost records, so what matters is whether it can still be elected. For example, under KRaft a
+follower B takes the steps `begin_shutdown` (it leaves the ISR), `stop` (it goes down and is fenced) and
+`register_cleanly`. If B was in the ELR, the eligible leader replicas of KIP-966, it stays there. After a crash,
+`register_uncleanly` removes it. The `restart_*` actions are the alternatives under ZooKeeper, and a spec picks one from
+`RESTARTS`. Every kind of restart goes through `come_up`.
 
-The model stores no broker epochs. A restart instead invalidates what the old one covered: fetch offsets (`positions`),
-pending AlterPartition requests (`proposal.stands`) and their `late_copies`. `own.clean` is the clean shutdown file.
+Kafka gives each registration a new broker epoch, by which it recognises stale requests. The model stores no such
+number. A restart instead clears or marks whatever carried the old one.
+
+`state.quorum` is the controller's view, with the ELR as `eligible`. `own` is one broker's state, and `own.clean` its
+clean shutdown file. `features` has the spec's choice of Kafka's behaviours. A false `require` disables the step,
+`where(c, a, b)` is `a if c else b`, `in_turn` makes a loop work at unknown sizes, and `hook` runs extensions' handlers.
 
 Source: KAFKA-1120, KIP-380 (broker epochs), KIP-841, KIP-903, KIP-966; ReplicationControlManager, Kafka 3.9 to 4.x;
 BrokerServer.shutdown, LogLoader.load (4.3.1, read).
@@ -110,8 +117,10 @@ def stop_unannounced(state: State, replica: Replica) -> None:
 
 @event("stop")
 def finish_stop(state: State, replica: Replica) -> None:
+    # Only this variant tells clean restarts from unclean ones, and so needs the file.
     if features.restart == "as-stopped":
         state.replicas[replica].clean = True
+    # In this variant, the epoch cache may end with an epoch in which the broker wrote nothing.
     if features.empty_epoch == "kept" and features.shutdown == "controlled":
         drop_beyond_end(state, replica)  # as the cache will be when it is loaded again
     hook("stop", state, replica)
@@ -123,12 +132,13 @@ def finish_stop(state: State, replica: Replica) -> None:
 @action(describe=text.describe_register, draws=text.draw_register, fair="weak")
 def register_uncleanly(state: State, replica: Replica) -> None:
     """KIP-966: without the file of a clean shutdown the broker may have lost records, and is no longer eligible."""
-    # A successor may be waiting, and a registration that changes no partition starts no election.
+    # The registration leaves the partition as it is if the ELR is switched off, or the broker is not in it.
     is_unchanged = any_of(
         state.quorum.elr_off if features.has_elr_switch else False,
         ~state.quorum.eligible.has(replica) if features.has_idle_registrations else False,
     )
     _register_uncleanly(state, replica)
+    # This action elects no one. So there must be a leader already, or no candidate, or no change to start an election.
     require((state.quorum.leader != none) | ~has_successor(state) | is_unchanged)
 
 
@@ -146,6 +156,7 @@ def _register_uncleanly(state: State, replica: Replica) -> None:
     if features.has_clean_mark:
         require(~state.replicas[replica].clean)
     store_isr(state, state.quorum.isr.without(replica))
+    # While an operator has the ELR switched off, a registration leaves the ELR alone.
     with only_if(~state.quorum.elr_off) if features.has_elr_switch else nullcontext():
         state.quorum.eligible.remove(replica)
     come_up(state, replica)
@@ -178,7 +189,9 @@ def outdate_progress_of(state: State, replica: Replica) -> None:
     """KIP-903: once a replica registers or is assigned again, no earlier offset or request takes it into the ISR."""
     if features.has_kip_903:
         if features.isr_messages == "separate":
+            # A delayed copy of an AlterPartition request can no longer add this replica.
             state.quorum.late_copies.remove(replica)
+        # Each leader forgets the replica's fetch offset, which it keeps in `positions`.
         for leader in in_turn(state.replicas):
             own = state.replicas[leader]
             if features.isr_messages == "separate":
@@ -187,6 +200,7 @@ def outdate_progress_of(state: State, replica: Replica) -> None:
                 own.positions[replica] = where(counts, own.positions[replica], none)
             else:
                 own.positions[replica] = none
+            # A pending AlterPartition request whose ISR has this replica is no longer valid.
             if features.has_proposals:
                 own.proposal.stands = own.proposal.stands & ~own.proposal.isr.has(replica)
 
@@ -201,9 +215,11 @@ def finish_restart(state: State, replica: Replica) -> None:
         own.clean = False
     if features.shutdown == "controlled":
         state.quorum.shutting_down.remove(replica)
+    # Mark the broker's fetches that are still in the network as sent before the restart. An empty slot has no epoch.
     if features.has_kip_903 and features.fetch_requests == "may-be-late":
         for fetch in delayed_fetches(own):
             fetch.restarted = fetch.epoch.is_some
+    # An offset that a leader's stalled request thread has yet to record is forgotten like a recorded one.
     if features.has_kip_903 and features.fetch_recording == "after-check":
         for leader in in_turn(state.replicas):
             stalled = state.replicas[leader].stalled_fetches

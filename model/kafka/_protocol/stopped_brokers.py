@@ -1,10 +1,16 @@
 """Finds the states in which a step would make a broker act although it is down.
 
-A user's action may forget to require that its broker is up. A proof that the partition can recover must not rely on
-such a step, so `recoverability` excludes it in those states, and its verdict depends on this file.
+Suppose that a user adds an action `repair(replica)` that rewrites the replica's log, and forgets to require that the
+broker is up. A proof that the partition can recover must not rely on that. For `repair(replica=B)`, this file builds a
+condition like "B is down and the step changes B's log". `recoverability` excludes the step in those states, so its
+verdict depends on this file.
 
-The analysis looks at which cells (the scalar parts of the state) a step reads and writes. A step's twin is the step of
-unedited Kafka with the same action and arguments.
+A step need not say who performs it, so that is inferred from the data that it touches. The state is a list of cells:
+small integers with a path such as `replicas[B].up`. A step has a guard (`enabled`) and `updates`, which are formulas
+over the cells. So most results here are formulas too, built with the module `ex`.
+
+The caller makes a `Broker` for each replica. It asks `takes` whether a step is plainly that broker's, and then
+`acts_while_down` for the condition.
 """
 
 from __future__ import annotations
@@ -25,8 +31,12 @@ _AWAITED: Final = ("isr_response", "answers", "fetched_log")
 
 
 class Broker:
-    """A step that names no actor counts as a broker's where it uses the broker's variables, or sends or consumes a
-    message in its name. In a new action, so does its entry in a variable of the design's own, such as `held[B]`."""
+    """Knows which cells belong to one broker, and judges from them whether a step is that broker's doing.
+
+    A step that names no actor counts as the broker's where it uses the broker's variables, or sends or consumes a
+    message in its name. In a new action, so does using its entry in a variable that the user has added, such as
+    `held[B]`.
+    """
 
     def __init__(self, protocol: Protocol, name: str, added: Collection[str]) -> None:
         # A cell's path is like ("replicas", "A", "log", ...). `added` has the paths of the user's variables, which are
@@ -48,6 +58,7 @@ class Broker:
         self._foreign_cells = set[int]()  # cells held elsewhere that may be about the broker
         self._if_present = {self.up.number: ex.TRUE}  # the values that make the broker up and unfenced
         self._controller_cells = set[int]()  # what the controller notes about the broker
+        # Sort the cells that concern the broker in other ways: messages, the user's variables, and its fencing.
         for number, (variable, *rest) in enumerate(cell.path.names for cell in protocol.cells):
             is_added = any(path in added for path in (variable, *(f"{variable}.{part}" for part in rest[:2])))
             notes = self._controller_cells if variable == "quorum" else self._foreign_cells
@@ -68,7 +79,12 @@ class Broker:
                 self._if_present[number] = ex.FALSE
 
     def _register_message(self, copies: Cell, key: Mapping[str, str]) -> None:
-        """Notes where a message is the broker's. An end that has no field of its name may be any other field."""
+        """Record formulas for how many copies of one message are in flight from this broker, and how many to it.
+
+        A network has a fixed slot of cells for each possible message. `copies` is the slot's counter, and `key` has the
+        fields whose values the slot itself fixes. The other fields are cells, so whom they name depends on the state.
+        """
+        # For each field of the message, build the condition under which it names this broker.
         is_named = {field: ex.truth(value == self._name) for field, value in key.items()}
         slot = copies.path.names[:-1]
         cells = [cell for cell in self._protocol.cells if cell.path.names[: len(slot)] == slot]
@@ -79,12 +95,17 @@ class Broker:
                 for code in cell.domain.codes()
                 if cell.domain.show(code) == self._name
             )
+            # A set or map names the broker if the broker's entry is set. A scalar does if its value is the broker.
             is_entry = ex.negate(ex.equal(cell.read(), _lowest(cell))) if self._name in inner else ex.FALSE
             matches = (ex.equal(cell.read(), code) for code in codes)
             is_named[field] = ex.disjunction((is_named.get(field, ex.FALSE), is_entry, *matches))
-        is_other = ex.disjunction(condition for field, condition in is_named.items() if field not in self._copies)
+        # If the message has no field for its sender or its receiver, any broker that another field names may be that
+        # end.
+        is_named_elsewhere = ex.disjunction(
+            condition for field, condition in is_named.items() if field not in self._copies
+        )
         for end, counts in self._copies.items():
-            counts.append(ex.choose(is_named.get(end, is_other), copies.read(), _lowest(copies)))
+            counts.append(ex.choose(is_named.get(end, is_named_elsewhere), copies.read(), _lowest(copies)))
         self._payloads += ((cell.read(), self._copies[SENDER][-1]) for cell in cells if cell is not copies)
 
     def takes(self, step: Step) -> bool:
@@ -96,18 +117,21 @@ class Broker:
                 *(update.cell for update in step.updates),
             }
             named_brokers = self._broker_names.intersection(self._protocol.arguments(step).values())
+            # Needing the broker to be up is not enough. The step must also name this broker alone, or use its data.
             return named_brokers == {self._name} or not self._local_cells.isdisjoint(used_cells)
         return not self._local_cells.isdisjoint(ex.cells_read(while_down))
 
     def acts_while_down(self, step: Step, twin: Step | None, parties: Collection[str], is_taken: bool) -> Expr:
         """Return the condition under which the step uses this broker while it is down, other than to restart it.
 
-        Where the twin runs too, the cells that the twin uses do not count: its actor may be the controller. `parties`
-        are the step's declared participants. `is_taken` says whether some broker plainly takes the step.
+        `twin` is the step of unedited Kafka with the same action and arguments, if any. Where the twin runs too, the
+        cells that it uses do not count, since its actor may be the controller. `parties` are the participants that the
+        user has declared for the step. `is_taken` says whether `takes` is true for some broker.
         """
         is_up_after = next((update.value for update in step.updates if update.cell == self.up.number), self.up.read())
         uses = self._build_use_condition(step, self._local_cells | self._entries, self._request_cells)
-        # To use what others note about a broker may be to hear from it, unless the step runs only because it is gone.
+        # A step that names the broker, and uses what others store about it, may be hearing from the broker. That counts
+        # only if the guard would also hold with the broker up and unfenced. Otherwise the step reacts to its absence.
         if (is_named := self._is_named(step)) is not ex.FALSE:
             noted = self._foreign_cells | self._controller_cells if is_taken else self._foreign_cells
             is_noted = ex.disjunction(self._list_cell_accesses(step, noted, ()))
@@ -143,20 +167,27 @@ class Broker:
         self, step: Step, local_cells: Collection[int], request_cells: Collection[int]
     ) -> list[Expr]:
         """List the conditions under which the step reads or changes a local cell, or fills an empty request cell."""
+        # Reads: the guard, or a value that is written elsewhere, depends on a local cell.
         accesses = _find_dependence(
             [step.enabled, *(update.value for update in step.updates if update.cell not in local_cells)], local_cells
         )
+        # Writes: any change of a local cell counts. A request counts only if it was empty, since the broker then sends
+        # it.
         for number, cell, value in (
             (update.cell, self._protocol.cells[update.cell], update.value) for update in step.updates
         ):
-            is_unsent = (
+            change_counts = (
                 ex.equal(cell.read(), _lowest(cell)) if number in request_cells else ex.truth(number in local_cells)
             )
-            accesses.append(ex.conjunction((is_unsent, ex.negate(ex.equal(value, cell.read())))))
+            accesses.append(ex.conjunction((change_counts, ex.negate(ex.equal(value, cell.read())))))
         return accesses
 
     def _build_use_condition(self, step: Step, local_cells: Collection[int], request_cells: Collection[int]) -> Expr:
+        """Return the condition under which the step accesses these cells, or sends or receives a message as this
+        broker.
+        """
         accesses = self._list_cell_accesses(step, local_cells, request_cells)
+        # `after[x]` is the formula for the value that `x` has after the step.
         after = substitute_in_all(
             chain(*self._copies.values(), *self._payloads), {update.cell: update.value for update in step.updates}
         )
@@ -171,6 +202,7 @@ class Broker:
 
 
 def _lowest(cell: Cell) -> Expr:
+    """Return the cell's lowest value, which stands for none, false or empty."""
     return ex.constant(cell.domain.low, cell.domain.sort)
 
 

@@ -1,9 +1,19 @@
-"""Answers questions about the code that calls the language by reading its CPython bytecode.
+"""Reads the CPython bytecode of a user's model, to see how it uses the language's `with` blocks, calls and loops.
 
-A model's function runs once on symbolic values, so some uses of Python must be refused. For example, the body of `with
-when(condition):` always runs, and so must neither `return` nor assign a local that is read later. `blocks` and `sites`
-normally find such things in the syntax tree. They fall back on this module for code without source, as from `exec` or a
-prompt, and for what source positions do not tell.
+A model's function runs once on symbolic values, to build formulas. So the body of a conditional block always runs:
+
+    with when(is_leader):
+        limit = 1
+    state.x = limit
+
+Here `limit` would be 1 whatever the condition, so the code must be refused. `Block.reads_later` detects that, and
+`Block.is_left_early` detects a `return`, `break` or `continue` out of the body.
+
+`drops_result` catches a call whose result is thrown away by mistake. `starts_loop` and `runs_clause` recognise the
+`for` in `all_of(... for x in xs)`, which can become a quantifier if the size of `xs` is unknown.
+
+The modules `blocks` and `sites` normally answer from the syntax tree. They fall back on this module for code without
+source, as from `exec` or a prompt, and for what source positions do not tell. An offset is a position in the bytecode.
 """
 
 from __future__ import annotations
@@ -77,11 +87,14 @@ class Block:
         return False
 
     def _reads_later(self, name: str, is_in_template: bool) -> bool:
-        """Whether some path from the end reads the local variable before it assigns it."""
+        """Return whether the code after the block may read the local variable before it assigns it.
+
+        `is_in_template` says that a format string mentions the name, as in `"{limit}".format(**locals())`.
+        """
         assert self.end is not None
         instructions: Any = self._by_offset.values()
-        # Two reads do not show on any path: by a generator that an enclosing loop is running, and through `locals()`.
-        # The latter is harmless if it only feeds format strings, none of which has the name (`is_in_template`).
+        # First look for two reads that have no instruction of their own here. One is by a generator expression that
+        # captures the name, and that a loop around the block is still iterating over.
         enclosing_loops = (
             instruction
             for instruction in instructions
@@ -93,12 +106,15 @@ class Block:
             for instruction in instructions
             if _is_generator(instruction.argval) and instruction.positions.lineno in loop_lines
         )
+        # The other is through `locals()`. Each formatting call excuses one use of it, unless a format string has the
+        # name.
         operands = [instruction.argval for instruction in instructions]
         harmless_uses = 0 if is_in_template else operands.count("format") + operands.count("format_map")
         if operands.count("locals") > harmless_uses or any(
             name in generator.co_freevars for generator in running_generators
         ):
             return True
+        # Then follow every path from the block's end, through jumps and exception handlers. An assignment ends a path.
         pending = [self.end]
         seen = set()
         while pending:
@@ -132,12 +148,14 @@ def _first_use(instruction: dis.Instruction, name: str) -> str:
     if instruction.opcode not in (*dis.haslocal, *dis.hasfree):
         return ""
     names = instruction.argval if isinstance(instruction.argval, tuple) else (instruction.argval,)
+    # For example, `STORE_FAST_LOAD_FAST` stores its first name and loads its second.
     uses = (word for word in instruction.opname.split("_") if word in ("LOAD", "STORE"))
     return next((use for use, variable in zip(uses, names, strict=False) if variable == name), "")
 
 
 def drops_result(frame: FrameType) -> bool:
     """Whether the call that the frame is making is a statement of its own."""
+    # The instruction after such a call discards the result.
     return (
         next(
             instruction for instruction in dis.get_instructions(frame.f_code) if instruction.offset > frame.f_lasti
@@ -154,12 +172,16 @@ def starts_loop(code: CodeType, offset: int) -> bool:
     """
     *earlier, last = (instruction for instruction in dis.get_instructions(code) if instruction.offset <= offset)
     generators = (instruction.positions for instruction in earlier if _is_generator(instruction.argval))
+    # That call has no arguments, and the same source position as the generator's code.
     return last.opname == "GET_ITER" or (last.opname == "CALL" and not last.arg and last.positions in generators)
 
 
 @lru_cache(maxsize=256)
 def runs_clause(code: CodeType, offset: int) -> bool:
-    """Whether this is a loop of a generator expression without `:=`. An inlined comprehension never yields."""
+    """Return whether the instruction at this offset advances a `for` of a generator expression that has no `:=`.
+
+    The loop's body must yield. That rules out a list comprehension which Python has inlined into the generator.
+    """
     instructions = list(dis.get_instructions(code))
     loop = [instruction for instruction in instructions if instruction.offset <= offset][-1]
     body_opnames = (

@@ -1,16 +1,22 @@
-"""Proves by induction that every step preserves every claim (lemma or invariant), for all values of the bounds.
+"""Proves by induction that the claims (lemmas and invariants) hold for all values of the bounds, such as any log
+length.
 
-`attempt.py` makes an `Induction` and asks for its failures. If there are none, the claims hold in every reachable
-state. This module states one task for each step, skips tasks that are cached, and cuts the rest into a few consecutive
-batches that workers can prove side by side. `goals.py` does the proving.
+Take the claim "the high watermark is at most the log end" and the step `write(leader=A)`. The solver z3 must show that
+if all claims and the step's guard hold in a state, the claim holds after the step. If it cannot, the result is a
+`Failure` with the names of both. One more claim, `IN_DOMAINS`, says that the step has no model error, such as a read of
+a missing key, and keeps each value in its declared range.
+
+`attempt.py` makes an `Induction` and calls `failures`. If there are none, the claims hold in every reachable state.
+That method skips cached steps, states a `_Task` for each other step, and cuts the tasks into batches for workers.
+`goals.py` talks to z3. The other public methods answer follow-up questions, such as what the claims imply.
 
 Whether z3 succeeds can depend on the questions that it was asked before. So a task that fails after all earlier tasks
 is tried again in its batch, and then alone. A proof from any of these attempts counts.
 
-The `system` has each step as formulas about an arbitrary state `before`. `step.cases()` puts unknown constants in place
-of its arguments, with a case for each way in which its replicas may be equal. `system.formula_of(claim)` is the claim
-before the step, and `system.formula_of(claim, Lowering(step.after))` is the claim after it. `IN_DOMAINS` names one
-further claim: that the step has no model error, and keeps each value in its domain.
+The `system` is the protocol as formulas about an arbitrary state `before`. `system.formula_of(claim)` is the claim in
+that state, and `system.formula_of(claim, Lowering(step.after))` is the claim after a step. `step.cases()` puts unknown
+constants (Skolem constants) in place of the step's arguments, with a case for each way in which its replicas may be
+equal.
 """
 
 from __future__ import annotations
@@ -61,9 +67,12 @@ class Failure:
 class ProofGuidance(NamedTuple):
     """What the proof of a similar protocol needed, by step, and the actions that are likeliest to fail."""
 
+    # For each step, the instances of quantified formulas that z3 needed for a shipped model. They are tried first.
     records: Mapping[str, Records] = {}
     suspect_actions: Collection[str] = ()
-    has_history: bool = False  # then premises are chosen in another order
+    # Whether the protocol has variables that remember the past for the proof. Premises are then chosen in another
+    # order.
+    has_history: bool = False
 
 
 _NO_GUIDANCE: Final = ProofGuidance()
@@ -113,6 +122,7 @@ class _TaskProver(SharedProofState):
                 if not goal_prover.prove_claim(task.is_safe, IN_DOMAINS):
                     yield Failure(IN_DOMAINS, task.step, is_over_budget=self.context.is_over_budget)
         with self.make_goal_prover(hypothesis, task.step_context) as goal_prover:
+            # Hints are small facts about the step, which may serve as premises once they are proved.
             goal_prover.prove_recorded_hints()
             for name, claim in task.claims_after:
                 if not goal_prover.prove_claim(claim, name):
@@ -128,7 +138,7 @@ def _count_proved(setup: ProofSetup, batch: Sequence[_Task], on_refuted: Callabl
     prover = _TaskProver(setup, SolverContext(setup.seed, on_refuted, setup.budget))
     for proved_count, task in enumerate(batch):
         if any(prover.failures(task)):
-            # Without such a context, the task has just been tried alone.
+            # The first task of a batch, if it has no records, has just been tried alone already.
             had_prior_context = proved_count > 0 or task.step_context.records is not None
             retry_may_help = had_prior_context and not prover.context.is_over_budget
             isolated_task = task._replace(step_context=task.step_context._replace(records=None))
@@ -167,9 +177,11 @@ class Induction:
         self._claims = {claim.name: system.formula_of(claim) for claim in claims}
         self._paths_read_by = cache(_paths_read)
         scalarsets: Sequence[Scalarset] = ()
-        # With an unknown number of replicas, Skolem constants take the place of symmetry.
+        # Scalarsets are sets of interchangeable names, such as the replicas. Steps that differ only in those names need
+        # one proof. If the number of replicas is unknown (parameterized), a case already stands for any replicas.
         if symmetry and not system.is_parameterized:
             scalarsets = encodings.protocol.scalarsets
+        # `small_model` is the protocol at small fixed bounds, on which SAT selects the premises to give to z3.
         self._setup = ProofSetup(
             claims=self._claims,
             in_domains=system.type_assumptions(),
@@ -264,6 +276,7 @@ class Induction:
 
         Return its number of replicas, and the least min.insync.replicas.
         """
+        # Restate the failed claim as one goal, and then try to refute it with 1, 2, ... replicas.
         cases = [step for step in (*self._initial_steps, *self.steps) if str(step) == failure.step]
         tasks = [self._make_task(step, step in self._initial_steps) for step in cases]
         goals = [
@@ -303,9 +316,10 @@ class Induction:
             step: proof_cache.make_key(hypothesis_key, step in initial_steps, self._cache_key_parts(step))
             for step in steps
         }
-        # The domains are stored beside the key, so that an entry still counts after a new variable adds to them.
+        # A cached proof also assumed the variables' ranges. Those are stored beside the key, so that the entry still
+        # counts after the user adds a variable.
         domain_digests = {proof_cache.digest_parts(conjunct) for conjunct in f.conjuncts(setup.in_domains)}
-        # `on_refuted` exports z3's questions, and needs them all.
+        # `on_refuted` is a callback that exports z3's questions. It needs them all, so no step is skipped then.
         uncached_steps = [
             step for step in steps if self._on_refuted or not proof_cache.is_proved_from(keys[step], domain_digests)
         ]
@@ -377,6 +391,8 @@ class Induction:
                 raise KeyboardInterrupt
             batch_number, position = divmod(index, batch_size)
             for failure in prover.failures(task):
+                # Before reporting a failure, give its batch one try with a new solver, unless that is known to be
+                # useless.
                 if batch_number not in proved_counts and not failure.is_certain:
                     proved_counts[batch_number] = _count_proved(self._setup, batches[batch_number], self._on_refuted)
                 if position < proved_counts.get(batch_number, 0):  # its batch has proved it

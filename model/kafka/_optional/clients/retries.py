@@ -1,14 +1,19 @@
-"""One producer that retries, and the sequence numbers by which leaders recognise its retries (KIP-98, KIP-360).
+"""Models one producer that retries, and the sequence numbers by which leaders recognise its retries (KIP-98, KIP-360).
 
-It sends the messages p0, p1, ... as batches of one, or of two with `batched.py`. Each append is a new record, so a
-duplicate is two records with one message. A message that has been sent may arrive at any replica that considers itself
-leader, at any time and any number of times, with its latest sequence number. That covers lost requests, lost responses
-and retriable errors.
+For example, the producer sends the message p0 with sequence 0, and the leader appends it as the record m0. The response
+is lost, so p0 arrives again. A leader that remembers sequence 0 does not append it. One that has forgotten the producer
+may append it as m1, and committing both violates `no_duplicate_message`.
 
-A variable `own` is the state of one replica. `features` has the spec's choice of Kafka's behaviours.
+There is no network. A message that has been sent may arrive at any replica that considers itself leader, at any time
+and any number of times, with its latest sequence number. That covers lost requests, lost responses and retriable
+errors. A message is a batch of one record, or of two with `batched.py`.
 
-A spec chooses among the functions under "Rules". `install` provides each choice under its feature's name, and actions
-receive it as the keyword parameter of that name. `model.on` runs a function in every step that has the named event.
+`state.messages` is the producer's view of each message, and `state.produced_records` has the message and numbers with
+which each record was written. What a broker (`own`) remembers of the producer is computed from its log. With retention,
+it also has a flag for each offset, `has_producer_state`, since it may forget deleted records.
+
+`install` adds all this to the model. Where Kafka's behaviour can differ, the spec (`features`) picks one of the
+functions under "Rules", and actions receive it as a keyword parameter such as `first_sequence`.
 
 Source (4.3.1, read): ProducerAppendInfo, ProducerStateEntry, ProducerStateManager.truncateAndReload,
 UnifiedLog.analyzeAndValidateProducerState; TransactionManager.canRetry and handleFailedBatch.
@@ -57,7 +62,8 @@ from tidegauge.model.language import (
 
 Rule: TypeAlias = Callable[..., Any]
 MessageId: TypeAlias = Number
-#: Has `sequence` and `bumps`: the producer epoch, under a name that the renaming of leader epochs leaves alone.
+#: A message with its `sequence` number and its producer epoch. The latter is called `bumps`, so that the code which
+#: renumbers leader epochs does not take it for one.
 Batch: TypeAlias = Any
 REMEMBERED_BATCHES: Final = 5
 #: The next epoch bump makes a `rejected` message `dropped`, and one that is `out_of_order` `pending` again.
@@ -89,6 +95,7 @@ def _is_same(batch: Batch, other: Batch) -> Truth:
 
 def _is_duplicate(remembered: list[tuple[Truth, Batch]], batch: Batch) -> Truth:
     """ProducerStateEntry.findDuplicateBatch, for a batch of the latest producer epoch."""
+    # The batch must equal one of the last five that the broker remembers.
     return any_of(
         all_of(
             is_known,
@@ -101,6 +108,8 @@ def _is_duplicate(remembered: list[tuple[Truth, Batch]], batch: Batch) -> Truth:
 
 def _is_next(remembered: list[tuple[Truth, Batch]], batch: Batch, if_unknown: Truth | bool) -> Truth:
     """ProducerAppendInfo.checkProducerEpoch and checkSequence, against the last remembered batch."""
+    # `if_unknown` is the answer if nothing is remembered. Each remembered batch overrides the answer so far, so the
+    # last one decides. Sequence numbers go up by one within a producer epoch, and start at 0 in a new one.
     accepted = all_of(if_unknown)
     for is_known, last in remembered:
         expected = where(batch.bumps == last.bumps, last.sequence + 1, 0)
@@ -121,6 +130,7 @@ def check_replicated(
 
 
 def remember(state: State, replica: Replica, offset: Offset) -> None:
+    # After an append, set the flag of the new offset.
     broker = state.replicas[replica]
     broker.has_producer_state = broker.has_producer_state.mapped(lambda index, has_state: has_state | (index == offset))
 
@@ -139,6 +149,7 @@ def truncate_state(own: ReplicaState) -> None:
 
 
 def _rebuilt(own: ReplicaState) -> Any:
+    """Return the flags without those of records that truncation or retention has removed."""
     return own.has_producer_state.mapped(
         lambda offset, has_state: has_state & own.log.has(offset) & (offset >= own.log_start)
     )
@@ -160,6 +171,7 @@ def _has_failed(batch: Batch) -> Truth:
 
 
 def _open_before(state: State, message: MessageId) -> Number:
+    """Count the earlier messages that the producer has neither seen acknowledged nor dropped."""
     return count((other < message) & _is_open(state.messages[other]) for other in state.messages)
 
 
@@ -183,7 +195,8 @@ def write(
     """A produce request or its retry arrives, and the leader appends it because its sequence number is the next."""
     broker, batch, written = state.replicas[leader], state.messages[message], state.next_record
     end = broker.log.length
-    # A batch of two calls this twice. It is checked with its FIRST record, and its SECOND carries the message.
+    # `_half` is 0 for a batch of one. A batch of two calls this with FIRST, which makes the checks, and then with
+    # SECOND, whose record carries the message.
     if _half != SECOND:
         require(~_has_failed(batch), _open_before(state, message) < max_in_flight)
         require(_is_next(_remembered(state, broker, end, producer_state), batch, first_sequence(batch.sequence, end)))
@@ -213,6 +226,7 @@ def produce_succeeds(
     broker, batch = state.replicas[leader], state.messages[message]
     require(presumes_leadership(state, leader), batch.status == "pending")
     require(may_acknowledge(state, leader, commitment.waits_for(state, leader), min_insync))
+    # Find the committed offsets that hold this message with its present numbers.
     held = {offset: _batch_at(state, broker, offset) for offset in broker.log.offsets}
     matches = {
         offset: (offset < broker.high_watermark) & (held_batch.message == message) & _is_same(held_batch, batch)
@@ -221,6 +235,7 @@ def produce_succeeds(
     require(any_of(*matches.values()))
     for offset, is_found in matches.items():  # of duplicates, the response may name either
         acknowledge(state, broker.log[offset].id, offset, when=is_found)
+        # The first record of a batch of two is acknowledged with the second.
         if offset > 0 and features.batches != "one-record":
             is_whole = is_half(FIRST, state, leader, offset - 1) & is_inside_batch(state, leader, offset)
             acknowledge(state, broker.log[offset - 1].id, offset - 1, when=is_found & is_whole)
@@ -237,6 +252,7 @@ def produce_is_out_of_order(
     broker, batch, messages = state.replicas[leader], state.messages[message], state.messages
     require(presumes_leadership(state, leader), batch.status == "pending", _open_before(state, message) == 0)
     require(all_of(implies(later > message, messages[later].status != "acknowledged") for later in messages))
+    # The producer sends only to a broker that was made leader in the latest epoch that it knows, or in a later one.
     known_epoch = state.producer.leader_epoch
     require(any_of((epoch >= known_epoch) & (state.requests[epoch].leader == leader) for epoch in state.requests))
     remembered = _remembered(state, broker, broker.log.length, producer_state)
@@ -260,6 +276,7 @@ def producer_bumps_epoch(state: State, *, epoch_bump: Rule, records: int) -> Non
     batches = [state.messages[message] for message in state.messages]
     require(any_of(_needs_bump(batch) for batch in batches), epoch_bump(state), state.producer.bumps < records)
     state.producer.bumps += 1
+    # Messages that can still succeed are renumbered and pending again. Rejected ones are dropped.
     stays = [_is_open(batch) & ~_has_failed(batch) for batch in batches]
     for index, batch in enumerate(batches):
         batch.bumps = where(stays[index], state.producer.bumps, batch.bumps)
@@ -372,6 +389,7 @@ def from_first_record(_own: ReplicaState) -> int:
 
 FIRST_SEQUENCES: Final = {"any": any_sequence, "zero-in-empty-log": zero_in_empty_log, "zero": zero_only}
 EPOCH_BUMPS: Final = {"at-once": at_once, "after-earlier-batches": after_earlier_batches}
+# These are the settings that a spec must have for a feature below to apply.
 _ON: Final = ("retries=idempotent",)
 _WITH_RETENTION: Final = ("retries=idempotent with retention=delete",)
 _RULES: Final = (
@@ -435,14 +453,17 @@ def install(model: Model) -> None:
             "The message, producer epoch and sequence number of each record.",
         ),
     )
+    # Supply the actions' keyword parameters. The usual `write` becomes `append_record`, which the new `write` calls.
     model.provide(**{feature.name: model.chosen(feature) for feature in _RULES})
     model.provide(append_record=model.get("write").function, max_in_flight=int(features.max_in_flight))
     model.replace("write", write)
     model.add(produce_succeeds, produce_is_out_of_order, produce_is_rejected, producer_bumps_epoch)
     model.optional.add("produce_is_out_of_order")
     model.add(no_duplicate_message, no_reordered_message, no_sequence_error, retry_after_failover)
+    # Each of these functions runs as part of every step that has the named event.
     model.on("start", number_messages)
     model.on("append", check_replicated)
+    # Add the producer to the pictures of states.
     model.wrap("lanes", text.with_producer)
     if features.retention != "none":
         by_offset = Map(Range(0, model.bounds.log_size - 1), Bool())
