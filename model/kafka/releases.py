@@ -1,12 +1,17 @@
-"""Which rules and known bugs each Kafka release has, in KRaft mode.
+"""Says which known bugs each Kafka release has in KRaft mode, and configures the model to behave like that release.
 
-Read in the sources of 3.9.2, 4.0.2, 4.1.2, 4.2.1 and 4.3.1: EligibleLeaderReplicasVersion, PartitionChangeBuilder,
-PartitionReassignmentReplicas, Partition, Replica and AbstractFetcherThread. The row of 4.4 rests on `conform` and on a
-cluster of 4.4.0. Earlier patch releases may have more bugs. A release also lists the bugs that are only inferred for
-it; `KnownBug.evidence_for` tells them from those that were run.
+A `Variant` is a full set of the model's settings, such as how a leader is elected:
 
     >>> release("4.3.1").variant().election, release("4.0").variant().election
     ('last-known', 'clean')
+
+Each `KnownBug` has a `summary`, the settings that switch it on (`features`, empty if the release's model leaves it
+out), and those that switch it off (`fix`). A release also lists bugs that are only inferred for it;
+`KnownBug.evidence_for` tells them from those that were reproduced. Earlier patch releases may have more bugs.
+
+The table was read from the sources of 3.9.2, 4.0.2, 4.1.2, 4.2.1 and 4.3.1: EligibleLeaderReplicasVersion,
+PartitionChangeBuilder, PartitionReassignmentReplicas, Partition, Replica and AbstractFetcherThread. The row of 4.4
+rests on `tidegauge conform`, which compares the model with Kafka's classes, and on a cluster of 4.4.0.
 """
 
 from __future__ import annotations
@@ -26,10 +31,12 @@ from tidegauge.model.kafka._bugs import Evidence as Evidence
 from tidegauge.model.kafka._bugs import KnownBug as KnownBug
 from tidegauge.model.kafka.variant import Variant, named_variant
 
+# Bugs of every release in the table.
 _ALWAYS: Final = (
     *(_bugs.FORGOTTEN_EXPANSION, _bugs.OVERTAKEN_REQUEST, _bugs.UNFLUSHED_RESTART),
     *(_bugs.LATE_OFFSET, _bugs.TRIMMED_EPOCH, _bugs.PRE_CRASH_FETCH, _bugs.FUTURE_LOG),
 )
+# Bugs of every release from 4.0 on, which introduced eligible leader replicas.
 _SINCE_ELR: Final = (
     *_ALWAYS,
     _bugs.DROPPED_DIRECTORY,
@@ -66,6 +73,7 @@ class Release:
         """The named variant with its rules; `elr` overrides the default."""
         if elr and not self.supports_elr:
             raise UsageError(f"Kafka {self.version} has no eligible leader replicas", instead="They need 4.0 or later")
+        # There are two base variants: "kafka-4" with ELR, and "kafka-3" without.
         return f"kraft/kafka-{4 if (self.elr_by_default if elr is None else elr) else 3}-messages"
 
     def variant(self, *, fixed: bool = False, elr: bool | None = None) -> Variant:
@@ -74,6 +82,8 @@ class Release:
         for bug in self.bugs:
             if bug.features and not bug.needs_reassignment:
                 rules = rules.changed(dict(bug.fix if fixed else bug.features))
+        # This changes no value. It tags the settings about messages that are newer than tidegauge 0.2.0 (`HIDEABLE`) as
+        # `Inherited`, so that they give way to what a caller chooses with `dataclasses.replace`.
         return rules.changed({name: Inherited(getattr(rules, name)) for name in MESSAGES.keys() & HIDEABLE})
 
 

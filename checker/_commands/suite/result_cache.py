@@ -1,8 +1,17 @@
-"""Caches results between runs of `gate` (the CI check), `overview` and `assess`. There are two kinds of key.
+"""Saves `gate` (the CI check), `overview` and `assess` from repeating a check whose inputs have not changed.
 
-The cheap key hashes the spec, its code and every source file of tidegauge. It needs no staging (translating the model's
-Python into a protocol), but any edit changes it. The exact key, for complete searches, hashes the staged protocol and
-only the engine's sources. After an edit of the model, only the specs whose protocol has changed are searched again.
+A check translates the model's Python into formulas, called a protocol, and then searches its states. Both take time, so
+a search result is found in two hops:
+
+    `cheap_key`, a hash of the spec and all source files      ->  the protocol's hash   (`keep_content`)
+    `exact_key`, of the spec, that hash and the engine's code ->  the `Result`          (`keep`, `load`)
+
+If nothing has changed, `known` follows both hops without translating anything. After an edit of a comment in the model,
+the cheap key misses. But the translation has the same hash (`content_of`), so the exact key still saves the search.
+
+Other answers take one hop: `remember` and `recall` keep any value under an `answer_key`. Throughout, a key of None
+means "do not cache", `spec.code` lists the user's Python files, and `symmetry` is any text that describes how the check
+is run.
 """
 
 from __future__ import annotations
@@ -47,8 +56,9 @@ class Result:
 
 
 def identity(spec: Spec) -> str:
-    """What is checked, as text: names and numbers, whatever file they come from. Expectations are no part of it."""
+    """Describe as text what the spec asks to check. The expected verdicts are left out, since they change no result."""
     parts = [spec.name, spec.model_document(), spec.all_bounds(), spec.unbounded]
+    # An expectation may list the steps of a run to replay. That does affect the result, so it joins the key.
     if runs := [
         expectation._run for expectation in spec.expect.values() if expectation._run
     ]:  # which take the place of the search
@@ -66,8 +76,11 @@ def cheap_key(spec: Spec, symmetry: str) -> str | None:
 
 
 def content_of(protocol: Protocol) -> str:
-    """Hash a protocol with its reductions, the situations that its invariants are about, and the actions that are
-    possible at these bounds, since only those can be reported as never enabled.
+    """Hash all that a search reads from a protocol.
+
+    Beyond the formulas, that is the declared shortcuts for the search (`declarations_key`), and the inputs of two
+    warnings: which actions ought to be able to run, and which situations, such as a failover, put each invariant to the
+    test.
     """
     possible_actions = [action.name for action in protocol.actions if action.possible]
     # This adds a witness, a condition to reach, for each situation. The hash then covers those conditions too.
@@ -115,15 +128,21 @@ def keep(key: str, result: Result, store: Cache) -> None:
     """
     if any(invariant.name == RECOVERABILITY for invariant in result.outcome.invariants):
         return
+    # `_spec` is set if other rules or bounds were checked than the spec's, and `learned` if the proof added lemmas.
     if result.is_complete and result.outcome._spec is None and not result.outcome._account.learned:
+        # Leave out the trace objects, the timings, and the findings about the user's code.
         remember(key, replace(result, outcome=replace(result.outcome.without_traces(), phases={}, _found=None)), store)
 
 
 def answer_key(spec: Spec, options: Options, *more: str, _with_code: bool = False) -> str | None:
-    """The cheap key, with the options and all else that steers `auto`. None for a spec with custom code."""
+    """Return the key for a check in which the checker chooses its own methods. `more` has the caller's further inputs.
+
+    A user's code may read files that the key misses, so such a spec gets None unless the caller sets `_with_code`.
+    """
     option_values = [
         getattr(options, option.name) for option in fields(options) if option.name not in _RESOURCE_OPTIONS
     ]
+    # The choice of methods depends on what the spec expects, and on the shipped counterexamples that may be replayed.
     method_inputs = [spec.expect, spec.never_enabled, spec.counts is None, _hash_shipped_traces()]
     return None if spec.code and not _with_code else cheap_key(spec, repr([option_values, method_inputs, more]))
 

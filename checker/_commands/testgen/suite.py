@@ -1,4 +1,17 @@
-"""Generates a suite, confirms each of its steps with the evaluator, and writes it to a folder."""
+"""Writes the test cases of `tidegauge testgen`, with which a user checks that real code follows the model.
+
+A test case, or run, is a list of calls with the state expected after each. The user's test driver makes those calls on
+the code and compares the states. A call is either taken, or must be refused and change nothing. For example, a request
+for 1,000 steps gives the files `00000.itf.json`, `00001.itf.json` and so on, whose runs have 1,000 calls in all.
+
+`write_suite` searches for runs and writes them. `confirm_run` first repeats each with the evaluator, the model's
+reference interpreter, so that a bug in the search cannot become a wrong test. `_replace_suite` keeps the old files
+until the new ones are complete.
+
+`Design` is the model, together with which calls the code must refuse and which steps are eager: taken by the code
+itself, without a call. `Goals` lists what is worth testing, such as each condition deciding a step. `Coverage` collects
+the states in which each call was made, to report what is left untested.
+"""
 
 from __future__ import annotations
 
@@ -53,6 +66,7 @@ def write_suite(spec: Spec, folder: Path, steps: int, seed: int, options: Option
         walker = Walker(design, seed, options, observer)
         with clock.phase("searching for runs"):
             goals = Goals(design)
+            # Find a short script, a list of steps, for each goal. The walker runs the model along such scripts.
             scripts = sorted(set(search_scripts(walker, goals, observer).values()))
         with clock.phase("writing runs"):
             coverage = Coverage(goals)
@@ -61,6 +75,7 @@ def write_suite(spec: Spec, folder: Path, steps: int, seed: int, options: Option
             searched_runs = zip(repeat("searched run"), filter(None, select_runs(walker, goals, scripts)))
             walks = zip(repeat("walk"), draw_walks(walker, scripts))
             for number, (kind, run) in enumerate(chain(searched_runs, walks)):
+                # Cut the last run, so that the total is exact.
                 run = run[: steps - written_steps.total()]
                 is_refused = [not call.is_taken for call in run]
                 trace = confirm_run(design, run, coverage)

@@ -1,11 +1,21 @@
-"""Rewrites the model's terms (expression trees) in two passes, before `module.py` prints them as TLA+.
+"""Makes the model's formulas short, and safe to evaluate, before `module.py` prints them as TLA+.
 
-`simplify` removes what follows from the `Facts`, the conditions known at that place. `lower` leaves only what TLA+ can
-say directly. For example, a read past the end of a log gives the domain's lowest value in the model, but is an error in
-TLC, so it gets an IF unless the facts rule that out. Updates of records (WITH) and maps (PUT) become EXCEPT.
+The model and TLC, the checker for TLA+, disagree about a read past the end of a log. The model gets a default, the
+lowest value of the type, but TLC stops with an error. Testing every index would make the export unreadable, so two
+passes keep track of what is already known. For example, where `0 <= i` and `i <= 3` are known:
 
-A binder, such as a quantifier, has its variable as `value`, and a set and a body as arguments. Both passes replace that
-variable by a fresh one while they are inside, so substitution captures nothing.
+    the model has      log[min(i, 3)]
+    `simplify` gives   log[i]
+    `lower` gives      IF i < len(log) THEN log[i] ELSE the default
+
+`lower` also turns updates of records (WITH) and maps (PUT) into TLA+'s EXCEPT.
+
+A `Term` is a tree node with an operation `op`, children `args` and a type `domain`. Equal terms are one object, and
+`rebuild_term` copies a node with other children. A binder is a node that introduces a variable, as a quantifier does.
+Its `value` is that variable, and its first two children are a set and a body.
+
+`Facts` has the conditions known at one place in a formula. `assuming` adds a condition, and `holds` and `at_most` are
+true only for what they can prove.
 """
 
 from __future__ import annotations
@@ -35,9 +45,11 @@ _Change = tuple[_Path, Term, Term]  # where, the new value and the old one
 
 
 def build_lowest_value(domain: Domain) -> Term:
+    """Spell out a type's default value, field by field and key by key, since TLA+ has no such notion."""
     if isinstance(domain, Record):
         return t.node(Op.RECORD, domain, *map(build_lowest_value, domain.fields.values()))
     if isinstance(domain, Map):
+        # Build the map that has the default at every key. The key variable is printed as "each".
         key = t.node(Op.VARIABLE, domain.key, value=t.Name("", -1))
         return t.bind(
             Op.MAPPED, domain, key, "each", replace_terms(every(domain.key), {}), build_lowest_value(domain.value)
@@ -46,14 +58,17 @@ def build_lowest_value(domain: Domain) -> Term:
 
 
 class Rewriter:
-    """The two passes. `assumed` has, for each helper operator, the conditions that its reads need and that all
-    calls so far guarantee. The helper's body need not test those.
+    """The two passes, which cache their results for each term and set of facts.
+
+    A helper is a Python function of the model that is exported as a TLA+ operator. `assumed` has, for each helper, the
+    conditions that all calls so far guarantee, such as an index being in range. The helper's body need not test those.
     """
 
     def __init__(self, helpers: Helpers) -> None:
         self.helpers = helpers
         self.assumed: dict[Helper, list[Term]] = {}
         self._shared: set[Term] = set()
+        # A rewritten term inherits the label of the original, which is its name in the export.
         self._run = cache(lambda rule, term, facts: helpers.copy_label(rule(term, facts), term))
 
     def note_shared_terms(self, roots: Iterable[Term]) -> None:
@@ -62,6 +77,7 @@ class Rewriter:
         self._shared |= {term for term, count in uses.items() if count > 1 and count_operations(term) > 8}
 
     def simplify(self, term: Term, facts: Facts) -> Term:
+        # A shared term may use only the `unconditional` facts, which do not depend on the branch that it is in.
         return self._run(self._simplify, term, facts.unconditional if term in self._shared else facts)
 
     def lower(self, term: Term, facts: Facts) -> Term:
@@ -72,6 +88,7 @@ class Rewriter:
         since TLC tries every disjunct of an action.
         """
         new_args: list[Term] = []
+        # Facts are stated in simplified terms. Those are the output of the first pass, but the input of the second.
         tested = new_args if visit == self.simplify else term.args
         for index, arg in enumerate(term.args):
             if index and term.op in (Op.AND, Op.IMPLIES):
@@ -83,21 +100,28 @@ class Rewriter:
         return new_args
 
     def _open_binder(self, binder: Term, members: Term, facts: Facts) -> tuple[Term, list[Term], Facts]:
-        """Return a fresh variable, the arguments in terms of it, and the facts one binder deeper: it is a member."""
+        """Prepare to rewrite a binder's body. Return a fresh variable, the children in terms of it, and the facts
+        inside.
+
+        The variable is numbered by its depth of nesting, so a substitution cannot confuse it with another.
+        """
         variable = t.node(Op.VARIABLE, binder.value.domain, value=t.Name("", -1 - facts.depth))
         args = [t.substitute(arg, {binder.value: variable}) for arg in binder.args]
         self.note_shared_terms(args)
+        # The variable is in the set. That holds in every branch (True), and we are 1 binder deeper.
         return variable, args, facts.assuming(t.node(Op.HAS, t.BOOLEAN, members, variable), True, 1)
 
     # Simplification
 
     def _simplify(self, term: Term, facts: Facts) -> Term:
+        """Simplify the children and then the node. A condition that the facts decide becomes TRUE or FALSE."""
         if term.op in BINDERS:
             simplified = self._simplify_binder(term, facts)
         else:
             simplified = self._apply_identities(
                 rebuild_term(term, *self._rewrite_arguments(term, facts, self.simplify)), facts
             )
+        # The facts can decide only a Boolean.
         if simplified.domain != t.BOOLEAN if isinstance(simplified.domain, Scalar) else True:
             return simplified
         if facts.holds(simplified):
@@ -169,11 +193,15 @@ class Rewriter:
         return term
 
     def _simplify_binder(self, term: Term, facts: Facts) -> Term:
-        """Simplify a binder. FIRST has two more arguments: the value for the least matching member, and a default."""
+        """Simplify a binder's set and body, and remove the binder if its result is evident.
+
+        FIRST is Python's `next((value for x in members if body), default)`, so it has two more children.
+        """
         op = term.op
         members = self.simplify(term.args[0], facts)
         variable, args, inner_facts = self._open_binder(term, members, facts)
         body = self.simplify(args[1], inner_facts)
+        # FIRST's value is left for later, since it may also assume that the body is true.
         rest = [self.simplify(arg, facts) for arg in args[2 + (op is Op.FIRST) :]]
         # The first x with x = e can only be e.
         if op is Op.FIRST and body.op is Op.EQUAL and body.args[0] is variable and variable not in body.args[1].free:
@@ -181,13 +209,16 @@ class Rewriter:
             return self.simplify(t.choose(t.has(members, body.args[1]), value, rest[0]), facts)
         if op is Op.FIRST:
             rest.insert(0, self.simplify(args[2], inner_facts.assuming(body)))
+        # Shorten "some x in S has p and q" and "for all x in S, p implies q" by moving p into the set.
         if op is Op.ANY:
             members, body = _narrow_range(members, variable, body, facts)
         if op is Op.ALL and body.op is Op.IMPLIES:
             members, premise = _narrow_range(members, variable, body.args[0], facts)
             body = t.implies(premise, body.args[1])
+        # With these constant bodies, the set does not matter.
         if (op, body) in ((Op.ALL, t.TRUE), (Op.ANY, t.FALSE)) or (op is Op.LARGEST and body.op is Op.CONSTANT):
             return body
+        # Write "all x have not (…)" as "no x has …".
         if op is Op.ALL and body.op is Op.NOT and body.args[0].op in (Op.AND, Op.OR):
             return t.negate(t.bind(Op.ANY, t.BOOLEAN, variable, term.value.value.text, members, body.args[0]))
         return _close_binder(term, variable, members, body, *rest)
@@ -209,7 +240,7 @@ class Rewriter:
         return rebuild_term(term, *self._rewrite_arguments(term, facts, self.lower))
 
     def _lower_read(self, term: Term, facts: Facts) -> tuple[Term, list[Term]]:
-        """A chain of reads, and what must be tested before it."""
+        """Return a chain of reads such as `logs[r][i].epoch`, and the tests of its keys that the facts leave open."""
         if term.op not in t.READS:
             return self.lower(term, facts), []
         container, range_tests = self._lower_read(term.args[0], facts)
@@ -233,9 +264,11 @@ class Rewriter:
         )
 
     def _record_call(self, call: Term, facts: Facts) -> None:
-        """Keep only those assumptions of the helper that this call guarantees. TYPED says a value is in its domain."""
+        """Keep only those assumptions of the called helper that this call guarantees."""
         helper: Helper = call.value
         values = dict(zip(helper.parameters, call.args, strict=True))
+        # At the first call, start with all that the body could use: its keys are in range, and its container arguments
+        # have their declared types (TYPED). A caller can guarantee only tests whose variables are parameters.
         if helper not in self.assumed:
             range_tests = [
                 test for read in walk([helper.body]) for test in list_read_conditions(read) if not test.level
@@ -250,6 +283,8 @@ class Rewriter:
                 return facts.holds(replace_terms(condition, values))
             domain = condition.args[0].domain
             declared = facts.infer_domain(values[condition.args[0]])
+            # The argument must have the parameter's very type. For a set, an equal type will do, unless its members are
+            # unbounded integers.
             is_plain = isinstance(declared, Set) and domain.element is not t.INTEGER
             return declared is domain or (is_plain and declared == domain)
 
@@ -266,13 +301,18 @@ class Rewriter:
             # Write `@` (OLD) for an operand that is the value being replaced.
             if value.op not in (*BINDERS, EXCEPT) and before.op in (Op.FIELD, Op.ENTRY):
                 value = rebuild_term(value, *(t.node(OLD, old.domain) if arg is before else arg for arg in value.args))
+            # Computed keys become children of the node. Its paths have the field names, and None in place of each key.
             args += [*(self.lower(key, facts) for key in path if isinstance(key, Term)), value]
             paths.append(tuple(key if isinstance(key, str) else None for key in path))
         return t.node(EXCEPT, term.domain, *args, value=tuple(paths)) if paths else args[0]
 
     def _list_changes(self, new: Term, old: Term, path: _Path, facts: Facts) -> Iterator[_Change]:
+        """Yield the parts in which `new` differs from `old`, so that EXCEPT can say `![r].epoch = 1` and omit the
+        rest.
+        """
         if new is old:
             return
+        # Compare two versions of a record field by field, and a map update by update. Anything else is replaced whole.
         if isinstance(new.domain, Record) and _find_base(new) is _find_base(old):
             for name in new.domain.fields:
                 parts = [self.simplify(t.field(record, name), facts) for record in (new, old)]
@@ -295,16 +335,19 @@ def _find_base(term: Term) -> Term:
 
 
 def _close_binder(binder: Term, variable: Term, *args: Term) -> Term:
+    """Undo `_open_binder`: build the binder around its rewritten children, with its variable's original name."""
     return t.bind(binder.op, rebuild_term(binder).domain, variable, binder.value.value.text, *args)
 
 
 def _merge_conditionals(test: Term, then: Term, otherwise: Term) -> Term:
+    """Build an IF. `IF p THEN x ELSE IF q THEN x ELSE y` becomes `IF p or q THEN x ELSE y`."""
     if otherwise.op is Op.IF and otherwise.args[1] is then and test.op is not Op.CONSTANT:
         return t.choose(t.junction(Op.OR, (test, otherwise.args[0])), then, otherwise.args[2])
     return t.choose(test, then, otherwise)
 
 
 def _simplify_min_max(term: Term, facts: Facts) -> Term:
+    """Replace the minimum or maximum of two numbers by one of them, if the facts say which is smaller."""
     for low, high in (term.args, term.args[::-1]):
         # max(d, the largest of (IF p(x) THEN x ELSE d)) becomes the largest of {x : p(x)} and d.
         if term.op is Op.MAXIMUM and high.op is Op.LARGEST and not low.level:
@@ -322,6 +365,8 @@ def _narrow_range(members: Term, variable: Term, condition: Term, facts: Facts) 
     """Move conjuncts `x < limit` and `x in limit` into a quantifier's set. Return that set and the other conjuncts."""
     rest = []
     for conjunct in split_conjuncts(condition):
+        # The limit is the second child of LESS, and the first of HAS. Other conjuncts get the variable itself, so that
+        # the next test keeps them. A limit can replace the set or its end only if that adds no member.
         limit = conjunct.args[conjunct.op is Op.LESS] if conjunct.op in (Op.LESS, Op.HAS) else variable
         if variable in limit.free or variable not in conjunct.args:
             rest.append(conjunct)

@@ -1,20 +1,19 @@
-"""Searches a protocol for any number of epochs or crashes, with finitely many states.
+"""Checks a protocol for any number of leader epochs or crashes, although a search can visit only finitely many states.
 
-The search runs at finite bounds, called the window. A proved reduction renumbers the epochs in each state, so that
-numbers which are no longer in use become free again. For example, a state that mentions only epochs 0 and 2 may be
-stored with 0 and 1. If the window never fills, the search has covered every number. `_decide/methods/searches.py` calls
-this for a spec with unbounded bounds.
+The search runs at small bounds, called the window, and reuses numbers. With a window of three epochs, a state that
+mentions only epochs 0 and 2 is stored with 0 and 1, which frees 2 for the next election. If the window never fills, the
+search has covered any number of elections.
 
-`Reduced.budgets` describes each bound that is recycled in this way, and is empty if the proof failed. A budget's `left`
-is the expression for how many units of its bound a state has left.
+`_decide/methods/searches.py` calls `unbounded_search`, which has three stages. A short ordinary search, the probe,
+finds the easy witnesses (states that the spec wants to be reachable), which are then settled. A solver proves that
+renumbering and the other shortcuts, together called reductions, change no behaviour. Then the main search runs. Its
+paths have reused numbers, so `WindowSearch` turns them back into real runs, with epochs 0, 1, 2, 3 and so on.
 
-A short search without reductions, the probe, runs first. The witnesses (conditions that some run should reach) that it
-finds are settled, so the main search need not look for them. A query is a condition that the user asks about without
-writing an invariant.
+The proof gives a `Reduced`. Its `protocol` renumbers states, and has one more invariant at the end, which says that the
+window has room. Its `budgets` has an entry for each bound whose numbers are reused, with a formula for how many are
+`left`. If `budgets` is empty, the proof failed, and the search can only find bugs.
 
-The reduced protocol has one further invariant at the end, which says that the window has room. `exploration.first` has
-the state in which each invariant first failed, or None. A limit on time or memory is raised as a subclass of
-`KeyboardInterrupt`, and `reason_of` tells it from Ctrl-C.
+Time and memory limits arrive as a subclass of `KeyboardInterrupt`, which `reason_of` tells from Ctrl-C.
 """
 
 from __future__ import annotations
@@ -75,6 +74,7 @@ def unbounded_search(
         )
     # The reason, if one is known in advance, why this search can find a trace but never be complete.
     incomplete_reason = None
+    # `code` is the user's own Python, and `queries` are conditions that the user asks about, as with `--never`.
     if spec.code or spec.queries:  # a proof sees only the window, and these may treat larger numbers differently
         incomplete_reason = _warn_incomplete(Stopped.CUSTOM_CODE, spec, clock)
     probe_traces = _run_probe(protocol, symmetry, options, clock)
@@ -86,8 +86,10 @@ def unbounded_search(
     )
     try:
         with clock.phase(PROVING):
+            # Prove the reductions. A resumed search must use those with which it began.
             reduced = reduced_as_begun(protocol, symmetry, options, settled, spec.unbounded)
         prove_wider_window = partial(_is_proved_beyond_window, spec, reduced, settled, options, clock)
+        # To cover every number, they must also be proved in a wider window, either now or after the search.
         may_be_complete = not incomplete_reason and reduced.budgets and (should_defer_proof or prove_wider_window())
         if not (incomplete_reason or may_be_complete):
             incomplete_reason = _warn_incomplete(Stopped.UNPROVED, spec, clock)
@@ -96,7 +98,8 @@ def unbounded_search(
     if not reduced.budgets:
         options = replace(options, max_states=options.max_states or _UNPROVED_STATES)
     search = search_reduced(protocol, reduced, options, clock, cluster)
-    # Even a search that ran to its end is complete only if all is proved, and the window never filled.
+    # Even a search that ran to its end (`stopped` is None) is complete only if all is proved, and the window never
+    # filled. `first` has the state in which each invariant first failed, or None.
     stop_reason = search.exploration.stopped
     if not reduced.budgets:
         stop_reason = Stopped.UNPROVED if stop_reason in (None, Stopped.MAX_STATES) else stop_reason
@@ -159,6 +162,7 @@ def _is_proved_beyond_window(
     with clock.phase(PROVING):
         symmetry = report.certificate if report else None
         wide_reduced = reduced_as_begun(wide_protocol, symmetry, options, settled, spec.unbounded)
+    # A certificate lists what was proved. Its `group` has the permutations of replicas that the search treats as equal.
     used_reductions = [reduction for reduction in reduced.certificate.results if reduction.is_used]
     wide_reductions = [reduction for reduction in wide_reduced.certificate.results if reduction.is_used]
     return used_reductions == wide_reductions and reduced.certificate.group == wide_reduced.certificate.group

@@ -1,10 +1,17 @@
-"""Runs the handlers that extensions attach to actions and to hooks, which are named events such as `commit`.
+"""Calls the functions (handlers) that plugins attach to events and actions of the Kafka model.
 
-A handler runs while a step is staged (run on symbolic values), so its assignments become part of that step. The draft
-is the step being staged, and its dict `mechanisms` holds the model's rules and handlers.
+Say that a user wants to count commits, and attaches a handler to the hook "commit". When the model reaches
+`hook("commit", state, leader, offset)`, the handler is called with those arguments, and its assignments become part of
+the same atomic step. This happens while actions are translated to formulas (staged), and not during the search.
 
-A shipped handler is part of the event that it handles. A user's handler waits until the event is finished, so that it
-does not see a half-updated state.
+`hook` finds the handlers of an event, and `as_step_of` those before and after an action. Both pass them to `handle`,
+which decides when they run, and `run_handler` makes the call. Built-in handlers run at once. Inside `with
+Unfinished()`, a user's handler (`is_custom`) is queued, so that it does not see a half-updated state.
+
+`draft_of` returns the record of the step being translated; its argument is only for error messages. The draft's dict
+`mechanisms` has the model's configuration: replaceable functions (rules) by name, the handlers under "hooks", and the
+chosen Kafka behaviours under `SELECTED`. `with_rules` and `passing` override entries within a block. The draft objects
+if a value is overwritten before it is read. Handlers do that on purpose, hence the calls of `allow_overwriting`.
 """
 
 from __future__ import annotations
@@ -52,7 +59,8 @@ EVENTS: Final[dict[str, Function]] = {}
 
 BEFORE: Final = "before"
 AFTER: Final = "after"
-#: The rule that has the custom handlers of actions, by `BEFORE` or `AFTER`, action and number of arguments.
+#: The next four names are keys of `mechanisms`. This entry maps (`BEFORE` or `AFTER`, action, number of arguments) to
+#: the users' handlers, each with the number of arguments that it takes.
 OF_ACTIONS: Final = "_action_handlers"
 #: By hook, a function that hides the features whose work is in `Model.hooks`, once custom code has looked there.
 LISTED: Final = "listed handlers"
@@ -68,25 +76,29 @@ def hook(name: str, *arguments: Any, **rules: object) -> None:
     draft = draft_of(f"the hook {name}")
     installed: Any = draft.mechanisms.get("hooks")
     note_reached(name)
+    # A user's own protocol that borrows Kafka's actions has no table of handlers, so its variables determine them.
     for handler in handlers_by_variables(name, draft._variables) if installed is None else installed[name]:
         handle(name, handler, *arguments, **rules)
     draft.allow_overwriting()
 
 
 def note_reached(name: str) -> None:
+    """Record that the event occurs in this model, so that handlers which never run can be pointed out."""
     variant: Any = draft_of(name).mechanisms.get(SELECTED)
     if variant is not None:
         variant.wiring.reached.add(name)
 
 
 def event(name: str) -> Callable[[Shipped], Shipped]:
-    """The marked function is what happens at a hook, and calls it last. It may overwrite what the step has assigned."""
+    """Mark a function as the built-in behaviour of an event. The function must end by calling `hook(name, …)`."""
 
     def mark(function: Shipped) -> Shipped:
         @functools.wraps(function)
         def happen(*arguments: Any, **details: Any) -> None:
             draft: Any = draft_of(name)
             draft.allow_overwriting()
+            # If some of the function's work has been moved into handlers, switch those features off so it is not done
+            # twice.
             hide_features = draft.mechanisms.get(LISTED, {}).get(name)
             with passing({SELECTED: hide_features(selected())}) if hide_features else nullcontext():
                 function(*arguments, **details)
@@ -103,7 +115,11 @@ def run_handler(handler: Function, *arguments: Any, **rules: object) -> None:
     draft = draft_of(handler.__name__)
     draft.allow_overwriting()
     result = None
+    # While an initial state is built, `require` is ignored. If a user's handler then runs past a false `require` and
+    # goes out of range, `unless_it_needs_its_guard` undoes it.
     may_fail = draft.ignores_guards and is_custom(handler)
+    # Emptying `PASSED` hides overrides that were meant only for the calling function. `mechanisms_for` supplies the
+    # rules that the handler names as keyword parameters.
     with with_rules(**rules, **{PASSED: {}}), unless_it_needs_its_guard() if may_fail else nullcontext():
         result = handler(*arguments, **mechanisms_for(handler, draft.mechanisms))
     if result is not None:
@@ -149,8 +165,11 @@ class Unfinished:
 
 
 def announce(name: str, *arguments: Any, when: Truth | bool = True) -> None:
-    """Run the custom handlers of a hook, in the states where `when` holds. For an event whose effects on the variables
-    of shipped mechanisms the caller has assigned itself."""
+    """Tell only the users' handlers of an event, in the states where `when` holds.
+
+    This replaces `hook` where the caller has already done the work of the built-in handlers, as when a whole log is
+    replaced and each offset counts as an "append".
+    """
     installed: Any = draft_of(name).mechanisms.get("hooks", {})
     condition = as_truth(when)
     for handler in filter(is_custom, installed.get(name, ())):
@@ -167,13 +186,17 @@ def is_handled(name: str) -> bool:
 
 
 def has_handlers(action: str) -> bool:
+    """Whether a user has attached a handler before or after this action."""
     installed: Any = draft_of(action).mechanisms.get(OF_ACTIONS, {})
     return any(name == action for _, name, _ in installed)
 
 
 @contextmanager
 def as_step_of(action: str, *arguments: Any) -> Iterator[None]:
-    """What is inside stands for a step of the action, and runs between its custom handlers."""
+    """Run the users' handlers of another action around the block, because the block does that action's job.
+
+    For example, a request that removes several followers must trigger the handlers of `propose_shrink` too.
+    """
     installed: Any = draft_of(action).mechanisms.get(OF_ACTIONS, {})
     for handler, argument_count in reversed(installed.get((BEFORE, action, len(arguments)), ())):
         handle(BEFORE, handler, *arguments[:argument_count])

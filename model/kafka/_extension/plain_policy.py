@@ -1,8 +1,16 @@
-"""Adapts a truncation policy (a user's functions that say where a follower truncates) written in plain Python.
+"""Lets a user write the rule for log truncation (a policy) with ordinary dicts, numbers and `if`.
 
-Such a policy treats an epoch cache as a dict. The model stages it, which means running it on symbolic values to get an
-expression. To catch a wrong translation, the loader also runs the policy as ordinary Python on sample inputs, and
-compares the results. `drafts` is the stack of steps being staged, and is empty in ordinary Python.
+A policy has up to three functions: `asked` gives the epoch that a follower asks about, `answer` the leader's reply (an
+`EpochEnd`), and `cut` where the follower truncates (a `Cut`). Each gets an epoch cache, such as `{0: 0, 2: 5}`: epoch 0
+starts at offset 0, and epoch 2 at offset 5.
+
+The model has no such dicts. It runs functions on placeholders to get formulas, which is called staging. There a cache
+is a `MapValue` with a formula for every epoch, -1 (`UNDEFINED`) if absent, and ints and bools are `Number` and `Truth`.
+A `Draft` records the conditions and errors of such a run, and the stack `drafts` is empty outside one.
+
+`for_the_model` lets the model call the user's function. `_accept_dicts` serves the other direction, so that
+`end_offset_for({0: 0, 2: 5}, 7, 1)` gives `EpochEnd(0, 5)` in a unit test. When a policy is loaded,
+`compare_with_python` runs it both ways to catch a wrong translation.
 """
 
 from __future__ import annotations
@@ -32,19 +40,23 @@ from tidegauge.model.language.marks import Function
 from tidegauge.model.language.scalars import number
 from tidegauge.model.user_code import definition, line_in
 
+# The number and the size of the random inputs for that comparison.
 _SAMPLES: Final = 100
 _EPOCHS: Final = 5
 _LOG_SIZE: Final = 6
 
+# Let the translation of plain Python treat these two classes as values.
 VALUE_CLASSES.update((Cut, EpochEnd))
 
 
 def _build_symbolic_cache(starts: list[ex.Expr]) -> MapValue:
+    """Build the model's form of a cache from a formula for each epoch's start. `high` is a formula's largest value."""
     offsets = Range(0, max(0, *(start.high for start in starts)))
     return MapValue(Map(Range(0, len(starts) - 1), Option(offsets)), Computed(tuple(starts)), 0)
 
 
 def _evaluate_to_python(value: Any, state: tuple[int, ...] = ()) -> Any:
+    """Compute the ordinary value that a model's value has in `state`. Constants need no state."""
     if isinstance(value, Cut | EpochEnd):
         return type(value)(*(_evaluate_to_python(getattr(value, field), state) for field in value.__match_args__))
     if isinstance(value, MapValue):
@@ -92,14 +104,17 @@ def for_the_model(function: Function) -> Function:
             for clash in draft.clashes.get(NO_CELL, ()):
                 raise ModelError(f"the truncation policy {clash.what}", where=clash._place)
             return result
-        # A sparse map acts like a dict that lacks the keys whose value is none. The fingerprint shows whether the
-        # policy has added a guard, and `Impossible` is raised for a guard that is always false.
+        # Mark a copy of the cache as sparse, so that absent epochs act as missing keys. The fingerprint will show
+        # whether the policy has called `require`.
         cache = copy(cache)
         old_effects = fingerprint_effects()
         cache._domain = replace(cache._domain, _is_sparse=True)
+        # This list has the exceptions that the code may raise in some states. A property with any of them is rejected.
         raises = getattr(drafts[-1], "_raises", [])
         old_raise_count = len(raises)
+        # A `require` that is always false raises `Impossible`, and so also ends in the error below.
         with suppress(Impossible):
+            # Adding 0 turns an optional number into a plain one, so the policy sees -1 in place of None.
             result = function(
                 cache, *(argument + 0 if isinstance(argument, Number) else argument for argument in arguments)
             )
@@ -112,7 +127,7 @@ def for_the_model(function: Function) -> Function:
 
 
 def compare_with_python(name: str, function: Function) -> None:
-    """Raises `ModelError` unless staging gives what CPython does, on seeded inputs."""
+    """Raise `ModelError` if the formula for the policy's function `name` disagrees with Python on a sample input."""
     # The inputs are read from a made-up state: each epoch's start, and then the four numbers below.
     cache = _build_symbolic_cache([ex.read(index, INT, UNDEFINED, _LOG_SIZE) for index in range(_EPOCHS)])
     ranges = (0, _LOG_SIZE), (0, _LOG_SIZE), (UNDEFINED, _EPOCHS - 1), (UNDEFINED, _LOG_SIZE)
@@ -120,6 +135,7 @@ def compare_with_python(name: str, function: Function) -> None:
         number(ex.read(index, INT, *limits)) for index, limits in enumerate(ranges, start=_EPOCHS)
     )
     inputs = cache, *{"asked": (), "answer": (log_end, epoch), "cut": (log_end, watermark, EpochEnd(epoch, end))}[name]
+    # Translate the function once. A result of the wrong type is left for the model to report.
     draft = Draft([])
     with located(function), being_staged(draft):
         staged = for_the_model(function)(*inputs)
@@ -147,6 +163,9 @@ def compare_with_python(name: str, function: Function) -> None:
 
 
 def _generate_samples() -> Iterator[tuple[int, ...]]:
+    """Yield inputs: each epoch's start, the log end, the high watermark, and an epoch and end offset for the
+    exchange.
+    """
     rng = random.Random(0)
     for _ in range(_SAMPLES):
         log_end, density = rng.randint(0, _LOG_SIZE), rng.random()
@@ -157,7 +176,10 @@ def _generate_samples() -> Iterator[tuple[int, ...]]:
 
 @contextmanager
 def _suspend_staging(names: dict[str, Any]) -> Iterator[None]:
-    """Nothing is being staged, and what the file has imported from the Kafka model takes dicts."""
+    """Let the policy run as ordinary Python within the block.
+
+    `names` are its file's globals. The Kafka helpers among them are wrapped for that time, since they will get dicts.
+    """
     saved_globals, saved_drafts = dict(names), drafts[:]
     for name, value in saved_globals.items():
         if inspect.isfunction(value) and value.__module__.startswith("tidegauge.model.kafka."):

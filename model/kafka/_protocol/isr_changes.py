@@ -1,15 +1,25 @@
-"""ISR changes by AlterPartition (KIP-497): the leader asks, the controller decides, and the leader hears of it.
+"""Models how a leader changes the set of in-sync replicas (ISR) by an AlterPartition request (KIP-497).
 
-With separate messages, a request has retries and late copies, and a leader hears of its own change twice, in either
-order: by the response, and by the record in the metadata log. A refusal for a stale leader or partition epoch has no
-step, because the leader then just waits for the metadata.
+Say that A leads with the ISR {A, B}, and B lags. In `propose_shrink`, A asks for {A}. In `controller_alters_isr`, the
+controller stores that, and the partition gets a new version, its partition epoch. A then hears of it twice, in either
+order: by the response (`leader_learns_isr`), and by the metadata log (`leader_replays_partition`).
 
-`state.quorum` is the controller's view of the partition. A variable `own` is the state of one replica. `features` has
-the spec's choice of Kafka's behaviours. Users can replace a function marked `@rule`.
+That is the setting `features.isr_messages == "separate"`, where a request can also be retried and its first copy arrive
+late. With "merged", the leader just copies the controller's ISR in one step. A refusal for a stale epoch has no step,
+because the leader then just waits for the metadata.
 
-A leader's request is its `proposal`, whose ISR is empty if there is none, and which `stands` while its epochs are
-current. `unread` lists the metadata records that the leader has yet to apply, oldest first. With merged messages there
-is no such list, and the leader learns the controller's ISR in one step.
+`state.quorum` is the controller's view, and `own` is one broker's. `own.proposal` is its request, with an empty ISR if
+there is none. The flag `stands` says that the epochs in the request are still current. `own.positions` has the
+followers' fetch offsets. Four tests of a leader each add to the one before:
+
+    presumes_leadership   it believes that it leads
+    is_true_leader        the controller agrees, and has the same leader epoch
+    is_up_to_date         it also has the controller's ISR
+    is_current            it also has no `unread` metadata records
+
+An `@action` is an atomic step that can happen where its `require`s hold; `fair="weak"` says that it cannot stay
+possible forever without happening. Users can replace a `@rule`. The ELR (KIP-966) lists replicas outside the ISR that
+may still be elected.
 
 Source: Partition.submitAlterPartition and makeLeader, NodeToControllerRequestThread,
 ReplicationControlManager.validateAlterPartitionData (4.3.1, read; the losses were run).
@@ -87,8 +97,12 @@ def propose_expansion(state: State, leader: Replica, follower: Replica) -> None:
 
 def learn_broker_epoch(state: State, leader: Replica, follower: Replica) -> None:
     """KAFKA-15221: a leader that asks to add a follower knows its broker epoch, and can refuse earlier ones."""
+    # A broker epoch changes at each restart. It matters here only if fetches can be delayed, and it is checked
+    # (KIP-903).
     if features.fetch_requests == "may-be-late" and features.isr_messages == "separate" and features.has_kip_903:
         for fetch in delayed_fetches(state.replicas[follower]):
+            # This fetch was sent in the leader's epoch, before the follower restarted. Released Kafka may still accept
+            # it, so it is only marked. With the fix it is erased.
             is_stale = fetch.restarted & (fetch.epoch == state.replicas[leader].leader_epoch)
             if features.stale_broker_epoch == "accepted-if-fenced":
                 fetch.superseded = fetch.superseded | is_stale
@@ -158,6 +172,7 @@ def may_join(state: State, leader: Replica, follower: Replica) -> Truth:
 @rule("isr_expansion")
 def may_expand(state: State, leader: Replica, follower: Replica) -> Truth | bool:
     """What it takes to join, besides reaching the high watermark."""
+    # `chosen.isr_expansion` is the spec's entry of `ISR_EXPANSION`. KIP-841 also bars fenced or stopping brokers.
     may = chosen.isr_expansion(state, leader, follower)
     if features.isr_messages == "merged" and features.has_kip_841:  # with messages, its metadata may not show it yet
         may = may & is_active(state, follower)
@@ -209,6 +224,7 @@ def controller_expands_isr(state: State, leader: Replica) -> None:
     own = state.replicas[leader]
     if features.has_isr_responses:
         require(own.isr_response == "pending")
+    # The request removes nobody.
     require(state.quorum.isr.minus(own.proposal.isr).is_empty)
     accept_request(state, leader)
     if features.has_isr_responses:
@@ -222,6 +238,7 @@ def controller_shrinks_isr_in_new_epoch(state: State, leader: Replica) -> None:
     own = state.replicas[leader]
     if features.has_isr_responses:
         require(own.isr_response == "pending")
+    # The request removes somebody.
     require(~state.quorum.isr.minus(own.proposal.isr).is_empty)
     accept_request(state, leader)
     enter_epoch(state, leader, state.quorum.isr)
@@ -240,7 +257,7 @@ def is_valid(state: State, leader: Replica) -> Truth:
     proposal = state.replicas[leader].proposal
     if features.request_check == "partition-epoch":
         return proposal.stands
-    # A mutation: the leader epoch is enough.
+    # A deliberate bug: the controller checks only the leader epoch.
     return is_true_leader(state, leader) & ~proposal.isr.is_empty & (proposal.isr != state.quorum.isr)
 
 
@@ -266,6 +283,7 @@ def controller_accepts_late_copy(state: State, changed: ReplicaSet) -> None:
     """A request from a closed connection arrives with current epochs. It adds one follower, or removes some."""
     isr = state.quorum.isr
     added = changed.minus(isr)
+    # `changed` has the followers whose membership flips. Each must come from a request that is still in flight.
     require(changed.size > 0, changed.minus(state.quorum.late_copies).is_empty)
     if not features.has_custom_requests:  # those may ask for any ISR
         require(added.is_empty | (changed.size == 1))
@@ -315,6 +333,7 @@ def leader_replays_partition(state: State, leader: Replica) -> None:
     """The leader reads a change of its leader epoch in the metadata log. That ends a pending request."""
     own = state.replicas[leader]
     if features.isr_messages == "separate":
+        # With the proposed fix for changes of min ISR, each metadata record also carries that setting.
         if features.min_insync_change == "any" and features.min_insync_fencing != "none":
             own.min_insync = unread(state, leader)[0].min_insync
         require(presumes_leadership(state, leader), has_unread(state, leader))  # deposed or not
@@ -323,6 +342,7 @@ def leader_replays_partition(state: State, leader: Replica) -> None:
             own.known_record = False
     else:
         # The response and all records are one step.
+        # A request that the controller would not accept now has been either applied or refused.
         is_answered = ~own.proposal.isr.is_empty & ~(is_valid(state, leader) & admits(state, own.proposal.isr))
         require(is_true_leader(state, leader))
         require(is_answered | (own.isr != state.quorum.isr))
@@ -349,6 +369,8 @@ def _adopt_isr(state: State, leader: Replica, isr: SetValue) -> None:
     left = own.isr.minus(isr)
     own.positions = own.positions.mapped(lambda follower, offset: where(left.has(follower), none, offset))
     own.isr = isr
+    # `learned` is the replaceable rule for the followers' offsets after an ISR change. Skip it if it would forget those
+    # of all followers outside the ISR.
     if rules.positions.learned is not forget_outsiders:  # which would drop an offset that a late copy can make count
         rules.positions.learned(own)
     # Remove the oldest record by moving the others up.

@@ -1,13 +1,19 @@
-"""The base class of symbolic records, maps, sets and sequences, and the conversion of other values to them.
+"""Makes records, maps, sets and lists in a model compare and assign like Python's, although a state is a flat row of
+integers.
 
-A model's functions compute with these values while they are staged, which means run once for all states. A composite
-value is flattened into scalars, called leaves: a sequence of up to two numbers has three, its length and two slots.
-`Composite` is a view of consecutive leaves in a `Source`, which is the state being staged, a value computed from it, or
-a choice among several locations by a symbolic key. Reading a part gives another view, and assigning to a part of the
-state updates its leaves. `containers` and `sets` have the subclasses.
+Each container is flattened into scalars, called leaves. Its type, or domain, fixes the layout. A list of up to two
+numbers from 0 to 9 has three leaves, its length and two slots, so `state.log = [7]` writes 1, 7, 0. A model's code runs
+once for all states, so each leaf is a formula (`Expr`). A leaf of the state is also called a cell.
 
-A conversion may be wrong in some states only, as when none is copied to a domain that uses its code for a number. So
-each converted leaf comes with a list of `Clash` objects, which say where that happens.
+A `Composite` holds no data. It is a window on a `Source`, an array of leaves with `load` and `store`, which is backed
+by the state or by a temporary result (`Computed`). An assignment first flattens the right side with `converted` and its
+`_lift` helpers, and then writes the leaves with `_store`. `_assign` does just that, while `_replace` also looks after
+older references. The subclasses are in `containers` and `sets`.
+
+A conversion may be wrong in some states only. None is stored as a number, such as -1, which the target type may use for
+a real value. And a computed set may have a stray, a member for which its type has no leaf. So each converted leaf comes
+with a list of `Clash(value, code, message)`, which means "an error where value == code". `forbid` registers a clash, to
+be reported if such a state is reached.
 """
 
 from __future__ import annotations
@@ -62,6 +68,7 @@ class Composite(StrictMethods):
         _set_base(self, base)
 
     def __eq__(self, other: object) -> Truth:  # type: ignore[override]  # symbolic
+        # Two containers are equal if all their leaves are, and the other one fits this type without a clash.
         leaf_pairs = list(zip(load(self), converted(other, self._domain), strict=True))
         # An append to a full sequence loses the element, which `read_overflow` makes an error where it matters.
         # If both sides have outgrown a sequence's capacity, the answer depends on the elements that were lost.
@@ -108,9 +115,11 @@ class Composite(StrictMethods):
         self._store(domain, offset, value, converted(value, domain))
 
     def _replace(self, domain: Domain, offset: int, value: object) -> None:
-        """Assign to a field or an entry. As in Python, references to the container that was there keep its old value.
+        """Assign to a field or an entry, so that older references keep the old container, as in Python.
 
-        A container is not replaced in the states where it is assigned to its own location. See `aliases`.
+        After `old = state.log; state.log = []`, `old` must still have the records, although it was a window on the very
+        leaves that are overwritten. So such windows are detached first, except where a container is assigned to its own
+        location.
         """
         leaves = converted(value, domain)
         if not isinstance(domain, Scalar):
@@ -118,6 +127,8 @@ class Composite(StrictMethods):
             # its key depends on the state.
             source = self._source._part()
             targets = source._addresses(self._base + offset)
+            # Python runs `m[k] |= other` as an update in place, which sets `_is_updated`, and then assigns the set to
+            # where it already is. That leaves nothing to write.
             if isinstance(domain, Set) and getattr(value, "_is_updated", False) and targets == _find_addresses(value):
                 draft_of("a set")._note_stored_back()
                 return  # the second half of `m[k] |= other`
@@ -127,11 +138,13 @@ class Composite(StrictMethods):
             following = []
             for condition, origin in _list_origins(value):
                 addresses = _find_addresses(origin)
+                # Exclude the states in which the new value is this container, and it already lies at the target.
                 for cell in addresses.keys() & targets.keys():
                     is_same_cell = ex.TRUE if addresses[cell] is targets[cell] else addresses[cell]
                     replaced_where[cell] = ex.conjunction(
                         (replaced_where[cell], ex.negate(ex.conjunction((condition, is_same_cell))))
                     )
+                # The container is one branch of a choice and always lies at the target, like `me` above.
                 if addresses == targets and origin is not value:
                     following.append(origin)
             # `_release` makes existing references keep the old value, and `_follow` exempts a reference from that.
@@ -156,7 +169,8 @@ class Composite(StrictMethods):
                     self._source.forbid(self._base + offset + leaf, replace(clash, _effect=Effect.LEAVES))
 
 
-# A record's `__setattr__` assigns to the state, and `object.__setattr__` is slow.
+# These write the three slots directly. A record's `__setattr__` would assign to the model's state, and
+# `object.__setattr__` is slow.
 _set_base, _set_domain, _set_source = (vars(Composite)[name].__set__ for name in Composite.__slots__)
 
 
@@ -275,6 +289,7 @@ def _convert_between_domains(value: Composite, domain: Domain) -> Iterator[tuple
     exprs = load(value)
     shapes = leaves_of(value._domain), leaves_of(domain), slots_of(value._domain), slots_of(domain)
     for expr, old_leaf, new_leaf, old_slot, new_slot in zip(exprs, *shapes, strict=True):
+        # Check that None keeps its meaning in the new type, and list the states in which it would pass for a number.
         want_same_none(old_leaf.domain, new_leaf.domain)
         clashes = clashes_of(wrap(expr, old_leaf.domain), new_leaf.domain)
         # For a leaf in a sequence, a slot is (leaf of the length, index, domain as declared). Otherwise it is None.
@@ -283,6 +298,7 @@ def _convert_between_domains(value: Composite, domain: Domain) -> Iterator[tuple
             is_used = ex.less(ex.constant(index), exprs[length_leaf])
             if old_slot[2] != element_domain:
                 clashes += _list_none_clashes(expr, element_domain)
+            # Only a slot that is in use can be wrong. An unused slot gets the new type's filler.
             clashes = [clash.under(is_used) for clash in clashes]
             expr = (
                 expr
@@ -300,6 +316,7 @@ def _list_none_clashes(expr: Expr, element_domain: Scalar) -> list[Clash]:
 
 
 def _lift_list(items: list[Any] | tuple[Any, ...], domain: Sequence) -> Leaves:
+    """Flatten a Python list: its length, its items, and the lowest value as a filler in the unused slots."""
     leaves: Leaves = [(ex.constant(len(items)), [])]
     for item in items:
         pairs = zip(converted(item, domain.element), leaves_of(domain.element), strict=True)
@@ -318,6 +335,7 @@ def _lift_record(value: Mapping[Any, object], fields: Mapping[str, Domain]) -> L
 
 
 def _lift_set(value: set[Any] | frozenset[Any], element: Scalar) -> tuple[Expr, ...]:
+    """Flatten a Python set into one Boolean for each possible member."""
     members = {lift_key(item, element).value for item in value}  # a Python set holds constants only
     for code in members.difference(element.codes()):
         raise ModelError(f"{shown_outside(element, code)} is never in a set of {element}", where=here())

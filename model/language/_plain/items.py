@@ -1,11 +1,20 @@
-"""Iterates over collections whose members depend on the state, for loops, comprehensions and built-in functions.
+"""Lets a model use `for`, comprehensions, `any` and `all` on collections whose contents are not known yet.
 
-A model in plain Python runs once for all states, so it cannot know what a set or a log holds. `items_of` lists every
-member that the collection may have, each with a condition. For a log of up to two records, the items are `log[0]` if `0
-< length`, and `log[1]` if `1 < length`.
+The checker turns the user's code into formulas by running it once, on placeholders for the state. So it cannot know
+what a log holds. Instead it lists every possible member as an `Item`, with the condition that it is there. For `all(x >
+0 for x in log)` and a log of up to two numbers:
 
-In a proof for all sizes the bounds are unknown, and `symbolic_draft()` is not None. One item then stands for a whole
-range: `log[i]` if `i < length`, with a `Loop` that introduces the variable i. A turn is one iteration of such a loop.
+    `items_of` lists    log[0] if 0 < length,      log[1] if 1 < length
+    `generator` gives   log[0] > 0 if 0 < length,  log[1] > 0 if 1 < length
+    `quantify` gives    (0 < length implies log[0] > 0) and (1 < length implies log[1] > 0)
+
+In a proof for all sizes, even the log's capacity is unknown. One item then stands for all members: `log[i]` if `i <
+length`, with a `Loop` that has the `variable` i and the range that it runs `over`. A turn is one iteration of that
+loop. Only in this mode does `symbolic_draft()` return an object, the record of the current run. Its `opened` makes a
+new loop, and its `checks` are the conditions under which the code raises no error. Formulas are then `Term`s, which
+`wrap` turns into values for the user's code, and `term_of` back.
+
+Where the result might differ from Python's, `refuse` rejects the user's code with advice.
 """
 
 from __future__ import annotations
@@ -123,6 +132,8 @@ def start_iteration(value: Any) -> Callable[[Any], list[Item]]:
         then = start_iteration(value.then)
         otherwise = start_iteration(value.otherwise)
         return lambda site: _merge_items(value.test, then(site), otherwise(site))
+    # An iterator is listed all at once, whereas Python would advance it lazily. So accept only our own iterators, and
+    # only if they are unused and the state is as it was when they were made.
     if isinstance(value, Iterator) or (
         isinstance(value, Items) and value.is_iterator and value._unused_since != fingerprint_state()
     ):
@@ -138,6 +149,7 @@ def _merge_items(test: Any, then: list[Item], otherwise: list[Item]) -> list[Ite
     doubling.
     """
     pairs = zip(then, otherwise, strict=False)
+    # Count the leading items that have the same value and condition in both branches, and no loop variable.
     prefix_length = sum(
         takewhile(bool, (a.value is b.value and not a.loops + b.loops and has_same_presence(a, b) for a, b in pairs))
     )
@@ -168,6 +180,7 @@ def items_of(value: Any, site: object = None) -> list[Item]:
 
 
 def _list_items(value: Any, site: object) -> list[Item]:
+    """List the possible members of a container of the model, of a type such as `Node`, or of a Python iterable."""
     value = as_domain(value)
     match value:
         case SequenceValue():
@@ -238,6 +251,8 @@ def select_items(
 def entries_of(table: MapValue, pick: Callable[[Any, Any], Any], site: object) -> list[Item]:
     """Return `pick(key, value)` for each entry of a map. In a sparse map, a key whose value is none is absent."""
     keys = _list_items(table._domain.key, site)
+    # A `dict[K, bool]` stores "True", "False" or none. For other dicts, `split_none(…)[1]` is the value without its
+    # None case.
     if is_dict_of_flags(table._domain):
         return select_items(keys, lambda key: table[key] != none, lambda key: pick(key, table[key] == "True"))
     if table._domain._is_sparse:
@@ -252,6 +267,7 @@ def is_generator(value: Any) -> bool:
 
 
 def is_fixed(items: list[Item]) -> bool:
+    """Whether the collection has exactly these items in every state, so that a real list can hold them."""
     return all(item.is_there is True and not item.loops for item in items)
 
 
@@ -325,6 +341,7 @@ def flat_map_items(items: list[Item], body: Callable[[Any], list[Item]]) -> list
         inner_items = run_if(outer_item.is_there, partial(body, outer_item.value))
         if fingerprint_effects() != effects_before:
             refuse("this comprehension changes the state or calls require", "Write a `for` statement")
+        # Errors that the body may raise mention the loop's variable, so they must be ruled out for all its values.
         if outer_item.loops:
             check_each_turn(check_count, outer_item.loops)
         # `run_if` gives `DISABLED` for a body that never runs to its end.
@@ -365,6 +382,7 @@ def generator(iterable: Any, body: Any, names: tuple[str, ...]) -> Items:
     source = start_iteration(iterable)
 
     def list_items(_: object) -> list[Item]:
+        # The body's code object identifies this loop, in case it has to be run again value by value.
         return flat_map_items(
             [_label_item(item, names) for item in source(body.__code__)], lambda value: items_of(*body(value))
         )
@@ -387,6 +405,7 @@ def _label_item(item: Item, names: tuple[str, ...]) -> Item:
         for loop in item.loops:
             loop.name = "".join(names[:1]).strip("_") or loop.name
         return item
+    # Pair each name with its value, as in `replica=A`. Only a constant can be shown in that way.
     values = item.value if names[1:] and isinstance(item.value, tuple) else (item.value,)
     bindings = (
         Binding(name, repr(value))
@@ -431,6 +450,7 @@ def require_single_loop(item: Item, siblings: list[Item]) -> Loop:
     simple.
     """
     loop, *inner_loops = item.loops
+    # Refuse nested loops, a loop over anything but a range of numbers, and a loop with several items in each turn.
     if inner_loops or loop.over.op is not t.Op.RANGE or sum(loop in sibling.loops for sibling in siblings) > 1:
         refuse("the order of these items has no symbolic form", "Use one `for` clause")
     return loop
@@ -448,6 +468,7 @@ def first_turn(item: Item) -> t.Term:
 
 def first_of(items: list[Item], default: Any = MISSING) -> Any:
     """Return the first item that is there. Without a default, the result is arbitrary where there is none."""
+    # Build `a if a is there else (b if b is there else default)`, from the inside out.
     for item in reversed(items):
         value = item.value
         if item.loops:

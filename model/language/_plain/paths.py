@@ -1,11 +1,20 @@
-"""Runs pieces of a model under a path condition, so that their effects and errors count in some states only.
+"""Lets a piece of the user's code take effect, or fail, only in the states in which Python would reach it.
 
-A model in plain Python runs once for all states, on a draft that records its guard and its assignments. The rest of
-this package builds `if`, `and` and loops from `run_if`, and Python's exceptions from `fail_if`. For example, `len(log)
-> 0 and log[0] == x` reads `log[0]` under the condition `len(log) > 0`, where it cannot fail.
+To turn an action into formulas, the checker runs it once on placeholders for the state. So in `len(log) > 0 and log[0]
+== x`, it cannot know whether the log is empty, and must run the right side anyway. `run_if` runs that side under the
+path condition `len(log) > 0`. Reading `log[0]` is an error for an empty log, but `fail_if` sees that the path rules
+this out, and records nothing. The package builds `if` and loops in the same way.
 
-A condition is a Python bool, a `Truth` with an `expr` when the bounds are known, or a `Truth` with a `_term` when they
-are unknown. `is_symbolic` and `symbolic_draft` test for that last case.
+The run is recorded in a draft, `drafts[-1]`. It has the assignments so far, the `guard` (the conditions that the action
+has required in order to run), and the current path condition, `_scope`.
+
+Most functions have two branches, because there are two kinds of run:
+
+    fixed sizes     for a search; a condition has its formula in `expr`, built with the module `ex`
+    unknown sizes   for a proof for all sizes; the formula is in `_term`, built with the module `t`
+
+`is_symbolic(value)` and `symbolic_draft()` detect the second kind, and `wrap` turns a term into a value for the user's
+code. In either kind, a condition may also be a Python bool, which `negated`, `both` and `either` allow for.
 """
 
 from __future__ import annotations
@@ -25,14 +34,15 @@ from tidegauge.model.language._symbolic import terms as t
 from tidegauge.model.language._symbolic.scalars import Refused, term_of, wrap
 from tidegauge.model.language.scalars import Truth, as_truth
 
-#: The result of code that no enabled step runs.
+#: What `run_if` returns for code that is never reached, or never gets to its end.
 DISABLED: Final[Any] = object()
 
 
 def refuse(what: str, instead: str, where: SourceLocation | None = None) -> NoReturn:
     """Reject the user's code. With unknown bounds, the function is first retried with its small loops unrolled."""
     draft = symbolic_draft()
-    # `sites` has the variables of those loops. Naming them in `Refused` asks for the retry.
+    # `sites` has the variables of the loops of known length. An error that names them makes the caller run those loops
+    # value by value, which may avoid the problem.
     error = Refused(what, instead, *draft.sites) if draft else ModelError(what, instead=instead)
     error.where = where or here()
     raise error
@@ -73,16 +83,19 @@ def run_if(condition: Any, run: Callable[[], Any]) -> Any:
         try:
             return run()
         except Impossible:
+            # If the block can never finish, let `only_if` undo it and require that it is skipped. The flag is off if
+            # the block may have hit an error before that `require`.
             if drafts[-1].is_ruled_out:  # otherwise an earlier error must be kept, so nothing is undone
                 raise
     return DISABLED
 
 
 def require_condition(condition: Any) -> None:
-    """Add a condition to the guard.
+    """Let the action run only in the states where the condition holds.
 
-    A Python False may stem from the ranges of the state. So it is not marked as fixed by the parameters, which would
-    silence the warning about an action that never runs.
+    `require(False)` would mean that the arguments make no sense, as when a broker fetches from itself, and would
+    silence the warning about an action that never runs. Here False may stem from the ranges of the state, so it is
+    passed as a formula.
     """
     require(Truth(as_truth(condition).formula) if isinstance(condition, bool) else condition)
 
@@ -96,6 +109,7 @@ def is_possible(condition: Any) -> bool:
         # negation is already among the assumptions.
         assumptions = t.both(*draft.guard, draft._scope)
         return t.both(assumptions, t.negate(condition._term)) is not assumptions
+    # First look for an outright contradiction with the guard.
     with_guard = ex.conjunction((condition.expr, *(conjunct.expr for conjunct in drafts[-1].guard)))
     # `may_hold` is interval analysis, within the ranges that the guard implies.
     return with_guard is not ex.FALSE and may_hold(condition.expr, known_so_far())
@@ -108,10 +122,12 @@ def fail_if(condition: Any, what: str, instead: str) -> None:
     if draft := symbolic_draft():
         draft.check(term_of(negated(condition), t.BOOLEAN), what)
     else:
-        # The error occurs where the condition is true (1), concerns no variable, and is not hidden by a later
-        # `require`. An action reports it through `forbid`. A property is refused if anything in `_raises` can occur.
+        # A `Clash` is an error that occurs where an expression has some value: here, where the condition is 1. `STOPS`
+        # says that Python would not go on, so no later `require` can excuse it.
         clash = Clash(as_truth(condition).expr, 1, Raised(what, instead), _effect=Effect.STOPS, _place=here())
+        # If this is an action, the error is reported as one of the whole step, and not of a variable (`NO_CELL`).
         drafts[-1].forbid(NO_CELL, clash)
+        # If this is a property, it is rejected when an error in this list can occur.
         drafts[-1]._raises.append(clash.under(drafts[-1]._scope))
 
 
@@ -130,4 +146,5 @@ def fingerprint_state() -> object:
 
 
 def fingerprint_effects() -> object:
+    """Return a value that also changes with the guard. Callers compare it before and after code that may only read."""
     return fingerprint_state(), len(drafts[-1].guard)

@@ -1,12 +1,20 @@
-"""Runs a protocol's functions with unknown bounds, and collects the resulting terms as its symbolic `Form`.
+"""Translates a protocol's Python functions into formulas that are valid for every size, such as any log length.
 
-The proof for all sizes and the export to TLA+ ask a `Form` for actions and properties. Each function is staged, which
-means run on symbolic values while a `Draft` records its guard and assignments. Parameters and loop indices are
-variables, so one run normally covers all their values.
+The proof for all sizes and the export to TLA+ ask a `Form` for these. It stages each function, which means calling it
+with placeholders for the state and the arguments. For example:
 
-Sometimes Python needs a concrete value, as in `PRIORITIES[replica.position]`. The run then raises `Refused`, which
-names the variables involved. If they have a known number of values, their loops or parameters are added to the set
-`unrolled`, and the function runs again. Otherwise the error reaches the caller.
+    def bump(state, node):                 one `Case`, with a variable for `node`
+        require(state.term[node] < limit)  its guard is term[node] < limit
+        state.term[node] += 1              its updates map "term" to the changed table
+
+A formula is a `Term`. `wrap` gives it Python's operators for the user's code, and `term_of` unwraps it. During the
+call, a `Draft` collects the current `state`, the `guard`, and the `checks`: conditions that must hold or the model has
+an error, such as an index being in range.
+
+Sometimes Python needs a real value, as in `PRIORITIES[replica.position]`, and the placeholder raises `Refused` with the
+variables involved. `draft.sites` maps each variable with a known number of values to its loop or parameter. `_run` adds
+those to the set `unrolled`, and its caller starts again, now going through their values one by one. If there is nothing
+left to unroll, the error reaches the caller.
 """
 
 from __future__ import annotations
@@ -89,6 +97,8 @@ class Action:
 
 @dataclass(frozen=True)
 class Predicate:
+    """An invariant, lemma or condition to reach, as the formula `term`. The last two fields are as in `Action`."""
+
     name: str
     summary: str
     place: SourceLocation | None
@@ -106,9 +116,11 @@ class Form:
     start: Function | None
     action_functions: Iterable[ActionFunction]
     functions: Iterable[PredicateFunction]  # invariants, witnesses and lemmas
+    # The types that parameters can name in their annotations.
     domains: Mapping[str, Scalar]
     # The objects that functions ask for by name, through keyword-only parameters.
     mechanisms: Mapping[str, object]
+    # A description of each state variable.
     meanings: Mapping[str, str] = field(default_factory=dict)
     hint_functions: Iterable[Function] = ()
     #: Returns variants of the lemmas, to try if a lemma fails, by name and each with its mechanisms.
@@ -117,6 +129,7 @@ class Form:
     def __post_init__(self) -> None:
         self._record = Record(**self.variables)
         self._is_defined = Definedness(self._record).is_defined
+        # Terms encode None as -1, so refuse a type that encodes it otherwise.
         for scalar in scalars_of(self._record):
             require_none_is_minus_one(scalar)
 
@@ -130,6 +143,7 @@ class Form:
         return [self._action(action.function, self._state(Op.STATE)) for action in actions]
 
     def predicate(self, marked: PredicateFunction) -> Predicate:
+        """Translate a decorated property, starting again for as long as further loops must be unrolled."""
         function = marked.function
         extra_arguments = []
         # An invariant that is written `(before, after)` also gets the state after the step.
@@ -168,6 +182,7 @@ class Form:
         return t.node(Op.RECORD, self._record, *parts)
 
     def _action(self, function: Function, state: Term) -> Action:
+        """Translate an action that starts from `state`, starting again for as long as more must be unrolled."""
         # A parameter that is a message becomes one parameter for each key field, and the wrapper looks the message up.
         declared = declared_by(function, self.domains, self.variables)
         parameters = flatten_parameters(function, declared)
@@ -184,6 +199,7 @@ class Form:
         cases: list[Case] = []
         largest: Constant = (0, None)
         most_members = 0
+        # An unrolled parameter takes each of its values in turn. Any other is one variable that stands for them all.
         choices = [
             [member(parameter.domain, code) for code in parameter.domain.codes()]
             if parameter.name in unrolled
@@ -201,6 +217,7 @@ class Form:
                     draft.sites[argument] = parameter.name
             if not self._run(function, draft, [*map(_wrap_argument, parameters, arguments)]):
                 return None
+            # A variable is updated unless its formula is still just "this variable before the step".
             values = {name: t.field(draft.state, name) for name in self.variables}
             updates = {
                 name: new_value
@@ -211,6 +228,7 @@ class Form:
             most_members = max(most_members, draft.most_members)
             if not draft.is_ruled_out:
                 guard = t.both(*draft.guard)
+                # The guard must never read a missing entry, and the new values must not do so where the guard holds.
                 for holds in (
                     self._is_defined(guard),
                     *(t.implies(guard, self._is_defined(new_value)) for new_value in updates.values()),
@@ -234,8 +252,11 @@ class Form:
             # `located` gives errors the user's line. `Impossible` ends the run at a `require` that always fails.
             with located(function), being_staged(draft), suppress(Impossible):
                 mechanisms = mechanisms_for(function, self.mechanisms)
+                # The first argument is the user's `state`, which reads from and assigns to the draft.
                 returned = function(RecordValue(Place(draft, self._record)), *arguments, **mechanisms)
                 result = result if returned is None else term_of(returned, t.BOOLEAN)
+            # A check made inside a loop may still mention that loop's variable. If no such loop of a lemma can be
+            # unrolled, count those checks as failed, so that the lemma is not refused below.
             if is_lemma and not any(
                 variable in draft.sites for check in draft.checks for variable in _list_escaped_variables(check.holds)
             ):
@@ -243,6 +264,7 @@ class Form:
                     check._replace(holds=t.FALSE) if _list_escaped_variables(check.holds) else check
                     for check in draft.checks
                 ]
+            # A loop variable has no meaning outside its loop, so ask for that loop to be unrolled.
             final_terms = [result, draft.state, *draft.guard, *(check.holds for check in draft.checks)]
             if escaped := [variable for term in final_terms for variable in _list_escaped_variables(term)]:
                 draft.refusal = Refused("a loop's variable is used after the loop", "Use a quantifier", *escaped)
@@ -253,6 +275,7 @@ class Form:
                 raise
         if draft.refusal is None:
             return (result,)
+        # Another attempt helps only if the refusal names a loop or parameter that is not unrolled yet.
         new_sites = {
             draft.sites[variable] for variable in draft.refusal.variables if variable in draft.sites
         } - draft.unrolled
@@ -277,6 +300,7 @@ def _lowest_state(_state: object) -> None:
 
 
 def variable_of(parameter: Parameter) -> Term:
+    """Return the variable that stands for every value of an action's parameter."""
     domain = Set(parameter.domain.element) if isinstance(parameter.domain, Subsets) else parameter.domain
     return t.node(Op.VARIABLE, domain, value=t.Name(parameter.name, 0))
 

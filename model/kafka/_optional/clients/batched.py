@@ -1,13 +1,16 @@
-"""The consumer and the idempotent producer with batches of two records.
+"""Adapts the model's consumer and idempotent producer to logs in which two records can form one batch.
 
-A consumer may stop or resume inside a batch, so it still reads one record at a time. A message of the producer is a
-whole batch, which its last record stands for: that one is in a log, below a high watermark or at or after a log start
-exactly if Kafka counts the batch so. Sequence numbers count batches, where Kafka's count records.
+The consumer still reads one record at a time, since it may stop or resume inside a batch. But a truncation inside a
+batch leaves a gap, an offset at which `is_stored` is false. If the consumer is at offset 1, which is a gap,
+`consumer_skips_gap` moves it to 2 and reads the record there.
 
-`features` has the spec's choice of Kafka's behaviours.
+The producer sends and retries a batch as a whole, in `write_batch`. To ask whether a batch is in a log, committed or
+deleted, the model looks at its last record, which gives the same answer as Kafka. Sequence numbers count batches, where
+Kafka's count records.
 
-A truncation inside a batch leaves a gap, an offset at which `is_stored` is false. `install` adapts the clients of a
-model that has batches. What it passes to `model.provide` reaches the actions as keyword parameters.
+`install` runs when the model is assembled, with the spec's settings as `features`. Both actions reuse the action for a
+single record, which `model.provide` hands to them as the keyword parameter `_consume` or `_write_half`. `records` and
+`log_size` are the model's limits on records written and on a log's length.
 
 Source (4.3.1, read): LocalLog.read; UnifiedLog.analyzeAndValidateProducerState; ProducerStateEntry.findDuplicateBatch;
 ProducerAppendInfo.checkSequence.
@@ -33,6 +36,7 @@ def consumer_skips_gap(
 ) -> None:
     """The consumer fetches where a truncation has left a gap, and gets the next record, at `offset`."""
     position = state.consumer.position
+    # The position must not have been deleted by retention, and every offset from there up to `offset` must be a gap.
     require(log_start(state.replicas[replica]) <= position.offset, position.offset < offset)
     skipped = (gap_offset for gap_offset in state.replicas[replica].log.offsets if gap_offset < offset)
     require(
@@ -55,6 +59,7 @@ def write_batch(
 
 def remember_batch(state: State, follower: Replica) -> None:
     """A restarted log has no producer state but that of the batch that it was restarted with."""
+    # Note the log's last record as one by which the broker can recognise a retry as a duplicate.
     remember(state, follower, state.replicas[follower].log.length - 1)
 
 
@@ -71,6 +76,8 @@ def install(model: Model) -> None:
     if features.retries != "none":
         model.provide(_write_half=model._as_part("write"))
         model.replace("write_batch", write_batch)
+        # With retention, a follower that is behind the leader's log start drops its log, and begins again with a
+        # fetched batch. Which action does that depends on whether fetch responses can be delayed.
         if features.retention != "none":
             is_late = features.fetch_answers == "may-be-late"
             model.after("restart_at_received_batch" if is_late else "restart_at_batch", remember_batch)

@@ -1,11 +1,19 @@
-"""What consumers can read, at leaders and followers (KIP-392), and which latest offset a leader reports (KIP-207).
+"""Models what consumers can see, and checks that a change of leader takes none of it back.
 
-A variable `own` is the state of one replica. `state.visible[offset]` is the record first committed at an offset.
-`features` has the spec's choice of Kafka's behaviours.
+Say that leader A has committed offsets 0 and 1, and reported 2 as the latest offset. B takes over while its own high
+watermark is still 1. If B answered ListOffsets at once, the latest offset would go back to 1. So with KIP-207, B waits
+until its high watermark reaches `epoch_start`, its log end when it became leader.
 
-`install` provides three functions, which invariants and consumers receive as keyword parameters: whether a replica
-`serves` reads, the end of what is `readable`, and whether a leader `lists_offsets`. A replica `serves_reads` once it
-has a leader epoch. A mutation is a deliberate bug, and `FAILOVER` is the situation that puts the invariant to the test.
+A spec chooses such behaviours by the two settings in `FEATURES`, whose values select functions from `READS` and
+`LATEST_OFFSET`. `install` runs when the model is assembled. It provides three functions of a replica's state (`own`),
+which invariants and consumers receive by naming them as keyword parameters:
+
+    serves          whether it answers consumers, as followers may too (KIP-392)
+    readable        the offset up to which they may read
+    lists_offsets   whether, as a leader, it reports the latest offset
+
+`state.visible[offset]` remembers the record first committed at an offset, and `is_some` means "is not None".
+`exercised_by=FAILOVER` says that the invariant is put to the test only if the leader changes after a commit.
 """
 
 from __future__ import annotations
@@ -59,6 +67,7 @@ def from_epoch_start(own: ReplicaState) -> Truth:
 READS: Final = {"high-watermark": to_high_watermark, "log-end": to_log_end}
 LATEST_OFFSET: Final = {"after-epoch-start": from_epoch_start, "at-once": always}
 
+# Each has a name, its values, a description, and a prerequisite: here, that leaders track followers' fetch offsets.
 FEATURES: Final = (
     Feature("reads", tuple(READS), "how far consumers can read, at leaders and followers", ("synchrony=position",)),
     Feature(
@@ -74,8 +83,10 @@ def install(model: Model) -> None:
     features = model.features
 
     def serves(own: ReplicaState) -> Truth:
-        # Where the high watermark cannot rise during truncation, both conditions give the same verdicts and lengths,
-        # and `has_truncated` keeps stored checkpoints valid.
+        # In Kafka, a replica serves reads as soon as it knows a leader epoch (`serves_reads`). Leaving out followers
+        # that are still truncating changes no result if their high watermark cannot rise meanwhile, and keeps saved
+        # searches resumable. So do that if stale fetch responses are dropped, reads end at the high watermark, and the
+        # user has supplied neither a start state nor updates of their own.
         is_plain = features.answer_fencing != "none" and features.reads == "high-watermark" and model.initial is None
         return has_truncated(own) if is_plain and not model.has_custom_updates else serves_reads(own)
 

@@ -1,14 +1,17 @@
-"""The log start offset: retention and DeleteRecords, and followers that fall behind the leader's log start.
+"""Adds to the Kafka model the deletion of a log's oldest records, by retention or DeleteRecords.
 
-Time and size are abstracted away: a replica may delete at any moment. The log start offset survives crashes.
-What a fetch, a truncation and a crash do with it is in their own files, under `features.has_retention`.
+Say that a leader has committed offsets 0 to 2, and a follower outside the ISR has only offset 0. In `delete_records`,
+the leader moves its log start to 2. The follower can no longer fetch offset 1, so in `restart_log` it drops its log and
+begins again at 2. Time and size are not modelled: a replica may delete at any moment. The log start survives crashes.
 
-A variable `own` is the state of one replica. `state.visible[offset]` is the record first committed at an offset.
-`features` has the spec's choice of Kafka's behaviours.
+A log is a list indexed by offset, so deleted entries stay in it, and the function `is_stored` says which really exist.
+`state.deleted_records` remembers what was deleted on purpose, so that the invariants do not count it as lost. `own` is
+one replica's state, and `state.visible` has a key for every offset.
 
-A log keeps its entries below the start, and `is_stored` hides them. `install` provides the actions' keyword parameters:
-the spec's choice of the functions under "Rules", and `advance_start`, which raises a log start and trims the epoch
-cache.
+`install` adds all this to a model whose settings (`features`) ask for retention. What it passes to `model.provide`
+reaches the actions as keyword parameters. `advance_start` raises a log start and trims the epoch cache. The three
+settings in `_RULES` each select a function: Kafka's behaviour, or that of an old bug. What a fetch, a truncation and a
+crash do with the log start is in their own files.
 
 Source (4.3.1, read): UnifiedLog.deletableSegments, maybeIncrementLogStartOffset, truncateFullyAndStartAt, truncateTo;
 Partition.readRecords; AbstractFetcherThread.fetchOffsetAndTruncate; ReplicaFetcherThread.processPartitionData.
@@ -94,6 +97,7 @@ def restart_log(
     _is_out_of_range: Callable[[State, Replica, Replica], Truth] = _is_below_start,
 ) -> None:
     """OFFSET_OUT_OF_RANGE: the leader's log starts after the follower's ends, so the follower restarts there."""
+    # Require that a fetch reaches the leader and passes its epoch check, which `@takes` lets a caller override.
     fetches(state, follower, leader)
     own, source = state.replicas[follower], state.replicas[leader]
     require(_is_out_of_range(state, follower, leader))
@@ -134,6 +138,8 @@ def expire(state: State, own: ReplicaState, end: Number) -> None:
     def expires(offset: Number | int) -> Truth:
         return all_of(own.log_start <= offset, offset < minimum(end, own.high_watermark))
 
+    # Both branches add the expiring records to `deleted_records`. The first, for a log of unknown size, uses one
+    # formula. The second goes offset by offset.
     if is_symbolic(end) and not features.has_expired_records:  # a proof for all sizes takes no loop that builds a set
         records = full_set(deleted._domain.element)
         gone = records.filter(
@@ -157,6 +163,7 @@ def begin_at(own: ReplicaState, history: Any, end: Number) -> None:
 
 def announce_restart(state: State, replica: Replica) -> None:
     """A restarted log has grown from nothing to its end."""
+    # Tell users' handlers of "append" about each offset, as if the records had been fetched.
     log = state.replicas[replica].log
     for offset in in_turn(state.visible):
         announce("append", state, replica, offset, when=log.has(offset))
@@ -225,6 +232,9 @@ def the_given_start(state: State, replica: Replica, log_start: Number) -> Number
 
 
 LIMITS: Final = {"high-watermark": up_to_high_watermark, "log-end": up_to_log_end}
+# Each setting has a name, a description, its prerequisites, its functions with the default first, and the parameters
+# and result type for a user's own function. `UNDELAYED` demands that fetch responses are never late, and `WITH_LEDGER`
+# that the model tracks fetch offsets and acknowledgements.
 _NEEDS: Final = ("retention=delete",)
 _RULES: Final = (
     rule_feature(
@@ -259,17 +269,21 @@ def install(model: Model) -> None:
     features = model.features
     if features.retention == "none":
         return
+    # Declare `deleted_records` and `is_stored`. The latter is then narrowed to the offsets from the log start on.
     allow_deletion(model)
     model.replica_variables(log_start=(model.offset, "The log start offset."))
     model.provide(advance_start=raise_log_start, **{feature.name: model.chosen(feature) for feature in _RULES})
     model.wrap("is_stored", from_log_start)
     model.add(delete_records, restart_log, log_start_in_range, log_starts_below_high_watermark)
-    # A `structural` lemma is one that the proofs of such reductions may assume, once it is proved itself.
+    # Lemmas are helper invariants for proofs. The proof that `late` steps can be skipped may use a `structural` one.
     model.add(log_starts_skip_only_deleted, *structural(log_starts_below_high_watermark))
+    # The search may also skip deletions at a broker that has yet to learn the current leader epoch.
     model.add(late(delete_records)(is_behind), restarts_in_old_epoch)
     if features.response_log_start != "with-records":  # otherwise the race equals a fetch followed by a deletion
         model.add(fetch_during_deletion)
+        # `_as_part` turns an action into a function, so that the race can run a fetch and a deletion in one step.
         model.provide(fetch_one=model._as_part(record_fetch(model)), _delete=model._as_part(delete_records))
+    # Where truncation is a phase of its own, a follower must finish it before it fetches.
     if features.truncates != "on-fetch":
         model.before(restart_log, is_done_truncating)
     text.redraw(model, text.draw_log_start, "log_start")
