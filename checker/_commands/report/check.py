@@ -1,9 +1,15 @@
-"""The text report of `tidegauge check` on one spec: the verdict, the trace and its cause, the scope, and a next step.
+"""Writes the text report of `tidegauge check` on one spec.
 
-The short form fits one screen, and `--verbose` gives the long form. Besides its verdicts, an `Outcome` has `_findings`
-(the caveats that qualify them), `_account` (notes from the proof and the search), and `witnesses` (conditions that some
-run should reach), of which the user's queries are `sought`. `surprise` gives the expectation that a verdict
-contradicts.
+`check_report` begins with a `headline`, such as `mine: VIOLATED. Durability is violated in 6 steps.` Then `_short_body`
+fits the counterexample, the other verdicts and a next command on one screen, or `_long_body` prints everything for
+`--verbose`. The other functions each write one section. They use these parts of the check's `Outcome`:
+
+    invariants   the verdict on each property, with its counterexample (`trace`) if it is violated
+    witnesses    for each condition that some run should reach, the number of steps that this took
+    sought       the names of those conditions that the user has asked about (queries)
+    explored     how many states the search saw, and why it stopped
+    _findings    the caveats that qualify a verdict, such as an assumption
+    _account     how the proof went: the lemmas (helper invariants) that it inferred, or the step where it failed
 """
 
 from __future__ import annotations
@@ -73,6 +79,7 @@ def check_report(
     # `_spec` is set if the check chose other bounds or rules than it was given.
     spec = outcome._spec or spec
     style = STYLE_OF[outcome.verdict]
+    # A scenario, an example run that the user wrote down, has failed. So there are no verdicts to list.
     if outcome.explored.stopped is Stopped.SCENARIO:
         from tidegauge.checker._commands.report.one_screen.counterexample import scenario_lines
 
@@ -97,6 +104,7 @@ def _short_headline(spec: Spec, outcome: Outcome) -> str:
         "an assumption": findings.text(CaveatKind.ASSUMES),
         "fixes for known bugs": findings.text(CaveatKind.FIXES),
     }
+    # A restriction is behaviour that the user's edit blocks. The spec can declare it as intended.
     kinds["undeclared restrictions" if findings.undeclared else "restrictions"] = " ".join(findings.restricted)
     caveat_list = listed([kind for kind, text in kinds.items() if text])
     sentences = (
@@ -124,12 +132,14 @@ def _short_body(spec: Spec, outcome: Outcome, stored: Mapping[str, Path], width:
         yield from counterexample.failure_lines(spec, traces, width)
         failure = [BLANK, *counterexample.counterexample_lines(spec, traces, width), *_base_lines(spec, outcome, width)]
         advice = [*counterexample.command_lines(spec, traces, stored, width)]
+    # Offer the inferred lemmas for pasting, unless there is advice on an inconclusive result.
     elif not advise_next_step(outcome) and (lemma_lines := _format_inferred_lemmas(outcome, width)):
         advice = lemma_lines
     yield from failure
     for part in ([*_format_verdicts(spec, outcome, width)], [*scope_lines(spec, outcome, width)]):
         if part:
             yield from (BLANK, *part)
+    # If the spec has a user's code, add any suggestions for making its search smaller.
     if spec.code and not traces:
         yield from reduction_suggestions(outcome.reductions, width)
     yield from (*_format_analyses(outcome, width), *_format_all_shortest(spec, outcome, stored, width), *advice)
@@ -144,7 +154,8 @@ def _format_verdicts(spec: Spec, outcome: Outcome, width: int) -> Iterator[Line]
         return
     violated = [invariant for invariant in outcome.invariants if invariant.trace]
     shown = [invariant for invariant in outcome.invariants if invariant not in list_unchecked_properties(outcome)]
-    # A violation is plainly unexpected, unless the spec expects one of another length.
+    # Beside a violation, "the spec expects: holds" would add nothing, so keep only expectations of a length. `surprise`
+    # returns the expectation that a verdict contradicts.
     expected = {
         name: expectation for name, expectation in spec.expect.items() if expectation.steps is not None or not violated
     }
@@ -153,12 +164,12 @@ def _format_verdicts(spec: Spec, outcome: Outcome, width: int) -> Iterator[Line]
     # number of states to which a liveness violation confines the run.
     if len(violated) == 1 and not (violated[0].trap or surprise(spec, violated[0])):
         shown.remove(violated[0])
-    glosses = {
+    descriptions = {
         invariant.trace.predicate.name: gloss(spec, invariant.trace.predicate)
         for invariant in violated
         if invariant.trace
     }
-    yield from found_lines(spec, replace(outcome, invariants=(*shown,)), width, _glosses=glosses)
+    yield from found_lines(spec, replace(outcome, invariants=(*shown,)), width, _glosses=descriptions)
 
 
 def _long_body(spec: Spec, outcome: Outcome, stored: Mapping[str, Path], width: int) -> Iterator[Line]:
@@ -214,6 +225,7 @@ def explain_failed_proof(outcome: Outcome, width: int) -> tuple[list[Line], list
 
 
 def _format_ruled_out(ruled_out: RuledOut | None, width: int) -> Iterator[Line]:
+    """Name the smaller bounds at which a complete search found no violation, and how to write them in a spec."""
     if ruled_out:
         yield from (BLANK, *wrapped(ruled_out.text, width))
     if ruled_out and ruled_out.spec:
@@ -226,6 +238,7 @@ def _format_ruled_out(ruled_out: RuledOut | None, width: int) -> Iterator[Line]:
 
 
 def _format_analyses(outcome: Outcome, width: int) -> Iterator[Line]:
+    """Yield the sections for `--coverage` and `--threats`."""
     if outcome.coverage or outcome.threats:
         from tidegauge.checker._commands.report.coverage import coverage_report, threats_report
 
@@ -234,7 +247,7 @@ def _format_analyses(outcome: Outcome, width: int) -> Iterator[Line]:
 
 
 def headline(spec: Spec, outcome: Outcome, *, _with_first: bool = True) -> str:
-    """The verdict in a sentence or two."""
+    """Return the verdict in a sentence or two. `_with_first=False` omits that the search stopped at a violation."""
     violated = [invariant for invariant in outcome.invariants if invariant.verdict is Verdict.VIOLATED]
     reasons = " ".join(
         reason.text for reason in outcome.reasons if _with_first or reason.stopped not in STOPS_AT_VIOLATION
@@ -248,6 +261,7 @@ def headline(spec: Spec, outcome: Outcome, *, _with_first: bool = True) -> str:
         case Verdict.VIOLATED if outcome.explored.stopped is Stopped.SCENARIO:
             return f"{spec_display_name(spec)}: FAILED in a scenario, so no property was checked."
         case Verdict.VIOLATED:
+            # No property is violated, so the failure is a condition that no run reaches.
             gap = ". " if outcome.invariants else ""
             never = f"{spec_display_name(spec)}: NEVER REACHED{gap}{sought}"
             return " ".join(filter(None, (never, outcome._findings(spec).caveat, reasons)))
@@ -261,7 +275,7 @@ def headline(spec: Spec, outcome: Outcome, *, _with_first: bool = True) -> str:
 
 
 def _describe_caveats(spec: Spec, outcome: Outcome) -> str:
-    size = None if outcome._account.guesses else spec  # guesses may hold for all sizes
+    size = None if outcome._account.guesses else spec  # lemmas from templates may hold for all sizes
     findings = outcome._findings(spec)
     learned = learned_text(outcome._account.learned, size)
     return " ".join(
@@ -281,8 +295,10 @@ def _describe_holding(invariants: Sequence[InvariantOutcome]) -> str:
 
 
 def _describe_query_answers(outcome: Outcome) -> str:
-    """`x == 2 is reached in 3 steps. x == 4 is true in none of 1,200 states.`; of one question alone, what follows the
-    verdict."""
+    """Return a text such as `x == 2 is reached in 3 steps. x == 4 is true in none of 1,200 states.`
+
+    If no property was checked, the text continues the headline's `REACHED`, as in ` in 3 steps.`
+    """
     answers = {name: outcome.witnesses.get(name) for name in outcome.sought}
     lengths = {name: steps for name, steps in answers.items() if steps is not None}
     everywhere = count_text(outcome.explored.distinct, stored_unit(outcome))
@@ -305,7 +321,7 @@ def violations_text(fallen: Sequence[InvariantOutcome]) -> str:
 
 
 def model_lines(spec: Spec, width: int, *, _without: Sequence[str] = (), _of: Outcome | None = None) -> Iterator[Line]:
-    """What is checked: rules, bounds, notes."""
+    """Say what is checked: rules, bounds and notes. `_of` is the outcome, if any, and `_without` the labels to omit."""
     yield from labelled("rules", spec.title, width)
     yield from labelled("source", spec.source, width)
     yield from labelled("built on" if spec.built_on else "changed", rules_text(spec), width)
@@ -321,10 +337,14 @@ def found_lines(
     rows += [_query_row(outcome, name) for name in outcome.sought]
     titles = {name: f"{name} ({text})" for name, text in (_glosses or {}).items() if text}
     lines = grid([[plain(titles.get(name, name)), *cells] for (name, _), *cells in rows])
+    # Up to three notes go below a row: the cases that its verdict leaves out, the limit on messages in flight, and its
+    # bounds if they are not the spec's.
     holding = (invariant.name for invariant in outcome.invariants if invariant.verdict is Verdict.HOLDS)
-    skips = {name: outcome._findings(spec).text(CaveatKind.SKIPS, name=name) for name in holding}
-    skips |= {invariant.name: " ".join(invariant._provisos) for invariant in outcome.invariants if invariant._provisos}
-    limits = outcome._findings(spec).text(CaveatKind.IN_FLIGHT)
+    qualifications = {name: outcome._findings(spec).text(CaveatKind.SKIPS, name=name) for name in holding}
+    qualifications |= {
+        invariant.name: " ".join(invariant._provisos) for invariant in outcome.invariants if invariant._provisos
+    }
+    message_limits = outcome._findings(spec).text(CaveatKind.IN_FLIGHT)
     stated_bounds = spec.stated_bounds()
     scopes = {
         invariant.name: scope_text(invariant._bounds)
@@ -338,8 +358,10 @@ def found_lines(
             yield from wrapped(titles.get(name, name), width, margin="  ")
             yield from grid([cells], margin="    ")
         yield from wrapped(scopes.get(name, ""), width, Style.FAINT, "    ")
-        yield from wrapped(f"with {limits}" if limits and name in skips else "", width, Style.FAINT, "    ")
-        yield from wrapped(skips.get(name, ""), width, Style.WARNING, "    ")
+        yield from wrapped(
+            f"with {message_limits}" if message_limits and name in qualifications else "", width, Style.FAINT, "    "
+        )
+        yield from wrapped(qualifications.get(name, ""), width, Style.WARNING, "    ")
 
 
 def _query_row(outcome: Outcome, name: str) -> list[Piece]:
@@ -362,6 +384,7 @@ def _invariant_row(spec: Spec, invariant: InvariantOutcome, unit: str) -> list[P
         Verdict.INCONCLUSIVE: f"inconclusive: {invariant.remark or 'no violation found so far'}",
     }
     row = [plain(invariant.name), (words[invariant.verdict], STYLE_OF[invariant.verdict])]
+    # The invariant holds, but the situation that would put it to the test was not reached.
     if invariant.unexercised:
         row[1] = (invariant.unexercised.text, Style.WARNING)
     # `_bounds` is set in a check for all sizes (`SIZELESS`). For an undecided property, it has the bounds within which
@@ -371,6 +394,7 @@ def _invariant_row(spec: Spec, invariant: InvariantOutcome, unit: str) -> list[P
     elif invariant.verdict is Verdict.INCONCLUSIVE and spec.method == SIZELESS:
         row[1] = ("inconclusive", Style.WARNING)
     elif invariant.method == PROOF:
+        # Turn "holds" into "holds, proved for all sizes" or the like, without the bounds in parentheses.
         scope = (
             "" if invariant.unexercised else f" {scope_text(invariant._bounds).partition(' (')[0] or 'within bounds'}"
         )
@@ -393,6 +417,7 @@ def story_lines(spec: Spec, outcome: Outcome, stored: Mapping[str, Path], width:
     from tidegauge.checker._explain.lanes import tell_in_full  # usually there is no trace, so start-up is faster
     from tidegauge.checker._explain.story import Telling, same_story
 
+    # One run may violate several properties, and is then printed once for all of them.
     candidates = counterexamples or traces
     shown_traces = [
         replace(trace, _spec=spec) for trace in traces if trace in candidates and same_story(trace, traces[0])

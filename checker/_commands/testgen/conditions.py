@@ -1,7 +1,12 @@
-"""Relates the atoms of a staged step to the source, and to the atoms of the action's other steps.
+"""Lets the test generator recognise one condition of the user's source in the many formulas that are made from it.
 
-An atom is a comparison, or a Boolean cell. Staging unrolls loops and parameters, so one condition of the source becomes
-many atoms. A suite need not test a condition once for each replica, and a report should name it only once.
+An action becomes a step for each choice of arguments, with its loops unrolled (staging). So
+`require(state.replicas[leader].up)` tests `replicas[A].up` in the step `write(leader=A)`, and `replicas[B].up` in
+`write(leader=B)`. Such a Boolean variable, or a single comparison, is called an atom. `locate_atoms` traces both atoms
+to their line, so that a report names it once. `Signatures` gives both the same number, so that one test covers them.
+
+A formula is a tree of `Expr` nodes, each with an operator `op`, operands `args` and a type `sort`. A `READ` node reads
+one value of the state (a cell). `ex.walk` yields operands before their parents, and skips the nodes in `_known`.
 """
 
 from __future__ import annotations
@@ -31,7 +36,7 @@ def is_atom(node: Expr) -> bool:
 
 
 def locate_atoms(protocol: Protocol, step: Step) -> dict[Expr, list[SourceCondition]]:
-    """Return the atoms that stand for conditions of the design. Other atoms do such things as indexing a list."""
+    """Map each atom of the step to where the model's author wrote it. Leave out atoms that the language generated."""
     conditions: list[tuple[Expr, SourceLocation | None, Hashable]] = []
     # `numbered_parts` splits the guard into conditions, each with its line and position. `choices` has the conditions
     # of the step's branches.
@@ -55,6 +60,7 @@ def locate_atoms(protocol: Protocol, step: Step) -> dict[Expr, list[SourceCondit
     for condition, place, position in conditions:
         if place is None or (place.is_ours and not is_shipped_action):
             continue
+        # Tell the atoms of one condition apart by counting them, as in "the second `<`".
         occurrences: Counter[Op] = Counter()
         for atom in _list_outer_atoms(condition):
             occurrences[atom.op] += 1
@@ -80,6 +86,7 @@ class Signatures:
 
     def __init__(self, protocol: Protocol, step: Step, table: dict[Hashable, int], keeps_numbers: bool) -> None:
         self._cells = protocol.cells
+        # A scalarset is a type whose values are interchangeable, such as the replicas.
         self._symmetric_sorts = {scalarset.name for scalarset in protocol.scalarsets}
         self._roles = find_roles(protocol, step)
         self._table = table
@@ -88,16 +95,19 @@ class Signatures:
 
     def __getitem__(self, expression: Expr) -> int:
         for node in ex.walk([expression], _known=self._signatures):
+            # The order of the operands of AND and OR must not matter. Equal descriptions then get equal numbers.
             collect = frozenset if node.op in (Op.AND, Op.OR) else tuple
             description = node.op, collect(self._describe_node(node))
             self._signatures[node] = self._table.setdefault(description, len(self._table))
         return self._signatures[expression]
 
     def _describe_node(self, node: Expr) -> Iterator[Hashable]:
+        """Yield what identifies a node besides its operator: its operands' numbers, its constant, or what it reads."""
         yield from (self._signatures[operand] for operand in node.args)
         if node.is_constant:
             yield self._describe_value(node.sort, node.value)
         elif node.op is Op.READ:
+            # In the path `replicas[A].log[0]`, A is a `Key`, 0 is a `Slot`, and the rest are fields.
             for part in self._cells[node.value].path.parts:
                 if isinstance(part, Key):
                     yield self._describe_value(part.domain.sort, part.code)
@@ -105,6 +115,7 @@ class Signatures:
                     yield part
 
     def _describe_value(self, sort: str, code: int) -> Hashable:
+        """Return what stands for a constant in a signature, or None if its value should make no difference."""
         # A negative code stands for None, which is the same under every renaming.
         if sort in self._symmetric_sorts and code >= 0:
             return self._roles.get((sort, code))
@@ -112,7 +123,10 @@ class Signatures:
 
 
 def find_roles(protocol: Protocol, step: Step) -> dict[tuple[str, int], str]:
-    """Return the parameter that names each individual in a step's arguments, by the individual's sort and code."""
+    """Map each interchangeable argument, as its type and integer code, to its parameter's name.
+
+    For `write(leader=A)`, replica A maps to "leader".
+    """
     parameters = protocol.action_named[step.action].parameters
     return {
         (parameter.domain.sort, code): parameter.name

@@ -1,19 +1,19 @@
-"""Defines the goals that a suite should cover, and finds the steps of walks that meet them.
+"""Defines the situations (goals) that generated tests should cover, and finds them in random runs (walks) of a model.
 
-Each goal stands for a way in which code could get a step wrong. There are three kinds:
+Each goal exposes a mistake that an implementation could make. Suppose that a step requires `offset < end`. Code that
+has `<=` is caught only by a test in which `offset == end` and nothing else blocks the step, so that is a goal. There
+are four kinds:
 
-- A condition is decisive, as in MC/DC testing: the step would end in another state if that condition alone had the
-  opposite result. This counts once for each result, and again at the boundary of a comparison.
-- An assignment changes its cell. This counts again if the value falls, or moves by more than 1.
-- A condition is decisive in a certain context. Code has state that the design lacks, such as a session, and may test
-  a field that usually agrees with the right one, such as the leader's name in place of its epoch. So a context says
-  that the same call was made before, that it comes late (it was enabled before, but not made), that a fault has
-  occurred, or whom a variable names.
+- A comparison or flag (an atom) is decisive, as in MC/DC testing: flipping its result alone, which gives a mutant of
+  the step, would change the next state. This counts for each result, and again at a comparison's boundary.
+- An assignment changes its variable (cell). This counts again if the value falls, or moves by more than 1.
+- An atom is decisive in a context: the call was made before, was possible before but not made (late), follows a fault,
+  or a variable names one of its arguments. Real code has extra state, such as sessions, that may matter then.
+- A step that the code must take by itself (an eager step) follows a certain action.
 
+`StepGoals` evaluates one step in many states at once, given as a matrix with a row for each cell and a column for each
+state. `Goals` numbers the goals of all steps, and its `find_hits` scans the walks. A level is a position in a walk.
 Goals that differ only in numbers, such as the offset, form a family and share its weight.
-
-An atom is one comparison or Boolean cell of a step, and a mutant is the step with one atom's result flipped. States
-come as a matrix with a row for each cell and a column for each state. A level is the position of a step in its walk.
 """
 
 from __future__ import annotations
@@ -50,18 +50,23 @@ class StepGoals:
         self.step = step
         self.is_taken = is_taken
         self.is_eager = design.is_eager[step.number]
+        # `design` is the model with its settings for tests. Ignore the variables that real code does not have.
         self.updates = [update for update in step.updates if update.cell in design.implemented_cells]
         self.targets = [design.protocol.cells[update.cell].read() for update in self.updates]
+        # the source lines of each atom
         self.sources = locate_atoms(design.protocol, step)
         self.name_tests = list(_list_name_tests(design, step))
+        # the conditions that must all hold for the step
         self._guard = design.conjuncts[step.number]
         guard_nodes = dict.fromkeys(ex.walk(self._guard))
         step_nodes = list(ex.walk([*self._guard, *(update.value for update in self.updates)]))
+        # A refused step assigns nothing, so only the atoms of its guard are flipped.
         self._mutated_nodes = step_nodes if is_taken else guard_nodes
         self.atoms = list(filter(is_atom, self._mutated_nodes))
         self.nodes = list(ex.walk([*step_nodes, *self.targets, *self.name_tests]))
         self.cells = [node.value for node in self.nodes if node.op is Op.READ]
-        # A guard decides whenever its step is taken, so its contexts count only in refusals.
+        # Choose the atoms that get goals for contexts, by index: a guard's atoms where the step is refused, and the
+        # others where it is taken. A guard decides whenever its step is taken, so that would tell nothing.
         self.context_rows = [
             row for row, atom in enumerate(self.atoms) if atom in self.sources and (atom in guard_nodes) != is_taken
         ]
@@ -74,6 +79,7 @@ class StepGoals:
         """
         cells = {cell: states[cell].take(columns) for cell in self.cells}
         values = evaluate_nodes(self.nodes, cells)
+        # Row i of each value here is the result with atom i flipped.
         mutant_values = evaluate_nodes(self._mutated_nodes, cells, self.atoms)
 
         assignments = np.zeros((len(self.updates), CASES, len(columns)), bool)
@@ -92,7 +98,8 @@ class StepGoals:
             mutant_is_enabled = are_all_true(self._guard, mutant_values)
             is_decisive = np.where(mutant_is_enabled, has_other_effect, has_effect)
         else:
-            # Only the false condition is mutated, since another one may share the atom and become false in its place.
+            # In a refusal, an atom is decisive if flipping it would allow a step that has an effect. True conditions
+            # are kept true, since one may share the atom and block the step in place of the false one.
             relaxed_values = {conjunct: values[conjunct] | mutant_values[conjunct] for conjunct in self._guard}
             is_decisive = np.atleast_2d(are_all_true(self._guard, relaxed_values) & has_effect)
 
@@ -115,10 +122,14 @@ class StepGoals:
 
 
 def _list_name_tests(design: Design, step: Step) -> Iterator[Expr]:
-    """Yield conditions such as `replicas[follower].leader == leader`, which relate the individuals of a step."""
+    """Yield conditions such as `replicas[follower].leader == leader`, which say that a variable names an argument.
+
+    They serve as contexts, since code may wrongly test the leader's name in place of its epoch.
+    """
     roles = find_roles(design.protocol, step)
     for cell, (sort, code) in product(design.protocol.cells, roles):
         if cell.domain.sort == sort and cell.number in design.implemented_cells:
+            # Keep only the variables whose every index is an argument of the step.
             indexes = [part for part in cell.path.parts if not isinstance(part, Field)]
             if all(isinstance(index, Key) and (index.domain.sort, index.code) in roles for index in indexes):
                 yield ex.equal(cell.read(), ex.constant(code, sort))
@@ -147,6 +158,8 @@ class Goals:
         family_numbers: dict[Hashable, int] = {}
         goal_numbers: dict[Hashable, int] = {}
         for step in design.protocol.steps:
+            # Both number formulas regardless of replicas' names. `coarse` ignores integers too, so it identifies a
+            # family, and `exact` a member of that family.
             coarse = Signatures(design.protocol, step, signature_table, keeps_numbers=False)
             exact = Signatures(design.protocol, step, signature_table, keeps_numbers=True)
             for is_taken in (True, False):
@@ -200,6 +213,7 @@ class Goals:
                 # To save time, a refusal is tried again in a walk only once a cell that the step uses has changed.
                 is_candidate = refusals[step]
                 is_candidate[walks.count :] &= has_changed[goals.cells].any(axis=0) | ~is_candidate[: -walks.count]
+            # Several steps may be the same call of the real code. Find where each walk first takes any of them.
             first_call = walks.first_taken[design.call_steps[step]].min(axis=0)
             for columns in goals.split_columns(np.flatnonzero(is_candidate)):
                 decisions, assignments, values = goals.evaluate(walks.states, columns)
@@ -208,11 +222,13 @@ class Goals:
                 is_late = (walks.first_enabled[step, walk] < level) & ~is_repeated
                 contexts = [is_repeated, is_late, first_fault[walk] < level]
                 contexts += [values[test] == 1 for test in goals.name_tests]
+                # Combine "decisive while false" and "decisive while true" with every context.
                 in_context = decisions[goals.context_rows, :2, None] & np.broadcast_arrays(*contexts)
                 masks = [decisions, assignments, in_context]
                 if goals.is_taken and goals.is_eager:
                     previous_actions = design.action_numbers[steps[columns - walks.count]]
                     masks.append(previous_actions == np.arange(len(design.protocol.actions))[:, None])
+                # Flatten to a row for each goal, in the order of `_describe_goals`.
                 mask = np.concatenate([part.reshape(-1, len(columns)) for part in masks])
                 is_met = mask.any(axis=1)
                 yield Hits(step, goals.is_taken, numbers[is_met], level, walk, mask[is_met])

@@ -1,14 +1,16 @@
-"""The reachable states against which the lemma learner tests its guesses before it tries to prove them.
+"""Collects reachable states by random walks, so that wrong guesses of lemmas are discarded before any costly proof.
 
-Random walks fill a large pool, which is replaced from time to time. As in a fuzzer, a small permanent corpus keeps the
-states that showed a new pair of values or refuted a guess, and later walks start from them. `cubes.py` builds guesses
-that agree with the corpus, and `proof_search.py` then tests them against the pool.
+A guess says that some conditions (atoms) are never true together, such as "A leads" and "A is down". That combination
+is called a cube. One sampled state in which A leads while down refutes the guess. So does such a state for B, since
+replicas are interchangeable. It is then stored with A and B swapped (`swaps_to_first_cube`), to match the guess itself.
 
-States are stored in bit tables, with a row for each input of the protocol's circuit and a bit position (lane) for each
-state. A block is 256 lanes. A guess forbids a cube, which is a conjunction of numbered conditions called atoms.
+`SamplePool` fills a large pool of states, which `renew` replaces. As in a fuzzer, a small permanent corpus keeps those
+that showed a new pair of values or refuted a guess, and later walks start there. `Samples` adds the queries. `cubes.py`
+builds guesses that agree with the corpus, and `proof_search.py` tests them against the pool.
 
-A lemma also forbids each copy of its cube with the replicas renamed. A sample that matches such a copy is renamed back
-(`swaps_to_first_cube`), so that it refutes the very cube that was guessed. By symmetry, it is still reachable.
+Conditions are gates of a Boolean circuit whose inputs are the bits of a state. A literal is a gate's number, negative
+for its negation. A table has a row for each input and a bit position (lane) for each state, so one AND of two rows
+tests all states at once. Tables grow in blocks of 256 lanes, or four 64-bit words.
 """
 
 from __future__ import annotations
@@ -41,6 +43,7 @@ _MAX_PAIRED_INPUTS: Final = 1_000
 _BLOCK_BYTES: Final = 32
 #: A larger pool is not searched for new pairs of values.
 _MAX_NOVELTY_BLOCKS: Final = 1024
+# how many words of a row are read to estimate how often an atom holds
 _FREQUENCY_WORDS: Final = 16
 _STARTS_PER_WALK: Final = 64
 _NEARBY_STARTS_PER_ATOM: Final = 12
@@ -73,6 +76,7 @@ class SamplePool:
         """Refill the pool by long walks from initial states and short walks from the corpus, and yield each batch."""
         blocks = min(blocks, _MAX_BYTES // (_BLOCK_BYTES * self._circuit.input_count))
         pool = np.empty((self._circuit.input_count, BLOCK_WORDS * blocks), np.int64)
+        # For each block, keep the batch of walks that filled it and that batch's first lane, to look a state up again.
         block_origins = list[tuple[SampleBatch, int]]()
 
         def sample_in_lane(lane: int) -> Sample:
@@ -80,6 +84,7 @@ class SamplePool:
             return origin.sample(lane - first_lane)
 
         self._pool = SampleBatch(pool, sample_in_lane)
+        # Compute a gate's row for the whole pool when it is first needed, and cache as many rows as fit.
         self._gate_values = lru_cache(_MAX_BYTES // pool[0].nbytes)(
             lambda gate: CircuitEvaluator(self._circuit, [gate]).evaluate_table(pool)[0]
         )
@@ -121,6 +126,7 @@ class Samples(SamplePool):
         self._corpus_table, self.atom_values = (
             np.empty((rows, 0), np.int64) for rows in (self._circuit.input_count, len(atoms.evaluator.roots))
         )
+        # how many states of the corpus the tables have
         self.indexed_count = 0
         self._atom_bits = lru_cache(maxsize=None)(self._compute_atom_bits)
 
@@ -132,6 +138,7 @@ class Samples(SamplePool):
         """Bring the tables up to date with the states that were added to the corpus."""
         if self.indexed_count == len(self.corpus):
             return
+        # A state takes a bit for each atom and a byte for each input. Stop learning if that is too much memory.
         if len(self.corpus) * (len(self.atom_values) // 8 + self._circuit.input_count) > _MAX_BYTES:
             raise GaveUp
         # The last block was padded with repeated states, so it is rebuilt along with the new blocks.
@@ -169,6 +176,7 @@ class Samples(SamplePool):
         ]
 
     def find_in_pool(self, literals: Sequence[Literal]) -> Sample | None:
+        """Return a random state of the pool in which all the literals are true, if there is one."""
         rows = (self._gate_values(literal) if literal > 0 else ~self._gate_values(-literal) for literal in literals)
         return self._pick_sample(self._pool, reduce(and_, rows))
 
@@ -183,6 +191,7 @@ class Samples(SamplePool):
         """Return a state of the batch that violates the lemma, with replicas renamed to match the lemma's first
         cube.
         """
+        # The lemma has a cube for each renaming of the replicas, and `violations` has the gate of each cube.
         for cube, row in zip(
             lemma.cubes, CircuitEvaluator(self._circuit, lemma.violations).evaluate_table(batch.table), strict=True
         ):
@@ -192,6 +201,7 @@ class Samples(SamplePool):
 
     def try_refute(self, lemma: Lemma) -> bool:
         """Return whether some sample violates the lemma, and if so, add that sample to the corpus."""
+        # Try the pool first, and then the corpus. Lanes past the end of the corpus repeat its states.
         pool_matches = ((self.find_in_pool(cube), swaps) for cube, swaps in lemma.swaps_to_first_cube.items())
         pool_violations = (match.after(*swaps) for match, swaps in pool_matches if match)
         corpus = SampleBatch(self._corpus_table, lambda lane: self.corpus[lane % self.indexed_count])

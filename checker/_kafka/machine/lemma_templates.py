@@ -1,20 +1,17 @@
-"""Builds the templates from which lemmas about a user's new messages and variables are guessed.
+"""Lists the conditions from which lemmas (helper invariants) about a user's additions to the Kafka model are guessed.
 
-Kafka's lemmas say nothing about what a user adds to a copy of the Kafka state machine. So a proof may need a further
-lemma, such as "no message has an epoch above the controller's". A template ranges over every broker, every pair of
-brokers, or every message of one kind, and has an instance for each. It lists atoms, such as `m.epoch <
-state.quorum.leader_epoch`, where `quorum` is the controller. Each atom is kept as Python, for the user to paste, and as
-an expression for each instance, for the prover.
+Suppose that a user adds a message with a field `epoch`. Kafka's lemmas say nothing about it, so a proof may need "no
+such message has an epoch above the controller's". This module makes a template for that kind of message: the outline of
+a lemma about every message `m`, and simple conditions (atoms) to fill it with, such as `m.epoch <=
+state.quorum.leader_epoch`, where `quorum` is the controller. Other templates are about every broker, or every two.
 
-`_heuristics/learn/guesses.py` combines the atoms into clauses, and keeps the clauses that no sampled state refutes.
-Those must then be proved like any lemma, so nothing here is trusted.
+`_heuristics/learn/guesses.py` combines atoms into clauses, and keeps those that no sampled state refutes. A clause must
+use an atom that `is_new`, meaning about an addition. It must then be proved, so nothing here is trusted.
 
-Throughout, `path` leads to a cell (a scalar of the state), as `("replicas", "A", "up")` does, and `text` is the Python
-for it, such as `state.replicas[replica].up`. A value is new if the user has added it. `FACTS` are the functions by
-which lemmas read the history variables about earlier epochs.
-
-An `Atom` is a condition's Python, its negation's Python, and whether it is about something new. Each guess must use at
-least one new atom, since Kafka's own lemmas cover the rest.
+Each `_…_template` method goes through its instances, the particular brokers or messages. For each, `_scalars_in`
+collects the values to compare, and `_make_atoms` compares them. Everything is built twice: as Python `text` for the
+user to paste, such as `state.replicas[replica].up`, and as a formula for the prover, which reads the state's integer
+(cell) at a `path` such as `("replicas", "A", "up")`. A domain is a value's type, with its range.
 """
 
 from __future__ import annotations
@@ -83,9 +80,10 @@ _Atoms = dict[Atom, ex.Expr]
 
 
 class LemmaTemplates:
-    """Iterates over the templates for a copy. `variables` are the copy's at `DISTINCT_BOUNDS`.
+    """Iterates over the templates for `pair.copy`, the user's model. `variables` has its types at `DISTINCT_BOUNDS`.
 
-    If the protocol `to_prove` has the history variables, the calls of `FACTS` are atoms too.
+    `to_prove` is that model as the prover sees it. It may have history variables, which remember earlier epochs. Calls
+    of the functions that read them (`FACTS`) are then atoms too.
     """
 
     def __init__(self, pair: MachinePair, variables: Mapping[str, Domain], to_prove: Protocol) -> None:
@@ -113,6 +111,7 @@ class LemmaTemplates:
             pairs = [{"replica": broker, "other": other} for broker, other in permutations(brokers, 2)]
             loops = "for replica in state.replicas for other in state.replicas if other != replica"
             yield self._broker_template("pairs", pairs, loops)
+        # A network is a variable that holds the messages in flight. Each kind of message in it gets a template.
         for variable, domain in networks(self._pair.copy.variables).items():
             yield from (self._message_template(variable, kind) for kind in domain._kinds.values())
 
@@ -171,8 +170,10 @@ class LemmaTemplates:
         return _make_template(source, instances)
 
     def _message_template(self, variable: str, kind: Kind) -> LemmaTemplate:
-        """Return the template over each message `m` of one kind. It has an instance for each value of the key
-        fields.
+        """Return the template about every message `m` of one kind.
+
+        The network stores messages in a table, indexed by key fields such as sender and receiver. The other fields are
+        the `payload`. Each slot of the table is one instance, which applies only while the slot holds a message.
         """
         distinct_kind = networks(self._variables)[variable]._kinds[kind.name]
         instances = []
@@ -197,6 +198,7 @@ class LemmaTemplates:
                 fields += self._scalars_in(domain, (*slot, name), f"m.{name}", roles)
 
             atoms = self._make_atoms(fields + self._values_of_actors(roles), roles)
+            # A field's range shows whether it is an epoch.
             for field in fields:
                 if field.domain.sort == INT and field.domain.high == _LAST_EPOCH:
                     atoms |= self._epoch_atoms(field, roles)
@@ -226,6 +228,7 @@ class LemmaTemplates:
             )
             if isinstance(epoch.domain, Option):  # None is no index of `requests`
                 continue
+            # `requests[e].leader` is the leader elected for epoch e. The message's epoch is unknown, so try every e.
             epochs = range(self._cells["next_epoch",].domain.high)
             leaders = ((index, self._read("requests", str(index), "leader")) for index in epochs)
             is_elected = ex.disjunction(
@@ -233,7 +236,8 @@ class LemmaTemplates:
                 for index, leader in leaders
             )
             atoms[_equality_atom(f"state.requests[{epoch.text}].leader", role)] = is_elected
-            # As `may_lead` and `may_start` in `kafka/argument.py`.
+            # A broker may start an epoch if it was elected for it, is running, may still act in it, and has not entered
+            # it yet. This must agree with `may_start` in `kafka/argument.py`, which the pasted lemma calls.
             may_lead = (
                 is_elected,
                 self._read("replicas", broker, "up"),
@@ -323,10 +327,13 @@ class LemmaTemplates:
                     atoms[_equality_atom(text, role, is_new)] = self._is_broker(expr, broker)
             elif domain.sort not in (BOOL, INT) and is_new:
                 for code in domain.without_none.codes():
+                    # A dict of Booleans stores them as an enumeration, but the user writes True and False without
+                    # quotes.
                     literal = domain.show(code) if domain.sort == DICT_FLAG.sort else f'"{domain.show(code)}"'
                     atoms[_equality_atom(text, literal)] = ex.equal(expr, ex.constant(code, expr.sort))
 
-        # A broker's new flag, set or name may remember a comparison between two of its old values.
+        # Two of Kafka's own numbers are usually not compared. But a broker's new flag, set or name may record the
+        # result of such a comparison, so then all of that broker's numbers are.
         replica_values = [value for value in values if "state.replicas[replica]" in value.text]
         remembered = (
             {*replica_values} if any(value.is_new and value.domain.sort != INT for value in replica_values) else set()
@@ -342,6 +349,7 @@ class LemmaTemplates:
                     lower.expr, upper.expr
                 )
 
+        # Whether two roles, such as sender and receiver, are the same broker.
         for first_role, second_role in combinations(sorted(roles), 2):
             atoms[_equality_atom(first_role, second_role, is_new=False)] = ex.truth(
                 roles[first_role] == roles[second_role]

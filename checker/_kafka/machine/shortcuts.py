@@ -1,19 +1,17 @@
-"""States what must be true of a copy for the original's shortcuts to stay harmless. This is trusted code.
+"""Lists the checks that keep a user's edit from making a simplification in the shipped Kafka model hide a loss.
 
-`changed_assumptions.py` does not blame a step for breaking a rule where the original's step breaks it too, because the
-original never reaches such a state. A copy might. For example, `leader_replays_partition` forgets the leader's ISR
-request once the ISR has changed. If an edit lets a request outlive that change, this unedited step takes back a request
-in flight.
+A leader asks the controller to change the in-sync replicas (ISR) by a request, its `proposal`. The request `stands`, or
+is still valid, until the controller raises the partition's version number (the partition epoch). A real leader cannot
+take back a request in flight. Yet the shipped model (the original) takes a shortcut: `leader_replays_partition` erases
+the request once the ISR has changed, since it is outdated by then. If a user's copy lets a request outlive that change,
+this unedited step erases a valid request, and the runs in which it arrives late are never checked.
 
-Here the original is the shipped one-file model of Kafka, and the copy is a user's edit of it. The rules, in
-`changed_assumptions.py`, keep an edit from hiding a loss. A leader's ISR request is its `proposal`, which `stands` for
-as long as its partition epoch is the controller's current one.
+`changed_assumptions.py` misses this, because it excuses whatever the original's step does too. So `list_shortcuts`
+states two things for `_decide/methods/findings/shortcuts.py` to check in each copy: such steps take back no valid
+request, and the controller accepts no outdated one. The other functions here are the conditions that it uses.
 
-The originals are frozen, so `test_shortcuts.py` proves once where this can happen. Their steps keep twelve of the
-thirteen rules in every state, and so in every state of a copy. The rule on ISR requests is broken only by the actions
-in `Original.forgets_requests`. For those, `_decide/methods/findings/shortcuts.py` checks each copy.
-
-That rule protects only a request that `stands`. So a copy's controller must also go on refusing every other request.
+Only the actions in `Original.forgets_requests` need the first check. `test_shortcuts.py` proves that the originals
+otherwise keep all the rules of `changed_assumptions.py` in every state. A mistake here could cause a false pass.
 """
 
 from __future__ import annotations
@@ -74,37 +72,40 @@ _FURTHER_LEMMAS: Final = {"leader_gives_up_request": lemma(refused_isr_requests_
 
 
 def list_shortcuts(pair: MachinePair) -> Iterator[Shortcut]:
-    """Yield a shortcut for each action in which the original forgets an ISR request, and for the one that accepts it.
+    """Yield a check for each action that erases an ISR request, and for the action that accepts one.
 
-    `isr_requests_stay_in_flight` would not do as the rule here. It takes any step after which no request stands for
-    a new partition epoch. In a reachable state only one request stands, so to drop it would always pass.
+    `pair.copy` is the user's model, and `pair.base` describes its original. A `Shortcut` pairs each step with the
+    condition under which it misbehaves (a breach), which must be shown to be unreachable.
+
+    The usual rule, `isr_requests_stay_in_flight`, is too weak here. It excuses a step after which no request stands, as
+    the start of a partition epoch. Only one request stands at a time, so erasing it would always be excused.
     """
     # These are the variable by which a spec can declare a breach, and the words for the breach in a report.
     variable, harm = RULES[isr_requests_stay_in_flight]
-    # A protocol without actions serves to turn the rule's Python into a formula over the copy's variables.
-    # `violation(step)` then gives the states from which a step breaks the rule.
+    # A protocol without actions serves to turn these Python conditions into formulas over the copy's variables.
+    # `violations()` then gives a function from a step to the states in which that step breaks the condition.
     rule = invariant(keeps_isr_requests)
     exemption = invariant(outdates_isr_requests)
     acceptance = invariant(accepts_only_standing_requests)
     staged = protocol("rules", variables=pair.copy.variables, actions=[], invariants=[rule, acceptance])
-    violation, accepts_outdated = (cast("StepInvariant", claim).violations() for claim in staged.invariants)
+    takes_request_back, accepts_outdated = (cast("StepInvariant", claim).violations() for claim in staged.invariants)
     # These are the positions in the state that say, for each replica, whether its request stands.
-    flags = cells_of(pair.copy, "replicas.proposal.stands")
-    all_standing = {flag.number: ex.TRUE for flag in flags}
+    stands_flags = cells_of(pair.copy, "replicas.proposal.stands")
+    all_standing = {flag.number: ex.TRUE for flag in stands_flags}
     for action in pair.base.forgets_requests:
         breaches = []
         for step in pair.copy.steps:
             if step.action == action:
                 # A new partition epoch outdates every request. So suppose that all stood before the step: if one still
                 # stands after it, the epoch is unchanged and does not excuse the step.
-                stands_afterwards = substitute_cells(is_any_set(flags), assignments_of(step))
+                stands_afterwards = substitute_cells(is_any_set(stands_flags), assignments_of(step))
                 keeps_partition_epoch = substitute_cells(stands_afterwards, all_standing)
-                breaches.append((step, ex.conjunction((violation(step), keeps_partition_epoch))))
+                breaches.append((step, ex.conjunction((takes_request_back(step), keeps_partition_epoch))))
         # `breaches` serves a check at these bounds. `rule` and `exemption` say the same for a proof for all sizes.
         yield Shortcut(action, variable, harm, breaches, rule, exemption, _LEMMAS, _FURTHER_LEMMAS.get(action))
     if pair.base.forgets_requests:
-        # A step is exempt if it satisfies the exemption from every state. Here the rule is its own exemption, so
-        # nothing else excuses a step. No lemmas are suggested for its proof.
+        # Erasing outdated requests is harmless only if the controller would refuse them. Nothing excuses a breach of
+        # this rule, so it is passed as its own exemption. No lemmas are suggested for its proof.
         action = "controller_alters_isr"
         breaches = [(step, accepts_outdated(step)) for step in pair.copy.steps if step.action == action]
         yield Shortcut(action, variable, "accept an outdated ISR request", breaches, acceptance, acceptance, (), None)

@@ -1,14 +1,16 @@
-"""Loads a user's edited copy of a shipped Kafka state machine, for a spec with `protocol = "machine.py"`.
+"""Turns a user's `machine.py`, an edited copy of a shipped one-file model of Kafka, into a protocol to check.
 
-Loading turns the file into one function, whose parameters are the bounds, and `_definition()` returns that function.
-Calling it stages the machine: its actions run on symbolic values, and become the guards and updates of a `Protocol`.
+`load_machine_source` runs the file and finds its bounds, such as 3 replicas and 4 epochs. The file becomes one function
+with the bounds as parameters. Calling that function stages the model: its actions run on symbolic values, and become
+the formulas of a `Protocol`. Callers then ask for what they need:
 
-A `MachineSource` offers three results. `as_written` has only what the file says. `pair` adds the shipped machine that
-the copy began as (its original), for comparison. `protocol` is what gets checked: the copy as a variant of Kafka, with
-Kafka's properties, lemmas and fairness.
+    source.as_written()    only what the file says
+    source.pair()          that, beside the shipped model it began as (the original), to compare their steps
+    source.source_diff()   the edited lines
+    source.protocol()      what gets checked: the file plus Kafka's properties, lemmas and fairness (a variant)
 
-The base class `UserSource` runs the file and caches the result. Its `sizes` are the bounds as pairs of a name and a
-value, `_build_with` stages the machine with further arguments, and `_syntax` returns the file's syntax tree.
+The base class `UserSource` runs the file. Its `_definition()` returns the function, `_build_with` calls it with further
+arguments, and `sizes` has the bounds as pairs of a name and a value.
 """
 
 from __future__ import annotations
@@ -58,14 +60,17 @@ DEFAULT_MACHINE_BOUNDS: Final = {
 
 @dataclass(frozen=True)
 class MachineSource(UserSource):
-    """A copy of a machine. Its further fields select another form of it."""
+    """A user's file at certain bounds. Callers `replace` a field to get another version of the same model.
+
+    For example, `replace(source, is_original=True).protocol()` is the unedited model at the same bounds.
+    """
 
     _is_machine = True
     is_original: bool = False  # it stands for the machine that its file is a copy of
     is_for_induction: bool = False  # it has only invariants, lemmas and steps, which is all that induction needs
     lossy_kinds: tuple[str, ...] = ()  # further kinds of message that the network loses
     only_actions: frozenset[str] | None = None  # it has the steps of only these actions
-    is_any_cluster: bool = False  # in its symbolic form, the number of replicas and min ISR are unknown too
+    is_any_cluster: bool = False  # a proof for all sizes leaves the replica count and min ISR open too
     aids: Aids = NO_AUXILIARIES  # history variables and auxiliary lemmas, which only a proof may use
 
     @property
@@ -80,7 +85,11 @@ class MachineSource(UserSource):
 
     @property
     def reads_history(self) -> bool:
-        """Whether the file's lemmas, or its overrides of definitions in Kafka's lemmas, read history variables."""
+        """Whether the user's lemmas need history variables, which a proof can add to remember earlier epochs.
+
+        The user's overrides of helper functions in Kafka's lemmas count too. This is judged by the file's imports.
+        """
+        # A source without bounds lets all bounds share one cache entry.
         file = UserSource(self.name, self.path, self.function)
         return self.base.has_epoch_history and _imports_history_functions(file, self._definition())
 
@@ -101,7 +110,7 @@ class MachineSource(UserSource):
     @prints_aside()
     def as_written(self) -> Protocol:
         """Stage the copy without Kafka's properties and lemmas."""
-        # Refuse bounds that are too large before any staging.
+        # Refuse bounds that are too large before the slow staging. The full Kafka model has the test for that.
         equivalent_full_model(self.base, Bounds(**self.size))._require_size()
         copy = (
             self._stage_all_steps()
@@ -110,14 +119,15 @@ class MachineSource(UserSource):
         )
         if self.includes_user_lemmas:
             return copy
-        # The file's lemmas and overrides cannot be staged without the history variables, so drop them.
+        # Without the history variables, drop what may read them: the file's lemmas, its overrides (`_terms`), and the
+        # lemmas' Python functions (`_as_given`).
         return replace(copy, lemma_sources=(), _terms={}, _as_given=((), {}))
 
     def _stage_all_steps(self) -> Protocol:
         """Stage every step of the copy, and the steps that lose the messages in `lossy_kinds`."""
         copy = self._build_with(self._policy_argument())
-        # Staging records comparisons such as `offset > 5`, to warn if the bounds let one come out only one way. Only
-        # edited comparisons are reported, so drop the others. `site[1]` is a comparison's call stack.
+        # `_margins` lists comparisons such as `offset > 5`, so that a report can warn if the bounds are too small to
+        # make one true. Keep only those that involve an edit. `site[1]` is a comparison's call stack.
         involves_edit = self.source_diff().involves_edit
         margins = {
             owner: {site: uses for site, uses in sites.items() if involves_edit(site[1])}
@@ -130,6 +140,7 @@ class MachineSource(UserSource):
     def run_with_bounds(self, bounds: Mapping[str, Any]) -> Any:
         """Run the file with these bounds in place of its own, and without any cache."""
         if self.is_original:
+            # The copy's actions show whether its followers truncate while fetching. The original must do the same.
             on_fetch = truncates_on_fetch(self.pair().copy.action_named)
             return run_original(self.base, on_fetch, {**self.size, **bounds})
         return called(self.path, self._definition(), {**self.bounds(), **bounds, **self._policy_argument()})
@@ -186,6 +197,7 @@ def _diff_with_original(source: UserSource, _function: Callable[..., Any]) -> So
 
 @lru_cache(maxsize=2)
 def _imports_history_functions(source: UserSource, _function: Callable[..., Any]) -> bool:
+    """Whether any of the user's files imports a function that reads the history. `_function` only keys the cache."""
     return imports_facts([source._syntax(), *source._syntax_of_files(start=1).values()])
 
 
@@ -195,6 +207,7 @@ def _parameter_defaults(function: Callable[..., Any]) -> dict[str, Any]:
 
 def load_machine_source(name: str, path: Path) -> MachineSource:
     """Load a copy, which runs its file. Any further parameter with an integer as its default is a bound too."""
+    # These are the shipped models: that of 0.6.0, and the later ones that a copy names in `__original__`.
     if any(path.resolve() == original.path.resolve() for original in (UNSTAMPED, *STAMPED.values())):
         raise UsageError(f"{path} is what copies are compared with", instead="Run tidegauge new NAME --machine")
     source = MachineSource(name, path, MACHINE_FUNCTION)
@@ -203,7 +216,8 @@ def load_machine_source(name: str, path: Path) -> MachineSource:
         raise ModelError(f"{source.function} is no function", where=SourceLocation(str(path), 0))
     copy_defaults = _parameter_defaults(function)
     original_defaults = _parameter_defaults(load_original_function(source.base))
-    # The machine of 0.6.0 has other defaults than today's. A copy may have either, and is compared with the nearer.
+    # Bounds belong in the spec, so a copy must keep their defaults. Those of 0.6.0 differ from today's, so accept
+    # either set, and report a difference from the nearer one.
     differing = (
         [bound for bound in DEFAULT_MACHINE_BOUNDS if copy_defaults.get(bound) != defaults[bound]]
         for defaults in (DEFAULT_MACHINE_BOUNDS, original_defaults)

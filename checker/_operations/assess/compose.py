@@ -1,9 +1,15 @@
-"""Reads Docker Compose files for `inputs.py`: the Kafka nodes, their settings and storage, and the created topics.
+"""Reads a Docker Compose file, so that `tidegauge assess` can tell whether the Kafka cluster in it may lose records.
 
-Whatever might change a setting and is not understood goes to `inputs.unclear`, which keeps `--require` from passing,
-while `inputs.note` only informs. A `Tree` is a YAML node with `text`, `items` or `pairs`; an absent key gives a false
-tree. The rules follow compose-go (read, and run as `docker compose config`) and the start scripts of Kafka's images
-(read).
+For example, a service with `image: apache/kafka:4.0.0` and `KAFKA_MIN_INSYNC_REPLICAS: 2` becomes a node (a broker or
+controller) of version 4.0.0 with `min.insync.replicas=2`. `Project.read` passes each node to `_read_node`. Every other
+service is an app, and `_check_app` looks for ways in which it could change topics, weaken `acks` or touch a node's log.
+
+Results are collected in `inputs`. Whatever might change a setting and is not understood goes to `inputs.unclear`, which
+keeps `--require` from passing, while `inputs.note` only informs.
+
+A `Tree` is a YAML value: a scalar has `text`, a list `items`, and a mapping `pairs`, with the lines of its keys in
+`places`. An absent key gives a false tree. The rules follow compose-go (read, and run as `docker compose config`) and
+the start scripts of Kafka's images (read).
 """
 
 from __future__ import annotations
@@ -142,13 +148,17 @@ class Project:
     """The Compose files of one cluster. `env_files` are those that they refer to."""
 
     def __init__(self, inputs: Inputs) -> None:
+        # by path, and by whether it is parsed in the raw format
         self.env_files: dict[Path, dict[bool, Values]] = {}
         self._inputs = inputs
         self._documents: dict[Path, Tree] = {}
         self._nodes: dict[str, SourceLocation] = {}
+        # the section and name of each service and volume so far
         self._names: set[tuple[str, str]] = set()
         self._brokers = self._voters = 0
+        # the cluster may have more nodes than the files spell out
         self._is_partial = False
+        # the first node to use each id or log, to detect clashes
         self._owners: dict[object, object] = {}
 
     def read(self, document: Tree) -> None:
@@ -164,6 +174,7 @@ class Project:
         names = [name for name in tree.mapping() if tree is not document or not name.startswith("x-")]
         services = [self._load_service(name, tree) for name in names]
         mounts = {service.name: service.mounts(volumes) for service in services}
+        # Count the services that mount each volume or host path, to find those that are shared.
         uses = Counter(source for group in mounts.values() for source in {mount.source for mount in group} - {""})
         nodes = {service.name: service for service in services if _is_node(service)}
         if not nodes:
@@ -171,7 +182,7 @@ class Project:
             raise add_example_commands(UsageError(message, where=tree.where, instead=ASK_CLUSTER))
         shared = {source for source, count in uses.items() if count > 1}
         logs = [log for name, node in nodes.items() for log in self._read_node(node, mounts[name], shared)]
-        # REST proxies, Connect and the like pass requests on.
+        # Collect the host names by which an app can reach Kafka. REST proxies, Connect and the like pass requests on.
         gateways = [
             service
             for service in services
@@ -207,6 +218,7 @@ class Project:
                 if (section, name) in self._names and tree[name].pairs:
                     self._inputs.unclear(where, "Compose merges this with its namesake in another file")
                 self._names.add((section, name))
+        # Compose prefers some default file names to others, and merges an override file without being asked.
         file = Path(document.where.file)
         is_default = file.name in _DEFAULT_FILES
         names = [*_DEFAULT_FILES[: _DEFAULT_FILES.index(file.name)]] if is_default else []
@@ -221,6 +233,7 @@ class Project:
             if match[1].strip().removeprefix("./") != file.name and (is_default or file.name in match[1]):
                 where = SourceLocation(str(dotenv), text.count("\n", 0, match.start()) + 1)
                 self._inputs.unclear(where, "COMPOSE_FILE makes Compose read other files")
+        # Values from .env are pasted into the services, where several words could add options to a command.
         if used_names := set(re.findall(r"\$\{?(\w+)", " ".join(services.words()).replace("$$", ""))):
             self._inputs.note(services.where, "each ${VARIABLE} from the shell is assumed to be a single value")
             for name, variable in env.parse_env(text, str(dotenv)).items():
@@ -294,6 +307,7 @@ class Project:
         logs = [normalise_path(path) for path in _log_directories(service, properties)]
         mounting.check_targets(inputs, [mount for mount in mounts if mount.target != unused], logs, shared)
         inputs.static.append(node)
+        # Record where and in which syntax this node's settings are written.
         syntax = Syntax.COMPOSE_MAPPING if service.get("environment").items is None else Syntax.COMPOSE_LIST
         inputs._origins.append(Origin(syntax, service.layers[0].where, env.choose_prefix(service.variables, image)))
         versions = list(_parse_tag_version(image, tag, where))
@@ -304,6 +318,7 @@ class Project:
         if image is None:
             inputs.unclear(where, "this image is not known; it is assumed to pass its KAFKA_ variables to Kafka")
         self._nodes[service.name] = service.layers[0].where
+        # Each controller is listed as id@host, so the list shows whether the files leave out some nodes.
         if voters := properties.get(env.VOTERS):
             self._voters = max(self._voters, voters.text.count("@"))
             self._is_partial |= is_placeholder(voters.text)
@@ -315,6 +330,7 @@ class Project:
                 inputs.note(key.where, "this decides how many brokers run; they are assumed to be enough")
         if image in (Image.APACHE, Image.CONFLUENT) and "kafka-native" not in (service.get("image").text or ""):
             mounts = [Mount("volume", "", _CONFLUENT_LOG, where), *mounts]  # the image's own hides any mount above it
+        # Kafka keeps its metadata in the first log directory, unless told otherwise.
         metadata = (
             [normalise_path(properties["metadata.log.dir"].text)] if "metadata.log.dir" in properties else logs[:1]
         )
@@ -415,6 +431,7 @@ def _check_keys(inputs: Inputs, service: _Service, extra_keys: str = "") -> None
 def _can_reach_log(service: _Service, mounts: Sequence[Mount], logs: Sequence[Mount]) -> bool:
     """Whether the service mounts a node's log. A mount of the whole project counts only if a command names the log."""
     hooks = [text for key in ("post_start", "pre_stop", "healthcheck") for _, text in service.texts(key)]
+    # A source made only of dots and slashes is the project's folder, or one above it.
     text = " ".join([service.command(), *hooks]) if any(set(mount.source) - {"/"} == {"."} for mount in mounts) else ""
     for top, inner, *_ in (map(re.escape, f"{log.source}/".split("/")) for log in logs if log.kind == "bind"):
         # For a log in data/a, that is data, data/a or data/*, but not data/b.
@@ -447,6 +464,7 @@ def _check_app(
     is_kafka_image = service.kafka_image()[0] is not None
     service_text = _searchable_text(service)
     uses_kafka = mentions_kafka(service_text, hosts)
+    # It counts as an admin tool if it may reach a node's files, or is an unknown image that seems to set Kafka up.
     sets_up = uses_kafka and (mentions_kafka(image) or _SETUP_NAME.search(f"{service.name} {image}"))
     is_tool = has_a_log or service.get("volumes_from") or (kind is ImageKind.UNKNOWN and sets_up)
     extra_keys = "develop devices gpus runtime stop_signal" + (" pid" if kind is ImageKind.PASSIVE else "")
@@ -459,11 +477,13 @@ def _check_app(
         env.check_application(inputs, service.variables)
     unknown = list(_unknown_commands(inputs, service, has_files=has_a_log))
     for place, command, is_probe in unknown:
+        # A health check that mentions neither Kafka nor its other hosts is taken to test only this service.
         probes_itself = is_probe and not mentions_kafka(command, set(hosts) - {service.name})
         if is_tool or not (probes_itself or applications.is_harmless_command(command, image, hosts, uses_kafka)):
             inputs.unclear(place, _COMMAND_NOTE)
     if is_tool and kind is ImageKind.UNKNOWN and not (is_kafka_image or start):
         inputs.unclear(where, "what this service runs is not known, and may change topics or settings")
+    # Without a command that is fully understood, or with a start script, the service runs code that is not read here.
     runs_own_code = not start or unknown or re.search(START_SCRIPT, start)
     # Here the variables reach a shell or Kafka's tools, where a value with several words could add options.
     if is_kafka_image or not runs_own_code:
@@ -486,7 +506,7 @@ def _check_app_inputs(
         line for line, text in service.texts("build") if MODELLED_NAME.search(text) or "dockerfile_inline" in text
     ]
     if kind is ImageKind.UNKNOWN:
-        # It may share a node's variables, and still have its own.
+        # Skip the variables of any file that also configures a node, since an app may share a node's env file.
         files = {name: (setting.where or where).file for name, setting in service.variables.items()}
         shared = {files[name] for name, setting in service.variables.items() if env.has_node_keys({name: setting})}
         variables = [setting for name, setting in service.variables.items() if files[name] not in shared]
@@ -500,28 +520,33 @@ def _check_app_inputs(
 
 
 def _unknown_commands(inputs: Inputs, service: _Service, has_files: bool) -> Iterator[tuple[SourceLocation, str, bool]]:
-    """Yield the place and text of each command that is not understood, and whether it is the health check."""
+    """Yield the place and text of each command that is not understood, and whether it is the health check.
+
+    Topics that the commands create are added to `inputs`. `has_files` says that the service can reach a node's files.
+    """
     start = [tree for tree in (service.get("entrypoint"), service.get("command")) if tree]
     hooks = [[tree["command"]] for key in ("post_start", "pre_stop") for tree in service.entries(key)]
     tests = [tree["test"] for tree in service.entries("healthcheck") if tree["test"]]
     for tree in (*start, *(hook for (hook,) in hooks), *tests):
         if sum(map(len, tree.words())) > COMMAND_LIMIT:
             raise UsageError("a command may have at most 128 KiB", where=tree.where, instead="Move it to a script")
-    lines = [
+    command_lines = [
         (trees[-1].where, [word for tree in trees for word in _split_command(tree)])
         for trees in (start, *hooks)
         if trees
     ]
+    # Only the last health check applies. It is a shell string, or a list that begins with CMD, CMD-SHELL or NONE.
     for test in tests[-1:]:
         kind, *words = ["CMD-SHELL", test.text] if test.text is not None else [*test.words()] or ["NONE"]
-        lines.append((test.where, ["sh", "-c", " ".join(words)] if kind == "CMD-SHELL" else words))
-    for where, words in lines:
+        command_lines.append((test.where, ["sh", "-c", " ".join(words)] if kind == "CMD-SHELL" else words))
+    for where, words in command_lines:
         text = " ".join(words)
-        starts = has_files and bool(re.search(START_SCRIPT, text))
-        commands = CommandReader(inputs, where, has_files, starts, any(map(service.get, ("volumes", "configs"))))
+        starts_kafka = has_files and bool(re.search(START_SCRIPT, text))
+        commands = CommandReader(inputs, where, has_files, starts_kafka, any(map(service.get, ("volumes", "configs"))))
+        # A shell without arguments has no script to read.
         is_idle = re.fullmatch(r"(?:/bin/)?(?:ba)?sh", text)
         if not (is_idle or (commands.read_script(text) if len(words) == 1 else commands.read_command(words))):
-            yield where, text, bool(tests) and words is lines[-1][1]
+            yield where, text, bool(tests) and words is command_lines[-1][1]
 
 
 def _split_command(command: Tree) -> list[str]:

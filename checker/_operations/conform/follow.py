@@ -1,12 +1,13 @@
-"""Decides whether the model has a run that passes through Kafka's observed states, in order (trace validation).
+"""Checks that the model can reproduce a recorded run of real Kafka (trace validation), for `against_model`.
 
-`against_model` calls this for each recorded run. An event of Kafka may take any number of the model's steps. They must
-leave alone the compared values that the event leaves alone, and move the others only towards their new values. All
-other variables are free.
+An observation has the values of some of the model's variables after an event in Kafka. Suppose that a fetch grows B's
+log from 1 record to 3. The model may take any number of steps to match that, but the length may only move towards 3,
+and observed values that did not change must stay. Unobserved variables are free, so several states may match.
 
-Three attempts are made, cheapest first: the observation's moves (hand-written guesses of the steps), a search over the
-likely actions in the table `ACTIONS`, and a free search over all actions. A gap in the model is reported only when a
-free search from the start of the run fails.
+`Follower.follow` goes through the observations in order. `_try_likely_steps` first tries handwritten guesses of the
+steps (moves), and then searches the actions that the table `ACTIONS` lists for the event. If that fails,
+`_search_from_earlier` backtracks, and also tries all actions (a free search). Only if a free search from the start of
+the run fails is there a gap: Kafka did something that the model cannot.
 """
 
 from __future__ import annotations
@@ -56,13 +57,14 @@ class Broken(NamedTuple):
 
 
 class _Target(NamedTuple):
-    """An observation, packed. `moving` has the mask and the new value of each cell that changes, and whether its values
-    are ordered. `fixed` masks the compared cells that do not."""
+    """An observation as bit patterns. A state matches if its bits under `mask` equal `value`."""
 
     observation: Observation
     mask: int
     value: int
+    # the mask of the observed cells that must not change on the way
     fixed: int
+    # for each changing cell: its mask, its new bits, and whether it is a number
     moving: Sequence[tuple[int, int, bool]]
 
     def matching(self, states: Iterable[_State]) -> list[_State]:
@@ -75,6 +77,7 @@ class _Target(NamedTuple):
         for mask, goal, is_ordered in self.moving:
             old = state & mask
             new = after & mask
+            # A number may approach its goal gradually. Any other value must stay, or jump straight to the goal.
             if not (old <= new <= goal or goal <= new <= old if is_ordered else new in (old, goal)):
                 return False
         return True
@@ -107,6 +110,7 @@ class _Actions:
             native = compile_native(part, self._packing, None, user_cache())
             # `EXPAND` makes the machine code callable. Keeping `native` keeps that code in memory.
             self._compiled[action] = EXPAND(native.expand), native
+        # The compiled function fills the two buffers with next states and step numbers, and returns how many.
         count = self._compiled[action][0](state.to_bytes(self._size, "little"), self._successor_buffer, self._numbers)
         if count < 0:  # step -count - 1 failed; the evaluator raises its error
             words = [
@@ -144,6 +148,7 @@ class Follower:
             self._cells.setdefault(path, (0, 0, value, False))
         self._successor_cache: dict[tuple[Event, ...] | None, dict[_State, list[_State]]] = defaultdict(dict)
         self._likely_step_cache: dict[tuple[Event, ...], dict[str, frozenset[int]]] = {}
+        # how many more states the current search may expand
         self._remaining_budget = math.inf
 
     def follow(self, observations: Iterable[Observation], most_states: int) -> Stuck | Broken | None:
@@ -151,6 +156,7 @@ class Follower:
         first, *others = observations
         self._successor_cache.clear()
         mask, value = self._pack_values(first.compared)
+        # Begin at the initial state that differs from the first observation in the fewest bits.
         start = min(self._initial, key=lambda state: ((state ^ value) & mask).bit_count())
         targets: list[_Target] = []
         start_states = [[start]]  # before each target
@@ -164,15 +170,17 @@ class Follower:
                     return Stuck(
                         target.observation, self._find_nearest_state(start_states[-1], target), is_proved=False
                     )
-                # The last ones have taken most steps, such as a fetch whose offset will count later.
+                # Prefer the matches found last. They have taken most steps, such as a fetch that will count later.
                 if not (matches := target.matching(reached)[::-1]):
                     return Stuck(target.observation, self._find_nearest_state(reached, target), is_proved=True)
                 # Prefer states that keep the spec's assumption, its conditions on how the cluster is operated.
                 matches = sorted(matches, key=self._read_broken_clause)[:_MAX_CARRIED_STATES]
+            # Some guessed steps come after the values match. Take each only if the state still matches afterwards.
             for move in target.observation.last_moves:
                 matches = [
                     next(iter(target.matching([self._apply_move(state, move, target)])), state) for state in matches
                 ]
+            # Go on only from states that keep the assumption. If none does, report the broken clause.
             start_states.append([state for state in matches if not self._read_broken_clause(state)])
             if not start_states[-1]:
                 return Broken(target.observation, list(CLAUSES)[self._read_broken_clause(matches[0]) - 1])
@@ -194,6 +202,7 @@ class Follower:
                 matches.append(state)
                 continue
             self._remaining_budget = math.inf
+            # The guessed moves may have led astray, so also search from the state before them.
             for origin in dict.fromkeys((state, start)):
                 reached = self._explore_towards([origin], target, is_free=False)
                 if (
@@ -204,6 +213,10 @@ class Follower:
         return matches
 
     def _apply_move(self, state: _State, move: Move, target: _Target) -> _State:
+        """Take the first of the move's alternative steps that is enabled and that the target allows, if any.
+
+        Each step is a pair of an action's name and its arguments.
+        """
         for step in move:
             number = self.protocol.step_numbers.get(step)
             if number is not None and number in (enabled := self._actions.enabled(step[0], state)):
@@ -226,6 +239,7 @@ class Follower:
                 for target in targets[first_index:]:
                     reached = list(self._explore_towards(matches, target, is_free=is_free))
                     matches = target.matching(reached)
+                # Stop on success, or once all actions have been tried from the very start.
                 if matches or (is_free and not first_index):
                     return reached
             lookback *= 3
@@ -280,32 +294,38 @@ class Follower:
         return self._likely_step_cache[events]
 
     def _build_targets(self, start: _State, observations: Sequence[Observation]) -> Iterator[_Target]:
-        """Only the parts that have changed are packed again."""
+        """Yield a target for each observation, by comparing it with the one before.
+
+        An observation's values come in several dicts (`parts`). To save time, only changed parts are packed again.
+        """
         initial_parts = observations[0].parts
         before: Sequence[Values] = [self._unpack_values(start, part) for part in initial_parts]
         packed = list(map(self._pack_values, before))
         mask, value = _merge_packed(packed)
         for observation in observations:
-            changing = 0
+            changing_mask = 0
             moving = []
             pairs = () if observation.parts is before else enumerate(observation.parts)
-            changes = [index for index, part in pairs if part is not before[index] and part != before[index]]
-            for index in changes:
+            changed_parts = [index for index, part in pairs if part is not before[index] and part != before[index]]
+            for index in changed_parts:
                 packed[index] = self._pack_values(observation.parts[index])
                 for path, _ in observation.parts[index].items() - before[index].items():
                     if cell := self._cells.get(path):
-                        changing |= cell[1]
+                        changing_mask |= cell[1]
+                        # A cell that was not observed before may take any value on the way.
                         if path in before[index]:
                             # As `_Target.moving` lists them: the cell's mask, its new bits, and whether it is ordered.
                             moving.append((cell[1], packed[index][1] & cell[1], cell[3]))
-            if changes:
+            if changed_parts:
                 mask, value = _merge_packed(packed)
-            yield _Target(observation, mask, value, mask & ~changing, moving)
+            yield _Target(observation, mask, value, mask & ~changing_mask, moving)
             before = observation.parts
 
     def _find_nearest_state(self, states: list[_State], target: _Target) -> Values:
-        """The state that differs in the fewest cells. One of the event's likely steps may change a value that it should
-        not, since that often explains more than its absence."""
+        """Return the state that differs from the target in the fewest cells, for the report of a failure.
+
+        One likely step may change a value that it should not, since a wrong effect often explains more than no step.
+        """
         masks = [self._cells[path][1] for path in target.observation.compared if path in self._cells]
 
         def distance(state: _State) -> int:
@@ -324,6 +344,7 @@ class Follower:
         masks = packed = 0
         for path, value in values.items():
             if cell := self._cells.get(path):
+                # A cell is (shift, mask, lowest value, is ordered), and stores its distance from the lowest value.
                 masks |= cell[1]
                 code = (value - cell[2]) << cell[0]
                 packed |= 1 << self._bits if code & ~cell[1] else code

@@ -1,8 +1,13 @@
-"""Puts one partition's diagnosis into sentences, for the terminal, HTML and JSON reports of `tidegauge disk`.
+"""Words what `tidegauge disk` has found about one partition, for its terminal, HTML and JSON reports.
 
-A `Start` says who may be elected after some stopped brokers are started. A `Leading` is the result of electing one
-broker, with the committed offsets that are `lost`. `Rules` are the settings that decide elections. If a setting is
-unknown, the diagnosis has `alternatives` for its other values.
+That command reads the disks of stopped Kafka brokers, and predicts whether restarting them loses committed records. If
+broker 2 lacks the last three records, say, `leading_text` gives "Electing 2 loses offsets 7–9." `headline` gives the
+overall verdict, and `advice` the order in which to restart.
+
+A `Diagnosis` lists `starts`: sets of brokers that could be started, each with who may then be elected. Its
+`leaders(starts)` gives a `Leading` for each such winner, with the committed offsets that are `lost`, and the offset to
+which each follower `cuts` its log. `Rules` are the settings that decide elections, including whether Kafka keeps a list
+of eligible leader replicas (ELR). If a setting is unknown, `alternatives` has the starts for its other values.
 """
 
 from __future__ import annotations
@@ -23,6 +28,7 @@ def headline(diagnosis: Diagnosis) -> str:
     if diagnosis.losing_starts:
         is_sure = all(election.loses for election in diagnosis.leaders(diagnosis.starts))
         return "COMMITTED RECORDS WILL BE LOST" if is_sure else "COMMITTED RECORDS MAY BE LOST"
+    # No start is known to lose records, so go by the severity (`weight`) of the findings.
     return {Weight.WORRY: "at risk", Weight.INCONCLUSIVE: "inconclusive", Weight.REMARK: "no risk found"}[
         diagnosis.weight
     ]
@@ -72,6 +78,7 @@ def outcomes_text(diagnosis: Diagnosis) -> str:
     outcomes: dict[frozenset[object], tuple[Rules, list[Leading]]] = {}
     if not diagnosis.rules:
         return ""
+    # Keep one set of rules for each distinct set of losses. Electing nobody counts as losing nothing.
     for rules, starts in ((diagnosis.rules, diagnosis.starts), *diagnosis.alternatives):
         leaders = diagnosis.leaders(starts)
         outcomes.setdefault(frozenset(election.lost for election in leaders) or frozenset([()]), (rules, leaders))
@@ -106,6 +113,7 @@ def leading_text(leading: Leading) -> str:
     """Say what is lost if a broker is elected."""
     if not leading.loses:
         return f"Electing {leading.leader} loses no record known to be committed."
+    # Without exact ranges, name all from the first lost offset (`keeps`) to the end of the committed records.
     return f"Electing {leading.leader} loses {ranges_text(leading.lost or [(leading.keeps, leading.committed)])}."
 
 
@@ -135,13 +143,14 @@ def loss_text(loss: Loss) -> str:
 
 def advice(diagnosis: Diagnosis, plan: Plan | None = None) -> Iterator[str]:
     """Yield this partition's part of the cluster's restart `plan`, or of a plan for it alone."""
-    # nothing is at risk
+    # Mere remarks mean that nothing is at risk.
     if diagnosis.weight is Weight.REMARK:
         return
     plan = plan or plan_for([diagnosis])
     if diagnosis.backups:
         yield f"Back up {listed([str(folder) for folder in diagnosis.backups])} first."
-    # its keys are the brokers that can be started
+    # `clean` has a key for each broker that can be started. A fenced broker is one that the controller takes to be
+    # down.
     if diagnosis.clean:
         yield "Start only the controllers, and wait until every broker is fenced."
     for step in plan.steps:

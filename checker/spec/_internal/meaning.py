@@ -1,11 +1,14 @@
-"""The sentences with which reports say exactly what a verdict of `holds` means.
+"""Words the small print of a verdict, so that all reports say the same about what `holds` covers.
 
-A verdict covers certain bounds, and may rest on assumptions, on fixes that Kafka has not released, or on a model that
-merges several real steps into one. All reports take their wording from here, so that they agree. The facts come from
-`traits_of`, which knows the particular kind of protocol.
+For example, a proof may hold only "for all sizes (3 replicas, min ISR 2)", which `scope_text` writes, and only under an
+assumption, which `assuming` states. `caveats_of` collects the qualifications that follow from the spec alone.
+`spec_warnings` has just those where the checked model is not the one that the user asked for.
 
-`SIZES` names the bounds on the log size, records and epochs, and `CLUSTER` the number of replicas and min ISR. Code
-whose `place.is_ours` belongs to tidegauge, and not to the user.
+This module does not inspect Kafka's model itself. It asks `traits_of(spec.protocol_source)`, an object that answers
+such questions for the spec's kind of protocol. Some answers need the model to be built. That happens under
+`sized_for_proofs`, which allows states too large to search, and an error there only leaves the sentence out.
+
+`SIZES` names the bounds on log size, records and epochs, and `CLUSTER` the number of replicas and min ISR.
 """
 
 from __future__ import annotations
@@ -37,11 +40,14 @@ _PRE_0_5_WARNING = (
 def caveats_of(spec: Spec) -> list[Caveat]:
     """List what qualifies any verdict about the spec. This may have to build the spec's protocol."""
     texts = {CaveatKind.ASSUMES: assumption_of(spec), CaveatKind.FIXES: fixes_text(spec)}
+    # The model may treat several of Kafka's steps as one, or have less of Kafka's behaviour than its name suggests.
     texts |= {CaveatKind.MERGES: merges_text(spec), CaveatKind.WEAKENED: weakened_text(spec)}
-    # Only a user's edited copy of the one-file model of Kafka has edits.
+    # `_edits` is set only for a user's copy of the one-file Kafka model. Such a copy may limit how many messages are in
+    # flight between each sender and receiver.
     edits = spec._edits
     with suppress(TidegaugeError), sized_for_proofs():
         texts[CaveatKind.IN_FLIGHT] = in_flight_text(edits.fault_model().per_pair()) if edits else ""
+    # `MERGES` above is one sentence on all merged steps, and `MERGED` lists them one by one.
     merge_caveats = (Caveat(CaveatKind.MERGED, steps) for steps in traits_of(spec.protocol_source).merged_steps())
     skip_caveats = (Caveat(CaveatKind.SKIPS, text, name) for name, text in skipped(spec, spec.invariants).items())
     return [
@@ -94,6 +100,7 @@ def skipped(spec: Spec, holding: Iterable[str]) -> dict[str, str]:
     traits = traits_of(spec.protocol_source)
     # Each entry of `stronger_invariants` is a pair: the cases that are skipped, and the stronger invariant's name.
     names = [name for name in holding if name in traits.stronger_invariants]
+    # The spec involves a user's code, so find out which properties are defined in tidegauge's files (`is_ours`).
     if names and (spec.code or not traits.is_shipped):
         protocol = _try_build_protocol(spec)
         builtin_names = (
@@ -136,6 +143,7 @@ def is_for_all_sizes(bounds: Collection[tuple[str, int | str]]) -> bool:
 
 
 def is_for_any_cluster(bounds: Collection[tuple[str, int | str]]) -> bool:
+    """Return whether the number of replicas or the min ISR is unlimited."""
     return any(name in CLUSTER and not isinstance(value, int) for name, value in bounds)
 
 
@@ -175,6 +183,7 @@ def _model_warnings(spec: Spec) -> Iterator[Caveat]:
         Caveat(CaveatKind.MISNAMED, text, location.portable, location)
         for location, text in traits.misnaming_warnings().items()
     )
+    # A user's own rule for crashes may ignore a bound of 0. `prints_aside` sends its prints to standard error.
     ignored_bounds = ""
     with suppress(TidegaugeError), sized_for_proofs(), prints_aside():
         ignored_bounds = listed([f"{name} = 0" for name in traits.ignored_bounds()])

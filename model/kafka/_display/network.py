@@ -1,7 +1,15 @@
 """Lists the messages that are in flight in a state of the Kafka model, so that pictures of a trace can show them.
 
-The model keeps no queue of messages, so they are inferred from its variables. For example, a leader's `proposal` stands
-for an AlterPartition request. Each `InFlight` pairs a message with a test for the step that delivers it.
+The model keeps no queue of messages, so `in_flight` infers them from its variables. For example, if leader A has the
+in-sync replicas (ISR) {A} and a `proposal` of {A, B}, an AlterPartition request to add B is on its way to the
+controller. Each `_list_…` function covers one family of messages.
+
+`state.quorum` is the controller's view, and `state.requests[epoch]` says whom it elected for an epoch. Many variables
+exist only in some configurations of the model, hence `hasattr` and `getattr`.
+
+`InFlight(message, arrives, replaces)` has two tests of the next step: whether it delivers the message, and optionally
+whether it loses the message by sending an equal one. A test gets the action's name, its arguments and the next state.
+`is_uncertain` means that the state alone does not show whether the message is under way.
 """
 
 from __future__ import annotations
@@ -19,11 +27,12 @@ from tidegauge.model.language.show import Snapshot
 
 #: The variables that are shown as messages, and not as values.
 VARIABLES: Final = "unread late_copies isr_response known_record late_fetch further_fetches stalled_fetches fetched_log"
+# The actions in which the controller grants an ISR request.
 _APPLYING: Final = ("controller_alters_isr", "controller_expands_isr", "controller_shrinks_isr_in_new_epoch")
 
 
 def in_flight(state: Snapshot, custom: Collection[str] = ()) -> Iterator[InFlight]:
-    """A user's variables, whose paths are in `custom`, stand for no message, whatever their names."""
+    """Yield all messages in flight. A user's variables, whose paths are in `custom`, are hidden first."""
     state = shipped(state, custom)
     yield from _list_late_copies(state)
     for name, replica in state.replicas.items():
@@ -35,6 +44,7 @@ def in_flight(state: Snapshot, custom: Collection[str] = ()) -> Iterator[InFligh
         yield from _list_fetch_messages(state, name)
         if name in getattr(state.quorum, "deleting", ()):
             yield _metadata(name, "replica removed", _match_step("delete_log", replica=name))
+        # The controller has raised min.insync.replicas, and the leader has yet to hear of it.
         if _is_current_leader(state, name) and getattr(replica, "min_insync", 0) < getattr(
             state.quorum, "min_insync", 0
         ):
@@ -109,19 +119,23 @@ def _list_merged_isr_messages(state: Snapshot, name: str) -> Iterator[InFlight]:
 
 
 def _list_separate_isr_messages(state: Snapshot, name: str) -> Iterator[InFlight]:
+    """Yield the ISR messages of a model in which a leader hears of a change twice: by response and by metadata log."""
     replica = state.replicas[name]
+    # Once the controller has answered, the response is in flight. Until then, the request is.
     if replica.isr_response != "pending":
         text = f"ISR {set_text(replica.proposal.isr)}" if replica.isr_response == "accepted" else "INELIGIBLE_REPLICA"
         response = Message(CONTROLLER, name, f"response: {text}", is_answer=True)
         yield InFlight(response, _match_step("leader_learns_isr", "leader_gives_up_request", leader=name))
     elif replica.proposal.isr:
         request = _request(name, change_text(replica))
+        # The state holds only one earlier copy of a request, so a further retry replaces the request in flight.
         has_copy = request in [
             late_copy.message for late_copy in _list_late_copies(state)
         ]  # the state has room for one only
         # Without a prefix, the test matches no step.
         retries = _match_step("retry_alter_partition", leader=name) if has_copy else _match_step()
         yield InFlight(request, lambda _a, _g, after: after.replicas[name].isr_response != "pending", retries)
+    # The leader knows the last change from the response, and has yet to read it in the metadata log.
     if getattr(replica, "known_record", False):
         yield _metadata(name, f"ISR {set_text(replica.isr)}", _match_step("leader_replays_", leader=name))
     # `unread` has each epoch's ISR changes that its leader has yet to apply, and only the oldest can arrive next.
@@ -136,6 +150,7 @@ def _list_separate_isr_messages(state: Snapshot, name: str) -> Iterator[InFlight
 def _list_late_copies(state: Snapshot) -> Iterator[InFlight]:
     """Yield the earlier copies of retried AlterPartition requests. A request adds one follower, or removes some."""
     quorum = state.quorum
+    # Only the affected followers are stored. One outside the ISR is to be added, and one inside it removed.
     changed_members = getattr(quorum, "late_copies", [])
     changes = [("add", [member]) for member in changed_members if member not in quorum.isr]
     for verb, names in (*changes, ("remove", [member for member in changed_members if member in quorum.isr])):
@@ -149,7 +164,9 @@ def _match_accepted_copy(names: list[str]) -> StepTest:
 
 
 def _list_fetch_messages(state: Snapshot, name: str) -> Iterator[InFlight]:
+    """Yield a replica's delayed fetch requests, those that it has stalled on as leader, and the responses to it."""
     replica = state.replicas[name]
+    # The first delayed request has no slot number, and any others do. A slot without an epoch is empty.
     slots = {None: replica.late_fetch} if hasattr(replica, "late_fetch") else {}
     for slot, fetch in (
         slots | {int(index): delayed for index, delayed in getattr(replica, "further_fetches", {}).items()}
@@ -159,10 +176,12 @@ def _list_fetch_messages(state: Snapshot, name: str) -> Iterator[InFlight]:
             yield InFlight(
                 request, _match_step("late_fetch_arrives", "further_fetch_arrives", follower=name, slot=slot)
             )
+    # The leader has validated these fetches, but not yet recorded their offsets.
     for follower, offset in getattr(replica, "stalled_fetches", {}).items():
         if offset is not None:
             request = Message(follower, name, f"stalled fetch from offset {offset}")
             yield InFlight(request, _match_step("record_stalled_fetch", follower=follower, leader=name))
+    # A response may be received piece by piece (`has_parts`).
     for leader, answer in getattr(replica, "answers", {}).items():
         if answer.fetched_from is not None:
             response = Message(leader, name, answer_text(answer), True)

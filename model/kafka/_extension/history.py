@@ -1,7 +1,15 @@
-"""Replays to users' handlers the events that led to an initial state.
+"""Tells a user's extension of the Kafka model about the events that happened before the initial state.
 
-A run may start with a leader already elected. A user's variable that a handler of the hook `elect` maintains would then
-be wrong from the start. So the handlers get these events after the hook `start`, with their guards ignored.
+An extension registers handlers, which are callbacks for named events (hooks). Suppose that its handler for `elect`
+stores the last elected broker. If a run starts with A already leading, that variable would be wrong from the start. So
+this module calls the handler as if A had just been elected.
+
+`announce_epoch_zero` does so for a start with a first leader, and `announce_history` for a state that a spec spells
+out. Both run after the handlers of `start`, and under `unguarded`, which ignores a handler's `require`.
+
+`draft_of` returns the state under construction; its argument is only for error messages. The draft's `cells` are the
+state's values as a flat list, and its `mechanisms` is a dict of the model's handlers and replaceable functions (rules).
+Code is custom if the user wrote it, and shipped otherwise. `own` is one broker's state.
 """
 
 from __future__ import annotations
@@ -22,13 +30,13 @@ from tidegauge.model.language._internal.conditional import unguarded
 from tidegauge.model.language._internal.draft import draft_of
 from tidegauge.model.language.shapes import leaves_of
 
-# The rules (replaceable functions) that run when a broker adopts an epoch, each as a bundle and its field.
+# The rules `brokers.adopted` and `positions.start_epoch` run when a broker enters an epoch.
 _ADOPTING: Final = (("brokers", "adopted"), ("positions", "start_epoch"))
 
 
 def announce_epoch_zero(state: State, leader: Replica) -> None:
     """The leader was elected and adopted epoch 0, and then the others did."""
-    # The draft is the record of the state being built, and its `mechanisms` has the model's rules and handlers.
+    # Without any user's code to hear them, the events need no replay.
     if not _is_observed(draft_of("epoch 0").mechanisms):
         return
     with unguarded(state):
@@ -42,6 +50,7 @@ def _is_observed(rules: Any) -> bool:
     """Whether a custom handler or rule would hear of epoch 0."""
     handlers = [handler for hook_handlers in rules.get("hooks", {}).values() for handler in hook_handlers]
     adoption_rules = [getattr(rules[name], part) for name, part in _ADOPTING if rules.get(name) is not None]
+    # `OF_ACTIONS` has the handlers that users attach before or after an action, and not to an event.
     return bool(rules.get(OF_ACTIONS)) or any(map(is_custom, handlers)) or not all(map(_is_shipped, adoption_rules))
 
 
@@ -53,6 +62,10 @@ def _adopt_epoch_zero(
     brokers: Brokers | None = None,
     positions: Positions | None = None,
 ) -> None:
+    """Take a broker out of epoch 0 and put it back, so that handlers see the state before and after it enters.
+
+    `run_handler` supplies the keyword arguments, which are groups of the model's rules.
+    """
     own = state.replicas[replica]
     # The union makes a copy, which outlasts the reset below.
     epoch, isr = own.leader_epoch, own.isr.union(own.isr)
@@ -62,6 +75,7 @@ def _adopt_epoch_zero(
     with ExitStack() as step:
         for action in ("become_leader",) if leads else ("become_follower", "adopt_leader", "follow"):
             step.enter_context(as_step_of(action, state, *(() if leads else (replica,)), leader, epoch))
+        # Assigning the same fields again without reading them would otherwise be refused.
         draft_of("epoch 0").allow_overwriting()
         own.leader_epoch, own.leader, own.isr = epoch, leader, isr
         # The shipped rules would only reset what a `start` handler has assigned.
@@ -85,17 +99,19 @@ def announce_history(state: State, committed: Collection[int]) -> None:
         _announce_logs(state, committed, recall)
         for replica, own in ((name, state.replicas[name]) for name in state.replicas):
             is_up = bool(own.up)
+            # Every broker has lost its memory: by a clean stop if it has the mark of one, and otherwise by a crash.
             recall("forget", own)
             recall("stop" if features.has_clean_mark and own.clean else "crash", state, replica)
             recall("restart", state, replica, when=is_up)
         for replica in state.replicas:
             recall("elect", state, replica, when=state.quorum.leader == replica)
+            # Some configurations remember the last leader of a partition that has none.
             if features.has_last_leader:
                 recall("leaderless", state, replica, when=state.quorum.last_leader == replica)
 
 
 def _announce_logs(state: State, committed: Collection[int], recall: Callable[..., None]) -> None:
-    """Who wrote a record is not known: the first replica that has it stands for its leader."""
+    """Replay the writing, copying and commit of each record. The first replica that has it stands for its leader."""
     # These two maps serve only to list all offsets and all record ids.
     for offset in state.visible:
         for record_id in state.acknowledged:
@@ -110,11 +126,14 @@ def _announce_logs(state: State, committed: Collection[int], recall: Callable[..
 
 
 def _make_event_replayer(state: State) -> Callable[..., None]:
-    """Like `announce`, for events whose outcome is given: a handler changes only the variables of custom mechanisms,
-    and causes no further event."""
+    """Return a function `recall(hook, *arguments)` that runs the user's handlers for one past event.
+
+    The spec has already fixed Kafka's own variables, so only changes to the user's variables are kept.
+    """
     draft = draft_of("a given initial state")
     rules: Any = draft.mechanisms
     hooks = {hook: list(filter(is_custom, handlers)) for hook, handlers in rules.get("hooks", {}).items()}
+    # Save the values of Kafka's own variables. `leaves_of` lists a type's scalars in the order of the cells.
     shipped_paths = (
         {leaf.path for leaf in leaves_of(Record(**rules[SHIPPED_VARIABLES]))} if any(hooks.values()) else set()
     )
@@ -124,6 +143,7 @@ def _make_event_replayer(state: State) -> Callable[..., None]:
 
     def recall(hook: str, *arguments: Any, when: Truth | bool = True) -> None:
         for handler in hooks.get(hook, ()) if when else ():
+            # Keep the handler from being reported as never run. Empty hooks keep it from causing further events.
             note_reached(hook)
             run_handler(handler, *arguments, hooks=dict.fromkeys(hooks, ()))
             # Undo whatever the handler has assigned to Kafka's own variables.

@@ -1,7 +1,13 @@
-"""Loads and validates a mechanism: a user's file that extends the Kafka model.
+"""Loads and validates a mechanism: a user's Python file that extends the Kafka model. For example:
 
-The file defines `install(model)`, which adds variables, actions and rules. It may also define `FEATURES`, a list of
-settings for specs to choose. `build.assemble` installs these files after the shipped parts of the model.
+    FEATURES = [Feature("flushing", ["never", "always"], needs=["controller=kraft"])]
+
+    def install(model):
+        model.add(flush)  # an action that the file defines
+
+The optional `FEATURES` are settings for specs to choose, each with its default first. `load_mechanisms` runs such
+files, and `choices_of` checks a spec's settings against them. `build.assemble` then calls `install`, after the built-in
+(shipped) parts of the model are in place.
 """
 
 from __future__ import annotations
@@ -25,6 +31,7 @@ from tidegauge.model.kafka.registry import SHIPPED_FEATURES
 from tidegauge.model.kafka.variant import Variant
 from tidegauge.model.user_code import defined_in, definition, line_in, parsed, run, written_in_language
 
+# How the loader treats such a file, and the words for it in error messages.
 _KIND: Final = written_in_language("mechanism", "A mechanism must define the same model on every run")
 
 
@@ -35,16 +42,20 @@ class CustomMechanism:
     path: Path
     names: Mapping[str, Any]
     features: tuple[Feature, ...]
+    # whether it uses `send_alter_partition`
     sends_requests: bool = field(default=False, kw_only=True)
 
     def install(self, model: Model) -> None:
         """Run the file's `install`. Any failure becomes a `ModelError` with the line in the file."""
+        # Tell the built-in parts that a user's code may change the state or request any ISR, so that they allow for it.
+        # `rules[SELECTED]` is the configuration that they consult.
         model.has_custom_updates = True
         model.rules[SELECTED].has_mechanisms = True
         model.rules[SELECTED].has_custom_requests |= self.sends_requests
         try:
             self.names["install"](model)
         except ModelError as error:
+            # Point at the user's line, and not at one inside tidegauge.
             if error.where is None or error.where.is_ours:
                 error.where = line_in(str(self.path), error.__traceback__)
             raise
@@ -77,7 +88,8 @@ def load_mechanisms(paths: Iterable[Path]) -> list[CustomMechanism]:
         _require_parts_added(path, names, used_names)
         line = next((node.lineno for node in mentions if node.id == "FEATURES"), 0)
         features = _register_features(names.get("FEATURES", ()), all_features, SourceLocation(str(path), line))
-        # The controller's steps depend on this, and are staged before the action that makes the call.
+        # The controller's steps are built before the user's actions run, and must already know whether those send ISR
+        # requests. So look for the function among the names that the file uses.
         sends = any(names.get(name) is send_alter_partition for name in used_names)
         loaded.append(CustomMechanism(path, names, features, sends_requests=sends))
     return loaded
@@ -92,13 +104,17 @@ def choices_of(variant: Variant, mechanisms: Iterable[CustomMechanism], settings
                 f"there is no feature {name!r}", key=name, instead=nearest(name, [*SHIPPED_FEATURES, *features])
             )
     chosen = {name: settings.get(name, feature.choices[0]) for name, feature in features.items()}
+    # A prerequisite may name one of Kafka's own settings, which `variant` holds.
     for feature in features.values():
         feature.check(asdict(variant) | chosen)
     return chosen
 
 
 def _quote_domains(tree: ast.Module, assigned: set[str]) -> None:
-    """`replica: Replica` names the model's domain, as in shipped mechanisms, unless the file defines its own."""
+    """Rewrite `replica: Replica` as `replica: "Replica"`, unless the file assigns that name itself.
+
+    These types depend on the bounds, so the model looks them up by name, as it does for built-in actions.
+    """
     domains = {"Replica", "Epoch", "Offset", "RecordId"} - assigned
     for node in ast.walk(tree):
         if isinstance(node, ast.arg) and isinstance(node.annotation, ast.Name) and node.annotation.id in domains:
@@ -143,6 +159,8 @@ def _register_features(declared: Any, all_features: dict[str, Feature], where: S
         ):
             raise ModelError(f"the name of the feature {feature.name!r} is taken", where=where, instead="Rename it")
         all_features[feature.name] = feature
+    # Every prerequisite must name an existing `feature=choice`, or several joined by " with ". `needs` has those of the
+    # whole feature, and `choice_needs` those of single choices.
     pairs = [f"{name}={choice}" for name, feature in all_features.items() for choice in feature.choices]
     for feature in declared:
         needs = chain(feature.needs, *feature.choice_needs.values())
@@ -158,6 +176,9 @@ def _register_features(declared: Any, all_features: dict[str, Feature], where: S
 
 
 def _is_feature(feature: Any) -> bool:
+    """Whether this is a `Feature` with a valid name and choices, all given as strings, that takes no custom
+    function.
+    """
     if not isinstance(feature, Feature) or feature.custom or not isinstance(feature.choice_needs, dict):
         return False
     lists = ([feature.name], feature.choices, feature.needs, *feature.choice_needs.values())

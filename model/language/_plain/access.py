@@ -1,12 +1,14 @@
-"""Gives attributes, subscripts and container methods their Python meaning on symbolic values.
+"""Makes `a.b`, `a[k]` and container methods behave as in Python when the state's values are formulas (symbolic).
 
-A model in plain Python is rewritten so that it can run once for all states. `a.b` then calls `field(a, "b")`, `a[k]`
-calls `entry(a, k)`, and assignments go through `Target`. Both branches of an `if` run, so only the state may be
-changed, and never a Python object.
+A model's code is rewritten so that it runs once for all states. Reads then call `field` or `entry`, assignments and
+`del` go through `Target`, and `+=` calls `augmented` or `update`. For example, `log[-1]` becomes `entry(log, -1)`. That
+returns a formula for the entry at `len(log) - 1`, and records by `fail_if` that the step is an error in states where
+the log is empty. In contrast, `refuse` rejects the user's code at once.
 
-Where Python would raise, as for `log[3]` on a short log, `fail_if` makes the step a model error in just those states.
-`refuse` rejects the code outright. A dict of the state is a sparse map, which stores none for an absent key. Adding 0
-to a value turns an optional number into an ordinary one.
+The state's containers are `RecordValue`, `MapValue`, `SequenceValue` and `SetValue`, each with its declared type in
+`_domain`. A map has a slot for every possible key. A dict is a sparse map, whose slot holds `none` if the key is
+absent. Only these containers may change. Both branches of an `if` run, so a change to a Python object would happen
+whatever the condition.
 """
 
 from __future__ import annotations
@@ -72,6 +74,7 @@ from tidegauge.model.language.scalars import Choice, Member, Scalarlike, Truth, 
 
 _NO_KEY: Final = "uses a key that is not there", "Test it with `in` first, or write .get(key, default)"
 _NO_INDEX: Final = "uses an index that is out of range", "Compare it with len(...) first"
+# These attributes of the underlying modelling language are refused, with advice on what to write.
 _UNSUPPORTED: Final = {
     "last": "Write items[-1]",
     "take": "Write items[:n]",
@@ -108,6 +111,7 @@ def field(owner: Any, name: str) -> Any:
 # function on each under its condition, and merges the results.
 @in_each_case
 def _read_field(owner: Any, name: str) -> Any:
+    """Return an attribute, with this module's version in place of a container's method."""
     for kind, methods in _METHODS.items():
         if isinstance(owner, kind) and name in methods:
             return Method(methods[name], owner)
@@ -140,26 +144,32 @@ def _read_entry(owner: Any, key: Any) -> Any:
             return owner[_check_key(owner, key)]
         fail_if(negated(contains(key, owner)), *_NO_KEY)
         value = owner.get(unwrap_optional(key), none)
+        # A dict of Booleans stores them as the names "False" and "True".
         if is_dict_of_flags(owner._domain):
             return value == "True"
+        # The key is present, so adding 0 turns the optional number into an ordinary one.
         return value + 0 if owner._domain.value.sort == INT else value  # type: ignore[union-attr]  # an option
     if isinstance(owner, SequenceValue):
         return owner[_resolve_index(owner, key)]
+    # Of a computed list, such as a filtered comprehension, only the first or last member can be read.
     if isinstance(owner, Items):
         if owner.kind != "list" or type(key) is not int or key not in (0, -1):
             owner._refuse()
         return first_item(reverse_items(items_of(owner)) if key else items_of(owner))
+    # Reading a `defaultdict` could insert a key, which changes a Python object.
     if hasattr(type(owner), "__missing__"):
         refuse_change()
     if is_concrete(key) or not isinstance(owner, dict | list | tuple):
         return owner[concrete(key)]
     # A Python container with a symbolic key: choose among all of its entries.
     keys = owner if isinstance(owner, dict) else range(-len(owner), len(owner))
+    # This changes no result. It records the keys' limits, for warnings about bounds that are too small.
     note_edges(key, keys)
     return first_item([Item(owner[candidate], fold_condition(equal(key, candidate))) for candidate in keys])
 
 
 def _check_key(table: MapValue, key: Any) -> Any:
+    """Return the key. It is an error in the states where the key is None or outside the map's range."""
     keys = table._domain.key
     key = unwrap_optional(key)
     fail_if(either(key < keys.low, key > keys.high) if keys.sort == INT else is_none(key), *_NO_KEY)
@@ -225,15 +235,16 @@ def _prepare_change(owner: Any) -> Any:
     """Return a container that is about to change, and refuse one that is not part of the state."""
     if not is_reference(owner):
         refuse_change()
-    # The record of the action (its draft) would refuse a second assignment without a read, which Python allows.
+    # `drafts[-1]` records the running action. It would refuse to overwrite an unread value, which Python allows.
     drafts[-1].allow_overwriting()
     return owner
 
 
-# An `Either` that arrives here is None where its test holds. Unless the rest is a scalar, each case is stored by
-# itself. `convert_for_storing` turns None into the domain's code for it, and keeps a number from passing for None.
+# `convert_for_storing` turns None into the type's code for it, and keeps a number from passing for None.
 @in_each_case
 def _store(owner: Any, is_field: bool, key: Any, value: Any) -> None:
+    """Assign to a field or an entry of the state."""
+    # The value is "None if test else x". Unless x is a scalar, store each alternative under its own condition.
     if isinstance(value, Either) and not isinstance(value.otherwise, Scalarlike | int):
         choose(
             value.test, *(partial(_store, owner, is_field, key, alternative) for alternative in (None, value.otherwise))
@@ -251,6 +262,7 @@ def _store(owner: Any, is_field: bool, key: Any, value: Any) -> None:
 
 
 def _encode_flag(value: Any) -> Any:
+    """Convert a condition to the name, "False" or "True", that a dict of Booleans stores."""
     if not isinstance(value, Truth | bool):
         refuse("this dict holds only True and False", "Write bool(...)")
     stored_false, stored_true = fixed(DICT_FLAG)
@@ -291,6 +303,7 @@ def _apply_in_place(operator_name: str, old_value: Any, operand: Any) -> Any:
 def update(target: Target, key: Any, operator_name: str, operand: Callable[[], Any]) -> None:
     """Run an augmented assignment to a field or an entry, such as `a.b += y`."""
     old_value = field(target.owner, key) if target.is_field else entry(target.owner, key)
+    # The old value has been read already, so compare the state before and after the right side runs.
     state_before = fingerprint_state()
     value = operand()
     if fingerprint_state() != state_before:
@@ -308,6 +321,7 @@ def _get(table: Any, key: Any, default: Any = None, /) -> Any:
 
 
 def _pop(table: Any, key: Any, /, *default: Any) -> Any:
+    """Run `dict.pop`: return the entry, and mark its key as absent."""
     if not (isinstance(table, MapValue) and table._domain._is_sparse):
         refuse("only a Dict or a sequence can lose an entry", "Assign None, or another value")
     value = _get(table, key, *default) if default else entry(table, key)

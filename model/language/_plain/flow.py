@@ -93,11 +93,15 @@ class Flow:
     """The control flow of one call. `names` is a closure over all locals, through which they are saved and restored."""
 
     def __init__(self, names: Any = None) -> None:
-        # Rewritten code announces each call of a rewritten function in `pending_plain_calls`.
+        # The caller has left a true entry on this stack if it is rewritten code too.
         self._has_plain_caller = bool(pending_plain_calls and pending_plain_calls.pop())
+        # These are Python's closure cells, by name. Writing one sets the local in the user's function.
         self._cells = dict(zip(names.__code__.co_freevars, names.__closure__ or (), strict=True)) if names else {}
+        # why each emptied local must not be read
         self._unbound: dict[str, _Unbound] = {}
+        # true during the trial turn of a loop of unknown length
         self._is_searching = False
+        # the iterations unrolled so far
         self._turns = 0
 
     def result(self, value: Any) -> Any:
@@ -167,6 +171,7 @@ class Flow:
         return exits
 
     def branch(self, test: Any, then: Steps, otherwise: Steps) -> Exits:
+        """Run both sides of an `if` from the same locals, each under its condition, and merge their exits."""
         before = self.end()[_NEXT].values
         then_exits = _run_step_if(test, partial(self._run_block, then))
         self._restore(before)
@@ -196,6 +201,7 @@ class Flow:
             return current_items
 
         def run_turn(at: int, key: Any = None) -> Exits:
+            """Run the body where item `at` is present. For a range of unknown length, `key` is the position in it."""
             item = reread_items()[at]
             value, is_there = (
                 substitute_variables(item[:2], {item.loops[0].variable: term_of(key)}) if item.loops else item[:2]
@@ -209,6 +215,7 @@ class Flow:
             return self._run_unbounded_loop(items[at], partial(run_turn, at), assigned)
 
         exits = self._run_block(partial(run_item, index) for index in range(len(items)))
+        # The last turn may have changed the collection too.
         reread_items()
         if "Break" in exits:  # set it aside, since a `break` in the `else` belongs to an outer loop
             exits["Left"] = exits.pop("Break")
@@ -217,8 +224,9 @@ class Flow:
     def _run_unbounded_loop(self, item: Item, run_turn: Callable[[Any], Exits], assigned: tuple[str, ...]) -> Exits:
         """Run a loop of unknown length. One turn stands for all, so it may read no local that another turn assigns.
 
-        A trial turn shows which of two forms the loop has. If it affects the state, it must not jump out, and
-        `run_turns` finds its closed form. Otherwise it is a search, and the first turn that jumps out is run again.
+        A trial turn at an unknown position shows the loop's form. An update, such as `for i in …: seen[i] = True`, must
+        not jump out, and `run_turns` makes it one formula. A search, such as `for i in …: if seen[i]: return i`, has no
+        effects, and its first turn that jumps out is run again for the result.
         """
         # The draft logs the function's assignments (`writes`) and the conditions for having no error (`checks`).
         draft = symbolic_draft()
@@ -237,16 +245,20 @@ class Flow:
         self._is_searching = True
         exits = run_any_turn(wrap(loop.variable))
         self._is_searching = was_searching
+        # The trial had an effect, so the loop is an update. Undo the trial, and apply all turns at once.
         if fingerprint_effects() != effects_before:
-            # In a loop over an unknown number of replicas, a turn may replace containers of its own replica.
+            # A turn may overwrite a whole container only if the loop is over replicas (`_is_crowd`), and the container
+            # belongs to that turn's replica.
             replica_key = loop.variable if loop.variable.domain._is_crowd else None
-            replaces = any(
+            replaces_container = any(
                 write.replaces is not t.FALSE and replica_key not in write.path for write in draft.writes[write_count:]
             )
             # `run_turns` needs an ascending range whose start, its first operand, is 0.
-            is_simple = [*exits] == [_NEXT] and not (replaces or item.is_reversed) and loop.over.args[0] is t.ZERO
+            can_summarise = (
+                [*exits] == [_NEXT] and not (replaces_container or item.is_reversed) and loop.over.args[0] is t.ZERO
+            )
             undo()
-            if not (is_simple and run_turns(draft, loop.over, run_any_turn)):
+            if not (can_summarise and run_turns(draft, loop.over, run_any_turn)):
                 refuse("the turns of this loop depend on each other", "Let each turn assign only its own entry")
             return {_NEXT: BlockExit(True, locals_before | dict.fromkeys(assigned, _CARRIED))}
         # The loop is a search. Find the first turn that jumps out.
@@ -255,6 +267,7 @@ class Flow:
         exits_early = fold_condition(has_any([exiting_turns]))
         exit_key = wrap(first_turn(exiting_turns))
         key = wrap(loop.variable)
+        # This says that the turn `key` runs to its end: no turn jumps out, or only a later one does.
         is_earlier = fold_condition(
             either(negated(exits_early), _precedes(exit_key, key) if item.is_reversed else _precedes(key, exit_key))
         )
@@ -277,13 +290,16 @@ def _precedes(key: Any, other_key: Any) -> Any:
 
 
 def _find_last_assigned(turns: Item, after: Any, before: Any) -> Any:
-    """Return a local's value after these turns, which are listed last first."""
+    """Return a local's value after a search loop: what the last turn to assign it gave it, or else `before`.
+
+    `turns` are the completed turns, last first, and `after` is the local at the end of the trial turn.
+    """
     if (assigned := _get_assignment(after)) is None:
         return after
     draft = symbolic_draft()
     is_assigned, new_value = assigned
     item = turns._replace(value=new_value, is_there=both(turns.is_there, is_assigned))
-    # The draft remembers a refusal even if it is caught, so it has to be withdrawn.
+    # The value may have no formula. The draft remembers such an error even if it is caught, so restore its record.
     refusal = draft.refusal
     try:
         return _merge_local(has_any([item]), first_of([item]), before)
@@ -293,6 +309,7 @@ def _find_last_assigned(turns: Item, after: Any, before: Any) -> Any:
 
 
 def _get_assignment(local: Any) -> tuple[Any, Any] | None:
+    """Return the condition under which a turn assigns the local, and the value, or None if that is not tracked."""
     return local.assigned if isinstance(local, _Unbound) else (True, local)
 
 
@@ -301,6 +318,8 @@ def _merge_local(test: Any, then: Any, otherwise: Any) -> Any:
     unbound = [local for local in (then, otherwise) if isinstance(local, _Unbound)]
     if then is otherwise or not unbound or isinstance(fold_condition(test), bool):
         return merge_branches(test, then, otherwise)
+    # After `if c: x = i` in a trial turn, x cannot be read, since it may come from an earlier turn. But "i, where c
+    # holds" is kept, from which `_find_last_assigned` works out x after the loop.
     then_assignment = _get_assignment(then)
     else_assignment = _get_assignment(otherwise)
     if then_assignment is None or else_assignment is None:
