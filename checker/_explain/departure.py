@@ -1,7 +1,16 @@
-"""Finds the steps at which a counterexample departs from other rules that prevent it, for `cause.py` to explain.
+"""Finds the step to blame in a counterexample, by replaying it in a version of the model that does not have the bug.
 
-The trace is replayed under known fixes, and under the spec's base (the spec that it extends). If a follower keeps a
-record in step 7 that it would drop under a fix, and the remaining steps then do no harm, step 7 is a departure.
+Suppose that a follower keeps a record in step 7 which it would drop under a known fix. If the remaining steps do no
+harm once the record is dropped, step 7 is a departure from that fix. `cause.py` calls `find_departures`, and words the
+result for the user.
+
+`_propose_other_rules` lists the versions to try, such as known fixes and the spec's base (the spec that it extends).
+`_replay_for_departures` compares the trace with one version, step by step, and `_select_departures` picks the steps to
+report.
+
+A version is an `OtherRules`: a name, and the `source` from which its model is built. Only a known fix also has a
+`rule`, the sentence that says what it does. A `CrossReplay` pairs the trace with that `other` model. The two may have
+different variables, so only those that both have (`shared`) are compared. A cell is one integer of a state.
 """
 
 from __future__ import annotations
@@ -54,9 +63,10 @@ def find_departures(trace: Trace, spec: Spec) -> list[Departure]:
     """
     fallback: list[Departure] = []
     with suppress(TidegaugeError):  # a file of custom code may have changed since
+        # Use the bounds at which the trace was found, which may not be the spec's own.
         trace_spec = spec._resized(dict(trace.bounds))
         for rules in islice(_propose_other_rules(trace, trace_spec), _MAX_RULE_SETS):
-            # `rule` is the sentence that states a known fix
+            # Once there is a fallback, skip the known fixes.
             if fallback and rules.rule:
                 continue
             with suppress(TidegaugeError):
@@ -70,6 +80,8 @@ def find_departures(trace: Trace, spec: Spec) -> list[Departure]:
                     and not replay.violates_too()
                     and (departures := _select_departures(rules, replay))
                 ):
+                    # The blame is clear if this is a known fix, if there is only one suspect step, or if the other
+                    # model has one of the suspect steps too.
                     if rules.rule or len(departures) == 1 or any(departure.step for departure in departures):
                         return departures
                     fallback = fallback or departures
@@ -77,16 +89,17 @@ def find_departures(trace: Trace, spec: Spec) -> list[Departure]:
 
 
 def _propose_other_rules(trace: Trace, spec: Spec) -> Iterator[OtherRules]:
-    """Yield rules to try. The spec's own changes are undone first, so an inherited bug is blamed only if they are
-    not.
+    """Yield the versions of the model to try.
+
+    Those that undo the spec's own changes come first, so an inherited bug is blamed only if these changes are innocent.
     """
-    # A source is a protocol that is not built yet. Its traits list the model's known fixes and other choices of rules.
+    # `traits` answers questions that depend on the kind of model, such as which fixes are known for it.
     traits = traits_of(spec.protocol_source)
     actions = {step.action for step in trace.steps}
     fixes = list(traits.known_fixes(actions))
-    merged_features = (
-        traits.merged_features()
-    )  # the base merges these steps too: that is not the difference to look for
+    # These settings make one atomic step out of several. The base gets them too, so that they are not blamed.
+    merged_features = traits.merged_features()
+    # A spec can be changed after loading, as by `--set`.
     is_changed = spec.written_source is None or spec.changed_features
     # File 0 is the spec as written, which differs only if it was changed after loading. File 1 is its base.
     for file in spec.document.files[0 if is_changed else 1 : 2]:
@@ -99,6 +112,7 @@ def _propose_other_rules(trace: Trace, spec: Spec) -> Iterator[OtherRules]:
                 fixes = [fix for fix in fixes if fix.name in inherited_fixes]
                 yield OtherRules(f"{base.name} as written" if base.name == spec.name else base.name, source)
     yield from (*fixes, *traits.other_choices())
+    # Try Kafka without the user's code.
     if plain_kafka := traits.without_code(spec.document):
         yield OtherRules("Kafka", plain_kafka)
     yield from _undo_inherited_changes(spec)
@@ -107,6 +121,8 @@ def _propose_other_rules(trace: Trace, spec: Spec) -> Iterator[OtherRules]:
 def _undo_inherited_changes(spec: Spec) -> Iterator[OtherRules]:
     """For a faulty base, yield the spec's rules without what its bases have changed since the nearest safe base."""
     changed_names: set[str] = set()
+    # Walk up the chain of extended specs, and collect the settings that each one makes. At a safe spec, which expects
+    # no violation, propose its values for those settings.
     for child, base in pairwise(map(load_spec, spec.document.files[1:])):
         if child.expect and _is_safe(child):
             return
@@ -135,6 +151,7 @@ def _select_departures(rules: OtherRules, replay: CrossReplay) -> list[Departure
     in_shared_actions = [
         departure for departure in departures if trace.steps[departure.number - 1].action in replay.other.action_named
     ]
+    # Every suspect is an action that the other model lacks. Blame it if a fix removed it, or the user added it.
     if not in_shared_actions:
         return [
             departure
@@ -171,6 +188,8 @@ def _replay_for_departures(rules: OtherRules, replay: CrossReplay) -> Iterator[D
         if step is not None and enabled(step, state):
             state = apply(replay.other, step, state)
             changed_cells = (cell for cell, value in enumerate(after) if value != trace.states[number - 1][cell])
+            # The step is innocent if both models agree on its result. It cannot be judged if it changes a variable that
+            # the other model lacks.
             if replay.states_agree(after, state) or not replay.shared.keys() >= set(changed_cells):
                 continue  # a variable that these rules lack may record the same fact in another way
             # Put the other rules' effect into the trace's state, and go on under the trace's own rules.
@@ -180,6 +199,7 @@ def _replay_for_departures(rules: OtherRules, replay: CrossReplay) -> Iterator[D
         elif not replay.is_invisible_step(trace_step, state, after):
             # The rules refuse or lack the step. A step that they lack counts only if it changes a shared variable.
             yield Departure(rules, replay, number, before, step)
+        # Copy the trace's values into the other model's state, so that each step is judged by itself.
         state = replay.as_theirs(after, state)
 
 

@@ -1,8 +1,15 @@
 """Draws a trace as a Lamport space-time diagram in SVG, for the pictures, the HTML page and the explorer.
 
-Each participant has a line down the page, and each step a row. A `Flight` is one message, with the numbers of the steps
-in which it was `sent` and `ended` (received or lost). The timeline's `turning_step` is where things went wrong, and
-`attempt` is the step at which an attempt to recover begins. Lengths are in pixels.
+Each participant has a line down the page, and each step a row. If A sends a fetch in step 2 and B receives it in step
+5, an arrow runs from A's line in row 2 to B's line in row 5. Creating a `SpaceTime` computes the positions, in pixels,
+and its `elements` then yields the SVG.
+
+The `Diagram` says what each row shows: a `Note` for a local event, or an `Event` for a message. A `Flight` is one
+message's journey, with the numbers of the steps in which it was `sent` and `ended` (received or lost). The `Timeline`
+has a frame with each step's sentence and state. Its `turning_step` is where things went wrong, and `attempt` is the
+step at which an attempt to recover begins.
+
+The diagram is used alone, beside panels that show the states, or in a compact picture.
 """
 
 from __future__ import annotations
@@ -60,8 +67,11 @@ class Spacing:
 
 
 class SpaceTime:
-    """`tops` has where each row begins, and where the last one ends. No row is lower than its entry in `heights`, and
-    `below` has space to keep free at the end of some."""
+    """A diagram that is laid out. `tops` has the y at which each row begins, and at which the last one ends.
+
+    `heights` has the height of the panel beside each row, if there are panels. `below` maps a step's number to extra
+    space under its row.
+    """
 
     def __init__(
         self,
@@ -78,6 +88,7 @@ class SpaceTime:
         self._line_height = spacing.size + 2
         self._x_by_name = {name: spacing.x(column) for column, name in enumerate(diagram.participants)}
         self.width = spacing.width(len(self._x_by_name))
+        # Play down irrelevant lost messages in a compact picture, and in a lone diagram of a trace with a known cause.
         self._unimportant_flights = (
             _find_unimportant_flights(diagram, timeline)
             if spacing.is_compact or (timeline.cause and not heights)
@@ -101,6 +112,7 @@ class SpaceTime:
                     if isinstance(entry, Note)
                     else self._place_message_event(entry, number, y)
                 )
+            # The last row gets a red box for each participant with something wrong in its log.
             if number == len(diagram.rows) - 1 and not spacing.is_compact:
                 y = max((self._place_data_loss(name, text, y + 6) for name, text in diagram.losses.items()), default=y)
             default_height = 28
@@ -168,14 +180,17 @@ class SpaceTime:
         message = flight.message
         start = self._x_by_name[message.sender]
         end = self._x_by_name[message.receiver]
+        # An unimportant message is only a stub at its sender, so its end needs no room.
         if flight in self._unimportant_flights and flight.ended == number:
             return y
+        # A message within one step is a horizontal arrow, with its text above it.
         if flight.sent == flight.ended and start != end:
             overhang = 240 if self._spacing.is_compact else -10
             lines = fitted(event.text, abs(end - start) + overhang, self._spacing.size)
             self._write_text((start + end) // 2, y, lines, _choose_arrow_colour(flight), "middle")
             self._start_ys[flight] = self._end_ys[flight] = y + self._line_height * len(lines) + 4
             return self._end_ys[flight] + min(7, self._spacing.padding)
+        # The message is sent now and stays in flight. Without a text, its arrow starts at the sender's dot.
         if flight.sent == number and flight.ended != number:
             self._start_ys[flight] = y + 8 if event.text else self._dots.get(start, y)
             return (
@@ -183,10 +198,12 @@ class SpaceTime:
                 if event.text
                 else y
             )
+        # Otherwise the message ends here. If its sending was not drawn, start the arrow in the row that sent it.
         self._start_ys.setdefault(
             flight, y if flight.sent == number else self.tops[flight.sent] + self._spacing.padding
         )
         self._end_ys[flight] = y + 8
+        # Use the message's full text if the event's text is only its ending.
         text = message.text if message.text.endswith(event.text) else event.text
         text = f"never applied: {text}" if flight.is_lost else text
         text = f"LATE, sent in step {flight.sent}: {text}" if flight.is_late else text
@@ -231,7 +248,8 @@ class SpaceTime:
         x = self._x_by_name[message.sender]
         y = self._start_ys.get(flight, self.tops[flight.sent] + self._spacing.padding)
         distance = self._x_by_name[message.receiver] - x
-        # A stub, or the page would be full of broadcasts that no step needed.
+        # An unimportant message, or one still in flight, is a short stub, or unused broadcasts would fill the page. Any
+        # other lost message ends in a cross just before its receiver, and a delivered one in an arrowhead.
         to_x = x + (40 if distance > 0 else -40)
         to_y = y + 24 * self._spacing.gap // max(LINE_GAP, abs(distance))
         if flight in self._unimportant_flights:
@@ -255,7 +273,11 @@ class SpaceTime:
 
 
 def _find_unimportant_flights(diagram: Diagram, timeline: Timeline) -> set[Flight]:
-    """Lost messages, except those that a step shows as lost or that may explain the trace: late at its key step."""
+    """Return the lost messages that can be drawn as faint stubs.
+
+    A loss matters if a step shows it: the message is lost as it is sent, or the model has an explicit network. A late
+    message also matters if it is sent or ends in the step where things went wrong.
+    """
     lost = (
         flight for flight in diagram.flights if flight.is_lost and flight.sent != flight.ended and not diagram.networks
     )

@@ -1,8 +1,18 @@
 """Runs `tidegauge gate`, the CI check that compares each spec's results with the expectations written in it.
 
-`load_all` reads the specs. `run_gate` checks them in parallel processes, reusing earlier results where nothing has
-changed, and returns a finding for each expectation. Whatever goes wrong with one spec (a broken file, a model error, a
-process that dies) becomes a finding about that spec, and hides no other.
+If a spec expects `Durability` to hold and the check finds a counterexample, the gate reports that as a finding, and
+fails. Whatever else goes wrong with one spec (a broken file, a model error, a process that dies) also becomes a finding
+about that spec, and hides no other.
+
+The command calls `load_all` and then `run_gate`. Each spec passes through three forms:
+
+    Loaded        the parsed file, from `load_all`
+    CheckResult   its verdicts and traces, from a cache or from `check_one` in a worker process
+    SpecResult    how those compare with the expectations (findings), and any warnings (notices)
+
+There are two caches. `recalled` and `keep` spare an unchanged spec its worker. Within a worker, `_load_or_check` looks
+up the built model, so that editing a comment causes no new search. `side_by_side` is the process pool, which calls
+`receive_result` in this process with a task's index and what its worker sent.
 """
 
 from __future__ import annotations
@@ -161,7 +171,8 @@ def run_gate(
     spec_results = [
         _judge_check_result(loaded, check_result) for loaded, check_result in zip(specs, check_results, strict=True)
     ]
-    # Expected counts from an earlier release are excused if they match that release's rules.
+    # A shipped spec may have gained rules since the user extended it and wrote down the expected counts. If that could
+    # explain the differences, check again on the earlier rules, and excuse what matches there.
     legacy_specs = {}
     for index, spec_result in enumerate(spec_results):
         if spec := on_earlier_rules(spec_result):
@@ -171,8 +182,9 @@ def run_gate(
         for (index, loaded), check_result in zip(legacy_specs.items(), legacy_results, strict=True):
             if check_result.result:
                 spec_results[index] = excused(spec_results[index], _judge_check_result(loaded, check_result))
-    # Code counts as used if any spec uses it. Findings about a file that was saved meanwhile are withdrawn.
+    # Drop a warning about unused code if another spec uses that code.
     results = without_used(spec_results, (spec_result.spec for spec_result in spec_results if spec_result.outcome))
+    # `unless_saved` withdraws the result of a spec whose files were edited during the run.
     return Gate(tuple(map(unless_saved, _add_proof_findings(results, options, observer, stopped))))
 
 
@@ -245,18 +257,22 @@ def _salvage_partial_result(
     spec: Spec | None, checked: CheckResult, partial: Result | None, stopped: Stopped
 ) -> CheckResult:
     """Keep the verdicts of a check that was stopped or died. The added reason keeps the spec from passing."""
+    # Only a check that sent some verdicts and then ended without an error code has anything to keep.
     if not (spec and partial and checked.failure) or checked.failure.code:
         return checked
     partial_outcome = partial.outcome
+    # If the check chose its own bounds, `_spec` is the spec at those bounds.
     checked_spec = partial_outcome._spec or spec
     names = {invariant.name for invariant in partial_outcome.invariants}
-    unchecked = InvariantOutcome("", Verdict.INCONCLUSIVE, is_about_runs=True, remark="not checked")  # they come last
+    # List the properties without a verdict as inconclusive liveness properties, since those are checked last.
+    unchecked = InvariantOutcome("", Verdict.INCONCLUSIVE, is_about_runs=True, remark="not checked")
     remaining_properties = [replace(unchecked, name=name) for name in spec.invariants if name not in names]
     explored = (
         replace(partial_outcome.explored, stopped=stopped)
         if partial_outcome.explored.was_interrupted
         else partial_outcome.explored
     )
+    # Gather the caveats that qualify the verdicts.
     findings = collect_findings(checked_spec, stopped)  # runs no solver, since the check has stopped
     outcome = replace(
         partial_outcome,
@@ -291,11 +307,13 @@ def _judge_check_result(loaded: Loaded, checked: CheckResult) -> SpecResult:
     spec_result = SpecResult(loaded.candidate.name, loaded.file, (), seconds=checked.seconds, cached=checked.cached)
     failure = checked.failure
     spec = loaded.spec
+    # A spec that did not load, or whose check raised an error, gets a single finding that says so.
     if spec is None or (failure is not None and failure.code):
         cause = failure or Failure("there is no result", ExitCode.INTERNAL_ERROR)
         kind = Kind.ERROR if cause.code else Kind.INCONCLUSIVE
         return replace(spec_result, spec=spec, findings=(faulty(cause.text, cause.place, kind),), code=cause.code)
     spec_result = replace(spec_result, spec=spec, predicates=spec.vocabulary().predicates)
+    # A check that was stopped leaves the expectations undecided.
     if checked.result is None:
         return replace(spec_result, findings=undecided(spec, failure.text if failure else Stopped.INTERRUPTED.text))
     outcome = replace(checked.result.outcome, _scenarios=loaded.scenarios)  # no cache has them
@@ -305,8 +323,10 @@ def _judge_check_result(loaded: Loaded, checked: CheckResult) -> SpecResult:
 def _compare_with_expectations(spec_result: SpecResult, spec: Spec, result: Result) -> SpecResult:
     # A cached outcome may lack the caveats about the spec, so work them out once for all reports.
     outcome = replace(result.outcome, _found=result.outcome._spec_findings(spec))
+    # `unreduced` has the state counts of the search without symmetry, if one was run.
     findings = judge(spec, outcome, result.unreduced)
     undeclared_dead_actions = tuple(name for name in outcome.never_enabled if name not in spec.never_enabled)
+    # Replay the counterexamples that were not expected, or that have an unexpected length, for the report.
     unexpected = [finding.name for finding in findings if finding.kind in (Kind.VIOLATED, Kind.LENGTH)]
     traces = {name: reread(result.traces[name], spec).trace for name in unexpected}
     return replace(
@@ -385,7 +405,8 @@ def _load_or_check(spec: Spec, options: Options) -> tuple[Result, bool]:
     # Staging translates the model's Python into a protocol. Its hash survives edits that change no behaviour.
     with options.clock(Stoppable()).phase("staging"):
         content = result_cache.content_of(spec.protocol())
-        # a comparison that the bounds never reach is not in the hash
+        # A comparison in the user's code that these bounds never make true, such as `offset > 5`, leaves no mark on the
+        # hash. So add those to the key, unless the check is for all sizes.
         if spec.code and spec.method != SIZELESS:
             content += repr(out_of_reach(spec))
     cache_key = result_cache.exact_key(spec, _describe_search_mode(spec, options), content)

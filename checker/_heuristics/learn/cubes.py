@@ -1,17 +1,20 @@
-"""Generalises counterexamples to induction (CTIs) into a lemma, by a beam search.
+"""Guesses a lemma that rules out the states on which a proof by induction has failed.
 
-`proof_search.py` needs a cube (a conjunction of atomic conditions, or atoms) that is true in many CTIs and in no state
-of the corpus of known reachable states. The cube's negation becomes a candidate lemma.
+Such a state, from which one step breaks the claim, is a counterexample to induction (CTI). Suppose that `hw[A] > 0` and
+`len(log[B]) < 1` are both true in most CTIs, but never together in the corpus, a sample of reachable states. Then "not
+both" is a good guess: B has a record whenever A has committed one. Each simple condition is an atom, and their
+conjunction is a cube. A cube covers the states in which it is true.
 
-One CTI has many accidental oddities, and the smallest cube would exclude only such an oddity. So eight CTIs are varied
-at random into two sets of 256 states. In the relaxed set the step still breaks the lemma; in the strict set the other
-lemmas hold too. A cube's price is the cost of its atoms plus a penalty for the states that it misses in both sets.
+One CTI has many accidental details, and the smallest cube would describe only those. So `proof_search.py` first has
+`vary_ctis` change eight CTIs at random, into two sets of 256 states. In the relaxed set the step still breaks the
+claim; in the strict set the other lemmas hold too. `CubeSearch` then grows cubes by a beam search until they cover no
+reachable state. A cube's price is the cost of its atoms (1000 for the simplest) plus a penalty for the CTIs that it
+misses.
 
-Truth values are bit vectors with one bit, or lane, per state. Atom `2n + 1` negates atom `2n`, so only even atoms are
-stored, and `table[atom >> 1] ^ -(atom & 1)` gives the bits of any atom.
-
-For example, if `hw[A] > 0` and `len(log[B]) < 1` are both true in most CTIs, and never together in the corpus, they
-form a cheap cube. The lemma then says that B has a record whenever A has committed one.
+A table has a row of bits for each condition, with one bit (lane) per state. Atom `2n + 1` negates atom `2n`, so only
+even atoms are stored, and `table[atom >> 1] ^ -(atom & 1)` gives the bits of any atom. `system.circuit` is the model as
+Boolean gates, and `call_kernel` runs a named loop in machine code. `charge_work` counts effort against the learner's
+budget.
 """
 
 from __future__ import annotations
@@ -44,8 +47,8 @@ CTIS_PER_GUESS: Final = 8
 _MISS_PENALTY: Final = np.outer([2000, 300], np.log2((LANES + 1) / np.arange(1, LANES + 2))).round().astype(np.int64)
 #: Cubes within this price of the best are candidates.
 _PRICE_MARGIN: Final = 1200
-#: The surcharge if the same cube at a neighbouring offset, record or epoch is reachable. Thus the many shallow samples
-#: at offset 0 stand in for the rare deep samples at offset 1.
+#: The surcharge if the same cube at a neighbouring offset, record or epoch is reachable. A cube that occurs at offset 0
+#: probably occurs at offset 1 too, in long runs that the sample lacks.
 _OVERFIT_PENALTY: Final = 1500
 _CELLS_PER_CALL: Final = 60  # The kernel tracks cells in the bits of one word.
 _GATES_PER_WORK_UNIT: Final = 10_000
@@ -72,6 +75,7 @@ def vary_ctis(system: TransitionSystem, ctis: Sequence[Array], constraints: Sequ
     evaluator = CircuitEvaluator(system.circuit, constraints)
     # A cell is one scalar variable of the state, given here as the range of the circuit's inputs that encode it.
     cells = system.rng.permutation(system.input_ranges)
+    # Pick 256 prepared random states, 64 to a word, to supply the new values.
     random_states = system.random_states.take(
         system.rng.permutation(system.random_states.shape[1])[:BLOCK_WORDS], axis=1
     )
@@ -118,11 +122,13 @@ class CubeSearch:
         strict_count, relaxed_count, frequency = np.where(
             useful_atoms & 1, [[LANES], [LANES], [_ALWAYS]] - even_atom_counts, even_atom_counts
         )
+        # A low rank is good: the atom is simple, true in many CTIs, and rarely true in reachable states.
         rank = atoms.costs[useful_atoms] // 2 + _MISS_PENALTY[0][strict_count] + _MISS_PENALTY[1][relaxed_count]
         rank += (_FREQUENCY_WEIGHT * np.log2(frequency + _FREQUENCY_SMOOTHING)).round().astype(int)
         rank += np.where(frequency > _ALMOST_ALWAYS, _ALMOST_ALWAYS_PENALTY, 0)
         rank += np.where(frequency == _ALWAYS, _ALWAYS_PENALTY, 0)
         # An atom that is true in every CTI ranks first, even if it is also true in almost every reachable state.
+        # `is_balanced` excludes atoms that are nearly constant in random states.
         essential = np.flatnonzero((strict_count == LANES) & (relaxed_count == LANES) & atoms.is_balanced[useful_atoms])
         cheapest_first = np.argsort(atoms.costs[useful_atoms[essential]], kind="stable")
         rank[essential[cheapest_first[:_MAX_ESSENTIAL_ATOMS]]] = 0
@@ -135,6 +141,7 @@ class CubeSearch:
         atoms = self._ranked_atoms[:max_atoms]
         cube_prices = dict[Cube, int]()
         best_price = 10**9
+        # Each atom's row has its truth in the strict set, the relaxed set and the corpus.
         rows = (
             np.hstack([self._truth_in_ctis[atoms >> 1], self._samples.atom_values[atoms >> 1]]) ^ -(atoms & 1)[:, None]
         )
@@ -155,6 +162,7 @@ class CubeSearch:
                     "extend", *kernel_arguments, covered, best_price + _PRICE_MARGIN - cost, out[parent]
                 )
                 prices[parent] += cost
+            # Record the cheapest extensions that are finished, since they cover no reachable state.
             for parent, column in _best_positions(prices, reachable_counts == 0, _MAX_FINISHED):
                 if prices[parent, column] > best_price + _PRICE_MARGIN + _OVERFIT_PENALTY:
                     break
@@ -165,6 +173,8 @@ class CubeSearch:
                     is_overfitted = any(map(self._samples.occurs_in_corpus, self._atoms.shifted_cubes(cube)))
                     cube_prices[cube] = price + _OVERFIT_PENALTY if is_overfitted else price
                     best_price = min(best_price, cube_prices[cube])
+            # Carry on with the unfinished cubes that can afford another atom, preferring those that are cheap and cover
+            # few reachable states.
             next_layer: dict[bytes, tuple[Cube, int, Array]] = {}
             scores = prices + (_REACHABLE_WEIGHT * np.log2(reachable_counts.clip(1))).round()
             can_grow = (reachable_counts > 0) & (prices + BASE_COST <= best_price + _PRICE_MARGIN)
@@ -174,6 +184,7 @@ class CubeSearch:
                 extension = (*cube, atoms.item(column)), cost + costs.item(column), still_covered
                 # Keep only the best of the cubes that cover the same reachable states.
                 next_layer.setdefault(still_covered[2 * BLOCK_WORDS :].tobytes(), extension)
+                # The beam is twice as wide for the first atom.
                 if len(next_layer) == (beam_width if cube else 2 * beam_width):
                     break
             layer = list(next_layer.values())

@@ -1,26 +1,24 @@
 """Finds the edited steps of a Kafka state machine that use what no real broker could know.
 
-A model has one global state, so a user can "fix" Kafka by letting a leader read a follower's log directly. Each such
-use becomes a finding, which qualifies the verdict. `pair` has the user's edited copy and the shipped original.
+A model has one global state, so a user can "fix" Kafka by giving a leader the guard `len(state.replicas[follower].log)
+> 0`. This module reports that the step reads a value that the leader cannot see, and that finding qualifies the
+verdict. `find_non_local_uses` runs five checks:
+
+    check_reads            a step depends only on what its participants can see
+    check_writes           it changes only their variables, and sends or receives their messages
+    check_broker_is_up     it does not run on a broker that is down
+    check_flooding         it does not push all older messages out of a queue
+    check_timely_fetches   a leader treats prompt and delayed fetches alike
 
 A step's participants are the broker or controller that takes it, and in a fetch the leader too. Their own cells
-(scalars of the state) are private, and all others foreign. `_LocalityChecker` has five checks. SAT decides each for all
-states, reachable or not, and what it cannot decide is reported.
+(scalars of the state) are private, and all others foreign. A slot is the cells that hold one message.
 
-Reads are checked as noninterference. Take two states that agree on the participants' variables, where the second has
-the participants' messages of the first, and perhaps more. If the step runs in the first, it must run in the second and
-do the same. A leader's guard `len(state.replicas[follower].log) > 0` fails this, since the second state may have an
-empty log there.
+`pair.copy` is the user's model, and `pair.original` the shipped one. `pair.twin(step)` is the original's step with the
+same action and arguments, if any, and a step `is_custom` if it is new or differs from that. The original takes some
+shortcuts itself: `propose` requires that the leader's view is current, which no leader knows. An edit may keep those.
 
-The original has some non-local reads itself: `propose` requires that the leader's view is current, which no leader
-knows. So that an edit can keep them, the second state also satisfies each condition of the original's step that the
-first state does.
-
-A finding also notes whether the step only does what one of the original's merged requests (an `Exchange`) does, such as
-a fetch with its response. One declaration in the spec then accepts all such findings.
-
-A step's `twin` is the original's step with the same action and arguments, if any. A slot is the cells of one message.
-`state.holds(condition)` encodes a condition for SAT, and a minus sign negates the result.
+A SAT solver decides each check for all states, reachable or not, and what it cannot decide is reported.
+`state.holds(condition)` encodes a condition for the solver, and a minus sign negates the result.
 """
 
 from __future__ import annotations
@@ -64,9 +62,9 @@ from tidegauge.model.language._internal.step_invariants import substitute_cells
 from tidegauge.model.language.evaluate import evaluate
 from tidegauge.model.language.protocol import Step
 
-#: Only a fault may use these.
+#: The counters that limit faults, such as crashes, in a run. Only a fault may use them.
 _FAULT_BUDGETS: Final = ("crashes_left", "losses_left", "recovering")
-#: `changed_assumptions.py` has the rules for changing these.
+#: The model's bookkeeping, which no broker stores. `changed_assumptions.py` has the rules for changing it.
 _HISTORY_VARIABLES: Final = ("acknowledged", "next_record", *_FAULT_BUDGETS)
 
 
@@ -93,6 +91,7 @@ def find_non_local_uses(
     with SatSolver(state) as solver:
         checker = _LocalityChecker(pair, source_diff, state, solver)
         for edited_step in steps:
+            # Check the step without the updates that drop those messages.
             updates = tuple(
                 update for update in edited_step.updates if (edited_step.number, update.cell) not in dropped_cells
             )
@@ -185,7 +184,12 @@ class _LocalityChecker:
         return [*find_exchanges(self._pair, self._owners)]
 
     def _matching_exchange(self, step: Step) -> Exchange:
-        """Return the exchange that a new step of its actor is like. If there is none, nothing is covered."""
+        """Return the original's exchange that a new action imitates, or else an empty one.
+
+        An exchange is a request and its response in one atomic step, such as a fetch, and so uses some of the partner's
+        cells. A new step imitates it if it has the same actor and requires the same of the partner (`is_connected`).
+        One declaration in the spec accepts all findings about those cells.
+        """
         if step.action not in self._pair.original.action_named:
             for exchange in self._exchanges:
                 if exchange.actor in self._pair.participants(step) and self._is_proved_if_taken(
@@ -197,7 +201,12 @@ class _LocalityChecker:
     # What it reads
 
     def check_reads(self, step: Step) -> Iterator[ChangedAssumption]:
-        """Yield a finding for each variable that the step depends on, and that its participants cannot see."""
+        """Yield a finding for each variable that the step depends on, and that its participants cannot see.
+
+        Take two states that agree on the participants' variables, where the second has their messages of the first, and
+        perhaps more. If the step runs in the first, it must run in the second and do the same. A leader's test of a
+        follower's log fails this, since that log may differ in the second state.
+        """
         private_cells = self._private_cells(step)
         original_step = self._pair.twin(step)
         peer_steps = self._peer_steps(step)
@@ -237,6 +246,7 @@ class _LocalityChecker:
         for source, claim in open_claims:
             if self._is_proved(claim, premise):
                 continue
+            # The proof failed. Name the variables that are to blame, and the lines that read them.
             for name, cells in self._find_needed_variables(
                 self._circuit.implies(premise, claim), cells_read_by_any([source]) - private_cells
             ):
@@ -299,7 +309,8 @@ class _LocalityChecker:
         }
         for peer in peer_steps:
             cells = [self._cells[number] for number in newly_sent_cells & assignments_of(peer).keys()]
-            # It sends where it would set one of these cells even if all were empty.
+            # Compute the condition under which the step sends: it would set one of these cells even if all were empty.
+            # The inner substitution applies the step, and the outer one empties the cells beforehand.
             sends = substitute_cells(
                 substitute_cells(is_any_set(cells), values), {cell.number: reset_value(cell) for cell in cells}
             )
@@ -406,6 +417,7 @@ class _LocalityChecker:
     ) -> Iterator[ChangedAssumption]:
         """Yield a finding for each cell of the leader in which a timely fetch differs from a send and its arrival."""
         description = "give the leader's {name} another value than late_fetch_arrives gives it for the same request"
+        # `once_sent` gives an expression's value after the request is sent, in terms of the state before.
         once_sent = partial(substitute_cells, values=assignments_of(send_step))
         is_served = ex.conjunction((send_step.enabled, once_sent(arrival_step.enabled)))
         for number in sorted(self._relevant):
@@ -455,6 +467,7 @@ class _LocalityChecker:
         copy = self._pair.copy
         updates = (update for step in copy.steps if step.action == "lose_power" for update in step.updates)
         reset_cells = {update.cell for update in updates if update.value is reset_value(self._cells[update.cell])}
+        # For each cell that a power loss resets, guess that its broker is up or the cell still has its reset value.
         claims = [
             ex.disjunction((self._up_cells[cell.path.names[1]].read(), ex.negate(is_any_set([cell]))))
             for cell in self._cells

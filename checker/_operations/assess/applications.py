@@ -1,8 +1,12 @@
-"""Decides whether the parts of a Compose service that is no Kafka node are harmless to the assessed settings.
+"""Decides whether an application in a Docker Compose file could undermine the Kafka settings that are being assessed.
 
 Any service can reach the brokers, and could create a topic with one replica or produce with acks=1. Its code cannot be
-inspected, but its variables, command, labels and mounts can. `compose.py` reports each part that matches no allowlist
-here as not understood. The lists are stricter for a service that `mentions_kafka`.
+inspected, but its variables, command, labels and mounts can. `compose.py` passes each to an `is_harmless_…` function,
+and reports those that fail as not understood. For example, `KAFKA_TOPIC=orders` is harmless. `KAFKA_TOPICS=orders:6:1`
+is not, since the 1 may be a replication factor.
+
+The tests are allowlists, and are stricter for a service that uses Kafka. `MODELLED_NAME` matches the names of the
+settings that matter, such as acks, replication.factor and min.insync.replicas.
 """
 
 from __future__ import annotations
@@ -47,6 +51,7 @@ _HARMLESS_VARIABLE: Final = re.compile(
     r"|PASSWORD|SECRET|TOKEN|KEY|PROTOCOL|VERSION|ENABLED?|PARTITIONS|SIZE|BYTES|MS|SECONDS|WARNING|^KAFKA)$"
 )
 _CONCERNS_TOPICS: Final = re.compile(r"(?i)topic|producer|(?<![a-z])(?:rf|isr|replicas|replication)(?![a-z])")
+# A list of host:port.
 _ADDRESSES: Final = re.compile(r"(?:[\w./:-]+:\d{4,5},?)++")
 #: Names only: no NAME=VALUE, and no single digit after a colon, which in `orders:6:1` is a replication factor.
 _NAME_LIST: Final = re.compile(r"(?:[\w./@%*^, -]|:(?!\d\b))*+")
@@ -55,7 +60,9 @@ _STRICT_COMMAND: Final = re.compile(
     r"(?:(?:--(?:concurrency|workers|threads|prefetch-multiplier)[= ]\d+|-w ?\d+|&&"
     r"|(?:--[\w.-]+=)?(?!(?:-[A-Za-z]?)?\d(?: |$))(?:[\w./@%,;-]|:(?!\d\b))++)(?:\s+|$))*+"
 )
+# Any words and numbers, but no quotes, pipes, redirections or variables.
 _LENIENT_COMMAND: Final = re.compile(r"[\w./@%,:;=&\s-]*")
+# A variable as an option's value or after a colon, as in `--port $PORT`.
 _OPTION_VALUE: Final = re.compile(r"(?:\s--[\w-]++[= ]|:)\$++(?:\w+|\{[\w:-]++\})")
 _SCRIPT: Final = re.compile(r"\.sh\b|\b(?:ba)?sh [^-]")
 _HARMLESS_LABEL: Final = re.compile(
@@ -69,6 +76,7 @@ _HARMLESS_FOLDER: Final = re.compile(
 
 
 def classify_image(image: str) -> ImageKind:
+    # Reduce `confluentinc/cp-kafka-rest:7.5@sha256:…` to `kafka-rest`.
     name = image.partition("@")[0].rpartition("/")[2].partition(":")[0]
     name = name.removeprefix("cp-").removeprefix("enterprise-")
     return next((image_kind for image_kind in ImageKind if re.fullmatch(image_kind.value, name)), ImageKind.UNKNOWN)
@@ -106,11 +114,13 @@ def is_harmless_variable(name: str, text: str) -> bool:
         or (name.endswith("_OPTS") and are_safe_jvm_options(text))
     ):
         return True
-    # A structured value that concerns topics, by its name or its text, could hide settings.
+    # A variable that is named after topics or replication may hold only names. Anything more could hide settings.
     if _CONCERNS_TOPICS.search(name.replace("PRODUCER", "")) and not _NAME_LIST.fullmatch(text):
         return False
+    # So could a structured value that speaks of topics, such as JSON, unless the variable is a known harmless one.
     if not (_HARMLESS_VARIABLE.search(name) or _NAME_LIST.fullmatch(text)) and _CONCERNS_TOPICS.search(text):
         return False
+    # Accept a single topic's name, a known harmless variable, or one whose name has nothing to do with Kafka.
     is_topic = "TOPIC" in name and re.fullmatch(r"[A-Za-z_][\w.-]*", text)
     return bool(is_topic or _HARMLESS_VARIABLE.search(name) or not ("KAFKA" in name or _CONCERNS_TOPICS.search(name)))
 
@@ -125,11 +135,13 @@ def is_harmless_command(command: str, image: str, hosts: Collection[str], uses_k
         rf"-|(?!kafka-){program_prefix}[\w-]*(?: |$)", command
     ):
         return not MODELLED_NAME.search(command)
+    # Any other command must consist of simple words.
     is_allowed = (
         _STRICT_COMMAND.fullmatch(command)
         if uses_kafka
         else _LENIENT_COMMAND.fullmatch(_OPTION_VALUE.sub(" ", command))
     )
+    # It must not name Kafka or a node either, nor run a shell script, unless that counts as the service's code.
     return bool(is_allowed) and not (
         mentions_kafka(command, hosts) or (_SCRIPT.search(command) and (uses_kafka or image))
     )
@@ -137,19 +149,32 @@ def is_harmless_command(command: str, image: str, hosts: Collection[str], uses_k
 
 def is_harmless_label(label: str) -> bool:
     """Whether the label holds no command, which a scheduler might run."""
+    # Accept the labels of well-known tools, descriptions, and any label whose value is a single word.
     is_allowed = _HARMLESS_LABEL.match(label) or re.fullmatch(r"[^=]*(?:=[\w.:@,-]*)?", label)
     return bool(is_allowed) and not (MODELLED_NAME.search(label) or _SCRIPT.search(label))
 
 
 def is_harmless_mount(mount: Mount, is_built: bool, uses_kafka: bool) -> bool:
-    """Whether the mount holds data, keys or the project's own code, and so no configuration."""
-    names = [path.rpartition("/")[2] for path in (mount.source, mount.target)]
+    """Whether the mount holds data, keys or the project's own code, and so no configuration.
+
+    `source` is the host's path or the volume, and `target` the path in the container. `is_built` says that the project
+    builds the service's image.
+    """
+    base_names = [path.rpartition("/")[2] for path in (mount.source, mount.target)]
+    # Volumes are taken to hold data. `mount.name` is set for one that has a name outside this project.
     if mount.kind in ("volume", "tmpfs") or (mount.name and not uses_kafka):
         return True
-    if any(map(_CONFIGURATION.search, names)) and not re.fullmatch("secrets|certs|ssl|tls|jaas", names[0]):
+    # Refuse what is named like configuration, unless the source is a folder of credentials.
+    if any(map(_CONFIGURATION.search, base_names)) and not re.fullmatch("secrets|certs|ssl|tls|jaas", base_names[0]):
         return False
-    if mount.target.startswith("/run/secrets/") or any(map(_KEY_OR_JAR_FILE.search, names)):
+    if mount.target.startswith("/run/secrets/") or any(map(_KEY_OR_JAR_FILE.search, base_names)):
         return True
+    # What remains must be a folder of source code, or have a harmless name such as `logs`.
     is_code = is_built or mount.source == "." or re.fullmatch(r"(?:/usr/src)?/(?:app|src|code)", mount.target)
-    is_folder = mount.kind == "bind" and names[0] and not re.search(r"\w\.\w|conf|docker$", " ".join(names[::-1]))
-    return bool((is_code and is_folder and not mentions_kafka(names[1])) or _HARMLESS_FOLDER.fullmatch(names[0]))
+    # Judge by the names alone: neither may have a file extension or `conf`, and the source must not end in `docker`.
+    is_folder = (
+        mount.kind == "bind" and base_names[0] and not re.search(r"\w\.\w|conf|docker$", " ".join(base_names[::-1]))
+    )
+    return bool(
+        (is_code and is_folder and not mentions_kafka(base_names[1])) or _HARMLESS_FOLDER.fullmatch(base_names[0])
+    )

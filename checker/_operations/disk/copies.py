@@ -1,8 +1,13 @@
 """Ranks a partition's replicas as leaders, and chooses which folders to overwrite with a copy of the best replica.
 
-`plan.py` uses the ranking to order the restart of a stopped cluster, and the copies where no order saves the records.
-`found` is the partition's `Diagnosis`. Its `judgements` are the faults found, its `spans` are ranges of records with
-the brokers that hold them, and its `leading` has the result of electing each broker.
+Suppose that a cluster is stopped, broker 1 has the committed offsets 0–9, and broker 2 has only 0–6. `stakes_of` says
+that electing broker 2 loses three records. If Kafka may elect it, `copies_for` proposes to copy broker 1's folder over
+broker 2's. `plan.py` uses the ranking to order the restart, and the copies where no order saves the records. Nothing
+here writes to a disk.
+
+The input, often called `found`, is a `Diagnosis`: all that was learned about one partition from the disks. Its
+`judgements` are the faults, such as a corrupt segment. Its `spans` are ranges of records, each with the brokers that
+hold it.
 """
 
 from __future__ import annotations
@@ -16,7 +21,8 @@ from tidegauge.checker._operations.disk.findings import Copy, Diagnosis
 from tidegauge.checker._operations.disk.partitions import Partition
 from tidegauge.checker._operations.disk.replicas import Replica
 
-#: Faults that a copy would spread. `LASTING` is damage that replication does not repair.
+#: Faults that a copy would spread: damage that replication does not repair, a log that recovery will cut short, a wrong
+#: epoch cache, an epoch ahead of the controller's, an unreadable file, and a suspected hole.
 _UNFIT_SOURCE_FAULTS: Final = (
     *kinds.LASTING,
     kinds.CUT_LOG,
@@ -38,13 +44,17 @@ class Stake(NamedTuple):
     is_older: bool = False
     # missing records above the high watermark, which may have been acknowledged
     unconfirmed: int = 0
+    # missing offsets of a compacted log, which may have been lost or merely compacted
     possible_holes: int = 0
 
 
 def stakes_of(found: Diagnosis, partition: Partition) -> dict[int, Stake]:
+    """Return, by broker, what it would cost to make that broker the leader."""
     gaps = [judgement for judgement in found.judgements if judgement.kind is kinds.POSSIBLE_HOLE]
     surviving_spans = [span for span in found.spans if span.is_committed and span.holders]
     last_epochs = {broker: replica.highest_epoch(replica.log.end - 1) for broker, replica in partition.replicas.items()}
+    # `leading` has the result of electing each broker. `parting` is where two logs diverge, if they do. With
+    # `presumably`, a log without a stored high watermark counts as wholly committed.
     return {
         election.leader: Stake(
             is_superseded(partition, election.leader, presumably=True),
@@ -70,18 +80,22 @@ def copies_for(found: Diagnosis) -> list[Copy]:
     Every replica must have been seen, and none is replaced that has a committed record which the source lacks.
     """
     partition = found.partition
+    # Propose nothing if the logs or the election settings (`rules`) are unknown, or if a replica is offline.
     if partition is None or found.rules is None or found.offline:
         return []
     replicas = partition.replicas
     stakes = stakes_of(found, partition)
+    # A source needs a log without those faults, and with at least one epoch, so it cannot be empty.
     sound_brokers = [
         broker for broker in replicas.keys() - brokers_with(found, *_UNFIT_SOURCE_FAULTS) if replicas[broker].log.epochs
     ]
+    # The latest entry of the metadata's history lists the assigned replicas. All of them must have been read.
     if not sound_brokers or len(replicas) < len(found.history[-1].registration.replicas):
         return []
     source = min(sound_brokers, key=lambda broker: (stakes[broker], broker))
     # A start says who leads once some brokers are up. `alternatives` has those for other values of unknown settings.
     starts = [*found.starts, *(start for _, other_starts in found.alternatives for start in other_starts)]
+    # If information is missing, do not trust these predictions, and assume that any replica can be elected.
     is_predicted = all(judgement.kind is not kinds.NOT_JUDGED for judgement in found.judgements)
     electable = [election.leader for election in found.leaders(starts)] if is_predicted else replicas
     targets = {broker for broker in electable if stakes[broker] > stakes[source]} | brokers_with(found, *kinds.LASTING)
@@ -93,6 +107,7 @@ def copies_for(found: Diagnosis) -> list[Copy]:
 
 
 def describe_copy(name: str, source: Replica, target: Replica) -> Copy:
+    """Describe one copy. If the source ends in a partly written batch, note the file and the size to cut it to."""
     tail = source.log.tail
     torn_segment = (tail.file.name, tail.position) if tail else None
     return Copy(name, source.broker, source.folder, target.broker, target.folder, target.is_absent, torn_segment)
@@ -100,11 +115,15 @@ def describe_copy(name: str, source: Replica, target: Replica) -> Copy:
 
 def with_moves_finished(diagnosis: Diagnosis) -> tuple[Diagnosis, list[Copy]]:
     """Return the diagnosis once moves between a broker's disks are finished, and all copies that the repair needs.
-    A move's destination, the future log, gets the same content as the current log will have.
+
+    A broker that stopped during such a move starts with the half-filled destination in place of its log. So the
+    destination must be overwritten too.
     """
-    # `_finished` is set only if an unfinished move would lose records.
+    # `_finished` has the copies that complete the moves, and the diagnosis after them. It is set only if an unfinished
+    # move would lose records.
     move_copies, after_moves = diagnosis._finished or ((), diagnosis)
     copies = {copy.to_broker: copy for copy in copies_for(after_moves)}
+    # If a broker's log is itself replaced, fill its move's destination from the same source.
     return after_moves, [
         *copies.values(),
         *(replace(copies.get(move.to_broker, move), target=move.target) for move in move_copies),
@@ -112,8 +131,11 @@ def with_moves_finished(diagnosis: Diagnosis) -> tuple[Diagnosis, list[Copy]]:
 
 
 def _can_replace(diagnosis: Diagnosis, partition: Partition, source: int, target: int) -> bool:
-    """Whether the copy is safe. The target keeps its checkpoints, so Kafka would delete what is below its log start
-    offset. A stray folder of the same name would be in the way.
+    """Whether it is safe to overwrite the target's folder with the source's.
+
+    The target must have no committed record that the source lacks. Its log start offset survives the copy, and Kafka
+    deletes what is below it, so that must not exceed what was deleted on purpose (`starts`) or the source's end. And
+    the target must have no stray (unused) folder of this partition, which would be in the way.
     """
     start = partition.replicas[target].log_start or 0
     return (

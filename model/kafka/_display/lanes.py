@@ -1,7 +1,11 @@
 """Lays out a state of the Kafka model as lanes, the rows of a picture: one for the controller and one for each replica.
 
-A replica's lane shows its log as cells coloured by leader epoch, with short badges and labelled facts beside it. Which
-variables a state has depends on the variant of Kafka, hence the uses of `getattr` and `hasattr`.
+The lane of a leader A might show the record m0 as a cell in the colour of its epoch, a mark at the high watermark, the
+badges "leader" and "epoch 0", and the fact "fetch offsets: B at 1". Variables without a drawing of their own are listed
+as further facts.
+
+A `Snapshot` is the state as plain Python values, in which `quorum` is the controller's view of the partition. Which
+variables it has depends on the variant of Kafka, hence the uses of `getattr` and `hasattr`.
 """
 
 from __future__ import annotations
@@ -45,6 +49,7 @@ def _draw_controller(state: Snapshot, extra_facts: Collection[Fact]) -> Lane:
     return Lane("controller", badges=_list_leader_badges(quorum), facts=(*facts, *extra_facts))
 
 
+# The controller's optional sets of replicas: each label with the name of its variable.
 _SETS = {
     "eligible": "eligible",
     "shutting down": "shutting_down",
@@ -140,6 +145,7 @@ def _format_fetch_offsets(state: Snapshot, replica: Snapshot) -> Iterator[str]:
 
 def _is_cache_implied_by_log(replica: Snapshot, name: str) -> bool:
     """The cache has where each epoch of the log starts, and perhaps a leader's own epoch at the log end."""
+    # Going backwards leaves each epoch with its first offset.
     starts = {str(record.epoch): offset for offset, record in reversed(list(enumerate(replica.log)))}
     leader_entry = {str(replica.leader_epoch): len(replica.log)} if replica.leader == name else {}
     return {epoch: start for epoch, start in replica.epoch_cache.items() if start is not None} in (
@@ -166,8 +172,10 @@ _HISTORY = """
 def _list_extra_facts(record: Snapshot, drawn: str, custom: Collection[str], prefix: str = "") -> list[Fact]:
     """Return a fact for each variable of `record` that is not drawn in another way.
 
-    A user's variable is shown even if another variant has a variable of that name that is hidden or drawn elsewhere.
+    `drawn` has the names to skip, separated by spaces. `prefix` is the record's path as `custom` spells it, such as
+    `quorum.`. A user's variable is shown even if its name is one that would be skipped.
     """
+    # Also skip the proofs' bookkeeping, messages in flight, and a replica's min ISR, which `_facts` handles.
     elsewhere = f"{_HISTORY} {network.VARIABLES} {'min_insync' if prefix == 'replicas.' else ''}".split()
     if getattr(record, "checkpointed", None) == 0:  # idle until the first checkpoint
         elsewhere.append("checkpointed")

@@ -1,13 +1,18 @@
-"""Brokers crash and log directories fail; what reaches the disk before that.
+"""Models how brokers crash and log directories fail, and what survives on disk.
 
-A broker that is down does nothing. It has forgotten its leader epoch, its leader and the ISR; its log, its epoch cache
-and its high watermark checkpoint are what the crash left.
+Suppose that broker A has three records and has flushed one. `crash` kills only the process, and all three stay.
+`lose_power` keeps one, two or three (`kept`), and the checker tries each. `fail_directory` keeps none. All end in
+`_crash`: the broker is down, forgets its leader epoch, its leader and the ISR, and takes its high watermark from its
+checkpoint.
 
-`state.quorum` is the controller's view of the partition. A variable `own` is the state of one replica. `features` has
-the spec's choice of Kafka's behaviours. `hook` runs the handlers that extensions have attached to an event.
+An `@action` is one atomic step, which is possible only where its `require`s hold. `own` is one replica's state, and
+`state.quorum` is the controller's view of the partition. `state.crashes_left` and `state.losses_left` bound the crashes
+in a run, and those that lose records. The ELR (eligible leader replicas) has replicas that have left the ISR but may
+still be elected.
 
-The parameter `kept` is the length of the log that survives. `state.crashes_left` and `state.losses_left` bound the
-crashes, and those that lose records. A user's action can trigger a function marked `@event` by that name.
+One source serves many versions of Kafka. `features` has the spec's settings, and `rules` the functions that they
+select, as from `CHECKPOINTS` and `RECOVERY` below. A function marked `@event` does the bookkeeping for an event, which
+a user's own action can trigger too. It ends with `hook`, which runs the handlers that extensions have attached.
 
 Source: KAFKA-10432 (recovery), KAFKA-10533 (flushing), KIP-101; UnifiedLog.append, LogLoader.recoverLog,
 ReplicaManager.checkpointHighWatermarks, Partition.createLog (4.3.1, read).
@@ -55,8 +60,10 @@ def lose_power(state: State, replica: Replica, kept: Offset) -> None:
 def count_power_loss(state: State, replica: Replica, kept: Offset) -> None:
     if features.limits_losses and features.crash == "power":
         count_loss(state, kept < state.replicas[replica].log.length)
+    # `recovered` is the length of the log that survived a process crash in the page cache, which is now gone.
     if features.counts_recovered:
         reset(state.replicas[replica], "recovered")
+    # Where old records can be deleted, the surviving log must not end below its start offset.
     if features.has_retention:
         keep_log_start(state, replica, kept)
     hook("power_loss", state, replica, kept)
@@ -77,7 +84,8 @@ def crash(state: State, replica: Replica) -> None:
     rules.recovery(state, replica)
     _crash(state, replica)
     if features.counts_recovered:
-        # Recovery does not flush the page cache, so with flush.messages=1 an unflushed record counts until the next.
+        # Recovery does not flush the page cache. So even with flush.messages=1, these records count as flushed although
+        # a power loss could still take them.
         state.replicas[replica].recovered = state.replicas[replica].log.length
 
 
@@ -100,13 +108,14 @@ def limit_unclean_stops(state: State, replica: Replica) -> None:
         require(state.recovering.size < limit)
     if features.has_retention:
         recover_log_start(state, replica)
-    # A spec may instead assume careful operation, a list of clauses of which the first is a similar limit.
+    # A spec may instead assume that operators follow a list of rules (clauses), of which the first is a similar limit.
     assumption.count_unclean_stop(state, replica)
     hook("crash", state, replica)
 
 
 def recover_log_start(state: State, replica: Replica) -> None:
     own = state.replicas[replica]
+    # The log start must not exceed the log end, and the epoch cache must not reach below the log start.
     lower_log_start(own)
     own.epoch_cache = trimmed(own.epoch_cache, own.log_start)
 
@@ -130,6 +139,7 @@ def forget_view(own: ReplicaState) -> None:
 
 @event("forget")
 def forget_progress(own: ReplicaState) -> None:
+    # Drop what the broker tracked as a leader, and then any fetch responses that it awaited as a follower.
     forget_leadership(own)
     if features.fetch_answers == "may-be-late":
         forget_answers(own)
@@ -240,6 +250,7 @@ def fail_directory(state: State, replica: Replica) -> None:
     truncate_log(own, 0)
     reset(own, "epoch_cache")
     _crash(state, replica)
+    # Remember the failure for the actions below: `drop_directory`, and those in which the controller learns of it.
     if features.failed_directory == "dropped":
         own.failed_directory = True
     if features.offline_replicas == "unfenced":
@@ -258,6 +269,7 @@ def drop_directory(state: State, replica: Replica) -> None:
         own.clean = True
     if features.has_shutdowns:
         state.quorum.shutting_down.remove(replica)
+    # This step breaks one of the rules that a spec may assume operators to follow.
     assumption.break_clause(state, "dropped-directory")
 
 
@@ -295,6 +307,7 @@ def remove_offline_leader(state: State, replica: Replica, successor: Successor) 
 
 
 def _report(state: State, replica: Replica) -> None:
+    # The controller hears that an ISR member's directory has failed, and removes it from the ISR.
     quorum = state.quorum
     require(quorum.lost_directories.has(replica), ~state.replicas[replica].up, quorum.isr.has(replica))
     store_isr(state, quorum.isr.without(replica))
@@ -314,6 +327,7 @@ def repeat_election(state: State) -> None:
     """One heartbeat of a leader both begins its shutdown and reports its directory. Each makes the same change."""
     quorum = state.quorum
     require(quorum.lost_directories.any(lambda replica: ~state.replicas[replica].up))
+    # The second change begins another leader epoch, with the same leader and ISR.
     enter_epoch(state, quorum.leader, quorum.isr)
 
 
@@ -321,7 +335,8 @@ def repeat_election(state: State) -> None:
 def keep_offline_leader(state: State, replica: Replica) -> None:
     """The last ISR member of a partition that went offline without ELR sends a heartbeat after ELR is enabled. That
     elects it and reports its failed directory, in two changes that do not see each other: it leads an empty ISR."""
-    # Only a run that has switched ELR off gets here, and that has already broken the assumption of careful operation.
+    # If the spec tracks the rules for operators, require that one is broken. Only a run that has switched ELR off gets
+    # here, and that breaks a rule.
     assumption.is_already_broken(state)
     require(state.quorum.leader == replica, state.quorum.isr.is_just(replica), ~state.quorum.elr_off)
     _report(state, replica)

@@ -1,5 +1,14 @@
-"""The types of rules. A rule is a function, or a bundle of functions, that mechanisms can wrap and override. Custom
-actions request one as a keyword-only parameter."""
+"""The signatures of the replaceable decisions in the Kafka model, which are called rules.
+
+Versions of Kafka differ in small decisions, so an action calls a rule instead of deciding itself. For example, before a
+leader advances its high watermark, it asks `rules.commitment.waits_for(state, leader)` which replicas must have the
+record. A user's extension (a mechanism) can wrap or override a rule, and a custom action requests one as a keyword-only
+parameter.
+
+A rule is one function, or a dataclass that bundles related functions. A function that returns `Truth`, a condition on
+the state, answers a question. One that returns None updates the state. `Replica` is a broker's name, `ReplicaState` has
+that broker's variables, and `SetValue` is a set of replicas.
+"""
 
 from __future__ import annotations
 
@@ -25,7 +34,7 @@ Checkpoint: TypeAlias = Callable[[State, Replica], Number | int]
 
 #: What becomes of a late request to delete a replica that is assigned again.
 LateDeletion: TypeAlias = Callable[[State, Replica], None]
-#: A replica asks its new leader where to cut.
+#: Whether a replica asks its new leader where to truncate its log.
 Asks: TypeAlias = Callable[[ReplicaState, Replica], Truth | bool]
 
 
@@ -40,9 +49,16 @@ def nothing(*_: Any) -> None:
 
 @dataclass(frozen=True, slots=True)
 class Brokers:
-    """`works`: the broker is up. `electable`: it may become leader. `accepts`: it takes a control request of that
-    epoch. `registered` is called when it has come back, `adopted` when it has taken a leader epoch,
-    `led` that it has done so as the leader. `noted`: what a follower keeps of the ISR."""
+    """The rules for a broker's life cycle.
+
+    works        whether the broker is up
+    electable    whether it may become leader
+    accepts      whether it accepts a request of that epoch from the controller
+    registered   called when it has come back
+    adopted      called when it has taken on a leader epoch
+    led          called when it has done so as the leader
+    noted        what a follower remembers of the ISR that it is told
+    """
 
     works: Callable[[State, Replica], Truth | bool]
     electable: Callable[[State, Replica], Truth | bool]
@@ -55,9 +71,14 @@ class Brokers:
 
 @dataclass(frozen=True, slots=True)
 class Membership:
-    """`store` makes a set the controller's ISR. `last_stays`: the ISR is never emptied by the loss of its leader.
-    `admits`: an ISR that a leader asks for has only members that may be in it. `stands`: its request may still be
-    applied. `hears`: the controller has to do with a leader's requests at all."""
+    """The rules by which the controller changes the ISR.
+
+    store        makes a set the controller's ISR
+    last_stays   whether a lost leader stays in the ISR if it is the last member
+    admits       whether all members of a requested ISR may be in it
+    stands       whether a leader's request may still be applied
+    hears        whether the controller considers that leader's requests at all
+    """
 
     store: Callable[[State, SetValue], None]
     last_stays: bool
@@ -68,7 +89,10 @@ class Membership:
 
 @dataclass(frozen=True, slots=True)
 class Succession:
-    """`follows`: the replica may lead now that nobody else does. `is_first`: among those who may, it is the one."""
+    """The rules for electing a leader when the partition has none.
+
+    `follows` says whether a replica is a candidate, and `is_first` whether it is the candidate to choose.
+    """
 
     follows: Callable[[State, Replica], Truth | bool]
     is_first: Callable[[State, Replica], Truth | bool]
@@ -76,7 +100,11 @@ class Succession:
 
 @dataclass(frozen=True, slots=True)
 class Commitment:
-    """`allowed`: the high watermark may move at all. `waits_for`: the replicas that must hold a record first."""
+    """The rules for advancing a leader's high watermark.
+
+    `allowed` says whether it may move at all, given min.insync.replicas. `waits_for` returns the replicas that must
+    hold a record first.
+    """
 
     allowed: Callable[[State, Replica, int], Truth | bool]
     waits_for: Callable[[State, Replica], SetValue]
@@ -117,4 +145,5 @@ class Producer:
 BUNDLES: Final = (Brokers, Membership, Succession, Commitment, Positions, EpochCache, Producer)
 
 
+# For versions of the model in which a leader keeps no record of its followers' offsets.
 OBSERVED: Final = Positions(start_epoch=nothing, fetched=nothing)

@@ -1,11 +1,20 @@
-"""Turns the draft of an action into a `Step`, and checks by interval analysis that the step is well defined.
+"""Turns the notes from one symbolic run of an action into a `Step`: a guard, and the updates of the state.
 
-`staging` runs an action on a `Draft`, which collects the guard and a new expression for each cell (one scalar of the
-state, also called a leaf). It then calls `step_of`. For n in 0..3, the guard `n < 3` proves that `n + 1` stays in
-range. An update without such a proof is checked whenever the step is taken.
+    require(state.n < 3)
+    state.n = state.n + 1
+
+For n in 0..3, this gives the guard `n < 3` and one update. The guard narrows n to 0..2, so the update is marked as
+`proved` to stay in range. Without the guard, a search would check its range whenever the step is taken.
 
 That range check is the only way in which a search notices a model error. So any other error that occurs in some states
-only (a `Clash`) is signalled by giving a cell a value outside its domain in those states.
+only (a `Clash`), such as popping from an empty list, is signalled by assigning an out-of-range value in those states.
+
+The notes are a `Draft`. A cell is one scalar of the state, and its `Leaf` has its name and range. `draft.cells` has
+each cell's new value as an expression, and `draft.assigned` the line that assigned it. `Known` maps expressions to
+their lowest and highest values. `facts` derives such ranges from conditions, and `span` uses them to bound another
+expression.
+
+`staging` calls `step_of` after each run. `check_reliances` and `want_no_gap` reject code that may use an invalid key.
 """
 
 from __future__ import annotations
@@ -30,14 +39,17 @@ from tidegauge.model.language.shapes import leaves_of
 
 
 def step_of(record: Record, draft: Draft, name: str, arguments: tuple[int, ...]) -> Step:
+    """Build the step of the action `name` with these arguments. `record` is the type of the whole state."""
     known_ranges = facts(condition.expr for condition in draft.guard)
     check_reliances(draft, known_ranges)
     leaves = leaves_of(record)
     errors = _group_by_signalling_cell(possible_errors(draft, leaves, known_ranges), leaves)
+    # A cell needs an update if it gets a new value, or if it must signal an error.
     changed_cells = sorted(
         {*errors, *(index for index in draft.assigned if not _is_unchanged(draft.cells[index], index))}
     )
-    # If a `require` follows a possible error, the guard is weakened below, and `trusted` drops its ranges.
+    # If a `require` follows a possible error, the step can run although that condition is false (see below). The
+    # guard's ranges then prove nothing, and `trusted` returns none.
     known_ranges = draft._faults.trusted(known_ranges)
     updates = tuple(
         _make_signalling_update(draft, cell, leaves[cell], errors[cell])
@@ -45,13 +57,15 @@ def step_of(record: Record, draft: Draft, name: str, arguments: tuple[int, ...])
         else _make_update(draft, cell, leaves[cell], known_ranges)
         for cell in changed_cells
     )
-    # A `require` must not disable the step in a state where an error has already occurred.
+    # A `require` must not hide an earlier error by disabling the step. So each condition becomes "an error has occurred
+    # before this line, or the condition holds".
     guard = tuple(
         conjunct
         if has_failed is ex.FALSE
         else replace(conjunct, expr=ex.disjunction((has_failed, conjunct.expr)), formula=None)
         for conjunct, has_failed in zip(draft.guard, draft._failed_before, strict=True)
     )
+    # These are the conditions of the step's branches, which the coverage report counts.
     choices = tuple(dict.fromkeys(draft.choices))
     # The step's number is 0 until `staging` numbers all steps.
     return Step(0, name, arguments, guard, updates, choices=choices, _overwritten=tuple(draft._overwritten))
@@ -59,7 +73,8 @@ def step_of(record: Record, draft: Draft, name: str, arguments: tuple[int, ...])
 
 def possible_errors(draft: Draft, leaves: tuple[Leaf, ...], known: Known) -> list[tuple[int, Clash]]:
     """List the errors that interval analysis does not rule out, each with the number of its cell."""
-    # `_faults` tracks the draft's errors. `of` leaves out those that the cell's own range check is sure to catch.
+    # First come the errors that belong to no cell, and then those of each assigned cell. `_faults.of` leaves out an
+    # error that the cell's own range check is sure to catch.
     errors = [(NO_CELL, clash) for clash in draft.clashes.get(NO_CELL, ()) if draft._faults.is_possible(clash, known)]
     for cell in draft.assigned:
         errors += [(cell, clash) for clash in draft._faults.of(cell, draft.cells[cell], leaves[cell].domain, known)]
@@ -106,6 +121,7 @@ def _make_update(draft: Draft, cell: int, leaf: Leaf, known_ranges: Known) -> Up
     location = draft.assigned[cell]
     if leaf.domain.covers(value.low, value.high):
         return Update(cell, value, location, proved=True)
+    # Try again with the ranges that the guard implies. Refuse the value if they put it wholly outside the domain.
     low, high = span(value, known_ranges)
     if low <= high and (high < leaf.domain.low or leaf.domain.high < low):
         value_text = shown_outside(leaf.domain, low) if low == high else f"{low}..{high}"
@@ -114,8 +130,12 @@ def _make_update(draft: Draft, cell: int, leaf: Leaf, known_ranges: Known) -> Up
 
 
 def check_reliances(draft: Draft, known: Known) -> None:
-    """Refuse ambiguous references (see `aliases`), and values that must be in range but may not be, such as keys."""
-    # After `nodes[n] = where(c, fresh, me)`, a read of `me` could mean the old or the new value.
+    """Raise `ModelError` for an ambiguous reference, or for a `Reliance` that is not proved.
+
+    A reliance is a value that must be in range, such as the key in `state.m[key] = 1`.
+    """
+    # Suppose that `me = nodes[n]`. After `nodes[n] = where(c, fresh, me)`, a read of `me` could mean the old or the new
+    # value. `_followed` has such reads.
     for use in draft._followed:
         use.want_unambiguous()
     for reliance in draft.reliances:
@@ -138,12 +158,18 @@ def _require_in_range(reliance: Reliance, known_ranges: Known) -> None:
 
 
 def want_no_gap(draft: Draft, values: Iterable[Expr], known: Known) -> None:
-    """Raise `ModelError` if a value may depend on a gap, the unknown that stands for a read of a missing entry."""
+    """Raise `ModelError` if one of the values may depend on reading a map with an invalid key.
+
+    If `leader` may be none, the expression for `logs[leader]` has a placeholder for that case, called a gap. The gap is
+    harmless if the read counts only under a condition such as `leader != none`.
+    """
 
     def is_ruled_out(gap_number: int, local_ranges: Known) -> bool:
         # Gaps are numbered from 1. A read finds its entry if its key (`value`) is in the map's domain (`is_met`).
         read = draft.reads[gap_number - 1]
-        if read.value.is_constant:  # such as the none of a computed set, which `s.has(x)` rules out in every case
+        # No condition can narrow a constant key, but the read may be unreachable. That is so if it lies under an `or`
+        # that must be true (its lowest value is 1) and yet cannot hold.
+        if read.value.is_constant:
             true_disjunctions = (
                 condition for condition, (low, _) in local_ranges.items() if condition.op is ex.Op.OR and low == 1
             )

@@ -1,12 +1,15 @@
-"""Dispatches every call that a model in plain Python makes while it runs on symbolic values.
+"""Decides what happens when a model that is written in plain Python calls a function.
 
-`rewriting` turns `f(x)` into `call(f, x)`. The model runs once for all states, through both branches of every `if`, so
-an arbitrary function could have a side effect or misread a symbolic argument. Only three kinds may run everywhere:
-other rewritten functions, tidegauge's own functions, and listed built-ins. For example, `len(log)` goes to a
-replacement that returns a symbolic number, and `my_list.append(x)` is refused. A user's other functions may run only
-outside any branch that depends on the state.
+A model is turned into formulas by running it once on symbolic values, which stand for all states. For that, its source
+is rewritten to run both branches of an `if`, and each `f(x)` becomes `call(f, x)`. An arbitrary function could misread
+a symbolic argument, or have a side effect in a branch that is not taken. So `len(log)` goes to a replacement that
+returns a symbolic number, and `append` on an ordinary Python list is refused with an error.
 
-An `Either` is one of two Python objects, depending on the state. `Items` is a collection whose members depend on it.
+`call` passes functions that are written in Python to `_call_python`, and classes and built-ins to `_call_built_in`.
+
+Rewritten code has two special kinds of value. An `Either` is one of two Python objects, as from `f if state.up else g`.
+`Items` is a collection whose members depend on the state. The modelling language's own functions are not rewritten and
+know neither, so `call_language` and `export_value` convert their arguments.
 """
 
 from __future__ import annotations
@@ -57,7 +60,8 @@ _ADVICE_BY_BUILT_IN: Final = {
     "getattr": "Write the field's name after a dot. Give a helper the field itself, as in helper(state.net.vote)",
 }
 
-#: Holds the rewritten function that is about to be called. It tells that function not to convert its result.
+#: Tells the rewritten function that is about to run that its caller is rewritten too, so that its result needs no
+#: `export_value`.
 pending_plain_calls: list[object] = []
 _is_tidegauge_file = cache(lambda file: SourceLocation(file, 0).is_ours)
 
@@ -81,14 +85,16 @@ def call(function: Any, /, *args: Any, **kwargs: Any) -> Any:
 
 
 def _call_python(function: Any, args: tuple[Any, ...], kwargs: dict[str, Any]) -> Any:
+    """Call a rewritten function as it is, and one of tidegauge's with converted arguments. Refuse most others."""
     if is_rewritten(function):
         pending_plain_calls.append(function)
         try:
             result = function(*args, **kwargs)
-            # start it, so that `yield` is refused
+            # A generator's body runs only on demand. Start it, so that its `yield` is refused now.
             return next(result) if isgeneratorfunction(function) else result
         finally:
             pending_plain_calls.clear()
+    # `require` adds to the action's guard. `truth` is the symbolic version of `bool`.
     if function is require and not kwargs:
         for condition in [*map(truth, args)]:
             require_condition(condition)
@@ -96,8 +102,9 @@ def _call_python(function: Any, args: tuple[Any, ...], kwargs: dict[str, Any]) -
     # `record(...)` and `_replace` only hold their arguments, so these need no conversion.
     if function is vars(record)["__wrapped__"] or function.__code__ is Item._replace.__code__:  # of any named tuple
         return function(*args, **kwargs)
-    # A function of a user's file that is not plain, such as a wrapped rule, may run only outside any symbolic branch,
-    # where its side effects happen in every state. The loader marks a user's file with `__syntax__`.
+    # A user's function that is not rewritten cannot make its side effects conditional. So it may run only if the
+    # conditions of the enclosing `if`s (the path condition) are always true. The loader puts `__syntax__` into the
+    # globals of each user's file.
     is_safe_user_function = "__syntax__" in function.__globals__ and fold_condition(current_path_condition()) is True
     if not (_is_tidegauge_file(function.__code__.co_filename) or is_safe_user_function):
         refuse(f"{function.__name__} is not plain Python", f"Define it in a file that imports from {PLAIN}")
@@ -107,51 +114,61 @@ def _call_python(function: Any, args: tuple[Any, ...], kwargs: dict[str, Any]) -
     return call_language(function, *args, **kwargs)
 
 
-# A `KindValue` is one kind of message, such as `state.net.vote`, whose keywords are converted by their fields' domains.
-# The methods of containers (`StrictMethods`) get the language's `none` in place of None.
 def call_language(function: Any, /, *args: Any, **kwargs: Any) -> Any:
     """Call a function that has not been rewritten, with its arguments converted to the language's own values."""
     owner = getattr(function, "__self__", None)
+    # A `KindValue` is one kind of message, as in `state.net.vote.send(term=1)`. Convert each keyword to the declared
+    # type of the message's field.
     if isinstance(owner, KindValue):
         kwargs = {
             name: convert_for_storing(argument, owner._kind.record.fields.get(name), is_part=True)
             for name, argument in kwargs.items()
         }
+    # The methods of the state's containers (`StrictMethods`) need the language's `none` in place of None.
     convert = to_language_value if isinstance(owner, StrictMethods) else export_value
 
+    # For an `Either` argument, the decorator calls `run` with each alternative, and merges the results.
     @in_each_case
     def run(*values: Any) -> Any:
-        if isinstance(owner, KindValue) and args and isinstance(split_none(values[0])[1], dict):  # send(Vote(…))
+        # A whole message, as in `send(Vote(…))`, arrives as a dict of fields. `split_none(x)[1]` is the value of x
+        # where it is not None.
+        if isinstance(owner, KindValue) and args and isinstance(split_none(values[0])[1], dict):
             values = (convert_for_storing(values[0], owner._kind.record), *values[1:])
         converted = [*map(convert, values)]
+        # Overwriting an assignment that nobody has read normally counts as a mistake. Tell the record of the running
+        # action, `drafts[-1]`, that the callee may do so.
         drafts[-1].allow_overwriting()
         return function(*converted[: len(args)], **dict(zip(kwargs, converted[len(args) :], strict=True)))
 
     return run(*args, *kwargs.values())
 
 
-# `BUILT_IN` has the replacements. Classes that only hold their arguments, such as `VALUE_CLASSES`, run unchanged.
-# `concrete` refuses a value that depends on the state, and `fixed` a collection whose length does.
 def _call_built_in(function: Any, args: tuple[Any, ...], kwargs: dict[str, Any]) -> Any:
     owner = getattr(function, "__self__", None)
     module = function.__module__ or ""
+    # Use the symbolic replacement, if there is one. A `key` function must pass through `call` too.
     if function in BUILT_IN:
         if kwargs.get("key") is not None:
             kwargs["key"] = partial(call, kwargs["key"])
         return BUILT_IN[function](*args, **kwargs)
+    # Classes that only hold their arguments are safe with symbolic ones.
     is_named_tuple = hasattr(function, "_fields") and issubclass(function, tuple)
     if function in VALUE_CLASSES or is_named_tuple or is_struct(function):
         return function(*args, **kwargs)
     if module.startswith("tidegauge."):
         return call_language(function, *args, **kwargs)
     if function in _COMBINATORIC_FUNCTIONS:
+        # `fixed` refuses a collection whose length depends on the state. One tuple beyond the limit is enough to show
+        # that there are too many.
         tuples = function(*(argument if type(argument) is int else fixed(argument) for argument in args), **kwargs)
         return Items("iterator", start_iteration([*itertools.islice(tuples, MAX_ITEMS + 1)]))
+    # A change to a Python container would happen whichever branch is taken.
     if isinstance(owner, list | dict | set) and function.__name__ not in ("copy", "count", "index"):
         refuse_change()
     if module != "math" and function not in _CONSTANT_ONLY_BUILT_INS:
         instead = _ADVICE_BY_BUILT_IN.get(function.__name__, "Write a list comprehension, or loop over range(len(...))")
         refuse(f"{function.__name__} cannot be called here", instead)
+    # What remains works only on constants. `concrete` refuses an argument that depends on the state.
     return function(*(concrete(args, SEE_VALUES) if function is str else concrete(args)), **concrete(kwargs))
 
 

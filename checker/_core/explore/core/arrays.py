@@ -1,19 +1,26 @@
 """The memory layouts that a search's Python code shares with its kernels, the inner loops that run as machine code.
 
-Python allocates arrays and groups them in the named tuples below. `addresses` replaces each array by its address, and a
-kernel in `kernels/` receives that tuple. A tuple's `registers` are a small array of counters that last from one call to
-the next, and the constants below index them.
+A kernel cannot use Python objects. So Python allocates arrays, groups them in the named tuples below, and passes
+`addresses(the_tuple)` to a kernel in `kernels/`. A tuple's `registers` are a small array of counters that last from one
+call to the next, and the constants below index them.
 
-    Rows, Table, Batch, Counters    breadth-first search, with one row for each stored state
-    Outbox, Bucket, Round, Pieces   the same on several threads, with the visited set divided by hash into shards
-    Links, Choice, Ways             the edges of the state graph, in compressed sparse rows, for liveness
-    Walks, Track                    random walks
+In a breadth-first search, each state is packed into a few 64-bit words and stored as one of the `Rows`. The kernel
+expands the row at `registers[CURSOR]`, which means computing its successors. It collects them in a `Batch`, looks them
+up in the hash `Table`, and appends the new ones as rows. If the table gets too full, the kernel returns `CROWDED`, and
+Python enlarges the table and calls it again.
 
-On several threads, each round cuts some of the frontier into pieces. A piece is expanded into an outbox, its successors
-are inserted into their shards, and the new states are arranged in order as the next frontier.
+On several threads, the visited states are divided by hash into shards, each with its own table. A `Round` cuts some of
+the unexpanded states (the frontier) into `Pieces`, and each piece passes through three tasks:
+
+    expand    put its successors into an `Outbox`, which has a `Bucket` for each shard
+    insert    look up a bucket in its shard's table, and write back which states are new
+    arrange   append the new states to the next frontier, in order
+
+`Links`, `Choice` and `Ways` hold the edges of the state graph, for liveness checks. `Walks` and `Track` are for random
+walks.
 
 A state meets a predicate if it violates an invariant or reaches a sought condition. A faulty step assigns a value
-outside its domain. A number in brackets is the size of an array's items in bits, which is otherwise 64.
+outside its variable's range. A number in brackets is the size of an array's items in bits, which is otherwise 64.
 """
 
 from __future__ import annotations
@@ -78,11 +85,15 @@ class Functions(NamedTuple):
     The length of a tuple is part of its type: each width gets kernels of its own, with the loops over words unrolled.
     """
 
+    # Computes a state's successors.
     expand: int
+    # These return a bit mask of the predicates that one state meets, or that any of eight states meets.
     violated: int
     violated_by_any: int
+    # Maps states that differ only by symmetry, such as by swapping two replicas, to the same state.
     canonical: int
     width: tuple[int, ...]
+    # The same as `canonical`, for many states in place.
     canonical_many: int = 0
 
 

@@ -1,11 +1,16 @@
-"""Runs checks at fixed bounds on behalf of a check for all sizes.
+"""Runs checks at fixed bounds on behalf of a check for all sizes, such as for logs of any length.
 
-A counterexample at any bounds refutes an invariant for all sizes, and a proof for all sizes starts from a proof at
-small bounds. So `plans/` calls these functions with a nested plan (a list of searches and proofs), and often with a
-spec at the bounds to try. Most create a subcheck and run the plan on it. They differ in how much of its evidence the
-parent check adopts.
+If a record can be lost with logs of two records, the invariant is false for all sizes. And a proof for all sizes starts
+from a proof at small bounds. So the tables in `plans/` call these functions with a plan (a list of searches and
+proofs), and often with a spec at the bounds to try.
 
-A machine is a user's edited copy of a shipped state machine, and its base bounds are the bounds in its spec.
+Most take the same three steps. `check.new_subcheck(spec)` builds the model at those bounds. `run_plan` collects
+evidence in that subcheck, such as counterexamples and proofs. `check.adopt_evidence` hands the evidence to the parent
+check, and raises any resource limit or model error that ended the subcheck.
+
+The last four functions are for a machine, a user's edited copy of the one-file model of Kafka. Its `base_check` is the
+subcheck at the bounds in its own spec, the base bounds. `BOUNDS_ERRORS` are suppressed where the checker has chosen the
+bounds, since the model may not work at those.
 """
 
 from __future__ import annotations
@@ -33,11 +38,13 @@ def run_subcheck(check: AllSizesCheck, spec: Spec, plan: Plan) -> Iterator[Evide
 
 def search_fewest_replicas(check: AllSizesCheck, spec: Spec, plan: Plan, method: str = SEARCH) -> Iterator[Evidence]:
     """Run the plan with the fewest replicas, which is far cheaper. Only traces that replay with all replicas count."""
+    # These traces are never shown, so `for_search_only` leaves out the parts of the model that only reports need.
     subcheck = check.new_subcheck(for_search_only(with_fewest_replicas(spec)), method, reductions=False).run_plan(plan)
     if traces := list(filter(None, map(subcheck.trace_to, subcheck.violated_invariants))):
         full_check = check.new_subcheck(spec)
+        # Keep the search's remarks for the report.
         full_check.notes = subcheck.notes
-        # `carry_over` returns None if the replay fails. `QUICK` says that a shorter trace may exist.
+        # Replay each trace with all replicas, and drop it if that fails. `QUICK` says that a shorter trace may exist.
         for trace in filter(None, map(Replayer(full_check.protocol).carry_over, traces)):
             full_check.add_evidence(full_check.confirm_trace(trace, QUICK))
         yield from check.adopt_evidence(full_check)
@@ -56,7 +63,11 @@ def sample_fewest_replicas(check: AllSizesCheck, spec: Spec, plan: Plan) -> Iter
 def check_small_bounds(
     check: AllSizesCheck, default_max_states: int, plan: Plan, tests_vacuity: bool = True
 ) -> Iterator[Evidence]:
-    """Run the plan at the bounds with which a proof for all sizes begins."""
+    """Run the plan at the bounds with which a proof for all sizes begins.
+
+    With `tests_vacuity`, also test that the invariants do not hold merely because no run reaches the cases that they
+    are about.
+    """
     max_states = check.options.max_states or default_max_states
     # `AUTO` lets a proof replace the search. The parent check also recognises this subcheck by that method.
     subcheck = check.new_subcheck(
@@ -72,10 +83,11 @@ def check_small_bounds(
 
 def check_base_bounds(check: MachineCheck, plan: Plan) -> Iterator[Evidence]:
     """Run the plan at the machine's base bounds, with its random walks at generous bounds, and adopt the evidence."""
-    # The plan's rows share this one `Walks` object. A counterexample of the walks is at other bounds than the base
-    # check's, and so is adopted separately.
+    # `compute_once` returns the one `Walks` object that all parts of the plan share. Tell it the bounds at which to
+    # walk.
     check.base_check.compute_once(Walks).specs = check.generate_walk_specs()
     check.base_check.run_plan(plan)
+    # A counterexample of the walks is at other bounds than the base check's, and so is adopted separately.
     yield from adopt_violation(check)
     yield from check.adopt_evidence(check.base_check)
 
@@ -84,11 +96,13 @@ def prove_at_fallback_bounds(check: MachineCheck, spec: Spec, plan: Plan) -> Ite
     """Try a proof at the bounds of this spec, for lack of a proof for all sizes. The verdict then states those
     bounds.
     """
+    # These are the base bounds, so their check can serve as the fallback.
     if spec.all_bounds() == check.spec.all_bounds():
         check.fallback_check = check.base_check
         return
     with suppress(*BOUNDS_ERRORS):
-        # Only induction counts here, and any of the bounds may be blamed for a comparison that is never true.
+        # Only a proof by induction counts here. If a comparison such as `offset > 5` in the user's code can never be
+        # true, `limiting_bounds=None` lets the report blame any of the bounds.
         check.fallback_check = replace(check.new_subcheck(spec), needs_proof=True, limiting_bounds=None)
         # The notes let the plan reuse the lemmas that were guessed at the base bounds.
         check.fallback_check.earlier_notes = check.base_check.notes
@@ -98,6 +112,7 @@ def prove_at_fallback_bounds(check: MachineCheck, spec: Spec, plan: Plan) -> Ite
 def actions_missing_at_base(check: MachineCheck) -> set[str]:
     """Return the actions that should run, but were not seen to at the base bounds."""
     coverage = check.base_check.compute_once(ActionCoverage)
+    # `never_enabled` lists the actions that the spec itself expects never to run.
     return {*coverage.dead, *coverage.uncovered} - {*check.spec.never_enabled}
 
 

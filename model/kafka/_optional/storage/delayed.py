@@ -1,11 +1,15 @@
-"""Delayed fetch responses with batches. A response keeps the whole batch that the leader read, and the follower judges
-it by its own log when it arrives.
+"""Models fetch responses that carry a batch of two records and arrive some steps after they were sent.
 
-`features` has the spec's choice of Kafka's behaviours.
+A leader always sends a whole batch. Suppose that its batch is at offsets 4 and 5. A follower that fetched from 4
+appends both records (`receive_batch`). A follower that fetched from 5 gets a batch that overlaps its log. It either
+discards its log and starts again with that batch (`restart_at_received_batch`), or drops the response (`reject_batch`).
 
-A follower's `answers[leader]` is the response in flight. Its `record` is at the fetch offset, and `other_record` is the
-other half of that batch, if any. `single` has the actions for one record, which the actions here run as parts of their
-steps (`_is_part`). `batch_restart` says whether a follower may restart its log, and exists only with retention.
+A follower's `answers[leader]` is the response in flight. Its `record` is the id of the record at the fetch offset, and
+`other_record` is the other half of that batch, or none. `require` states when a step can be taken.
+
+The model fills in keyword-only parameters by name. `single` has the ordinary actions for one record, which the actions
+here reuse. `batch_restart` says whether a follower may restart its log, and exists only if old records can be deleted
+(retention). `epoch_cache` and `advance_start` update the epoch cache and the log start offset.
 
 Source (4.3.1, read): Partition.readRecords and appendRecordsToFollowerOrFutureReplica;
 ReplicaFetcherThread.processPartitionData; AbstractFetcherThread.processFetchRequest.
@@ -37,7 +41,8 @@ from tidegauge.model.language.scalars import as_truth
 def send_whole_batch(state: State, follower: Replica, leader: Replica) -> None:
     """The leader reads the batch that has the fetch offset, even if that begins below it."""
     broker, log = state.replicas[follower], state.replicas[leader].log
-    # An offset `is_inside_batch` if it holds a second half. The fetch may ask for either half.
+    # Try each offset `second` at which the leader may hold the second half of a batch. If the follower's log ends at
+    # either half, the response gets the other half too. `first` picks the case whose condition is true.
     cases = (
         ((broker.log.length == asked) & is_inside_batch(state, leader, second), log[other].id)
         for second in log.offsets[1:]
@@ -47,15 +52,18 @@ def send_whole_batch(state: State, follower: Replica, leader: Replica) -> None:
 
 
 def send_no_batch(state: State, follower: Replica, leader: Replica) -> None:
+    # A response that reports diverging logs has no records.
     state.replicas[follower].answers[leader].other_record = none
 
 
 def receives_one(state: State, follower: Replica, leader: Replica, *, _is_part: bool = False) -> None:
+    # The action for one record must not split a batch, unless a batch's action runs it as its first half (`_is_part`).
     require(_is_part or state.replicas[follower].answers[leader].other_record == none)
 
 
 def _overlaps(state: State, answer: Answer) -> Truth:
     """The batch in the response begins below the fetch offset."""
+    # Each record is marked as alone, or as the first or second half of a batch.
     halves = state.batched_records
     return any_of((answer.record == record_id) & (halves[record_id] == SECOND) for record_id in halves)
 
@@ -65,6 +73,7 @@ def receive_batch(state: State, follower: Replica, leader: Replica, *, single: S
     """The follower appends the batch of two records in the response."""
     broker, answer = state.replicas[follower], state.replicas[follower].answers[leader]
     require(follower != leader, answer.other_record != none, ~_overlaps(state, answer))
+    # The ordinary action receives the first record, and `rest` is the response that remains after that.
     second = Entry(broker.log.length + 1, record(id=answer.other_record, epoch=answer.epoch), answer.epoch)
     rest = Response(answer.high_watermark, [second])
     fetch_both_halves(state, follower, leader, single, lambda: rest)
@@ -83,6 +92,7 @@ def restart_at_received_batch(
 ) -> None:
     """KAFKA-6975: the batch in the response spans the follower's log end, and it restarts its log with that batch."""
     broker, answer = state.replicas[follower], state.replicas[follower].answers[leader]
+    # The batch's second half belongs at the follower's log end, and so `other_record` is its first half.
     second, records = (
         broker.log.length,
         [record(id=record_id, epoch=answer.epoch) for record_id in (answer.other_record, answer.record)],
@@ -107,6 +117,7 @@ def reject_batch(state: State, follower: Replica, leader: Replica, *, batch_rest
     """The batch in the response begins below the follower's log end, so nothing of the response is applied. Kafka's
     follower then stops fetching until the next leader epoch; the model's may fetch again."""
     answer = state.replicas[follower].answers[leader]
+    # A response is awaited if the follower still follows this leader, and its log still ends at the fetch offset.
     require(follower != leader, is_awaited(state, follower, leader), _overlaps(state, answer))
     require(batch_restart is None or ~as_truth(batch_restart(state, follower)))
     forget_answer(answer)
@@ -122,16 +133,19 @@ def batch_in_flight(state: State) -> Truth:
 
 
 def install(model: Model) -> None:
+    # Extend the model only if the spec chooses both delayed responses and batches.
     features = model.features
     if features.fetch_answers != "may-be-late":
         return
     if features.batches != "one-record":
+        # These functions run within the step of the named action, after or before its own code.
         model.after("send_fetch", send_whole_batch)
         model.after("send_diverging_fetch", send_no_batch)
         model.before("receive_record", receives_one)
         receiving = [receive_batch, reject_batch]
         if features.retention != "none":
             receiving.append(restart_at_received_batch)
-        # `late` lets a search skip these steps in an old leader epoch, since they could have been taken earlier.
+        # `late` only speeds up searches. They may skip these steps while the follower's leader epoch is out of date,
+        # since the steps could have been taken earlier in the run.
         model.add(*receiving, late(*receiving)(follows_old_epoch.function), batch_in_flight)
         model.optional.add("reject_batch")
