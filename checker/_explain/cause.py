@@ -1,10 +1,16 @@
 """Finds the step to blame for a counterexample. Reports and pictures call `cause_of`, which changes no verdict.
 
-Three explanations are tried in order. If the user has edited a copy of a shipped protocol, the cause is an edit that
-the trace needs. Otherwise it is the step at which the trace departs from other rules that prevent it, such as a known
-fix. Failing that, it is the step at which the lemmas (the auxiliary invariants of the safety proof) stop holding. A
-lemma may be false for a while without harm, as while a response is in flight, so the cause is the earliest step that
-breaks a lemma for the rest of the trace.
+A record may be lost in step 9 because a follower truncated too far in step 5. The report should then say "Cause: step 5
+…", with the values involved. Three explanations are tried in order.
+
+`_blame_edits` applies if the user has edited a copy of a shipped protocol. It names an edit that the trace needs.
+
+`_blame_departure` uses a replay of the trace under other rules that prevent it, such as a known fix. A `Departure` is
+the step `number` at which the two differ. It has the other rules' version of that `step` (None if they have none),
+their states `before` and `after` it (the latter None if they refuse it), and any later step that is then `blocked`.
+
+`_blame_broken_lemmas` uses the helper invariants (lemmas) of the safety proof. A lemma may be false for a while without
+harm, as while a response is in flight, so it blames the earliest step that breaks one for the rest of the trace.
 """
 
 from __future__ import annotations
@@ -124,6 +130,8 @@ def cause_of(trace: Trace) -> Cause | None:
         stuck_sentences = tuple(f"Stuck at {requirement}" for requirement in trace.reason().missing)
         # the edit may have led to a state in which a guard of Kafka's blocks recovery
         if edit_cause := _blame_edits(trace):
+            # Add the "Stuck at" sentences only if the trace's own explanation names neither a user's line that blocks
+            # recovery nor a step whose effect the user has changed.
             names_obstacle = trace._obstacle.place or trace._obstacle.changed
             return (
                 edit_cause
@@ -167,6 +175,7 @@ def _with_user_line(cause: Cause, trace: Trace, departure: Departure | None) -> 
     """
     spec = trace._spec
     number = departure.number if departure else cause.step
+    # This applies to the built-in model with files of the user's (`spec.code`), if no known fix explains the trace.
     if spec and spec.code and traits_of(spec.protocol_source).is_shipped and not (departure and departure.rules.rule):
         step = trace.steps[number - 1]
         before, after = trace.states[number - 1 : number + 1]
@@ -178,10 +187,12 @@ def _with_user_line(cause: Cause, trace: Trace, departure: Departure | None) -> 
             else None
         )
         other_subject = f"with {departure.rules.name}, it" if departure and departure.rules.source.code else ""
+        # This is the state that the other rules would have left. Without other rules, compare with the previous state.
         correct_state = departure.replay.as_own(departure.after or departure.before, after) if departure else before
         for line, text in CallRecorder(trace.protocol, step, before, spec.code).blame_lines(
             after, correct_state, other_calls, other_subject
         ):
+            # A sentence on what the user's function returns takes the place of the sentence on the failing guard.
             other_sentences = (
                 old_sentence
                 for old_sentence in cause.sentences
@@ -200,6 +211,7 @@ def _blame_edits(trace: Trace) -> Cause | None:
         return None
     main_edit = edits[0]
     texts = [text for edit in edits for text in edit.texts]
+    # An entry has no texts of its own if its edit is already quoted for another step.
     if not all(edit.texts for edit in edits):
         texts.append("The other marked steps run edits that are quoted above.")
     subject = f"the edit at {listed(main_edit.places)}"
@@ -227,7 +239,8 @@ def _blame_departure(trace: Trace, departure: Departure, *, is_sure: bool) -> Ca
     other_protocol = departure.replay.other
     number = departure.number
     trace_state = trace.states[departure.number]
-    # In each change, `before` is the value in the trace, and `after` is the value under the other rules.
+    # `as_own` copies the other rules' values into the trace's state, so that the two can be compared. In each change,
+    # `before` is the value in the trace, and `after` is the value under the other rules.
     changes = differences(
         trace.protocol, trace_state, departure.replay.as_own(departure.after or departure.before, trace_state)
     )
@@ -255,6 +268,7 @@ def _blame_departure(trace: Trace, departure: Departure, *, is_sure: bool) -> Ca
             else f"{unmet_requirement(other_protocol, departure.step, departure.before)}."
         )
         return Cause(number, fault or f"skips a check that {rules.name} makes", (rules.rule or explanation,), ())
+    # Both sets of rules allow the step, but with different effects. Describe only what differs.
     instead = instead or _drop_shared_sentences(
         sentence(other_protocol, departure.step, departure.before, departure.after), trace.sentences()[number - 1]
     )
@@ -317,10 +331,12 @@ def _blame_broken_lemmas(trace: Trace) -> Cause | None:
     step = min(false_since.values(), default=len(trace.steps))
     if step == len(trace.steps):
         return None
+    # No step is at fault if the trace was already broken when it began.
     if any(_is_initial_state_to_blame(trace, lemma) for lemma, row in zip(lemmas, truths, strict=True) if not any(row)):
         return None
     # Lemmas are declared from the most basic on, so the first that this step breaks is the nearest to the bug.
     most_basic = next(number for number, row in enumerate(truths) if row[step - 1] and not row[step])
+    # That lemma may become true again, so also name the first that stays false from this step on.
     lemma_numbers = sorted({most_basic, next(number for number, since in false_since.items() if since == step)})
     broken_lemmas, cells = zip(
         *(_describe_broken_lemma(lemmas[number], trace.states[step]) for number in lemma_numbers), strict=True

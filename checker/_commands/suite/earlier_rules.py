@@ -1,8 +1,12 @@
-"""Keeps users' specs from release 0.2.0 passing the gate (the CI check of specs against their expectations).
+"""Keeps an upgrade from release 0.2.0 from failing a user's CI check (`tidegauge gate`) over outdated numbers.
 
-Some shipped specs have since gained Kafka's messages. That changes the state counts and the idle (never enabled)
-actions of a spec that extends them. If nothing else differs, `gate.py` checks the spec again on the earlier rules. If
-the expectations match there, the differences become notices, which do not fail the gate.
+Suppose that a user's spec extends a shipped spec, and expects 1,000 states. The shipped spec has since gained delayed
+messages, so the check now finds 5,000 states, with the same verdicts. `gate.py` then gets the spec as it was in 0.2.0
+from `on_earlier_rules`, and checks that too. If it has 1,000 states, `excused` turns the failure into a notice that
+asks for an update. The spec's list of actions that never run (`never_enabled`) is treated in the same way.
+
+A `SpecResult` has a finding for each expectation of the spec. Its `surprises` are the findings that were not as
+expected, and its `notices` are remarks that do not fail the check.
 """
 
 from __future__ import annotations
@@ -16,6 +20,7 @@ from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec._internal.keys import FEATURES, VARIANT
 from tidegauge.checker.spec.shipped import shipped_name
 
+# A count differs, an action unexpectedly never runs, or an action that is listed as never enabled does run.
 _EXCUSABLE_KINDS: Final = (Kind.COUNTS, Kind.IDLE, Kind.NOT_IDLE)
 #: How the names begin of the specs of 0.2.0 whose rules have changed.
 _CHANGED_SPEC_PREFIXES: Final = ("releases/", "kraft/controlled-shutdown", "exercised/controlled-shutdown")
@@ -30,16 +35,20 @@ def on_earlier_rules(judged: SpecResult) -> Spec | None:
     if spec is None or judged.outcome is None or not differences or not set(judged.surprises) <= set(differences):
         return None
     document = spec.document
+    # This is the very same object if the spec's rules have not changed since 0.2.0.
     earlier_spec = spec._before_messages()
+    # Collect the TOML keys that can have switched the new behaviour on: the variant, and the newer features.
     later_features = traits_of(spec.protocol_source).later_features
     keys = [(VARIANT,), *((FEATURES, name) for name in document.data.get(FEATURES, ()) if name in later_features)]
+    # Find the first shipped spec among the files from which this spec is merged.
     base = next(filter(None, map(shipped_name, document.files)), "")
     # Only shipped specs have a `section`, and their expectations are kept up to date.
     if earlier_spec is spec or spec.section or not base.startswith(_CHANGED_SPEC_PREFIXES):
         return None
-    # A user who has chosen the variant or one of the later features has not merely inherited the change.
+    # All those keys must come from shipped files. A user who has set one has chosen the change, and not inherited it.
     if not all(document._is_shipped(*key) for key in keys):
         return None
+    # Use the earlier method of checking only if the present check has searched all states.
     method = earlier_spec.method if judged.outcome.explored.complete else spec.method
     return replace(earlier_spec, expect=spec.expect, counts=spec.counts, method=method)
 
@@ -50,16 +59,19 @@ def excused(judged: SpecResult, earlier: SpecResult) -> SpecResult:
     """
     differences = _find_excusable_findings(judged)
     names = {finding.name for finding in differences}
+    # The failure stands if one of the same expectations fails on the earlier rules too, or anything inexcusable does.
     if earlier.spec is None or any(
         finding.name in names or finding.kind not in _EXCUSABLE_KINDS for finding in earlier.surprises
     ):
         return judged
-    # What was not counted or not shown is no match, and neither is an action that the earlier rules lack.
+    # The absence of a failure is not enough. Collect the counts and the actions whose expectations were really
+    # confirmed on the earlier rules, leaving out any action that those rules lack.
     matched = {finding.name for finding in earlier.findings if finding.passed} & {
         *earlier.spec.vocabulary().actions,
         # the names of the counts
         *LEAST_COUNT,
     }
+    # Each difference needs that confirmation, except for an action that never runs now, which the spec does not list.
     if any(finding.kind is not Kind.IDLE and finding.name not in matched for finding in differences):
         return judged
     findings = tuple(finding for finding in judged.findings if finding not in differences)

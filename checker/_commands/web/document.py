@@ -1,8 +1,11 @@
-"""The JSON that `server.py` sends to the explorer's page. All of it is text and numbers, and none of it markup.
+"""Builds the JSON for the page of `tidegauge explore`, on which a user steps through a protocol by hand.
 
-A walk is the initial state and the steps that the user has chosen. The page shows its last state, the enabled steps
-(`choices`), why others are disabled (`obstacles`), and the status (`Standing`) of each invariant, witness (a condition
-to reach) and liveness property (`progress`). `endless` has the lassos that violate liveness.
+The page keeps the user's path (a walk) as numbers: `[0, 7, 3]` means initial state 0, then step 7, then step 3.
+`server.py` embeds `model_document` in the page once, and answers each posted walk with `view_document`. The JSON has
+only text and numbers, and no markup.
+
+The answer is copied from two objects. The view has the logic: which steps are possible now, why others are not, and
+which properties hold. The timeline has the drawings: a frame for each state, and perhaps a sequence diagram.
 """
 
 from __future__ import annotations
@@ -23,12 +26,14 @@ from tidegauge.checker.spec._internal.meaning import spec_display_name
 from tidegauge.model.language.protocol import Predicate, Protocol
 from tidegauge.model.language.show import differences
 
-# other initial states to offer
+# The page offers at most this many other initial states.
 MOST_BEGINNINGS = 24
 
 
 def model_document(explorer: Explorer, begin: Walk) -> dict[str, Any]:
     """What stays the same wherever the walk goes; `begin` is where it starts if no link says otherwise."""
+    # "ways" are saved example walks, by property. "model" is a hash of the protocol that the step numbers refer to, and
+    # "featured" names the properties to show first.
     stored_walks = {name: [walk.start, *walk.steps] for name, walk in explorer.ways().items()}
     return {
         "model": explorer.model,
@@ -43,16 +48,22 @@ def view_document(explorer: Explorer, walk: Walk) -> dict[str, Any]:
     view = explorer.view(walk)
     trace = explorer.trace_to_save(walk)  # which knows what is violated
     timeline = timeline_of(trace, spec_display_name(explorer.spec))
+    # This is the sequence diagram, which knows the messages that are still in flight.
     diagram = timeline._space_time
     last_frame = timeline.frames[-1]
     cause = view._cause
     # The diagram highlights the `turning_step`, at which things went wrong.
     timeline = replace(timeline, cause=cause, turning_step=cause.step if cause else None)
     in_flight = diagram.in_flight(last_frame.number) if diagram else []
+    # Another initial state can be chosen only before the first step.
     other_starts = [] if walk.steps else _list_other_starts(view.trace.protocol, walk)
     cause_fields: list[object] = []
     if cause:
         cause_fields = [cause.step, cause.heading, cause.texts]
+    # "width" and "arrows" are the longest log and the most arrows in any frame. "witnesses" are conditions that some
+    # run should reach, and "progress" are liveness properties. "seen" says that the walk was in this state before.
+    # "broken" has the invariants that are false here (only featured ones, if any are featured), and then the liveness
+    # properties that fail if the walk stops here or repeats its loop forever (`view.endless`).
     document = {
         "width": timeline.width,
         "arrows": timeline.most_arrows,
@@ -95,6 +106,7 @@ def _list_other_starts(protocol: Protocol, walk: Walk) -> list[list[Any]]:
 
 
 def _encode_action(action_view: ActionHere) -> dict[str, Any]:
+    """Encode an action's enabled steps (`choices`), how many are disabled (`impossible`), and why (`obstacles`)."""
     return {
         "name": action_view.action.name,
         "summary": action_view.action.summary,
@@ -105,6 +117,10 @@ def _encode_action(action_view: ActionHere) -> dict[str, Any]:
 
 
 def _encode_choice(choice: Choice) -> dict[str, Any]:
+    """Encode an enabled step, with the invariants that it would break and the sought conditions that it would reach.
+
+    `fault` is the error message if the step would assign a value that its variable cannot hold.
+    """
     return {
         "step": choice.step.number,
         "text": choice.text,
@@ -116,6 +132,9 @@ def _encode_choice(choice: Choice) -> dict[str, Any]:
 
 
 def _encode_status(standing: Standing) -> dict[str, Any]:
+    """Encode whether a property is true now. `since` is the state at which it was first violated or reached, or at
+    which a liveness property began to wait.
+    """
     return {
         "name": standing.predicate.name,
         "summary": standing.predicate.summary,
@@ -130,10 +149,14 @@ def _encode_violation(reason: Reason, invariants: list[Predicate]) -> list[Any]:
 
 
 def _encode_lasso(lasso: Trace, about: str) -> list[Any]:
+    """Encode a run that never makes the required progress, in the same form as `_encode_violation`."""
     return [heading([lasso], about), [lasso.predicate.summary], _encode_reason(lasso.reason()), lasso.ending]
 
 
 def _encode_reason(reason: Reason) -> dict[str, Any]:
+    """Encode why a condition is false: for which case (`bindings`), at which line, and with which values
+    (`readings`).
+    """
     return {
         "bindings": reason.bindings_text,
         "condition": reason.condition,

@@ -1,8 +1,12 @@
-"""Guesses lemmas about the messages that a user has added, which the built-in lemmas do not mention.
+"""Guesses helper invariants (lemmas) about messages that a user has added, which the built-in lemmas do not mention.
 
-If receiving such a message breaks a lemma, the guess is the weakest precondition: the lemma would hold if the message
-were received now. For example, what is true of the fetch offsets that a leader has recorded is also true of the offsets
-that are on their way. `proof_search.py` tries this before its general search for a lemma.
+Suppose that a lemma says "a follower has every record below the fetch offset that the leader has recorded", and the
+user adds a message that carries such an offset. The proof now fails at the step that receives it, since nothing rules
+out a message with too high an offset. The missing fact is that the lemma would still hold if the message were received
+now. That is its weakest precondition. `proof_search.py` tries this guess before its general search for a lemma.
+
+A `Lemma` is made from a list of conditions (a cube), and claims that they are never all true. `Samples` has states that
+are known to be reachable, which refute bad guesses cheaply. A guess that survives must still be proved.
 """
 
 from __future__ import annotations
@@ -30,9 +34,11 @@ class PreconditionGuesser:
             lemma.name: lemma.expr for lemma in protocol.lemmas if lemma.place and lemma.place.is_ours
         }
         self._user_actions = {action.name for action in protocol.actions if action._is_new}
+        # These are the variables that no built-in lemma reads. `walk` yields all subexpressions.
         self._unmentioned_variables = {cell.read() for cell in protocol.cells}.difference(
             walk(self._builtin_lemmas.values())
         )
+        # For each guess, this counts the derivations that lead to it from a built-in lemma.
         self._depths: dict[Lemma, int] = {}
 
     def guess_lemma(self, lemma: Lemma, transition: Transition, violation_after_step: Literal) -> Lemma | None:
@@ -47,15 +53,18 @@ class PreconditionGuesser:
         depth = 0 if lemma.name in self._builtin_lemmas else self._depths.get(lemma, _MAX_DEPTH)
         if depth == _MAX_DEPTH or step.action not in self._user_actions:
             return None
-        # A lemma has one clause, and one violation, for each renaming of the replicas. `preimage` gives the condition
-        # that the step leads to a violation, so this finds the clause that the step breaks.
+        # A lemma has a formula (clause) for each permutation of the replicas, and `violations` has their negations. The
+        # caller's `violation_after_step` says "this step leads to that violation" for one of them. `preimage` builds
+        # the same condition for each, which shows the clause that is meant.
         clause = lemma.clauses()[list(map(transition.preimage, lemma.violations)).index(violation_after_step)]
         guards = step.enabled.args if step.enabled.op is Op.AND else [step.enabled]
         new_values = {update.cell: update.value for update in step.updates}
+        # Put the step's assignments into the clause, to say of the present state that the clause is false afterwards.
         cube = [negate(substitute_cells(clause, new_values)), *guards]
         # Give up if the guess says nothing about new variables, or if it is already known to be false.
         if self._unmentioned_variables.isdisjoint(walk(cube)) or self._occurs_in_samples(cube):
             return None
+        # Strengthen the guess by dropping each guard that reads no new variable, unless a sample then refutes it.
         for guard in (guard for guard in reversed(guards) if self._unmentioned_variables.isdisjoint(walk([guard]))):
             shorter_cube = [condition for condition in cube if condition is not guard]
             if not self._occurs_in_samples(shorter_cube):

@@ -1,12 +1,16 @@
-"""One pass of width search, an incomplete search that reaches deep states by keeping only novel states.
+"""Runs one pass of width search, which finds deep bugs by discarding every state that shows nothing new.
 
-States are grouped into partitions by the lemmas that are false in them. An atom says that a cell (one scalar of the
-state) has a certain value. A state is novel if it has an atom that its last step has never produced in its partition,
-and a row of bits for each partition and step records those atoms.
+A state is kept (is novel) if its last step has never before led to one of its values. For example, the first time that
+`write(A)` leads to a state in which B's high watermark is 1, that state is kept. A later result of `write(A)` that only
+combines known values is dropped. Such a pair of a variable (cell) and a value is called an atom.
 
-This module owns the arrays, and calls three native loops on each batch: `generate` computes successors, `classify`
-finds their partitions, and `sift` keeps the novel states. A pass ends when no state is left to expand or memory is
-full. `search.py` reads the paths that it found, and may start another pass that keeps more.
+States compete only within a group (partition), in which the same helper invariants (lemmas) are false. So a state that
+breaks a further lemma, and may be nearer to a bug, starts afresh. Each group and step has a row of bits for its atoms.
+
+This module owns the numpy arrays, each of which `SharedTables` describes. Compiled loops (kernels) work on them in
+batches: `generate` appends successors after the stored states, `classify` finds their groups, and `sift` stores the
+novel ones. These wait in the frontier to be expanded. A pass ends when the frontier is empty or memory is full.
+`search.py` reads the paths that it found, and may start another pass that keeps more.
 """
 
 from __future__ import annotations
@@ -134,6 +138,7 @@ class SearchPass:
 
     def path_to_model_error(self) -> Path | None:
         """Return the path to the first state in which a step had a model error, such as a value outside its domain."""
+        # The kernel stores the index plus one, so that 0 means no error.
         index = int(self._counts[FIRST_ERROR_STATE]) - 1
         return self.path_to(index) if index >= 0 else None
 
@@ -153,6 +158,7 @@ class SearchPass:
             # condition.
             if self._call_kernel("classify", count):
                 self._record_targets(count)
+            # The low bits of a partition count its false lemmas. Drop the others, which say which lemmas those are.
             if self._settings.partition_by_count:
                 self._arrays["partitions"][:count] &= FALSE_COUNT_MASK
             self._enqueue(self._call_kernel("sift", count))
@@ -179,6 +185,7 @@ class SearchPass:
         """
         packing = self._compiled.packing
         self._arrays["allowed"][:-1] = rarities
+        # Tell the kernel where each limited variable lies in the words of a packed state, and its highest value.
         for row, (cell, highest) in enumerate(ceilings.items()):
             position = packing.positions[cell]
             self._arrays["ceilings"][row] = position.shift, 2**position.bits - 1, position.word, highest
@@ -208,6 +215,9 @@ class SearchPass:
         return int(self._kernels[kernel](self._arguments))
 
     def _is_full(self) -> bool:
+        """Return whether the pass must end: memory is used up, the rows' hash table is half full, or groups are too
+        many.
+        """
         state_count = int(self._counts[STORED_COUNT])
         row_count = int(self._counts[ROW_COUNT])
         used_bytes = (
@@ -218,8 +228,10 @@ class SearchPass:
     def _enqueue(self, count: int) -> None:
         """Add the last `count` stored states to the frontier, unless they are at the depth limit."""
         indices = np.arange(self._counts[STORED_COUNT] - count, self._counts[STORED_COUNT])
+        # Each state is one step deeper than its parent, whose index is in the upper bits of the link.
         depths = self._depths[indices] = self._depths[self._links[indices] >> STEP_BITS] + 1
         tie_breakers = self._random.randint(2**_TIE_BREAK_BITS, size=count)
+        # Pack each entry into one integer, so that entries sort by depth, and at random within a depth.
         entries = (depths << _TIE_BREAK_BITS | tie_breakers) << _INDEX_BITS | indices
         is_expandable = depths < self._settings.depth
         partitions = self._partitions[indices] = self._arrays["partitions"][:count]
@@ -227,6 +239,7 @@ class SearchPass:
 
     def _record_targets(self, count: int) -> None:
         """Record a path to each target that a state of this batch is the first to meet."""
+        # This compiled function returns a bit for each target that a state meets. The batch follows the stored states.
         targets_met_in = _NATIVE_FUNCTION(self._compiled.native.violated)
         for index in range(self._counts[STORED_COUNT], self._counts[STORED_COUNT] + count):
             if new_targets := targets_met_in(self._states[index].ctypes.data) & int(self._counts[UNMET_TARGETS]):
@@ -234,6 +247,7 @@ class SearchPass:
                 self.target_paths |= {bit: self.path_to(index) for bit in range(64) if new_targets >> bit & 1}
 
     def path_to(self, index: int) -> Path:
+        """Return the path to a state, by following the links to its parents back to an initial state."""
         steps = []
         while (link := int(self._links[index])) >= 0:
             steps.append(self._compiled.protocol.steps[link & STEP_MASK])
@@ -251,6 +265,7 @@ def _allocate_arrays(compiled_protocol: Prepared, settings: PassSettings) -> dic
     step_slots = len(compiled_protocol.protocol.steps) + 1
     cells, atoms = _number_atoms(compiled_protocol.packing)
     max_parents = min(_MAX_PARENTS_PER_BATCH, _MAX_SUCCESSORS_PER_BATCH // step_slots)
+    # At worst every step is enabled in every parent. `LANES` adds room for reading a whole SIMD vector of states.
     max_batch = max(max_parents * step_slots, len(settings.initial)) + LANES
     max_states = MAX_BYTES // (8 * words + _STATE_OVERHEAD_BYTES) + max_batch
     sizes = {
@@ -288,10 +303,11 @@ def _allocate_arrays(compiled_protocol: Prepared, settings: PassSettings) -> dic
 
 
 def _number_atoms(packing: Packing) -> tuple[Any, Any]:
-    """Return a description of the cell at each bit of a packed state, and the atoms of the state whose bits are all
-    zero.
+    """Give each pair of a variable and a value its own bit in a row of atoms.
 
-    One extra atom is always true, so that the first state of each row is novel.
+    Variables with 2 and 3 values get the bits 0 to 1 and 2 to 4. One extra atom, here 5, is always true, so that the
+    first state of each row is novel. Return a table from each bit of a packed state to its variable, and the atoms of
+    the all-zero state, here 0, 2 and 5.
     """
     cells = np.zeros((packing.words, 64, 4), np.uint64)
     first_atoms = [0]

@@ -1,8 +1,13 @@
-"""Translates a recorded run of Kafka's classes into the values that the model's variables must have after each event.
+"""Translates a recorded run of real Kafka code into the values that the model must have after each event.
 
-`conform fuzz --against` searches for steps of the model through these observations. For example, Kafka's leader becomes
-the variable `("quorum", "leader")`, where `quorum` is the controller. This module also says which events a spec does
-not model, so that random walks can avoid them.
+`conform fuzz --against` tests whether the model can do all that Kafka did. Suppose that after some event, Kafka's
+controller has broker 1 as the leader. `observations` then yields an `Observation` that includes `{("quorum", "leader"):
+1}`, where `quorum` is the model's name for the controller. The caller searches for steps of the model that lead to
+those values. A variable that is left out may have any value.
+
+A recorded state is a dictionary with the "controller", the "brokers" and the "acknowledged" records. `_Reader`
+translates it piece by piece. Before a run is recorded, `list_unmodelled_events` says which events to avoid, since the
+spec's settings leave them out of the model.
 """
 
 from __future__ import annotations
@@ -27,7 +32,7 @@ CONSTANTS: Final[Values] = {
     **{("replicas", name, "log_start"): 0 for name in BROKERS},
 }
 
-#: What a spec needs for each optional kind of event, and for each case that Recorder.java can avoid.
+#: For each optional event or situation, this tests whether a spec's settings (`has`) include it in the model.
 _IS_MODELLED: Final[dict[str, Callable[[Mapping[str, str]], bool]]] = {
     "delayed-fetch-request": lambda has: has["fetch_requests"] == "may-be-late",
     "delayed-fetch-response": lambda has: has["fetch_answers"] == "may-be-late",
@@ -88,6 +93,7 @@ def extra_epochs(replicas: int) -> int:
 def observations(run: Replay, replicas: int, *, delays_responses: bool) -> Iterator[Observation]:
     """One for the start and one for each event; a fetch and its response count as one if the model cannot part them."""
     reader = _Reader(replicas)
+    # `moves` guesses the model's steps for each event, which saves a search when the guess is right.
     moves = Moves(run, extra_epochs(replicas))
     start = Event("start")
     yield Observation((start,), 0, reader.read(run.initial, start), moves.at_start(), moves.after(0))
@@ -96,16 +102,20 @@ def observations(run: Replay, replicas: int, *, delays_responses: bool) -> Itera
     for length, step in enumerate(run.steps, start=1):
         events.append(step.event)
         first_moves += moves.before(length)
+        # If the model fetches in one step, it has no state between a request and its response. So hold the request
+        # back, and report it together with the response that follows.
         if not delays_responses and step.event.event == "fetch-request" and length < len(run.steps):
             next_event = run.steps[length].event
             if (next_event.event, next_event.broker) == ("fetch-response", step.event.broker):
                 continue
+        # For such a pair, take the closing guesses of both events.
         last_moves = moves.after(length) if len(events) == 1 else [*moves.after(length - 1), *moves.after(length)]
         yield Observation(tuple(events), length, reader.read(step.state, events[0]), first_moves, last_moves)
         events = []
         first_moves = []
 
 
+# These are the fields of a recorded broker on which `_read_log` depends.
 _LOG_OF: Final = itemgetter("log", "log_start", "status", "failed_directory")
 
 
@@ -120,9 +130,11 @@ class _Reader:
     def __init__(self, replicas: int) -> None:
         self.names = BROKERS[:replicas]
         self.epoch_offset = extra_epochs(replicas)
+        # This has the offset at which each record was first seen in a log.
         self.offsets: dict[int, int] = {}
         self.previous_state: Mapping[str, Any] = {"controller": None, "brokers": [{}] * replicas, "acknowledged": None}
-        #: The controller; each broker's log, status and pending expansion; the acknowledgements.
+        #: Part 0 is the controller. Each broker then has three parts: its log, its status, and its request to expand
+        #: the ISR. The last part has the acknowledged records.
         self.parts: list[Values] = [{}] * (3 * replicas + 2)
         # A new ISR expansion is demanded for one observation only, so the next one must be read afresh.
         self.has_new_expansion = False
@@ -134,6 +146,7 @@ class _Reader:
         previous_state = self.previous_state
         controller = state["controller"]
         has_controller_changed = controller is not previous_state["controller"]
+        # A broker's status and request also depend on the controller, so they may change while the broker does not.
         must_reread_all = has_controller_changed or self.has_new_expansion
         self.has_new_expansion = False
         if has_controller_changed:
@@ -192,6 +205,7 @@ class _Reader:
         if broker["status"] == "up":  # the model also fences a broker as it stops
             values["quorum", "fenced", name] = number in controller["fenced"]
             values["quorum", "shutting_down", name] = False
+        # "replica" is the broker's view of the partition, if it has one.
         if _is_running(broker) and (replica := broker["replica"]):
             values["replicas", name, "high_watermark"] = replica["high_watermark"]
             if replica["leader"] != NOBODY:  # the model's brokers do not hear of an epoch without a leader
@@ -199,8 +213,12 @@ class _Reader:
         return values
 
     def _read_isr_expansion(self, number: int, state: Mapping[str, Any], event: Event) -> Values:
-        """A model may omit requests that cannot succeed. So it must have an expansion only from the fetch that makes
-        a valid one, and must have none while the current leader has none."""
+        """Return which brokers outside the ISR must be in this leader's pending AlterPartition request, and which must
+        not.
+
+        The model may omit requests that cannot succeed. So it must ask to add a broker only just after the fetch that
+        makes Kafka send a valid request. It must never ask to add a broker that Kafka's leader is not asking for.
+        """
         replica = state["brokers"][number]["replica"] or {}
         controller = state["controller"]
         # Only a leader's view has an ISR, and only a request at the current partition epoch can succeed.
@@ -216,6 +234,8 @@ class _Reader:
             if other not in proposal:
                 values[path] = False
             elif not old_replica.get("proposal") and (event.event, event.broker) == ("fetch-request", other):
+                # This follower's fetch has just caused the request. It is valid if the follower is unfenced, running
+                # and assigned to the partition.
                 is_active = other not in controller["fenced"] and state["brokers"][other]["status"] == "up"
                 if is_active and other in controller["replicas"]:
                     values[path] = self.has_new_expansion = True

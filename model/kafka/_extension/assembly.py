@@ -1,8 +1,20 @@
-"""Defines `Model`, the builder from which a variant of the Kafka protocol is assembled.
+"""Defines `Model`, the builder from which one configuration (variant) of the Kafka protocol is assembled.
 
-Each mechanism (a shipped or user-written extension) has a function `install(model)`. It declares variables, adds
-actions and properties, attaches handlers to hooks (events such as `commit`) and replaces rules. The finished model is
-then staged, which means translated to expressions. docs/mechanisms.md is the users' guide.
+Each extension (mechanism), shipped or written by a user, has a function `install(model)`. That of compaction makes
+calls like these:
+
+    model.replica_variables(cleaned=model.offset)  # a new variable on every broker
+    model.add(clean)                               # a new action
+    model.on("truncate", truncate_gaps)            # a callback (handler) for an event (hook)
+    model.provide(keys=2)                          # a named value or function (rule)
+    model.wrap("is_stored", unless_compacted)      # a change to an existing rule
+
+Rules are injected by name: an action or invariant with the keyword-only parameter `keys` now receives 2. Related rules
+may be grouped in a dataclass (a bundle), and then have names such as `commitment.waits_for`.
+
+The builder only collects and validates these pieces. They are translated to formulas later. `hooks`, `rule` and
+`override` add a compatibility layer for users' older code to their twins with an underscore, which do the real work.
+docs/mechanisms.md is the users' guide.
 """
 
 from __future__ import annotations
@@ -31,12 +43,12 @@ from tidegauge.model.language.reductions import Late, Reduction
 Part: TypeAlias = ActionFunction | PredicateFunction | Reduction
 _Declared: TypeAlias = "Domain | tuple[Domain, str]"
 
-#: The rule that has the variables of the shipped mechanisms.
+#: The key in `rules` for the variables of the shipped model. Once it is set, any further variable is a user's.
 SHIPPED_VARIABLES: Final = "_shipped_variables"
 
 
 class Structural(PredicateFunction):
-    """A lemma that the proofs of reductions assume, once it is proved. It is no step of the safety argument."""
+    """A helper invariant that serves only to prove a search's shortcuts (reductions) sound, and not to prove safety."""
 
 
 def structural(*lemmas: PredicateFunction) -> list[PredicateFunction]:
@@ -53,6 +65,7 @@ class Model:
         self.features = features
         self.bounds = bounds
         self.initial = initial
+        # These are the types for new variables. `domains` has them by the names that annotate actions' parameters.
         self.replica, self.epoch, self.offset = domains(bounds).values()
         self.record = Range(0, bounds.records - 1, label="m{}")
         self.domains: dict[str, Any] = {**domains(bounds), "RecordId": self.record}
@@ -61,10 +74,12 @@ class Model:
         self.optional: set[str] = set()  # actions that are not reported if never enabled
         self._hooks: dict[str, list[Function]] = {hook: [] for hook in HOOKS}
         self.rules: dict[str, Any] = {**dataclasses.asdict(bounds), "initial": initial, "hooks": self._hooks}
+        # This entry has users' `before` and `after` handlers, by side, action name and number of parameters.
         self.rules[OF_ACTIONS] = {}
         self.deferred: list[Callable[[], None]] = []  # run once every mechanism is installed
         self._with_numbers: Callable[[], Model] | None = None  # if bounds are unknown, the same model with values
         self._on_request: dict[str, list[PredicateFunction]] = {}  # an invariant and its lemmas, staged if selected
+        # This text completes the report's sentence "assuming that …".
         self._assumes = ""  # as `Protocol._assumes`
         # the kind and name of each part, to refuse duplicates
         self._taken: set[tuple[object, str]] = set()
@@ -72,7 +87,9 @@ class Model:
         self.usage = Usage()
         # collects warnings about wrongly connected custom code
         self._wiring = Wiring()
+        # This is set once a user's code may assign variables, and not just answer questions about the state.
         self.has_custom_updates = False
+        # These have the types of the variables in each of the three scopes, and the variables' descriptions by path.
         self._controller: dict[str, Domain] = {}
         self._replica: dict[str, Domain] = {}
         self._global: dict[str, Domain] = {}
@@ -84,6 +101,7 @@ class Model:
         """The handlers of each hook."""
         from tidegauge.compat._model import list_handlers
 
+        # Earlier releases did some built-in work in handlers, which users' code may expect to find in these lists.
         list_handlers(self)
         return self._hooks
 
@@ -169,16 +187,19 @@ class Model:
             if not isinstance(part, Part):
                 what = f"{getattr(part, '__name__', repr(part))} is not an action, property, lemma or reduction"
                 raise ModelError(what, instead="Write @action, @invariant or another mark above a function")
+            # A `Late` is a condition for skipping steps. Several actions may share its function, and so its name.
             if not isinstance(part, Late) and _key(part) in self._taken:
                 raise ModelError(f"the model already has {name_of(part)}", instead="Rename it, or use model.replace")
             self._taken.add(_key(part))
             self.parts.insert(index, part)
 
     def _extend(self, action: Part, handler: Function, side: str) -> None:
+        """Replace the action with a wrapper that calls the handler before or after it, as `side` says."""
         if not isinstance(action, ActionFunction):
             raise ModelError(f"{name_of(action)} is not an action", instead="Use model.replace to change it")
         parameters = _list_positional_names(action.function)
         taken = _count_handler_arguments(handler, parameters)  # `show` reads it from the closure, by name
+        # Warn if a user's handler has its parameters in the wrong order, and record that it handles this action.
         if is_custom(handler):
             self._wiring.check_order(handler, name_of(action), parameters)
             self.rules[OF_ACTIONS].setdefault((side, name_of(action), len(parameters)), []).append((handler, taken))
@@ -205,6 +226,7 @@ class Model:
 
         @functools.cache
         def final() -> Function:
+            # The lookup waits for the first call, by which time all mechanisms are installed.
             namesakes = (
                 part.function for part in self.parts if isinstance(part, ActionFunction) and name_of(part) == name
             )
@@ -230,10 +252,12 @@ class Model:
         """A rule, or a function in a bundle of them: `isr_expansion`, `commitment.waits_for`."""
         from tidegauge.compat._model import released_rule
 
+        # For a shipped rule, return the equivalent public function if there is one, so that users can compare them.
         return released_rule(self, name, self._rule(name))
 
     def _rule(self, name: str) -> Any:
         bundles = {key: rule for key, rule in self.rules.items() if dataclasses.is_dataclass(rule)}
+        # List the rules, and each bundle's fields as `bundle.field`. The entry `SELECTED` only has the settings.
         rules_by_name = {key: rule for key, rule in self.rules.items() if key != SELECTED} | {
             f"{key}.{part.name}": getattr(rule, part.name)
             for key, rule in bundles.items()
@@ -255,6 +279,7 @@ class Model:
         """Replace a rule."""
         from tidegauge.compat._model import own_rule
 
+        # `own_rule` undoes the substitution in `rule`, so that putting a rule back changes nothing.
         self._override(name, own_rule(self, name, rule))
 
     def _override(self, name: str, rule: object) -> None:
@@ -264,6 +289,7 @@ class Model:
             raise ModelError(f"the rule {name} cannot be {rule!r}", instead="Give a function")
         if is_custom(rule) and inspect.isfunction(old_rule := self._rule(name)) and not is_custom(old_rule):
             self._wiring.check_order(rule, f"the rule {name}", _list_positional_names(old_rule))
+        # Wrap a user's function, to notice if it is never called.
         rule = self.usage.watched(rule, name)
         bundle, _, part = name.partition(".")
         self.rules[bundle] = dataclasses.replace(self.rules[bundle], **{part: rule}) if part else rule
@@ -275,10 +301,12 @@ class Model:
     def chosen(self, feature: Feature) -> Any:
         """The shipped or custom rule that the variant names for a feature."""
         choice = getattr(self.features, feature.name)
+        # `kind` has the feature's shipped rules by name, and says what a user's rule must take and return.
         kind = feature.custom
         assert kind is not None
         if not is_user_rule(choice):
             return kind.rules[choice]
+        # Assume that the rule assigns variables, unless it is one function that returns a condition or a set.
         self.has_custom_updates |= kind.bundle is not None or kind.gives not in (CONDITION, MEMBERS)
         rule = load_rule(kind, choice)
         self._wiring.check_order(rule, f"the rule {feature.name}", kind.takes)
@@ -291,6 +319,7 @@ def name_of(part: Part) -> str:
 
 
 def _key(part: Part) -> tuple[object, str]:
+    """Return the kind and name by which duplicates are refused. A lemma may have the same name as an invariant."""
     is_lemma = type(part) is PredicateFunction and part.role is Role.LEMMA
     return (Role.LEMMA if is_lemma else type(part), name_of(part))
 
@@ -308,6 +337,8 @@ def _count_handler_arguments(handler: Function, parameters: list[str]) -> int:
     argument_count = len(parameters)
     if inspect.isfunction(handler):
         kinds = [parameter.kind for parameter in inspect.signature(handler).parameters.values()]
+        # Without `*args`, pass only as many as the handler has positional parameters. If it has none, the full count
+        # stays, so that the check below refuses it.
         if inspect.Parameter.VAR_POSITIONAL not in kinds:
             argument_count = (
                 min(argument_count, sum(kind < inspect.Parameter.VAR_POSITIONAL for kind in kinds)) or argument_count

@@ -1,16 +1,19 @@
-"""Declares reductions: what a search of the Kafka protocol can leave out without missing a violation.
+"""Declares shortcuts (reductions) by which a search of the Kafka model visits fewer states and misses no violation.
 
-A `@late` step could as well have been taken earlier, so the search skips it (partial-order reduction). Other reductions
-reset values that no longer matter (dead-variable reduction), or renumber epochs and records.
+Suppose that the controller elects B, and the old leader A, which has not heard of that, then appends a record. A could
+as well have appended it before the election, so the search need only try that order. A `@late` function names actions,
+and gives the condition under which they are skipped for this reason. If the two orders give slightly different states,
+as when two records exchange their numbers, a `@renaming` declares that difference harmless.
 
-Each claim is true of some variants only. The checker proves it for the spec at hand, or drops it.
+A `@normaliser` clears values that no longer matter (dead values) wherever its `require` holds, so that states which
+differ only in those values become one. For example, a follower never reads its copy of the ISR. `late_steps` says
+whether the normaliser is for a search that skips late steps, or for one that takes them.
 
-`state.quorum` is the controller's view of the partition. A variable `own` is the state of one replica.
-`state.visible[offset]` is the record first committed at an offset. `features` has the spec's choice of Kafka's
-behaviours.
+`install` adds the candidates that `reductions` selects. The checker proves each for the spec at hand, or drops it.
 
-A `@normaliser` is such a reset, and applies where its `require` holds. A `@renaming` is a relabelling that no action
-notices, by which the results of two steps may differ when their order is exchanged.
+`state.quorum` is the controller's state, and `state.requests[epoch]` has the leader and ISR that it announced for an
+epoch. A leader's `positions` are its followers' fetch offsets, and its `proposal` is its pending AlterPartition
+request.
 """
 
 from __future__ import annotations
@@ -60,6 +63,7 @@ def is_behind(state: State, replica: Replica) -> Truth:
 
 
 def _forget(own: ReplicaState, *fields: str) -> None:
+    """Reset these variables of a replica, skipping any that this configuration of the model lacks."""
     reset(own, *(name for name in fields if name in own._domain.fields))
 
 
@@ -100,6 +104,7 @@ def record_order(state: State, record: RecordId, *, _records: Numbers = RECORDS)
 @renaming
 def first_commit(state: State, offset: Offset, record: RecordId) -> None:
     """If two leaders commit different records at one offset, the ledger keeps whichever came first."""
+    # The ledger is `state.visible`, which has the record first committed at each offset.
     require(offset < len(list(state.visible)))
     require(state.visible[offset].is_some)
     state.visible[offset] = record
@@ -166,6 +171,7 @@ def deposed_leaders(state: State, replica: Replica, *, min_insync: int) -> None:
     """A deposed leader can no longer change its ISR: all that matters is whom it waits for, if it can commit at all."""
     broker = state.replicas[replica]
     require(presumes_leadership(state, replica), is_behind(state, replica))
+    # Merge the requested ISR into the ISR, since the leader waits for both. All ISRs too small to commit become empty.
     broker.isr = where(broker.isr.size >= min_insync, broker.isr.union(broker.proposal.isr), set())
     _forget(broker, "proposal", "epoch_start")
 
@@ -176,6 +182,7 @@ def deposed_positions(state: State, leader: Replica, follower: Replica) -> None:
     broker = state.replicas[leader]
     require(leader != follower, is_behind(state, leader))
     waits = broker.isr.has(follower) | (features.isr_change == "in-flight" and broker.proposal.isr.has(follower))
+    # The offset is useless if the leader does not wait for this follower, or has already committed that far.
     require(~waits | (broker.positions[follower] <= broker.high_watermark))
     broker.positions[follower] = none
 
@@ -210,6 +217,7 @@ def unread_isr(state: State, epoch: Epoch) -> None:
 
 
 def may_adopt(own: ReplicaState, epoch: Epoch) -> Truth:
+    # A broker can move to the epoch if it is in an older one, is running, and did not register in a later one.
     return all_of(
         own.leader_epoch < epoch,
         own.up if features.crash != "none" else True,
@@ -241,6 +249,8 @@ def outdated_proposals(state: State, leader: Replica) -> None:
     broker = state.replicas[leader]
     require(~broker.proposal.stands, ~broker.proposal.isr.is_empty)
     adds_nobody = broker.proposal.isr.minus(broker.isr).is_empty
+    # A pending request also keeps the leader from making another. So it is cleared only if the leader is out of date
+    # anyway: it is in an old epoch, or its ISR has a member that the controller has removed.
     is_blocked_anyway = is_behind(state, leader) | ~broker.isr.minus(state.quorum.isr).is_empty
     broker.proposal.isr = where(adds_nobody & is_blocked_anyway, set(), broker.proposal.isr.union(broker.isr))
 
@@ -270,6 +280,7 @@ def crash_count(state: State, *, crashes: int) -> None:
 def reductions(variant: Features, actions: Iterable[ActionFunction]) -> Iterator[Reduction | PredicateFunction]:
     """Those worth trying on a variant, normalisers in the order in which they apply."""
     present = {action.function.__name__: signature(action.function).parameters for action in actions}
+    # Apply each condition only to the actions that exist and have the parameter that it reads, such as `leader`.
     for condition in (adopts_old_epoch, leads_old_epoch, follows_old_epoch):
         _, parameter = signature(condition.function).parameters  # a custom mechanism may have replaced an action
         yield replace(
@@ -277,9 +288,10 @@ def reductions(variant: Features, actions: Iterable[ActionFunction]) -> Iterator
         )
     yield from lemmas_for(variant)
     crashes, kraft = variant.crash != "none", variant.controller == "kraft"
+    # This says whether a leader tracks its followers' offsets, and starts each epoch without them.
     resets = variant.has_positions and variant.positions != "kept"
-    # Each reduction is mapped to whether it is worth trying. A `Refund` gives back a used unit of a bound, and names
-    # that bound and the variable that counts it.
+    # Each reduction is mapped to whether it is worth trying. A `Refund` gives back a used epoch or crash, so that the
+    # search does not run out of them. Its strings name the bound, and the variable that counts its use.
     tried: dict[Reduction, bool] = {
         record_order: True,
         first_commit: variant.acks != "unobserved",
@@ -305,8 +317,12 @@ def reductions(variant: Features, actions: Iterable[ActionFunction]) -> Iterator
 
 
 def _explained(model: Model) -> Iterator[Leaf]:
-    """The cells of variables that have a meaning. The others go by their names alone, as when a mechanism could give
-    none: its checkpoints resume only with the reductions that they began with."""
+    """Yield the scalar parts of the variables that were declared with a description, which `_meanings` has.
+
+    Only these are recognised as epochs or records by their types. Older extensions could give no description, and their
+    variables are still recognised by name alone, since a saved search resumes only with the reductions that it began
+    with.
+    """
     for leaf in leaves(Record(**model.state())):
         names = [part.name for part in leaf.path.parts if isinstance(part, Field)]
         if names[0] in model._meanings or ".".join(names[:2]) in model._meanings:
@@ -317,6 +333,7 @@ def install(model: Model) -> None:
     features = model.features  # before those of custom mechanisms are added
 
     def add_first() -> None:
+        # This runs after all extensions are installed, so that it sees their variables and actions too.
         cells = list(_explained(model))
         model.provide(
             _epochs=EPOCHS._including_domain(model.epoch, cells),

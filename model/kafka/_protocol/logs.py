@@ -1,12 +1,14 @@
-"""How the invariants read a log.
+"""The questions that Kafka's invariants ask about logs, such as whether a replica still has a committed record.
 
-Where records are deleted on purpose, a log keeps an entry for every offset. The rule `is_stored` says which entries
-still hold a record, and `_may_lack` when a deletion excuses a replica that does not store a committed one.
+Usually the answer is a plain look at the log, which is the last line of most functions here. But retention and
+compaction delete records on purpose, which must not count as a loss. With such features `features.excuses_deleted` is
+true, and each function takes its first branch.
 
-A variable `own` is the state of one replica. `features` has the spec's choice of Kafka's behaviours.
+Suppose that retention deletes the committed record m0 at offset 0. The model leaves the entry in the log, so that
+offsets do not shift, but `rules.is_stored` is now false for it. The record joins the set `state.deleted_records`, and
+`rules._may_lack` therefore excuses the replica. So `keeps` stays true of m0, whereas `serves_at` is false at offset 0.
 
-`features.excuses_deleted` is true in those variants. The ledger is a pair of history variables: each acknowledged
-record's offset (`state.acknowledged`), and the record first committed at each offset.
+`own` is the state of one replica. A `Truth` is a condition on the state, built with `&`, `|` and `~`.
 """
 
 from __future__ import annotations
@@ -29,7 +31,11 @@ def serves_reads(own: ReplicaState) -> Truth:
 
 
 def cases(value: Number, values: Iterable[Number]) -> Iterable[tuple[Number, Truth]]:
-    """What an entry of the ledger may be, each with the condition under which it is."""
+    """Return pairs of a value to examine and the condition under which it applies, for an optional offset or record.
+
+    Usually one pair will do: the variable itself, provided that it is set. With deletion, each possible constant gets a
+    pair, as in `[(0, value == 0), (1, value == 1)]`.
+    """
     if features.excuses_deleted:
         return listed(lambda case: (case, value == case), values)  # the rules of deletion take constants
     return [(value, value.is_some)]
@@ -66,21 +72,28 @@ def has_copy(state: State, one: Replica, other: Replica, offset: int) -> Truth:
 
 
 def has_committed(state: State, leader: Replica, offset: int) -> Truth:
+    """The leader counts a record at this offset as committed, since it is below the high watermark."""
     own = state.replicas[leader]
     if features.excuses_deleted:
-        # An entry that is no longer stored counts only if it was acknowledged, which a gap in a batch was not.
+        # A removed entry counts only if its record was acknowledged at this offset. A gap in a batch never was.
         is_acknowledged = own.log.has(offset) & (state.acknowledged[own.log[offset].id] == offset)
         return (offset < own.high_watermark) & (rules.is_stored(state, leader, offset) | is_acknowledged)
     return offset < own.high_watermark
 
 
 def serves_at(state: State, replica: Replica, offset: Number, end: Number, serves: Serves) -> Truth:
+    """A consumer can read this offset from the replica, which lets consumers read below `end`.
+
+    `serves` is the caller's test of whether a replica answers consumers at all. With deletion, `serves_reads` is used
+    in its place.
+    """
     if features.excuses_deleted:
         return serves_reads(state.replicas[replica]) & (offset < end) & rules.is_stored(state, replica, offset)
     return serves(state.replicas[replica]) & (offset < end)
 
 
 def are_equal(state: State, one: Replica, other: Replica) -> Truth:
+    """Both replicas have the same log and high watermark, apart from records that were deleted on purpose."""
     broker, peer = state.replicas[one], state.replicas[other]
     if features.excuses_deleted:
         # Replicas delete independently, so their logs are compared only as far as `agree_at` demands.

@@ -1,10 +1,16 @@
-"""Falls back to a coarser Kafka model if a user's code does not fit the model with delayed messages.
+"""Falls back to a simpler Kafka model if a user's extension does not fit the model with delayed messages.
 
-A fetch or an ISR change can be modelled with separate, delayed messages, or with merged steps. Code written for merged
-steps can be bypassed by the messages: a handler of ordinary fetches never sees a late fetch. `build` then retries with
-fewer kinds of message. The reason is reported, because merged steps can hide a loss of records.
+Fetch requests and ISR changes can each be modelled as messages that may arrive late, or as simpler, merged steps.
+Suppose that a user adds a check to every ordinary fetch. A late fetch is another action, which would bypass that check.
+So the model is built with `fetch_requests = "arrive"` instead. The user is told why, since that can hide a loss.
 
-Throughout, `keep` names the features that must stay as the user chose them.
+`require_no_bypass` detects such code, with one function `misses_*` for each kind of message. Those yield pairs of
+texts: what the code does, and what to use instead. `first_fitting` catches the error and retries with fewer kinds of
+message, and `fallback_text` words the warning.
+
+A `Variant` has a choice for each setting (feature), and `keep` names the settings that must not change. A `Model` has
+the Python functions of the actions and their callbacks. `staged` is its translation into steps, each with a list of
+assignments.
 """
 
 from __future__ import annotations
@@ -26,8 +32,10 @@ from tidegauge.model.language._internal.source_location import definition
 from tidegauge.model.language.marks import ActionFunction
 from tidegauge.model.language.protocol import Step
 
+# For each setting that adds messages, this is the choice that switches them off.
 MERGED: Final = {"fetch_requests": "arrive", "isr_messages": "merged"}
 
+# These name the actions of an ordinary fetch, those of an ISR change, and those that deliver a late message.
 _FETCHES: Final = ("fetch_record_if_matching", "fetch_nothing_if_matching", "fetch_unanswered", "send_fetch")
 _ISR_CHANGES: Final = ("propose_shrink", "propose_expansion", "controller_alters_isr", "leader_replays_partition")
 _LATE: Final = {"fetch_requests": "late_fetch_arrives", "isr_messages": "controller_accepts_late_copy"}
@@ -64,12 +72,15 @@ def first_fitting(
         except (ModelError, UsageError) as error:  # such as a name that the messages use too
             errors[rules] = error
             continue
-        # The last failure that had a feature has the fewest other causes.
+        # Explain each dropped kind of message by the last failed attempt that had it, which has the fewest other
+        # causes.
         blamed = {
             name: error for tried_variant, error in errors.items() for name in optional_messages(tried_variant, keep)
         }
         remaining = optional_messages(rules, keep)
         return outcome, tuple((name, _reason(error)) for name, error in blamed.items() if name not in remaining)
+    # Every attempt has failed. Take the first whose error has a source line. Without one, `otherwise` gets the original
+    # variant, or else the last error is raised.
     rules = next(
         (tried_variant for tried_variant, error in errors.items() if error.where), variant if otherwise else rules
     )
@@ -89,6 +100,8 @@ def ruled_out(wanted: Mapping[str, str], rules: Variant) -> Iterator[tuple[str, 
     controller has these messages, so to choose another is to ask for a model without them."""
     for name in MERGED if rules.controller == "kraft" else ():
         feature = SHIPPED_FEATURES[name]
+        # The first choice is the one without messages. `_unmet` lists the settings of which the wanted choice needs
+        # one.
         if wanted[name] in feature.choices[1:] and (needs := feature._unmet(asdict(rules) | {name: wanted[name]})):
             yield name, f"Other features rule the messages out. To keep them, use {' or '.join(needs)}"
 
@@ -99,11 +112,16 @@ def fallback_text(name: str, reason: str) -> str:
 
 
 def optional_messages(variant: Variant, keep: Collection[str]) -> list[str]:
+    """Return the settings whose messages are switched on, and may be switched off."""
     return [name for name, merged in MERGED.items() if name not in keep and getattr(variant, name) != merged]
 
 
 def _list_coarser_variants(variant: Variant, keep: Collection[str]) -> list[Variant]:
-    """The variant, then with ever fewer messages. Those stay that a feature needs which is kept or in no preset."""
+    """Return the variant itself, then without each kind of message, and then without both.
+
+    Switching messages off can change settings that depend on them. A candidate is left out if such a change is
+    forbidden.
+    """
     optional = {name: MERGED[name] for name in optional_messages(variant, keep)}
     candidates = dict.fromkeys(map(variant.changed, ({}, *({name: rule} for name, rule in optional.items()), optional)))
     return [candidate for candidate in candidates if not _list_forbidden_changes(variant, candidate, keep)]
@@ -143,19 +161,27 @@ def misses_late_fetches(model: Model) -> Iterator[tuple[str, str]]:
 
 
 def misses_isr_messages(model: Model, staged: Protocol) -> Iterator[tuple[str, str]]:
-    """Code that changes an ISR or a request itself leaves no record or response, and a late copy has no request that
-    the controller's custom checks could read."""
+    """Yield the ways in which the user's code conflicts with separate AlterPartition messages.
+
+    Code that assigns an ISR or a request directly produces no metadata record or response. And when a late duplicate of
+    a request arrives, the leader has no pending request that the user's checks at the controller could read.
+    """
     actions = (part for part in model.parts if isinstance(part, ActionFunction))
     shipped = {name_of(part) for part in actions if not _is_custom(part.function)}
     # If a shrink takes a leader epoch, the model has no `controller_alters_isr`, so only the requests are tested.
     changes = _ISR_CHANGES if model.features.isr_shrink != "leader-epoch" else _ISR_CHANGES[:2]
+    # Look for replaced actions. A new `propose_*` is fine if the user's code calls `send_alter_partition`.
     for name in (name for name in changes if name not in shipped):
         if not (name.startswith("propose") and model.rules[SELECTED].has_custom_requests):
             yield f"replaces {name}", "send_alter_partition" if name.startswith("propose") else ""
+    # Look for changes at the controller: to its actions, to its test that a request is still valid (`stands`), and to
+    # its test of whether it listens to a leader at all (`hears`).
     yield from ((cause, _ADMIT) for cause in extensions_of(model, ["controller_alters_isr", "controller_expands_isr"]))
     for name, call in (("membership.stands", _ADMIT), ("membership.hears", "")):
         if _is_custom(model._rule(name)):
             yield f"changes {name}", call
+    # Look for lines outside tidegauge that assign the ISR of the controller (`quorum`) or of a broker, or a broker's
+    # pending request (`proposal`).
     for step in staged.steps:
         for update in (update for update in step.updates if update.place and not update.place.is_ours):
             match staged.cells[update.cell].path.names:
@@ -178,6 +204,7 @@ def _skips_partition_epoch(staged: Protocol, step: Step) -> bool:
 def extensions_of(model: Model, actions: Collection[str]) -> list[str]:
     """What custom code does to these actions, in words."""
     named = (part for part in model.parts if isinstance(part, ActionFunction) and name_of(part) in actions)
+    # `OF_ACTIONS` has the callbacks that users have attached before or after actions.
     handled = [f"handles {action}" for _, action, _ in model.rules[OF_ACTIONS] if action in actions]
     return [*handled, *(f"replaces {name_of(part)}" for part in named if _is_custom(part.function))]
 

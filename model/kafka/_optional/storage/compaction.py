@@ -1,12 +1,16 @@
-"""Compaction: each replica removes records that a later one of the same key supersedes and, later, tombstones.
+"""Adds log compaction to the Kafka model: each replica removes superseded records and, later, tombstones.
 
-Offsets do not change, and fetches jump over gaps. `write` produces a value for key 0. Cleaned segments are flushed.
+Suppose that a log has a value for a key at offset 0, and its tombstone at offset 1. One round of `clean` removes the
+value, and a later round may remove the tombstone. A lagging follower that has only the value then never learns of the
+deletion. The invariant `replay_matches_commits` detects that.
 
-A variable `own` is the state of one replica. `state.visible[offset]` is the record first committed at an offset.
-`features` has the spec's choice of Kafka's behaviours.
+Offsets do not change, so the model leaves every entry in the log. A replica's `compacted[offset]` says what is really
+there: the record (`INTACT`), a batch without records that is still fetched (`EMPTY_BATCH`), or nothing (`GAP`). A log
+entry has only a record's number, and `state.keyed_records` has its key and whether it is a tombstone.
+`state.visible[offset]` is the record first committed at an offset, and `own` is the state of one replica.
 
-A log keeps an entry for every offset, and `compacted` says which of them still hold a record. `install` provides the
-keyword parameters of the actions, among them the spec's choice of the functions under "Rules".
+`install` connects all this to the model. It also supplies the keyword-only parameters of the actions, such as
+`tombstone_removal`, which a spec chooses from the functions under "Rules".
 
 Source (4.3.1, read): LogCleanerManager.cleanableOffsets; Cleaner.shouldRetainRecord and checkBatchRetention.
 """
@@ -74,7 +78,7 @@ def write_keyed(state: State, leader: Replica, key: Key, tombstone: YesNo, *, wr
     # A value for key 0 is left to the ordinary `write`.
     require(tombstone | (key > 0))
     written = state.next_record
-    # Users' handlers of the write wait for `finish`, when the record has its key.
+    # Run the ordinary write, but hold back users' callbacks until `finish`, when the record has its key.
     with Unfinished() as writing:
         run_handler(write_one, state, leader)
     state.keyed_records[written] = record(key=key, tombstone=tombstone)
@@ -116,6 +120,8 @@ def clean(
             offset,
             is_there & any_of(cause & (by < broker.high_watermark) for by, cause in causes.items()),
         )
+        # A removed record, or an empty batch from an earlier round, becomes a gap. Only the round's last batch may stay
+        # as an empty batch, if the setting `last_batch` keeps it.
         is_emptied = (is_there & any_of(*causes.values())) | (broker.compacted[offset] == EMPTY_BATCH)
         remnant = where(all_of(end == offset + 1, last_batch(state, replica)), EMPTY_BATCH, GAP)
         broker.compacted[offset] = where(is_emptied, remnant, broker.compacted[offset])
@@ -141,6 +147,7 @@ def fetch_compacted(
     # Users' handlers of the ordinary fetch run for this step too.
     with as_step_of(_record_fetch, state, follower, leader):
         run_handler(serve_fetch, state, follower, leader)
+        # Everything before `offset` must be a gap on the leader. The follower copies those gaps and the batch.
         offsets = [index for index in state.visible if start <= index <= offset]
         for index in offsets:
             require((source.compacted[index] == GAP) == (index < offset))
@@ -148,6 +155,7 @@ def fetch_compacted(
         apply(state, follower, leader, read(source, *offsets))
 
 
+# The leader's side of `fetch_compacted` has two versions. In this one, the follower must have finished truncating.
 @takes("fetch_fencing", "positions")
 def serve_after_asking(state: State, follower: Replica, leader: Replica) -> None:
     fetches(state, follower, leader)
@@ -155,6 +163,7 @@ def serve_after_asking(state: State, follower: Replica, leader: Replica) -> None
     serve(state, follower, leader)
 
 
+# This version is for followers that learn from the fetch itself whether to truncate.
 def serve_if_matching(state: State, follower: Replica, leader: Replica) -> None:
     run_handler(fetch_unanswered.function, state, follower, leader)
     state.replicas[follower].truncating = False
@@ -164,10 +173,12 @@ def serve_if_matching(state: State, follower: Replica, leader: Replica) -> None:
 
 
 def fetches_intact(state: State, follower: Replica, leader: Replica) -> None:
+    # The ordinary fetch may copy only a real record. Gaps and empty batches are left to `fetch_compacted`.
     require(state.replicas[leader].compacted.get(state.replicas[follower].log.length, INTACT) == INTACT)
 
 
 def truncate_gaps(own: ReplicaState) -> None:
+    # When a log gets shorter, forget what the cleaner did beyond its new end.
     own.compacted = own.compacted.mapped(lambda offset, status: where(offset < own.log.length, status, INTACT))
     own.cleaned = minimum(own.cleaned, own.log.length)
 
@@ -175,10 +186,12 @@ def truncate_gaps(own: ReplicaState) -> None:
 def keep_cleaned(state: State, replica: Replica, kept: Offset) -> None:
     """A gap is lost together with the batch after it."""
     broker = state.replicas[replica]
+    # A power loss keeps the first `kept` entries. Cleaned segments are flushed, so they always survive.
     require(kept >= broker.cleaned, (kept == broker.log.length) | (broker.compacted.get(kept - 1, INTACT) != GAP))
 
 
 def unless_compacted(usual: IsStored) -> IsStored:
+    # Narrow the model's test of whether a replica stores a record, so that it fails for compacted entries.
     def is_uncompacted(state: State, replica: Replica, offset: Number | int) -> Truth:
         is_intact: Truth = state.replicas[replica].compacted.get(offset, INTACT) == INTACT
         return usual(state, replica, offset) & is_intact
@@ -190,6 +203,7 @@ def unless_compacted(usual: IsStored) -> IsStored:
 
 
 def _has_expired(state: State, written: Number) -> Truth:
+    # Test whether retention has removed the record numbered `written`. An empty `any_of()` is false.
     return state.expired_records.has(written) if features.has_expired_records else any_of()
 
 
@@ -199,12 +213,15 @@ def _may_lack(state: State, replica: Replica, offset: Number | int, written: Num
     log, content = state.replicas[replica].log, state.keyed_records
     stored = {index: rules.is_stored(state, replica, index) for index in log.offsets}
     same_key = {index: log.has(index) & (content[log[index].id].key == content[written].key) for index in log.offsets}
+    # Find the later entries with the same key. The record is superseded if one of them is still stored.
     follows = {index: same_key[index] & (log[offset].id == written) for index in log.offsets if index > offset}
     is_superseded = any_of(follows[index] & stored[index] for index in follows)
+    # The key was deleted if the record is itself a tombstone, or if a later tombstone was removed on purpose.
     is_erased = content[written].tombstone | any_of(
         follows[index] & content[log[index].id].tombstone & state.deleted_records.has(log[index].id)
         for index in follows
     )
+    # That is an excuse only if the key's last stored record is not a value, which would bring the key back.
     last_is_value = (
         (same_key[index] & stored[index], ~content[log[index].id].tombstone) for index in reversed(log.offsets)
     )
@@ -219,6 +236,7 @@ def replay_matches_commits(state: State, *, is_stored: IsStored, is_retained: Is
     except those that have expired below that replica's log start."""
 
     def counts(replica: Replica, at: int) -> Truth:
+        # Below the log start, a committed record is still expected unless retention has removed it.
         is_there = is_retained(state, replica, at)
         return is_there | ~_has_expired(state, state.visible[at]) if features.has_expired_records else is_there
 
@@ -269,6 +287,7 @@ def tombstone_removed(state: State) -> Truth:
     )
 
 
+# These two only make a search faster.
 # `late` lets a search skip these steps in an old leader epoch, since they could have been taken before it ended.
 writes_in_old_epoch: Final = late(write_keyed)(leads_old_epoch.function)
 skips_gap_in_old_epoch: Final = late(fetch_compacted)(follows_old_epoch.function)
@@ -300,6 +319,7 @@ _REMOVALS: Final = {
     "after-all-cleaned": after_all_cleaned,
     "at-once": always,
 }
+# For each choice of the setting `compaction`, this has the number of keys. The settings in `_RULES` need one of them.
 _KEYS: Final = {"one-key": 1, "two-keys": 2}
 _NEEDS: Final = tuple(f"compaction={choice}" for choice in _KEYS)
 _RULES: Final = (
@@ -321,6 +341,8 @@ _RULES: Final = (
         "state replica",
     ),
 )
+# Compaction needs a model that records commits (`WITH_LEDGER`), with one record in each batch and no late fetch
+# responses (`UNDELAYED`).
 FEATURES: Final = (
     Feature(
         "compaction",
@@ -350,16 +372,19 @@ def install(model: Model) -> None:
     model.provide(_record_fetch=name_of(record_fetch(model)))
     model.provide(serve_fetch=serve_if_matching if model.features.truncates == "on-fetch" else serve_after_asking)
     model.provide(**{feature.name: model.chosen(feature) for feature in _RULES})
+    # Tell the invariants which records are gone, and when that is no loss.
     model.wrap("is_stored", unless_compacted)
     model._override("_may_lack", _may_lack)
     if model.features.retention != "none":
         model.variables(expired_records=(Set(model.record), "History: the deleted records that retention removed."))
         model.add(*structural(_expired_records_are_deleted))
+    # Make the ordinary fetches, truncations and crashes respect gaps.
     model.before(record_fetch(model), fetches_intact)
     model.on("truncate", truncate_gaps)
     model.on("forget", truncate_gaps)
     model.on("power_loss", keep_cleaned)
     model.add(write_keyed, clean, fetch_compacted, replay_matches_commits, tombstone_removed)
     model.add(writes_in_old_epoch, skips_gap_in_old_epoch, late(clean)(is_behind))
+    # A `structural` lemma serves only to prove that the search's shortcuts are sound.
     model.add(*structural(keyed_records_were_written))
     text.redraw(model, text.draw_compaction, "keyed_records", "compacted", "expired_records")

@@ -1,12 +1,17 @@
 """Step 5 of the safety proof: whatever a leader commits, even a deposed one, is on every replica that may lead later.
 
-`state.visible[offset]` is the record first committed at an offset. In a pair of brokers, `ahead` is the leader and
-`behind` the other replica. A broker's `own` has its variables, and its `floor` is the oldest epoch in which it may
-still act. It is `intact` if no crash or reassignment may have taken records that a leader counted.
+Suppose that A leads epoch 0, and the controller elects B for epoch 1 without A's knowledge. A may still commit a
+record. That is safe because A waits for B: either B fetched the record before it moved on, or the commit never happens.
+The helper invariants (lemmas) here spell this out, first for records that are already committed, then for those that a
+leader can still commit (`committable`), and last for leaders that have yet to hear of their election (`could_commit`).
 
-A broker's `log` includes the records of a response in flight, whereas `stored` has only those that a leader may count.
-A leader `has_enough` if its ISR is large enough to commit, and then waits for its `maximal_isr`. A broker `may_start`
-an epoch that it was elected for and has yet to adopt, and `may_succeed` an epoch if it could lead a later one.
+`state.visible[offset]` is the record first committed at an offset, and the keys of `state.requests` are all epochs.
+`everyone` pairs each replica's name with a `Broker`, which answers questions about it. Its `own` has its variables, and
+its `floor` is the oldest epoch in which it may still act. Its `log` includes records that are on their way to it,
+whereas `stored` has only those that a leader may count. Of two brokers, `ahead` is the leader and `behind` the other.
+
+The lemmas are also proved for unknown numbers of replicas and offsets. So they use `for_each` and `listed` in place of
+`map`, and `numbered` in place of `enumerate`.
 """
 
 from __future__ import annotations
@@ -52,6 +57,7 @@ def candidates_keep_commits(state: State, *, rules: Rules) -> Truth:
     """Every replica that can be elected has each committed record, unless it is down after an unclean stop, and so
     has every leader that could still make that replica truncate."""
     everyone = each_broker(state, rules)
+    # A broker is `intact` if no crash or reassignment may have taken records that a leader counted.
     return all_of(
         implies(broker.intact & broker.is_candidate, keeps)
         for offset in state.visible
@@ -63,7 +69,8 @@ def _with_keeping(
     state: State, everyone: list[tuple[Replica, Broker]], offset: Offset | int
 ) -> list[tuple[Replica, Broker, Truth]]:
     """Each broker with what `keepers_of` says of it, for any number of replicas."""
-    # `everyone` pairs each replica's name with its `Broker`. It is a real list only if their number is known.
+    # `everyone` is a real list only if the number of replicas is known. Otherwise `keeps` below states the condition
+    # for one arbitrary broker.
     if isinstance(everyone, list):
         return [(*pair, keeps) for pair, keeps in zip(everyone, keepers_of(state, everyone, offset), strict=True)]
 
@@ -80,7 +87,8 @@ def keepers_of(state: State, everyone: list[tuple[Replica, Broker]], offset: Off
     """For each broker, that it cannot lose what is committed at this offset: it has the record and has reached some
     epoch, and so has every possible leader of that epoch or a later one."""
     committed = state.visible[offset]
-    # If any epoch will do, some broker's does. SAT is faster with constants, and z3 without the quantifier.
+    # If any epoch will do, some broker's floor does. With unknown bounds (`is_symbolic`), trying only the floors spares
+    # z3 a quantifier. With fixed bounds, the SAT solver is faster if it tries every epoch as a constant.
     epochs: Iterable[Epoch] = [broker.floor for _, broker in everyone] if is_symbolic(committed) else state.requests
     ways = [settled_commits(state, everyone, offset, epoch) for epoch in epochs]
     return [
@@ -91,7 +99,9 @@ def keepers_of(state: State, everyone: list[tuple[Replica, Broker]], offset: Off
 def settled_commits(
     state: State, everyone: list[tuple[Replica, Broker]], offset: Offset | int, epoch: Epoch
 ) -> tuple[dict[Broker, Truth], Truth]:
-    """Whether each broker has reached the epoch with the committed record, and all that may lead from it on."""
+    """Return both halves of the condition of `keepers_of` for one epoch: `has_commit` for each broker, and whether
+    all leaders of this or a later epoch have the record.
+    """
     has = {broker: has_commit(state, broker, offset, epoch) for _, broker in everyone}
     # `past_leaders_had` reads only the shared history of epochs, so any broker can answer it.
     _, anyone = everyone[0]
@@ -99,12 +109,14 @@ def settled_commits(
 
 
 def has_commit(state: State, broker: Broker, offset: Offset | int, epoch: Epoch) -> Truth:
+    """The broker stores the record committed at this offset, and can no longer act in an epoch before this one."""
     return broker.stored[offset].is_record(state.visible[offset]) & (broker.floor >= epoch)
 
 
 def leaders_have_commit(
     state: State, everyone: list[tuple[Replica, Broker]], offset: Offset | int, epoch: Epoch
 ) -> Truth:
+    """`has_commit` is true of every broker that may lead this epoch or a later one."""
     return _leaders_have(lambda broker: has_commit(state, broker, offset, epoch), everyone, epoch)
 
 
@@ -132,11 +144,14 @@ def committable(everyone: list[tuple[Replica, Broker]], ahead: Broker) -> Iterab
     def at(offset: int) -> Truth:
         def can_fetch(named: tuple[Replica, Broker]) -> Truth:
             follower, behind = named
+            # The leader waits for its `maximal_isr`. It must have a fetch offset beyond this record from each member
+            # (`may_count`), or still be able to get such a fetch in its epoch (`may_fetch`).
             return implies(
                 ahead.maximal_isr.has(follower),
                 ahead.may_count(follower, offset) | behind.may_fetch(ahead.epoch, ahead, offset),
             )
 
+        # The broker must lead with an ISR that is large enough to commit, and all other replicas must pass the test.
         return ahead.has_enough & all_of(for_each(can_fetch, other_replicas_rows(everyone, ahead._name)))
 
     return numbered(listed(at, ahead.own.log.offsets))
@@ -158,6 +173,7 @@ def counted_followers_keep_records(state: State, *, rules: Rules) -> Truth:
     """While a leader can still commit a record, each follower whose fetch offset it counts for that record still has
     it, unless a crash took it."""
     everyone = each_broker(state, rules)
+    # `relies_on` exempts a fetch offset from before the follower's restart, unless that follower could lead later.
     return all_of(
         implies(
             possible & behind.intact & ahead.may_count(follower, offset) & ahead.relies_on(behind),
@@ -174,6 +190,8 @@ def successors_get_every_commit(state: State, *, rules: Rules) -> Truth:
     """Before a leader commits a record, it waits for every replica that could be elected after it, unless that replica
     has taken the record into a later epoch."""
     everyone = each_broker(state, rules)
+    # Take a replica that could lead a later epoch (`may_succeed`). If it can still act in the leader's epoch, the
+    # leader must wait for it. Otherwise it must have the record already.
     return all_of(
         implies(
             possible & behind.may_succeed(ahead.epoch),
@@ -205,6 +223,7 @@ def late_leaders_wait_for_successors(state: State, *, rules: Rules) -> Truth:
     """A broker that has yet to learn of its election, and could commit in that epoch, will wait for every replica that
     could be elected after it."""
     everyone = each_broker(state, rules)
+    # `some_may_start` says that a broker was elected for the epoch and may still lead it, but does not know yet.
     return all_of(
         implies(
             some_may_start(everyone, epoch) & could_commit(state, everyone, epoch, rules),

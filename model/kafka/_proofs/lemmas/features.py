@@ -1,11 +1,15 @@
-"""Lemmas of the safety proof about the variables of single features, such as the ELR or delayed fetch responses.
+"""Helper invariants (lemmas) for Kafka's safety proof, each of which applies only with certain features switched on.
 
-The functions `of_*` select the lemmas for a variant of Kafka while its model is assembled. `state.quorum` is the
-controller's view, a broker's `own` has its variables, and a candidate is a replica that may be elected.
+The proof shows that no step leads from a good state to a bad one. It considers every state that the lemmas allow, even
+one that no run reaches. For example, once the model has eligible leader replicas (the ELR), it would consider a replica
+that is in both the ISR and the ELR. `no_replica_is_in_isr_and_elr` rules that out.
 
-A leader's `proposal` is its pending AlterPartition request, which `stands` while its epochs are current. A broker
-`may_start` an epoch that it was elected for and has yet to adopt. Records are `recovered` if they survived a process
-crash in the page cache, and so count without being flushed.
+Each of the three sections ends with a function `of_*`, which selects its lemmas for the spec's settings (`features`)
+while the model is built. Every lemma is proved before use, so a wrong selection can lose a proof but not fake one.
+
+`state.quorum` is the controller's state, and `state.requests[epoch]` has the leader and ISR that it announced for an
+epoch. A broker's `own` has its variables, among them `proposal`, its pending AlterPartition request. The candidates
+(`electable`) are the members of the ISR and the ELR.
 """
 
 from __future__ import annotations
@@ -35,6 +39,7 @@ def leader_knows_the_isr(state: State, *, rules: Rules) -> Truth:
     def is_settled(broker: Broker) -> Truth | bool:
         return broker.own.proposal.isr.is_empty if features.isr_change == "in-flight" else True
 
+    # The second half covers a leader that has yet to hear of its election: the ISR announced to it must be current.
     return all_of(
         implies(is_true_leader(state, replica) & is_settled(broker), broker.own.isr == quorum.isr)
         & implies(broker.may_start(epoch) & (quorum.leader_epoch == epoch), state.requests[epoch].isr == quorum.isr)
@@ -55,6 +60,7 @@ def leaderless_isr_is_minimal(state: State) -> Truth:
     the controller has passed over members whose directories have failed."""
     quorum = state.quorum
     is_minimal = quorum.isr.size == (0 if features.has_eligible_replicas else 1)
+    # Here a broker stays unfenced when its log directory fails, so the ISR may consist of any number of such brokers.
     if features.offline_replicas == "unfenced":
         is_minimal |= quorum.isr.minus(quorum.lost_directories).is_empty
     return implies(quorum.leader == none, is_minimal)
@@ -82,6 +88,7 @@ def no_replica_is_in_isr_and_elr(state: State) -> Truth:
 def eligible_replicas_fill_a_gap(state: State, *, min_insync: int) -> Truth:
     """Replicas are eligible only while the ISR is too small, and at most one if one replica is enough."""
     quorum = state.quorum
+    # If an operator can change min.insync.replicas, use its current value.
     wanted = quorum.min_insync if features.min_insync_change == "any" else min_insync
     return implies(is_enough(state, quorum.isr, min_insync), quorum.eligible.is_empty) & implies(
         wanted == 1, quorum.eligible.size <= 1
@@ -93,6 +100,7 @@ def only_restarts_cost_candidates(state: State, *, crashes: int, min_insync: int
     """The ISR and the eligible replicas fall short of min.insync.replicas by at most one for each unclean restart,
     but a reassignment may leave just one of them."""
     replicas = [state.replicas[replica] for replica in state.replicas]
+    # Count the brokers that are down after a crash. If the model marks clean shutdowns, those do not count.
     crashed = count(~own.up & ~own.clean if features.restart == "as-stopped" else ~own.up for own in replicas)
     # Each crash so far has been followed by a restart, unless its broker is still down.
     restarts = crashes - state.crashes_left - crashed
@@ -103,6 +111,7 @@ def only_restarts_cost_candidates(state: State, *, crashes: int, min_insync: int
 @lemma
 def valid_proposals_are_current(state: State, *, rules: Rules) -> Truth:
     """An AlterPartition request that can still be applied is the current leader's, for the current ISR."""
+    # A request `stands` while its epochs are current.
     return all_of(
         implies(broker.own.proposal.stands, is_up_to_date(state, replica) & broker.own.proposal.isr.has(replica))
         for replica, broker in each_broker(state, rules)
@@ -110,11 +119,13 @@ def valid_proposals_are_current(state: State, *, rules: Rules) -> Truth:
 
 
 def of_controller(features: Selected) -> Iterator[PredicateFunction]:
+    # An operator can switch the ELR off and on in this configuration, so only two lemmas apply.
     if features.has_elr_switch:  # which leaves a stale ISR, ELR and last known leader
         yield from (isr_is_active, valid_proposals_are_current)
         return
     if features.controller == "kraft":
         yield isr_is_active
+        # The controller may elect nobody from an ISR whose members have all lost their log directories.
         may_pass_over_all = features.offline_replicas == "unfenced" and features.has_eligible_replicas
         yield isr_stays_active if may_pass_over_all else leaderless_isr_is_minimal
     elif features.uses_epoch_caches:
@@ -136,6 +147,7 @@ def of_controller(features: Selected) -> Iterator[PredicateFunction]:
 def leaders_register_first(state: State) -> Truth:
     """A broker that restarts does not lead in an epoch for which it was elected before the restart."""
     initial = context.rules.initial  # a given initial state may name a leader that has just started
+    # `registration` is the leader epoch that was current when the broker registered after its restart.
     return all_of(
         implies(
             state.replicas[replica].up & (state.replicas[replica].registration == epoch),
@@ -164,9 +176,12 @@ def responses_are_awaited(state: State, *, rules: Rules) -> Truth:
 
 
 def _is_well_formed(broker: Broker, replica: Replica, leader: Replica, rules: Rules) -> Truth:
+    """State `responses_are_awaited` for the slot that holds the response from `leader` to the follower `replica`."""
     own, response = broker.own, broker.own.answers[leader]
     # With no response in flight, every field has its lowest value.
     is_blank = all_of(getattr(response, leaf.path.names[0]) == leaf.domain.low for leaf in leaves(response._domain))
+    # `diverges_at` is set if the response tells the follower to truncate. A follower that is still `truncating` gets
+    # only such a response. No other follower gets one, unless caches can keep epochs without records.
     return is_blank | all_of(
         replica != leader,
         own.leader == leader,
@@ -221,12 +236,14 @@ def last_leader_is_assigned(state: State) -> Truth:
 @lemma
 def recovered_is_in_log(state: State) -> Truth:
     """Only records of the log count as recovered."""
+    # The records below `recovered` survived a process crash in the page cache, and count as if they were flushed.
     return all_of(state.replicas[each].recovered <= state.replicas[each].log.length for each in state.replicas)
 
 
 @lemma
 def unflushed_restarts_cost_one_candidate(state: State, *, crashes: int, min_insync: int) -> Truth:
     """A running broker with recovered records has restarted, and that restart cost no candidate but itself."""
+    # Take the crashes so far, less those whose brokers are still down.
     restarts = crashes - state.crashes_left - count(~state.replicas[name].up for name in state.replicas)
     wanted = min(min_insync, len(list(state.replicas)))
     return all_of(
@@ -246,6 +263,7 @@ def of_operations(features: Features) -> Iterator[PredicateFunction]:
         and features.offline_replicas == "fenced"
     ):
         yield last_leader_is_assigned
+    # Recovered records matter only if the page cache survives a crash, and records must be flushed to count.
     if features.page_cache == "survives" and features.flush == "before-it-counts":
         yield recovered_is_in_log
         if features.has_eligible_replicas:

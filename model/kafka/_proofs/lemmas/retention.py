@@ -1,11 +1,16 @@
-"""Adapts the safety proof to retention. The model keeps the entries below a log start, so most lemmas stay as they are.
+"""Adapts the helper invariants (lemmas) of Kafka's safety proof to retention, which deletes the oldest records.
 
-A follower that has deleted all its records fetches without an epoch, and the leader compares nothing. That is safe
-because those records were committed. So with retention, the lemmas on matching logs (step 2 of the proof) rest on those
-about commits (step 5). `state.visible[offset]` is the record first committed at an offset.
+Suppose that epoch 0 has the offsets 0 and 1, and retention moves the log start to 1. The epoch cache now says that
+epoch 0 starts at 1, so the usual lemma that it has each epoch's first offset is false. `install` replaces such lemmas,
+and adds some about log starts. Most others stay true, since the model keeps deleted entries in the log.
 
-A broker's `own` has its variables, and `responses` the fetch response in flight, if the variant delays them. Its
-`stored` records leave out those that such a response will truncate. A leftover is a cached epoch without records.
+A follower that has deleted all its records fetches without an epoch, so the leader cannot test it for divergence. That
+is safe because those records were committed. So with retention, the lemmas on matching logs (step 2 of the proof) rest
+on those about commits (step 5).
+
+`state.visible[offset]` is the record first committed at an offset. A `Broker` wraps one replica: `own` has its
+variables, and `responses` lists the fetch response on its way to it. That list is empty unless responses can be late.
+An absent number (`none`) is -1. `listed` and `numbered` are `map` and `enumerate` for logs of unknown length.
 """
 
 from __future__ import annotations
@@ -28,10 +33,13 @@ def epoch_cache_indexes_what_is_left(state: State, *, rules: Rules) -> Truth:
 def _is_indexed(broker: Broker, epoch: Epoch) -> Truth:
     """Return whether the cache has the start of the epoch that a scan of the undeleted records would find."""
     own, log = broker.own, broker.own.log
+    # Mark the offsets that have a record of this epoch, and find the first that is not below the log start.
     has = listed(lambda offset: log.has(offset) & (log[offset].epoch == epoch), log.offsets)
     scanned = first(((here & (own.log_start <= index), index) for index, here in numbered(has)), otherwise=none)
+    # The epoch's leader has the entry even before it writes. Retention moves the entry up to the log start.
     expected = where(broker.leads & (broker.epoch == epoch), maximum(own.epoch_start, own.log_start), scanned)
-    # An entry without records is that of a former leader, or of the last record of a log that has expired.
+    # An epoch with no record left may still have an entry at the log's end, in two cases. Either the whole log has
+    # expired and its last record was of this epoch, or the broker may have led the epoch without writing.
     was_last = any_of(here & (own.log_start == index + 1) for index, here in numbered(has))
     may_stay = all_of(~broker.leads, was_last, own.log_start == log.length) | broker.may_keep_empty(epoch)
     start = own.epoch_cache[epoch]
@@ -50,6 +58,7 @@ def log_starts_cover_deletions(state: State, *, rules: Rules) -> Truth:
 
 
 def _starts_in_flight(broker: Broker) -> list[Number]:
+    """Return the log starts in the responses on their way to this broker. `answers` has a slot for each sender."""
     return [broker.own.answers[leader].log_start for leader in broker.own.answers] if broker.responses else []
 
 
@@ -67,12 +76,14 @@ def responses_start_below_commits(state: State, *, rules: Rules) -> Truth:
 @lemma
 def commits_were_produced(state: State) -> Truth:
     """Every committed record has been produced."""
+    # Records are numbered in the order in which they are produced.
     return all_of(state.visible[offset] < state.next_record for offset in state.visible)
 
 
 @lemma
 def divergence_spares_known_commits(state: State, *, rules: Rules) -> Truth:
     """No diverging epoch in flight makes a follower truncate below its high watermark."""
+    # `stored` is the log without the records that a response in flight will truncate.
     return all_of(
         implies(offset < broker.own.high_watermark, entry.exists)
         for replica, broker in each_broker(state, rules)
@@ -83,6 +94,8 @@ def divergence_spares_known_commits(state: State, *, rules: Rules) -> Truth:
 @lemma
 def records_follow_leftover_epochs(state: State, *, rules: Rules) -> Truth:
     """A fetch from the log start that names an epoch without records is served, but only with records of later ones."""
+    # `has_leftover` says that a follower's cache has the epoch at the log's end, without a record. A response has a
+    # record if `record >= 0`, and the keys of `state.requests` are all epochs.
     return all_of(
         implies(broker.has_leftover(epoch) & (response.record >= 0), response.epoch > epoch)
         for replica, broker in each_broker(state, rules)
@@ -100,5 +113,6 @@ def install(model: Model) -> None:
         model.add(responses_start_below_commits)
     if model.features.fetch_at_log_start == "not-counted":
         model.add(divergence_spares_known_commits)
+        # In this configuration, a former leader keeps the cache entry of an epoch in which it wrote nothing.
         if model.features.empty_epoch == "kept":
             model.replace("LeftoverEpochsAreTruncated", records_follow_leftover_epochs)
