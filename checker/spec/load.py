@@ -1,16 +1,18 @@
-"""Builds a validated `Spec` from a TOML file, or from the description in a stored trace.
+"""Builds a validated `Spec`, which says what to check, from a TOML file or from a stored trace.
 
-Commands that take a spec or a trace begin here. `toml_file.py` reads the file and merges it with the specs that it
-extends. This module interprets the keys, and checks each name against the protocol's vocabulary: its invariants,
-liveness properties (`progress`), actions and witnesses (conditions that some run must reach).
+For example, a file with `extends = "kip-320"` and `invariants = ["Durability"]` asks for that shipped spec's protocol
+and bounds, with one property. A misspelt name gives an error at its line. `load_spec` merges the file with those that
+it extends (a `Document`), reads the recipe for the protocol (its `source`), asks the protocol for the names of its
+properties and actions (its `Vocabulary`), and checks the other keys against those names. `spec_for_trace` does the like
+for a saved counterexample, so that it can be replayed.
 
 The protocol is Kafka's built-in model, a user's edited copy of the one-file model (a machine), or a custom protocol.
-`traits_of` answers what depends on that kind. Inside `blaming(line)`, a usage error is reported at that line of the
-spec.
+`traits_of(source)` answers what depends on that kind. Its `edits()` describes a machine's changes, and is None for the
+other kinds.
 
 A `Table` reads typed values and reports mistakes with their lines: `want_only` refuses unknown keys, and `names(key,
-valid, noun, default)` reads a list of valid names. `document._is_shipped(key)` says that a key comes from a spec that
-ships with tidegauge. `prints_aside` sends what the user's code prints to standard error.
+valid, noun, default)` reads a list of valid names. `blaming(line)` gives a line to errors from other code, and
+`prints_aside` sends what the user's code prints to standard error.
 """
 
 from __future__ import annotations
@@ -98,6 +100,7 @@ def load_spec(spec: str | Path) -> Spec:
     `ModelError` for an error in custom code that the spec names, which is run.
     """
     if isinstance(spec, str):
+        # Refuse or warn if the name means both a shipped spec and a folder or file of the user's.
         want_nothing_hidden(spec)
     return _load_and_validate(spec, is_trusted=False)
 
@@ -116,6 +119,7 @@ def _load_and_validate(spec: str | Path, is_trusted: bool) -> Spec:
     # This much is enough to list the protocol's names, against which the remaining keys are checked.
     bare_spec = Spec(document.name, source, user_invariants(root_table), document=document)
     with blaming(document.place(FEATURES)):
+        # A spec that builds on today's Kafka (`current/`) must keep a request and its response as separate steps.
         bare_spec._refuse_merged_steps()
     with blaming(document.place("bounds")):
         vocabulary = _vocabulary_from_spec(root_table) if is_trusted else bare_spec.vocabulary()
@@ -151,6 +155,7 @@ def _load_and_validate(spec: str | Path, is_trusted: bool) -> Spec:
     if RECOVERABILITY in invariants and not is_trusted:
         with blaming(root_table.place(PROGRESS)):  # Build the property now, since it refuses some features.
             full_spec.vocabulary()
+    # The table `[certify]` may ask to prove only invariants that are not expected to have a counterexample.
     violated = [name for name, expected in full_spec.expect.items() if expected.steps is not None]
     provable = [name for name in invariants if name not in (*violated, *vocabulary.progress)]
     return _with_method(root_table, replace(full_spec, proof=proof_request(root_table, source, provable)))
@@ -164,6 +169,7 @@ def _validate_restricts(root_table: Table, source: ProtocolSource, vocabulary: V
         raise root_table.error(
             "a custom protocol has no steps of Kafka to restrict", RESTRICTS, instead="Remove the key"
         )
+    # Besides actions and properties, the user may restrict the initial state and, in a machine, when brokers crash.
     valid_names = [*vocabulary.actions, *vocabulary.properties, START]
     if edits:
         valid_names.append(ANY_CRASH)
@@ -177,18 +183,22 @@ def _validate_restricts(root_table: Table, source: ProtocolSource, vocabulary: V
 
 
 def _drop_unfitting_assumptions(document: Document, source: ProtocolSource) -> Document:
-    """Drop the names in a shipped spec's `durable` that the user's copy of its file lacks.
+    """Adapt inherited lists to a user who extends a shipped spec, but with their own copy of its Python file.
 
-    The list itself stays, so a renamed variable must be declared again. The exception is a copy of the flush example
-    of 0.7.0, which had no list. It lacks both `on_disk` and the lemma about it, and keeps its exit code.
+    `durable` lists the variables that survive a crash, and `reliable` the messages that are never lost. The copy may
+    have renamed or removed a variable, and an inherited name must not be an error then. The name is dropped but the
+    list stays, so a renamed variable must be declared again.
     """
     inherited = [key for key in (DURABLE, RELIABLE) if key in document.data and document._is_shipped(key)]
+    # Nothing needs adapting unless a list comes from a shipped spec while the protocol's file does not.
     if not inherited or document._is_shipped(PROTOCOL):
         return document
     if edits := traits_of(source).edits():
         variables = edits.fault_model().broker_variables()
         if DURABLE not in inherited or set(document.data[DURABLE]) <= set(variables):
             return document
+        # A copy with neither this variable nor this lemma is taken for the flush example of release 0.7.0. That had no
+        # lists, so the copy inherits none, and keeps its exit code.
         if "replicas.on_disk" in variables or any("beliefs_are_true" in source_text(file) for file in source.code):
             durable = [name for name in document.data[DURABLE] if name in variables]
             return replace(document, data={**document.data, DURABLE: durable})
@@ -215,6 +225,7 @@ def _validate_assumptions(root_table: Table, source: ProtocolSource) -> None:
 
 
 def _require_known_strictness(top: Table, source: ProtocolSource) -> None:
+    """Check the key `strictness`. At level 2, `gate --strict` fails on more findings than at level 1."""
     if not traits_of(source).edits():
         raise top.error(f"{STRICTNESS} is only for an edited machine", STRICTNESS, instead="Remove the key")
     level = top.values[STRICTNESS]
@@ -226,6 +237,7 @@ def _read_never_enabled(root_table: Table, vocabulary: Vocabulary) -> tuple[str,
     """Read the actions that may never run. A list inherited from a shipped spec may name actions that are now
     replaced.
     """
+    # If a user's spec inherits the list from a shipped spec, drop unknown names instead of refusing them.
     if (
         root_table.document.base
         and root_table.document._is_shipped("never_enabled")
@@ -249,6 +261,7 @@ def _with_method(root_table: Table, spec: Spec) -> Spec:
         _validate_all_sizes_method(root_table, spec)
     if method == SEARCH:
         return spec
+    # Test whether the file itself states counts, under `[expect]` or `[gate]`.
     if any(
         spec._is_in_own_file(*key) for key in spec.document.lines if key[:2] in ((EXPECT, COUNTS), ("gate", COUNTS))
     ):
@@ -413,6 +426,7 @@ def spec_for_trace(document: Mapping[str, Any], known: Known = NOTHING_KNOWN) ->
     queries = queries_of(document)
     bare_spec = Spec(name, initialised_source, properties, queries=queries, document=root_table.document)
     if spec is not None:
+        # A remark in the notes on larger bounds is true only at the spec's own bounds.
         notes = spec.notes if spec.all_bounds() == bare_spec.all_bounds() else spec._general_notes
         # The notes describe the spec's own rules, and so do not apply to other features.
         notes = notes if spec.all_features() == bare_spec.all_features() else ""

@@ -1,8 +1,13 @@
-"""A small, incomplete prover for what is true at one place in a formula, which `rewriting.py` uses to simplify it.
+"""Works out what is already known at one place in a formula, so that the TLA+ export can leave out needless tests.
 
-It knows the conditions that lead to that place, and the variables' domains. For example, after the guard `0 <= i and i
-< len(log)`, the read `log[i]` needs no range test in the exported TLA+. Failing to prove a fact only makes the export
-longer. A term's `level` is 0 if it contains no binder, such as a quantifier.
+For example, after the guard `0 <= i and i < len(log)`, the read `log[i]` needs no range test. As `rewriting.py`
+descends into a formula, it calls `facts.assuming(condition)` for each condition that it passes. At the read,
+`list_read_conditions` gives the tests that TLA+ needs, and `facts.holds(test)` says which of them can go. The reasoning
+is incomplete, but a missed fact only makes the export longer.
+
+A formula is a tree of `Term` nodes, each with an operation `op` and operands `args`. Equal terms are one object, so
+`is` compares them. A domain is a type with its limits, such as 0..3, and the value none is written -1. A `CALL` node
+applies a named helper, whose parameters and body are in the node's `value`.
 """
 
 from __future__ import annotations
@@ -17,6 +22,7 @@ from tidegauge.model.language.domains import INT, Bool, Domain, Option, Scalar, 
 
 
 def negate_condition(term: Term) -> Term:
+    """Negate a condition, but keep an inequality an inequality: `a < b` becomes `b <= a`."""
     if term.op in (Op.LESS, Op.AT_MOST):
         return t.compare(Op.AT_MOST if term.op is Op.LESS else Op.LESS, *reversed(term.args))
     return t.negate(term)
@@ -29,6 +35,9 @@ def split_conjuncts(term: Term) -> tuple[Term, ...]:
 
 
 def build_domain_test(domain: Scalar, item: Term) -> Term:
+    """Return the condition that `item` is in the domain: a number is in range, and a name such as a replica is not
+    none, unless the domain allows none.
+    """
     if domain.sort == INT:
         return t.both(
             t.compare(Op.AT_MOST, term_of(domain.low), item), t.compare(Op.LESS, item, term_of(domain.high + 1))
@@ -50,20 +59,25 @@ def list_read_conditions(read: Term) -> tuple[Term, ...]:
 
 
 class Facts:
-    """The conditions known to be `true`, inside `depth` binders. `unconditional` has the same facts without the
-    conditions of branches, for a term that several branches share.
+    """The conditions that are `true` at one place, which is inside `depth` quantifiers or other constructs that
+    bind a variable. `variables` has the domain of each state variable.
     """
 
     def __init__(self, variables: Mapping[str, Domain], true: frozenset[Term] = frozenset(), depth: int = 0) -> None:
         self.variables = variables
         self.true = true
         self.depth = depth
+        # The same facts without the conditions of branches. A term that several branches share may use only these.
         self.unconditional = self
         self._inequalities = [fact for fact in true if fact.op in (Op.LESS, Op.AT_MOST)]
         self.assuming = cache(self._add_condition)
         self._at_most = cache(self._is_at_most)
 
     def _add_condition(self, condition: Term, is_unconditional: bool = False, binders: int = 0) -> Facts:
+        """Return new facts that include the condition, for a place that is inside `binders` more quantifiers.
+
+        A condition `is_unconditional` if it does not come from a branch, like `x in S` inside "for all x in S".
+        """
         facts = Facts(self.variables, self.true.union(self._derive_consequences(condition)), self.depth + binders)
         if not is_unconditional:
             facts.unconditional = self.unconditional
@@ -77,9 +91,12 @@ class Facts:
         implied = list(term.args if term.op is Op.AND else ())
         inner = term.args[0] if term.op is Op.NOT else term
         if term.op is CALL:
+            # The conjuncts of the helper's body are true of the arguments. Skip those that bind a variable (`level`).
             values = dict(zip(term.value.parameters, term.args, strict=True))
             implied = [replace_terms(part, values) for part in split_conjuncts(term.value.body) if not part.level]
         elif term.op is Op.HAS:
+            # The term is `item in members`. A member of a part of a set is in the whole set too, and so is within that
+            # set's range or type.
             members, item = term.args
             while members.op in (Op.FILTER, Op.MINUS, Op.INTERSECTION):
                 members = members.args[0]
@@ -95,19 +112,24 @@ class Facts:
             if inner.args[0].domain is t.INTEGER:
                 implied = [t.compare(order, *pair) for pair in pairs if inner is term or self.at_most(pair[0], pair[1])]
         elif term.op is Op.NOT and inner.op in (Op.OR, Op.LESS, Op.AT_MOST):
+            # `not (a or b)` gives `not a` and `not b`, and `not (a < b)` gives `b <= a`.
             implied = [negate_condition(part) for part in (inner.args if inner.op is Op.OR else [inner])]
         for fact in implied:
             yield from self._derive_consequences(fact)
 
     def infer_domain(self, term: Term) -> Domain | None:
-        """A domain that the value is in whenever TypeOK holds."""
+        """Return a domain that the term's value must be in, given that the state variables are in theirs, or None."""
+        # A state variable, before or after the step, has its declared domain.
         if term.op in (Op.STATE, Op.NEXT):
             return self.variables[term.value]
         # EVERY is the set of all values of a domain. TYPED is the fact that a helper's argument lies in its domain.
         if term.op is Op.EVERY or t.node(TYPED, t.BOOLEAN, term) in self.true:
             return term.domain  # type: ignore[no-any-return]  # a domain
+        # A field, entry or element has the domain that its container declares for it. A subset or a slice keeps the
+        # domain of the whole.
         if term.op in (*t.READS, Op.FILTER, Op.MINUS, Op.TAKE, Op.DROP) and (outer := self.infer_domain(term.args[0])):
             return t.part_domain(term, outer) if term.op in t.READS else outer
+        # Look into a helper's body, unless that binds a variable.
         if term.op is CALL and not term.value.body.level:
             return self.infer_domain(
                 replace_terms(term.value.body, dict(zip(term.value.parameters, term.args, strict=True)))
@@ -124,11 +146,13 @@ class Facts:
         if condition is t.TRUE or condition in self.true:
             return True
         if op in (Op.LESS, Op.AT_MOST):
+            # Among integers, a < b means a <= b - 1.
             return self.at_most(args[0], args[1], slack=-(op is Op.LESS))
         if op is Op.NOT and args[0].op is Op.EQUAL:
             lhs, rhs = args[0].args
             if lhs.domain is t.INTEGER:
                 return self.at_most(lhs, rhs, slack=-1) or self.at_most(rhs, lhs, slack=-1)
+            # Apart from numbers, only `x != none` is proved: x is another constant, or its domain lacks none.
             is_none = rhs.op is Op.CONSTANT and rhs.value < 0
             return lhs is not rhs and is_none and (lhs.op is Op.CONSTANT or self._is_never_none(lhs))
         return op is Op.EQUAL and args[0] is args[1]
@@ -153,18 +177,25 @@ class Facts:
                 pairs = [(arg, rhs_base) if side is lhs_base else (lhs_base, arg) for arg in side.args[-2:]]
                 if (any if side.op is weaker else all)(self._at_most(*pair, slack, steps - 1) for pair in pairs):
                     return True
+        # Replace the left side by an upper limit, or the right side by a lower limit, and try again.
         return any(
             self._at_most(high, rhs_base, slack + gap, steps - 1) for high, gap in self._find_limits(lhs_base, 1)
         ) or any(self._at_most(lhs_base, low, slack + gap, steps - 1) for low, gap in self._find_limits(rhs_base, 0))
 
     def _find_limits(self, term: Term, side: int) -> Iterator[tuple[Term, int]]:
-        """Lower (0) or upper (1) limits of a number, each with its least distance from it."""
+        """Yield the lower (`side` 0) or upper (`side` 1) limits of a number, each with its least distance from the
+        number.
+
+        For example, the fact `x + 1 < y` gives x the upper limit y, at distance 2.
+        """
         if term is t.ZERO:
             return
         for inequality in self._inequalities:
             base, offset = t.split_offset(inequality.args[1 - side])
             if base is term:
                 yield inequality.args[side], (inequality.op is Op.LESS) + (offset if side else -offset)
+        # Types give limits too: a declared range, the least value of a model's bound such as the log size, 0 below any
+        # length or size, and a sequence's capacity above its length.
         if isinstance(domain := self.infer_domain(term), Scalar):
             yield term_of(domain.high if side else domain.low), 0
         elif not side and term.op in (Op.BOUND, Op.LENGTH, Op.SIZE):

@@ -1,8 +1,15 @@
-"""The parts of the TLA+ export that deal with messages, for `module.py`: named operators, and checks on sending.
+"""Makes the sending and discarding of messages readable and safe in a model that is exported to TLA+.
 
-Each kind of message is stored in a table, with a slot for each key (such as sender and receiver) that holds the
-payload. A `per_pair` kind has a bounded queue for each pair. The operators send, discard and has give the updates and
-tests of these tables readable names. A `Helper` is such an operator, whose body is a term (an expression tree).
+The model stores each `Kind` of message in a table of nested maps. Some fields of a message are its `keys`, which select
+a slot, and the slot holds the other fields, its `payload`. So sending a `vote` is a long update of the slot
+`[sender][receiver]`. The export can write `send_vote(votes, sender, receiver, term)` in its place. If a kind sets
+`per_pair`, each sender and receiver have a queue of that many slots.
+
+`build_message_operators` defines such an operator (a `Helper`) to send, to discard and to test for each kind.
+`build_send_checks` adds invariants, so that TLC, the model checker of TLA+, notices a send that tidegauge would report
+as an error.
+
+Nothing here writes text. The results are expression trees (`Term`), which the module `t` builds.
 """
 
 from __future__ import annotations
@@ -34,28 +41,32 @@ _Operator = tuple[str, str, list[Term], Term]
 
 
 def list_message_kinds(variables: Mapping[str, Domain]) -> list[tuple[str, Kind]]:
+    """Return each kind of message, with the name of the state variable that holds it."""
     return [(name, kind) for name, domain in networks(variables).items() for kind in domain._kinds.values()]
 
 
 def _make_variables(domains: Mapping[str, Domain]) -> list[Term]:
+    """Return a placeholder for each name and type, such as an operator needs for its parameters."""
     return [rebuild_term(t.node(Op.VARIABLE, domain, value=t.Name(name, 0))) for name, domain in domains.items()]
 
 
 def _read_slot(table: Term, keys: Sequence[Term]) -> Term:
+    """Return the expression `table[key][key]…`."""
     return _read_slot(t.entry(table, keys[0]), keys[1:]) if keys else table
 
 
 def build_generic_message(variables: Mapping[str, Domain], variable: str, kind: Kind) -> tuple[list[Term], Term, Term]:
-    """A variable for each key field, the slot under these keys, and the message in it."""
+    """Describe an arbitrary message of a kind: a placeholder for each key, their slot, and the message as a record."""
     keys = _make_variables(kind.keys)
     slot = _read_slot(t.field(t.node(Op.STATE, variables[variable], value=variable), kind.name), keys)
+    # `address` has the keys that are fields of the message, which the position in a queue is not.
     fields = (*keys[: len(kind.address)], *(t.field(slot, name) for name in kind.payload))
     return keys, slot, t.node(Op.RECORD, kind.record, *fields)
 
 
 def build_message_operators(variables: Mapping[str, Domain]) -> list[Helper]:
     """Return the operators of each kind with keys. A kind without a key is one record, which is clear as it is."""
-    # a dummy state, since terms are built within a step
+    # The model's functions for messages expect to run inside an action, so set one up on a dummy state.
     draft: Any = Draft(t.lowest(Record(**variables)), {}, ())
     with being_staged(draft):
         return list(_generate_operators(kind for _, kind in list_message_kinds(variables) if kind.keys))
@@ -67,8 +78,10 @@ def _generate_operators(kinds: Iterable[Kind]) -> Iterator[Helper]:
         keys = _make_variables(kind.keys)
         payload = _make_variables({name: kind.slot.fields[name] for name in kind.payload})
         build_updates = _build_queue_updates if kind.per_pair else _build_slot_updates
+        # `wrap` turns a term into a value that the model's functions accept, and `term_of` turns the result back.
         has_operator = "has", "A message has this key.", keys, term_of(is_occupied(kind, wrap(_read_slot(table, keys))))
         for verb, summary, parameters, body in (*build_updates(kind, table, keys, payload), has_operator):
+            # Replacing nothing rebuilds the body in the export's normal form, in which equal terms are one object.
             yield Helper(
                 f"{verb}_{kind.name}", summary, (table, *parameters), replace_terms(body, {}), count_operations(body)
             )
@@ -84,6 +97,7 @@ def _build_queue_updates(kind: Kind, table: Term, keys: list[Term], payload: lis
     *pair, older_count = keys
     summary = "With this message added after the others of its pair. A full pair loses its oldest."
     yield "send", summary, [*pair, *payload], table_after_append(kind, table, pair, payload)
+    # For each position, build the condition that it is the position to discard.
     is_chosen = [t.equal(older_count, t.constant(position)) for position in range(kind.per_pair)]
     yield (
         "discard",
@@ -113,8 +127,10 @@ def _build_invariant(
     """
     parts = []
     for action in actions:
+        # A case is the action's translation for some of its arguments. Its `checks` are its assertions.
         for case in action.cases:
             holds = t.both(*(check.holds for check in case.checks if isinstance(check.what, kind)))
+            # An invariant has no parameters, so put "for all" around each argument that the assertions mention.
             for parameter, argument in reversed(list(zip(action.parameters, case.arguments, strict=True))):
                 if argument in holds.free:
                     holds = _for_all(parameter.domain, argument, holds)
@@ -127,6 +143,7 @@ def _build_invariant(
 
 
 def _for_all(domain: Scalar, variable: Term, holds: Term) -> Term:
+    """Return "for all `variable` in `domain`, `holds`". If the values are sets, write a conjunct for each set."""
     if isinstance(domain, Subsets):
         return t.both(*(t.substitute(holds, {variable: member(domain, code)}) for code in domain.codes()))
     return t.bind(Op.ALL, t.BOOLEAN, variable, variable.value.text, every(domain), holds)

@@ -1,12 +1,17 @@
-"""Looks for a machine's deep bugs with the random walks of `_heuristics/width/walks.py`. It never shows `holds`.
+"""Uses random walks to find bugs that take many steps, in a user's edited copy of Kafka's state machine.
 
-A machine is a user's edited copy of a shipped state machine. It is staged (translated to formulas) and compiled once,
-at generous bounds unless the spec states its own. The plans, which order a check's searches and proofs, resume the
-walks there between their attempts at a proof. `sizes/clusters.py` runs the same walks with other numbers of replicas.
+Suppose that an edit loses data only once a log has six records, while the spec's bounds allow two. No search at those
+bounds can find that. So the walks run on a second build of the model with generous bounds, unless the spec states its
+own. The failing run is shortened, replayed at bounds just large enough for it, and reported. Finding nothing proves
+nothing. The walking itself is in `_heuristics/width/walks.py`.
 
-A counterexample is shortened, and counts only once it has been replayed. The walks belong to `base_check`, the check at
-the spec's own bounds, which accepts no evidence from other bounds. So such a counterexample only stops that check, with
-the signal `RefutedElsewhere`. The enclosing `MachineCheck`, which is about all sizes, then adopts the trace.
+Two objects collect the results, which are called evidence. A `BoundedCheck` is about one model at fixed bounds, and
+accepts no run from other bounds. A `MachineCheck` is about all sizes, and begins with a `BoundedCheck` at the spec's
+bounds, its `base_check`.
+
+The base check calls `take_turn` between its attempts at a proof. A counterexample at larger bounds can only stop that
+check, and `adopt_violation` then hands the run to the `MachineCheck`. If the invariants stay undecided, that check
+resumes the same walks with `take_later_turn`.
 """
 
 from __future__ import annotations
@@ -36,19 +41,23 @@ if TYPE_CHECKING:
 
 @dataclass
 class Walks:
-    """The walks for one check of a machine. `check.compute_once(Walks)` keeps them between their turns."""
+    """The progress of the walks. `check.compute_once(Walks)` always returns the same object, so a turn can resume."""
 
     check: BoundedCheck
     #: They run on the first of these that can be searched, or else at the check's own bounds.
     specs: Iterable[Spec] = ()
     seed: int = 0
+    # How many turns the walks have had. Their budget of states doubles with each turn.
     turns: int = 0
     trace: Trace | None = None
+    # A step without meaning that a walk has met, such as an assignment out of range.
     model_error: ModelFault | None = None
 
     @cached_property
     def staged(self) -> BoundedCheck:
-        """The machine at the bounds of the walks."""
+        """The model on which the walks run. Specs with refused bounds, or with states too large to store, are
+        skipped.
+        """
         for spec in self.specs:
             with suppress(*BOUNDS_ERRORS):
                 staged = BoundedCheck.from_spec(for_search_only(spec), self.check.options, self.check.clock)
@@ -58,6 +67,7 @@ class Walks:
 
     @cached_property
     def search(self) -> WalkSearch:
+        """The engine that walks. It is compiled on first use, so a cached result costs no compilation."""
         from tidegauge.checker._heuristics.width.walks import WalkSearch
 
         check = self.check
@@ -74,7 +84,8 @@ class Walks:
 
     def advance(self, max_states: int) -> None:
         """Continue up to `max_states` in all, unless the cache says that this has found nothing before."""
-        if self.trace or self.check.options.depth:  # a walk may be of any length
+        # One counterexample is enough. With `--depth` there are no walks, since a walk may be of any length.
+        if self.trace or self.check.options.depth:
             return
         max_states = self.check.cap_states(max_states)
         key = self.staged.make_cache_key(__name__, max_states, self.seed)
@@ -86,13 +97,14 @@ class Walks:
             self.trace = self.search.shrink_trace(self.trace)
 
     def emit_violation(self) -> Iterator[Evidence]:
-        """Yield the counterexample, if any. At other bounds it only ends the check's plan, for `adopt_violation`."""
+        """Yield the counterexample, if any. If it is from other bounds, yield only a signal that stops the check."""
         check = self.check
         if self.trace:
             yield check.confirm_trace(self.trace, QUICK) if self.staged is check else RefutedElsewhere(check.scope, ())
 
 
 def take_turn(check: BoundedCheck, max_states: int) -> Iterator[Evidence]:
+    """Walk on until `max_states` have been visited in all turns together, and return any evidence of a violation."""
     walks = check.compute_once(Walks)
     walks.turns += 1
     walks.advance(max_states)
@@ -112,16 +124,18 @@ def adopt_violation(check: MachineCheck) -> Iterator[Evidence]:
 
 
 def replay_at_least_bounds(check: MachineCheck, walks: Walks) -> BoundedCheck | None:
-    """Return a check that has the walks' counterexample, at the bounds that the run uses.
+    """Replay the walks' counterexample at the smallest bounds that it fits, and return a new check with that result.
 
-    If a rule reads a bound, the run may be impossible there. It then keeps the bounds of the walks.
+    If the model's code reads a bound, the run may be impossible there. It then keeps the bounds of the walks.
     """
     if not (trace := walks.trace):
         return None
     used_bounds = check.bounds_table.measure_run(trace.protocol, trace.states)
+    # Only the bounds that the verdict leaves open (`symbolic_bounds`), such as the log size, may shrink.
     for smaller_bounds in ({name: used_bounds[name] for name in check.symbolic_bounds}, {}):
         with suppress(*BOUNDS_ERRORS):
             spec = derive_spec(check.spec, walks.staged.bounds | smaller_bounds, check.invariant_names)
+            # This check is only for the replay, so drop the conditions that the spec wants some run to reach.
             subcheck = check.new_subcheck(replace(spec, reachable=()))
             if replayed := Replayer(subcheck.protocol).carry_over(trace):
                 subcheck.add_evidence(subcheck.confirm_trace(replayed, QUICK))

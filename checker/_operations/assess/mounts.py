@@ -1,7 +1,14 @@
-"""Reads the mounts of a Compose service for `compose.py`.
+"""Judges the mounts of a Kafka service in a Docker Compose file, for `tidegauge assess`.
 
-A mount matters to `assess` in two ways: it may replace the image's configuration or scripts, and it decides whether
-Kafka's log survives a restart. A doubtful mount goes to `inputs.unclear`, which keeps `--require` from passing.
+That command tells from a cluster's settings whether it can lose data, and a mount can change the answer in two ways.
+`./my.properties:/etc/kafka/server.properties` may override the settings that were read. And a `tmpfs` at the log
+directory loses all records at a restart.
+
+`compose.py` turns each entry into a `Mount` with `parse_mount`. `check_targets` looks for the first problem. For the
+second, `find_log_mounts` picks the mounts that hold the log, and `read_storage` judges them.
+
+A `Tree` is a YAML node, with `text` if it is a scalar and `pairs` if it is a mapping. A missing key gives an empty
+node. Findings go into `inputs`: `note` adds a remark, and `unclear` a doubt that keeps `--require` from passing.
 """
 
 from __future__ import annotations
@@ -23,7 +30,7 @@ _IMAGE_PATH: Final = re.compile(
     r"/(?:s?bin|lib\w*|usr|etc|proc|opt/(?:kafka|bitnami|java)|mnt/shared|bitnami/kafka/config|[^/]*entrypoint[^/]*)"
     r"(?:/.*)?|/|/opt|/mnt"
 )
-#: What may be mounted even there.
+#: What may be mounted even there, such as certificates, data, and the settings of logging, metrics and clients.
 _HARMLESS_TARGET: Final = re.compile(
     r".*/(?:secrets|certs|ssl|jaas|logs|data|[\w-]*(?:jmx|exporter)[\w-]*)(?:/.*)?|/etc/(?:localtime|timezone|hosts)"
     r"|.*(?:\.(?:jks|p12|pem|crt|key|keytab|ya?ml)|(?:jaas|krb5?)\.conf)"
@@ -33,33 +40,40 @@ _HARMLESS_TARGET: Final = re.compile(
 
 @dataclass(frozen=True, slots=True)
 class Mount:
-    """`kind` is volume, bind, tmpfs, or empty if it is not known. `source` is a volume's name or a path of the host.
-    A volume `is_new` unless it has a `name` outside the project."""
+    """Storage that appears at the path `target` in a container, as declared at the line `where`."""
 
+    # "volume", "bind" (a path of the host), "tmpfs" (memory), or empty if it is not known.
     kind: str
+    # A volume's key in the Compose file, or the path of the host. It is empty for an anonymous volume.
     source: str
     target: str
     where: SourceLocation
+    # Whether this is taken to be a volume that Compose creates for this project, and so has no earlier content.
     is_new: bool = False
+    # The volume's name in Docker, if the file states one or declares the volume external.
     name: str = ""
 
     def overlaps(self, other: Mount) -> bool:
-        for volume, peer in ((self, other), (other, self)):  # without a name, Docker knows a volume as PROJECT_KEY
+        """Whether the mounts may share files, so that another service could reach a broker's log."""
+        # Two keys may mean one Docker volume. A volume without a stated name is called PROJECT_KEY there.
+        for volume, peer in ((self, other), (other, self)):
             if volume.name and (
                 volume.name == peer.name if peer.name else peer.is_new and volume.name.endswith(f"_{peer.source}")
             ):
                 return True
+        # Otherwise the sources must be equal, or one must be a folder inside the other.
         outer_path, inner_path = sorted((f"{self.source}/", f"{other.source}/"))
         return bool(self.source and other.source) and self.kind == other.kind and inner_path.startswith(outer_path)
 
 
 def parse_mount(key: str, entry: Tree, volumes: Tree) -> Mount:
-    """Parse an entry under `key`, which is a service's volumes, tmpfs, configs or secrets."""
+    """Parse an entry of a service's volumes, tmpfs, configs or secrets (`key`). `volumes` is the top-level section."""
     # The long syntax is a mapping, and the short syntax is SOURCE:TARGET[:MODE].
     if entry.pairs is not None:
         kind, source, target = (entry[field_name].text or "" for field_name in ("type", "source", "target"))
     else:
-        text = re.sub(r"^[A-Za-z]:(?=[\\/].*:/)", ".", entry.text or "")  # a drive of Windows
+        # Remove the colons that separate nothing: a Windows drive `C:` becomes `.`, and `${DIR:-x}` becomes `$DIR`.
+        text = re.sub(r"^[A-Za-z]:(?=[\\/].*:/)", ".", entry.text or "")
         text = re.sub(r"\$\{(\w*+)[^{}]*\}", r"$\1", text)
         parts = text.split(":")
         source, target = parts[:2] if key == "volumes" and parts[1:] else ("", parts[0])
@@ -70,12 +84,14 @@ def parse_mount(key: str, entry: Tree, volumes: Tree) -> Mount:
     if key in ("configs", "secrets"):
         kind = ""
         target = str(PurePosixPath("/run/secrets" if key == "secrets" else "/", target or source))
+    # A volume's name is under `external.name` or `name`. With only `external: true`, its key is its name.
     external = volumes[source]["external"]
     name = (external if external.pairs else volumes[source])["name"].text or (source if external.text == "true" else "")
     if kind == "volume":
         kind, source = _resolve_named_volume(source, volumes[source])
     if kind == "bind":  # many hosts keep /tmp in memory, or empty it when they start
         source = normalise_path(re.sub(r"^\$\{?(?:PWD|HOME)\b\}?", ".", source))
+        # It is unknown whether data lasts under /dev, /run or /tmp, or at a path with an unresolved variable.
         is_unknown = IN_MEMORY_PATH.match(source) or re.match(r"(?:/|/private/|(?:\.\./)+)tmp\b|.*\$", source)
         if re.match(r"(?:/|(?:\.\./)+)dev/shm\b", source):
             kind = "tmpfs"
@@ -91,9 +107,11 @@ def _resolve_named_volume(name: str, volume: Tree) -> tuple[str, str]:
     options = volume["driver_opts"]
     if options["type"].text in ("tmpfs", "ramfs"):
         return "tmpfs", name
+    # Nothing is known about another driver's storage, or about a volume with further keys, such as `external`.
     if volume["driver"].text not in (None, "local") or any(volume.unknown_keys("name labels driver driver_opts")):
         return "", name
     if options["o"].text == "bind" and not any(options.unknown_keys("type o device")):
+        # Without a device, return a made-up variable, which the caller treats as an unknown path.
         return "bind", options["device"].text or "$X"
     return "" if options.pairs else "volume", name
 
@@ -104,15 +122,18 @@ def check_targets(inputs: Inputs, mounts: Sequence[Mount], logs: Sequence[str], 
     """
     for mount in mounts:
         is_private = mount.is_new and mount.source not in shared
+        # A mount is harmless away from the image's own files, at a known exception, or at a log directory (`logs`).
         is_harmless = (
             not _IMAGE_PATH.fullmatch(mount.target) or _HARMLESS_TARGET.fullmatch(mount.target) or mount.target in logs
         )
         if mount.target in ("/bitnami", "/bitnami/kafka"):  # the usual place for the log, but also of config/
             config_path = PurePosixPath("/bitnami/kafka/config/server.properties").relative_to(mount.target)
             is_harmless = mount.source not in shared and not is_file(mount.where, f"{mount.source}/{config_path}")
+        # A mount inside a log directory is doubtful too, except for a tmpfs, which `read_storage` reports.
         is_harmless = is_harmless and (
             mount.kind == "tmpfs" or not mount.target.startswith(tuple(f"{log}/" for log in logs))
         )
+        # A target with an unresolved variable could be anywhere.
         if is_placeholder(mount.target) or not (is_private or is_harmless):
             inputs.unclear(mount.where, "this mount may hold a configuration or a script that overrides the variables")
 
@@ -145,7 +166,9 @@ def read_storage(inputs: Inputs, logs: Sequence[Mount], metadata: Sequence[Mount
             inputs.lacks_storage = True
             inputs.note(where, "no volume is known to hold the log; removing the container loses it")
     for mount in (*logs, *metadata):
+        # Only a path outside the project's folder counts here.
         host_path = mount.source if mount.kind == "bind" and mount.source.startswith(("/", "..")) else ""
+        # Doubt unknown storage, metadata in memory, and a path with a name such as /mnt/ramdisk.
         if not mount.kind or (mount.kind == "tmpfs" and mount not in logs) or VOLATILE_NAME.search(host_path):
             inputs.unclear(mount.where, "a log or the cluster's metadata is on storage that may not outlast a restart")
         elif host_path:

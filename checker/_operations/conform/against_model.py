@@ -1,8 +1,15 @@
 """Checks that a spec's model can do whatever Kafka's real classes do, for `conform fuzz --against`.
 
-A Java harness, which is reached through the function `ask`, takes random walks of events and records Kafka's state
-after each event. `Follower` then searches for steps of the model through the same states. If there are none, the model
-has a gap, and its verdicts may not apply to Kafka. The run is then shrunk to a short example.
+A Java harness, reached through the function `ask`, drives Kafka through a random sequence of events (a walk), and
+returns a `Replay`: each event with Kafka's state after it. A `Follower` searches for steps of the model through the
+same states. Suppose that Kafka's in-sync replicas are {A} after event 40, while the model can only get to {A, B}. Then
+the model has a gap, and its verdicts may not apply to Kafka.
+
+`compare_walks` is the main loop. It gets an `Outcome` for each walk from `Model.compare`, cuts a walk on which the
+model is stuck to a short example with `shrink`, and adds up the totals in a `Comparison`.
+
+A spec need not model everything. It may leave out a kind of event, such as a reassignment, or a case that arises from
+the order of events, such as a delayed response. The harness is told to avoid both.
 """
 
 from __future__ import annotations
@@ -31,7 +38,7 @@ from tidegauge.model.language.protocol import Protocol
 
 #: The bound on records and epochs is the first of these that a run fits into.
 SIZES: Final = (4, 8, 16, 32)
-#: Recorder.java keeps almost every walk within it. Staging the next size would take longer than thousands of walks.
+#: The harness keeps almost every walk within this size. Compiling the next would cost more than thousands of walks.
 _SIZE_FOR_WALKS: Final = 16
 #: The limits of the search for the model's steps: for an attempt at shrinking, a walk, and the verdict on a single run.
 _STATES_FOR_AN_ATTEMPT: Final = 2_000
@@ -41,6 +48,8 @@ STATES_FOR_A_RUN: Final = 300_000
 _MAX_SHRINKS_PER_KIND: Final = 2
 _WALKS_PER_BATCH: Final = 20
 
+# Why a comparison gave up: the run outgrew the model's bounds, the search ran out of states, the spec does not model an
+# event, or Kafka threw an exception.
 Reason = Literal["bounds", "search-limit", "left-out", "exception"]
 
 
@@ -94,6 +103,8 @@ class Outcome:
         model = self.stuck.nearest
         kafka = self.stuck.observation.compared
         paths = (path for path, value in kafka.items() if model.get(path, value) != value)
+        # Cut each path down to its variable: ("quorum", NAME) for the controller, ("replicas", BROKER, NAME) for a
+        # broker, and otherwise just the name.
         return list(dict.fromkeys(path[: {"quorum": 2, "replicas": 3}.get(path[0], 1)] for path in paths))
 
     @property
@@ -121,6 +132,7 @@ class Model:
             what = f"walks run with KRaft, eligible leader replicas and acks=all, and {self.name} does not"
             raise UsageError(what, instead="Use a spec such as releases/kafka-4.3")
         self._source = source
+        # The names of the events and cases that the spec does not model.
         self.outside = list_unmodelled_events(spec.all_features())
         self.bounds: Bounds | None = None
         self._follower: Follower | None = None
@@ -130,12 +142,15 @@ class Model:
         replicas = self._count_needed_replicas([run])
         length, size, reason = self._measure_comparable_prefix(run, replicas, largest)
         follower = self._ensure_follower(replicas, size)
+        # If the model cannot delay a response, a fetch and its response are compared as one event.
         delays_responses = "delayed-fetch-response" not in self.outside
         kafka_states = observations(replace(run, steps=run.steps[:length]), replicas, delays_responses=delays_responses)
+        # The result is None if the model has reached every state, and `Broken` if a step broke the assumption.
         stuck = follower.follow(kafka_states, most_states or STATES_FOR_A_RUN)
         if isinstance(stuck, Broken):
             return Outcome(run, stuck.observation.length, breaks=stuck.clause)
         if stuck:
+            # The unreached state came after `length` events. Do not count the last `events`, which led to that state.
             followed_length = max(0, stuck.observation.length - len(stuck.observation.events))
             return Outcome(run, followed_length, stuck, None if stuck.is_proved else "search-limit")
         return Outcome(run, length, None, reason)
@@ -164,7 +179,8 @@ class Model:
             needed_size = max(size, records, step.state["controller"]["leader_epoch"] + initial_epochs)
             if needed_size > largest:
                 return length, size, "bounds"
-            # Recorder.java adds these two to avoid a case, and by themselves they change nothing.
+            # Stop at an event that the spec does not model. Two kinds are exempt: the harness inserts them to avoid a
+            # case, and by themselves they change nothing.
             if kind in self.outside and kind not in ("fetch-disconnect", "checkpoint"):
                 return length, size, "left-out"
             size = needed_size
@@ -173,7 +189,10 @@ class Model:
         return len(run.steps), size, None
 
     def _ensure_follower(self, replicas: int, needed_size: int) -> Follower:
-        """Larger bounds change no verdict, so the largest protocol so far serves all smaller runs."""
+        """Return a follower whose model is large enough, and compile a new model only if the current one is too small.
+
+        Larger bounds change no verdict, so the largest model so far serves all smaller runs.
+        """
         old_bounds = self.bounds
         if (
             self._follower is None
@@ -206,6 +225,7 @@ class Model:
 
 
 def _is_reassigned(step: Step) -> bool:
+    """Whether the step needs the fourth broker (number 3), which only a reassignment brings in."""
     return step.event.event == "reassign" or step.event.broker == 3
 
 
@@ -219,13 +239,17 @@ class Gap:
 
 @dataclass(slots=True)
 class Comparison:
-    """`events`, `acknowledged` and `elections` count what the model followed, in all walks. A walk is `followed` only
-    if the model followed it to its end. For `violations` of them that was a violation, and those in `broken` ended
-    before any, at the event that broke a clause of the assumption."""
+    """The settings and running totals of one `conform fuzz --against`.
+
+    `events`, `acknowledged` and `elections` count what the model followed, in all walks. A walk is `followed` if it had
+    no gap and was not cut short. Of those walks, `broken` counts the ones that ended by breaking the spec's assumption,
+    by clause, and `violations` the others in which Kafka itself violated a property.
+    """
 
     version: str
     seed: int
     model: Model
+    # The groups of events that `--events` allows, such as "network" and "crash".
     groups: tuple[str, ...]
     walks: int = 0
     followed: int = 0
@@ -239,9 +263,10 @@ class Comparison:
     #: Shrunk runs for which the search neither found the model's steps nor ruled them out.
     undecided: dict[str, Gap] = field(default_factory=dict)
     is_interrupted: bool = False
-    #: Careful walks skip what would break a clause. `recoveries` counts how they ended.
+    #: Careful walks skip events that would break the assumption. `recoveries` counts how they end once faults stop.
     is_careful: bool = field(default=False, kw_only=True)
     recoveries: Counter[str] = field(default_factory=Counter, kw_only=True)
+    # The number of walks that could have lost data, as `Outcome.is_at_risk` defines it.
     at_risk: int = field(default=0, kw_only=True)
 
     def shortest_runs(self) -> list[tuple[str, Gap]]:
@@ -335,6 +360,7 @@ def shrink(ask: Ask, comparison: Comparison, outcome: Outcome) -> Outcome:
         return [step.event for step in best.run.steps[: best.stuck.observation.length]]
 
     def attempt(fewer_events: list[Event]) -> None:
+        """Run Kafka on these events, and keep the run if it is shorter and the model is stuck in the same way."""
         nonlocal best, best_with_gap
         (response,) = ask(
             [{"do": "record", "left_out": comparison.left_out, "events": list(map(asdict, fewer_events))}]
@@ -348,11 +374,13 @@ def shrink(ask: Ask, comparison: Comparison, outcome: Outcome) -> Outcome:
     previous_events = None
     while previous_events != events():
         previous_events = events()
+        # First drop all events of one kind, and then ever shorter stretches of the run.
         for name in dict.fromkeys(event.event for event in previous_events):
             attempt([event for event in events() if event.event != name])
         for span in (64, 32, 16, 8, 4, 2, 1):
             for start in reversed(range(0, len(events()) - span, span if span > 2 else 1)):
                 attempt(events()[:start] + events()[start + span :])
+    # Judge the final run with a search of the full size.
     shortest = comparison.model.compare(_truncate_at_gap(best).run)
     if best_with_gap.gap and not (shortest.gap and shortest.kind == kind):
         return _truncate_at_gap(best_with_gap)
@@ -368,6 +396,7 @@ def left_out_cases(ask: Ask, model: Model, outcome: Outcome) -> list[str]:
     if outcome.stuck is None:
         return []
     steps = _truncate_at_gap(outcome).run.steps
+    # `KINDS` has the kinds of event, so the other names are cases.
     cases = [name for name in model.outside if name not in KINDS]
     request = {"do": "record", "events": [asdict(step.event) for step in steps]}
     runs_avoiding_case = map(parse_replay, ask([{**request, "left_out": [case]} for case in cases]))

@@ -1,11 +1,16 @@
-"""Matches the log directories given to `tidegauge disk` with the cluster's metadata.
+"""Works out which replicas a stopped Kafka cluster will have when it restarts, for `tidegauge disk`.
 
-`examine.py` asks `Inventory.locate` which replicas a partition will have when its brokers start: each is present,
-empty, stray, offline or not given. Whatever is doubtful becomes a `Judgement` (a finding for the report).
+The user passes log directories, but what is on disk is not always what Kafka will use. Suppose that the metadata
+assigns `orders-0` to brokers 1, 2 and 3, and the user passes the directories of 1, 2 and 4, of which 1 and 4 have its
+folder. Then 1 has a replica, 2 will start empty, 3 is not given, and the folder of 4 is stray: Kafka will not use it.
 
-A folder is set aside if its name ends in -stray, -delete or -future. A future log is the destination of a move between
-disks, and is promoted if the starting broker will use it as its replica. The rules were read in Kafka 3.9:
-LogManager.isStrayKraftReplica, readBrokerEpochFromCleanShutdownFiles and DirectoryId.isOnline.
+`Inventory` first replays the metadata log into a `Cluster`, which has the topics' ids and each partition's changes. The
+last change has the partition's current `Registration`: its brokers, and the id of the directory on each. `examine.py`
+then calls `locate` for each partition. Whatever is doubtful becomes a `Judgement`, a finding for the report.
+
+Folders whose names end in -stray, -delete or -future are `set_aside`, and are normally no replicas. But a -future
+folder is the destination of a move between disks, and a starting broker may promote it to be the replica. The rules
+were read in Kafka 3.9: LogManager.isStrayKraftReplica, readBrokerEpochFromCleanShutdownFiles and DirectoryId.isOnline.
 """
 
 from __future__ import annotations
@@ -41,6 +46,7 @@ class Broker:
     registered: frozenset[str]
     missing: frozenset[str]
     new: tuple[LogDirectory, ...]
+    # Whether Kafka will count the broker's last shutdown as clean.
     is_clean: bool
 
     @property
@@ -54,9 +60,12 @@ class Located:
 
     replicas: list[Replica] = field(default_factory=list)
     judgements: list[Judgement] = field(default_factory=list)
+    # The brokers whose replica is in a failed directory.
     offline: list[int] = field(default_factory=list)
+    # The brokers whose replica may be in a directory that the user did not pass.
     not_given: list[int] = field(default_factory=list)
     spare: list[Path] = field(default_factory=list)
+    # For each promoted future log, how it compares with the log that it replaces.
     _moves: list[Move] = field(default_factory=list)
 
 
@@ -80,6 +89,7 @@ class Inventory:
             for name in directory.partitions:
                 self.holding.setdefault(name, []).append(directory)
             for folder in directory.set_aside:
+                # Such a folder is called TOPIC-NUMBER.ID-SUFFIX, so the part before the last dot names the partition.
                 self._set_aside.setdefault(folder.name.rpartition(".")[0], []).append(folder)
         registrations = (changes[-1].registration for changes in self.cluster.history.values())
         assigned_ids = {directory_id for registration in registrations for directory_id in registration.directories}
@@ -113,6 +123,7 @@ class Inventory:
                 )
         for directory in self.directories:
             brokers = (directory.identity.node,)
+            # The node is a registered broker, but none of its given directories counts as a log directory.
             if brokers[0] in self.cluster.brokers and brokers[0] not in self.brokers:
                 yield inconclusive(
                     f"{directory.path} has only metadata. If it is a new log directory of broker {brokers[0]}, that"
@@ -142,9 +153,11 @@ class Inventory:
         has_topic_id = files.parse(TOPIC_ID, text_files.parse_topic_id, None) == self.cluster.topics[topic]
         directory_ids = dict(zip(registration.replicas, registration.directories, strict=False))
         is_assigned = directory_ids.get(directory.identity.node, "") == directory.identity.directory
+        # The folder must be of the current topic of that name. If its topic id is unreadable, assume so.
         return is_assigned and (has_topic_id or bool(files.unreadable))
 
     def _may_be_promoted(self, folder: Path) -> bool:
+        """Whether this is a future log whose fate is open, because the metadata that decides it may not be final."""
         return self._is_unconfirmed and folder.name.endswith("-future")
 
     def _is_stale(self, directory: LogDirectory) -> bool:
@@ -180,16 +193,19 @@ class Inventory:
         old_topic_dirs = set()
         for directory in self.holding.get(name, ()):
             replica = read_replica(name, directory, checksum, cleanup)
+            # A deleted topic's name may be in use again, so only the id tells whether the folder is left over.
             is_old = replica.topic_id not in (None, topic_id) if now else replica.topic_id in self.cluster.deleted
             stray_reason = "belongs to a deleted topic" if is_old else _why_stray(replica, now)
             if not stray_reason:
                 located.replicas.append(replace(replica, is_stale=True) if self._is_stale(directory) else replica)
                 continue
             located.judgements.append(Judgement(kinds.STRAY, (replica.broker,), (replica.folder,), detail=stray_reason))
+            # A deleted topic's checkpoints must not be used below. Any other stray log may have records worth saving.
             if is_old:
                 old_topic_dirs.add(directory.path)
             elif replica.log.epochs:
                 located.spare.append(replica.folder)
+        # Next, let promoted future logs replace their brokers' replicas.
         for folder in self.renamed(name):
             if self._may_be_promoted(folder):
                 text = f"Whether {folder} replaces its broker's log depends on metadata that no majority of the"
@@ -199,6 +215,7 @@ class Inventory:
                 self._promote(located, replace(future, is_stale=self._is_stale(future_directory)), cleanup)
             else:
                 located.spare.append(folder)
+        # Last, account for each broker that should have a replica.
         if now:
             directory_ids = dict(zip(now.replicas, now.directories, strict=False))
             for node in now.replicas:
@@ -244,6 +261,7 @@ class Inventory:
             elif has_failed and existing_replica.directory not in online:
                 located.offline.append(node)
         elif has_failed and not broker.new:
+            # The folder was in the failed directory, and no new directory replaces that.
             located.offline.append(node)
         elif assigned_dirs or broker.is_complete:
             # The folder is really gone, so Kafka will create an empty replica. Choose its likeliest directory.
@@ -261,6 +279,7 @@ def _read_topic_id(folder: Path) -> str | None:
 
 
 def _why_stray(replica: Replica, registration: Registration | None) -> str:
+    """Return why Kafka will not use this folder, or "" if it will. An unreadable topic id does not count as missing."""
     if registration and replica.broker not in registration.replicas:
         return "is not assigned to that broker"
     if (
@@ -280,6 +299,9 @@ def _has_metadata(directory: LogDirectory) -> bool:
 def _build_broker(
     node_directories: Sequence[LogDirectory], registration: BrokerRegistration | None, assigned_ids: set[str]
 ) -> Broker:
+    """Compare a node's directories with its registration. `assigned_ids` are the directories that any partition
+    names.
+    """
     registered = frozenset(registration.directories if registration else ())
     # A separate metadata.log.dir is not a log directory, and never has a shutdown marker.
     directories = tuple(
@@ -292,7 +314,8 @@ def _build_broker(
     )
     ids = {directory.identity.directory for directory in directories}
     missing = frozenset(directory_id for directory_id in registered if directory_id not in ids)
-    # Folders that were copied to a new disk have no checkpoints.
+    # A directory is new if the metadata does not know it and it looks unused. Partition folders alone show no use,
+    # since they may have been copied to a new disk, which then has no checkpoints.
     unused = (
         directory
         for directory in directories
@@ -331,6 +354,8 @@ def _load_metadata(
 ) -> tuple[Cluster | None, list[Judgement]]:
     """Replay the newest metadata log of a controller or, failing that, of a broker. Also return its problems."""
     logs = [directory.metadata for directory in directories if directory.metadata]
+    # The voters are the controllers. Those without a usable log count as missing only if they are a majority, which
+    # could have committed changes that no given log has.
     voters = metadata_log.voters_of(logs)
     missing_voters = metadata_log.missing_voters(logs)
     usable_logs = [log for log in logs if log.is_whole and log.end]
@@ -343,6 +368,7 @@ def _load_metadata(
         cluster = replayed(metadata_log.entries(log, tails))
         used_logs = [copy for copy in logs if copy is log or copy.node in voters]
         damaged = {file for copy in used_logs for file in metadata_log.damaged_files(copy, checksum)}
+        # Test whether a newer copy has real changes beyond the part that it shares with the chosen log.
         is_behind = newest is not log and metadata_log.has_changes_from(newest, metadata_log.common_end(log, newest))
     except (OSError, Malformed) as error:
         return None, [inconclusive(f"The metadata log in {log.folder} cannot be read: {error}")]
@@ -359,6 +385,8 @@ def _load_metadata(
         )
     given_nodes = {directory.identity.node for directory in directories}
     empty_voters = given_nodes.intersection(voters) - {copy.node for copy in usable_logs}
+    # No majority is known to have the last change, so controllers that start empty could help to elect a leader that
+    # lacks it.
     if empty_voters and not missing_voters and cluster.last_change >= cluster.confirmed:
         controllers = listed([f"controller {node}" for node in sorted(empty_voters)])
         advice = f"Back up {log.folder}, and start {controllers} only once the others have elected a leader"

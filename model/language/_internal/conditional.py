@@ -1,10 +1,18 @@
-"""Context managers that make a block of an action take effect in some states only, or ignore its guards.
+"""Lets a model's action have an `if` on the state, although its Python runs only once for all states.
 
-An action runs once for all states, on a `Draft` that collects its guard and an expression for each cell of the state.
-So a conditional block always runs, and its effects are made conditional afterwards. Under `only_if(c)`, `state.x = 1`
-becomes `x = 1 if c else x`, and `require(p)` becomes "c implies p". Both `when` and a plain `if` are built on this.
+That one run computes with formulas, and fills in a `Draft`. The draft's `cells` has a formula for the new value of each
+scalar variable, and its `guard` lists the conditions passed to `require`, all of which must hold for the step to run.
+So a conditional block always runs, and `only_if(c)` corrects the draft afterwards: `state.x = 1` becomes `x = 1 if c
+else x`, and `require(p)` becomes "c implies p". Both `when` and a plain `if` are built on this.
 
-`@or_symbolic` hands a call over to the draft of `_symbolic` when the model is staged with unknown bounds.
+A mistake such as popping from an empty list occurs in some states only, so it cannot be raised. The draft's `_faults`
+records it with the condition under which it occurs. Its `reliances` lists values that have yet to be shown in range,
+such as `k` in `state.m[k] = 1`. Both must take the block's condition into account too.
+
+The other two context managers serve to build an initial state, by running handlers for events that are supposed to have
+happened already. No `require` may refuse such an event.
+
+`@or_symbolic` switches to another implementation if the model's sizes are unknown, as in a proof for all sizes.
 """
 
 from __future__ import annotations
@@ -30,13 +38,15 @@ def only_if(condition: Truth) -> Iterator[None]:
     """Apply what the block assigns or requires only in the states where the condition holds."""
     draft = draft_of("only_if")
     test = condition.expr
+    # Remember the draft as it is, to tell later what the block has added.
     old_cells = list(draft.cells)
     guard_count = len(draft.guard)
     reliance_count = len(draft.reliances)
-    # `_faults` tracks the model errors that occur in some states. Some wrong values count only once they are read.
-    unread_errors = {leaf: list(errors) for leaf, errors in draft._faults.unread.items()}
-    # The condition joins the guard while the block runs, so that interval analysis can use it. Each conjunct of the
-    # guard has an entry in `_failed_before`: the states in which an error precedes it, which it must not disable.
+    # A wrong value can mislead a `require` only once it is read, so the draft lists the unread ones by cell.
+    unread_errors = {cell: list(errors) for cell, errors in draft._faults.unread.items()}
+    # Put the condition in the guard for now, so that under `if k < 3` the range of k is known (`known_so_far`). Each
+    # entry of the guard needs one in `_failed_before`: the states in which the action has already gone wrong. The guard
+    # must not disable the step there, or it would hide the mistake.
     draft._failed_before.append(draft._faults.failed(known_so_far))
     draft.guard.append(Condition(test, here()))
     # `_scope` restricts the errors that the block records to the states in which it runs.
@@ -45,30 +55,33 @@ def only_if(condition: Truth) -> Iterator[None]:
     try:
         yield
     except Impossible:
-        # A `require` in the block always fails. Undo the block, and enable the step only where it is skipped.
+        # A `require` in the block always fails, and has marked the whole step as impossible. Clear those marks, undo
+        # the block, and enable the step only where the block is skipped.
         draft.is_ruled_out = draft.impossible = False
         draft.cells[:] = old_cells
         del draft.guard[guard_count:], draft._failed_before[guard_count:], draft.reliances[reliance_count:]
         draft.require(~condition)
     else:
-        # A reliance is an obligation that a value is in range. Discharge those that the condition implies.
+        # While the condition is still in the guard, use it to drop the suspected mistakes that it rules out (a side
+        # effect of `failed`), and the range checks that it proves.
         known_ranges = known_so_far() if draft.reliances[reliance_count:] else {}
-        # This call discards the pending errors that the guard rules out.
-        draft._faults.failed(known_so_far)  # while the facts still include the condition
+        draft._faults.failed(known_so_far)
         del draft._failed_before[guard_count]
         draft.reliances[reliance_count:] = [
             reliance for reliance in draft.reliances[reliance_count:] if not reliance.is_met(known_ranges)
         ]
-        for leaf in draft.assigned:
-            draft.cells[leaf] = ex.choose(test, draft.cells[leaf], old_cells[leaf])
+        # Each assigned cell keeps its old value where the condition is false.
+        for cell in draft.assigned:
+            draft.cells[cell] = ex.choose(test, draft.cells[cell], old_cells[cell])
         # Remove the condition from the guard, and make it the premise of each conjunct that the block added.
         draft.guard[guard_count:] = [
             replace(conjunct, expr=ex.disjunction((ex.negate(test), conjunct.expr)), formula=None)
             for conjunct in draft.guard[guard_count + 1 :]
         ]
     draft._scope = outer_scope
-    for leaf, errors in unread_errors.items():  # a read inside says nothing about the other states
-        draft._faults.unread[leaf] = list(dict.fromkeys((*errors, *draft._faults.unread.get(leaf, ()))))
+    # A wrong value that the block has read is still unread where the block is skipped, so list it again.
+    for cell, errors in unread_errors.items():
+        draft._faults.unread[cell] = list(dict.fromkeys((*errors, *draft._faults.unread.get(cell, ()))))
 
 
 @or_symbolic
@@ -89,7 +102,10 @@ def unguarded(state: Any) -> Iterator[None]:
 @or_symbolic
 @contextmanager
 def unless_it_needs_its_guard() -> Iterator[None]:
-    """Inside `unguarded`, undo the block if it goes past a false guard and also reads or assigns out of range."""
+    """Inside `unguarded`, undo a user's handler that goes wrong after a false `require` was ignored.
+
+    For example, `require(state.n > 0); state.n -= 1` would otherwise take a counter from 0 to -1.
+    """
     draft = draft_of("unguarded")
     saved_draft = _copy_containers(vars(draft))
     saved_faults = _copy_containers(vars(draft._faults))
@@ -104,6 +120,7 @@ def unless_it_needs_its_guard() -> Iterator[None]:
     else:
         if draft._guards_ignored == ignored_before or _count_possible_errors(draft) == errors_before:
             return
+    # The block has both passed a false `require` and gone wrong, so restore the draft.
     vars(draft).update(saved_draft)
     vars(draft._faults).update(saved_faults)
 
@@ -111,7 +128,9 @@ def unless_it_needs_its_guard() -> Iterator[None]:
 def _count_possible_errors(draft: Draft) -> int:
     """Return a number that grows with each value out of range, read of a missing entry, or other recorded error."""
     faults = draft._faults
+    # These are the definite mistakes, the wrong values not yet read, and the out-of-range values that were used.
     error_lists = (*faults.reported.values(), *faults.unread.values(), *faults._outside.values())
+    # `span` gives a formula's least and greatest value, and `{}` says that nothing further is known.
     out_of_range_count = sum(
         not domain.covers(*span(cell, {})) for cell, domain in zip(draft.cells, draft._domains, strict=True)
     )

@@ -1,18 +1,22 @@
-"""Proves with z3 that one step preserves the lemmas and invariants (the claims), for all sizes.
+"""Proves with the solver z3 that one step preserves the lemmas and invariants (the claims), for all sizes.
 
-`proof.py` makes a `GoalProver` for each step. Each conjunct of a claim after the step is one goal. z3 must be given the
-right instances of the right quantified premises, so `GoalProver.prove_claim` tries these, the cheapest first:
+Take the claim "every record in A's log has been produced", and a step in which A fetches from B. The goal is that claim
+after the step. z3 is asked whether the step can run and leave a bad record at some offset k. (`skolemise_goal` makes up
+such a constant, a Skolem constant.) To refute that question, z3 needs the right assumptions (premises), here the claims
+about both logs before the step. It also needs each "for all" spelled out at the right index (an instance), here at k.
+The work is in choosing few enough of both.
 
-1. the premises and instances that were recorded in the proof of a similar protocol (`recorded.py`);
-2. what the same claim says before the step;
-3. a search for instances (`solver.py`) of the premises that a SAT solver needed at small bounds;
-4. the same search, with every claim as a further premise.
+`proof.py` makes a `GoalProver` for each step. `prove_claim` splits a claim into its conjuncts, and tries these on each,
+the cheapest first:
 
-The records and the SAT solver only guide the search. Nothing but z3's `unsat` proves a goal.
+    1. the premises and instances stored from the proof of a similar protocol (`_prove_from_record`);
+    2. what the same claim says before the step (`_search_for_proof`, as are the next two);
+    3. the premises that a SAT solver needs for the same goal at small, fixed sizes (`_select_premises`);
+    4. those premises, and then every other claim.
 
-`Solver.refutes(question, selected, further, rounds)` tries to show that the question is unsatisfiable. Each round calls
-z3 and adds instances, of the selected premises before the further premises. A question has the step's guard and the
-negated goal, in which `skolemise_goal` has replaced the outer quantifiers by arbitrary constants.
+`Solver.refutes(question, selected, further, rounds)` finds the instances. Each round calls z3 and adds some, of the
+selected premises before the further ones. Nothing but z3's `unsat` proves a goal, so a bad choice cannot prove a false
+claim.
 """
 
 from __future__ import annotations
@@ -54,7 +58,9 @@ class ProofSetup(NamedTuple):
     """
 
     claims: Mapping[str, Formula]
+    # The condition that every variable is within its declared range.
     in_domains: Formula
+    # The types whose values are interchangeable, such as the replicas.
     scalarsets: Sequence[Scalarset]
     small_model: tuple[Tree, Sequence[Cell], Mapping[str, int]]
     seed: int
@@ -76,6 +82,7 @@ class StepContext(NamedTuple):
     records: Records | None = None
     skolem_count: int = 0
     max_replica_constant: int = 0
+    # Whether the proof has added variables that remember earlier epochs.
     has_history: bool = False
 
 
@@ -168,6 +175,7 @@ class GoalProver(ExitStack):
             return False
         record = self._records.get(name, ProofRecord())
         names = self._shared.names
+        # Assume the claim before the step, and those known formulas whose hashes the record lists.
         claim_before = self._matching_premises(goals, name)
         premises = []
         if record.premises:
@@ -204,7 +212,7 @@ class GoalProver(ExitStack):
         question = f.and_(question, *selected_premises)
         # What is enough at small bounds may not be for all sizes. So the second attempt may use every claim.
         is_proved = solver.refutes(question, selected_premises, claim_before, MAX_ROUNDS)
-        # It also looks into the definitions of folds, such as "the first offset with this epoch".
+        # It also looks into the definitions of values that loops compute, such as "the first offset with this epoch".
         if not (
             is_proved or solver.refutes(question, selected_premises, self._hypothesis, MAX_ROUNDS, expands_folds=True)
         ):
@@ -225,6 +233,8 @@ class GoalProver(ExitStack):
             selected_premises = self._minimise_premises(goal, candidates, preferred_premises)
             if selected_premises is not None:
                 return selected_premises
+        # The cheap premises are not enough. Before taking costly ones, prove the step's helper facts and start again,
+        # since they may give new cheap premises.
         hints = self._hints
         if not hints:
             return self._select_costly_premises(goal, preferred_premises)

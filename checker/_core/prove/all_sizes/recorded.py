@@ -1,12 +1,16 @@
-"""Reads the quantifier instantiations that the proof of a shipped model needed, so that a similar proof can replay
-them.
+"""Speeds up the proof of a user's edited model, by reusing the choices made in the proof of the shipped original.
 
-A user's edited model mostly needs the same instantiations as its original, so `goals.py` tries the recorded ones before
-it searches. A record lists the facts that z3 was given: instances of quantifiers, and comparisons of set sizes. It
-names each formula by a short digest.
+The solver z3 is not left to reason about "for all" by itself. The prover searches for useful facts to give it, of two
+kinds. An `Instance` says "if P(i) for all i, then P(n - 1)". A `SizeComparison` says "if this set of replicas is part
+of that set, then it is no larger". An edited model mostly needs the same facts as its original, so these ship in a
+file, and `goals.py` tries them before it searches.
 
-Records are not trusted. A digest can only pick among the prover's own formulas, and every such fact is valid. If an
-edit has changed a formula, its digest matches nothing and the fact is skipped.
+The file names each formula by a short hash (digest) of its structure. The instance above is stored as `[hash of the
+"for all", hash of n, -1]`. `read_records` loads the file. `FormulaNames` hashes the formulas of the current proof, and
+its `resolve_facts` turns the stored entries back into facts about those formulas.
+
+The file is not trusted. A hash can only pick among the prover's own formulas, and facts of both kinds are true of any
+formulas. If an edit has changed a formula, its hash matches nothing and the fact is skipped.
 """
 
 from __future__ import annotations
@@ -31,17 +35,17 @@ CONSEQUENCES: Final = "consequences"
 
 
 class ProofRecord(NamedTuple):
-    """What one proof needed: the names of further premises, and the facts.
+    """What one proof needed: the hashes of further formulas that it assumed, and the stored facts.
 
-    An instance is written `[quantifier, index, offset to add]`. A comparison is written `[[count, count], [is
-    complement, is complement], exceptions]`, with "" for the empty set.
+    A comparison is stored as three lists: the hashes of the two sets' sizes, with "" for the empty set; for each set,
+    whether its complement is meant; and the hashes of the replicas that are left out of both sets.
     """
 
     premises: Sequence[str] = ()
     facts: Sequence[Any] = ()
 
 
-#: The records of one step, by the name of the lemma or invariant. A hint about the step goes by its digest.
+#: The records of one step, by the name of the lemma or invariant proved. A helper fact has its hash as its name.
 Records: TypeAlias = Mapping[str, ProofRecord]
 
 _StoredFact: TypeAlias = tuple[str, str, int] | tuple[tuple[str, str], tuple[bool, bool], list[str]]
@@ -67,7 +71,8 @@ class FormulaNames(FormulaDigests):
         self.name(f.ZERO)
 
     def _on_new_digest(self, node: Any, digest: str) -> None:
-        # The base class calls this for each node that `_serialise` digests. A fact can use only closed formulas.
+        # The base class calls this for each part of a formula that it hashes. Skip a part that uses the variable of an
+        # enclosing quantifier, since it means nothing by itself.
         if not node.free:
             self._formulas[digest[:_NAME_LENGTH]] = node
 
@@ -130,7 +135,7 @@ def _resolve_comparison(
     is_complete = len(count_formulas) == len(by_name) and len(exceptions) == len(indices)
     if not (count_formulas and is_complete):
         return None
-    # Both sets must be subsets of the same range.
+    # A `COUNT` formula counts the numbers in a range that meet a condition. Both sets must have the same range.
     low, high, _ = next(iter(count_formulas.values())).args
     if any(formula.args[:2] != (low, high) for formula in count_formulas.values()):
         return None

@@ -1,11 +1,18 @@
-"""Prepares an inductive proof for all sizes, in which bounds such as the length of a log are symbolic.
+"""Prepares a proof that a spec's invariants hold for all sizes, such as for logs of any length.
 
-The user's Python is translated to formulas (staged) twice: at small fixed bounds, and with symbolic bounds. Two things
-happen before the proof itself. An audit checks by SAT that both translations agree at fixed bounds. Then induction at
-the small bounds selects the lemmas that are worth trying for all sizes.
+Take a spec with `log_size = 2`, and `symbolic_bounds = {"log_size"}`. The user's Python is translated to formulas
+(staged) twice: to a `protocol` with logs of up to 2 records, and to a `System` in which that size is an unknown. The
+proof will be about the second, so a mistake in that translation could prove the wrong thing. `start_proof` therefore
+audits it: a SAT solver checks that both translations agree at size 2 and, for a user's code, at larger sizes. Then
+induction at size 2 selects the helper invariants (lemmas) that are worth trying for all sizes.
 
-`all_sizes_proof.py`, `clusters.py` and `certify --all-sizes` call `start_proof`, and then run the attempt that it
-returns. A machine is a user's edited copy of a shipped state machine, its original.
+The result is an `AllSizesAttempt`, which holds both translations and the remaining lemmas. The callers
+(`all_sizes_proof.py`, `clusters.py` and `certify --all-sizes`) run the proof itself on it.
+
+If the model is a user's copy of a shipped state machine, `spec._edits` says how it differs from that original. Work on
+the original is then reused: the project's tests have audited its actions, and a file lists the values at which its
+proof applied each "for all" (its instantiations). Some lemmas also need history variables, which only proofs have, and
+which remember things such as the logs of past leaders.
 """
 
 from __future__ import annotations
@@ -68,7 +75,7 @@ def start_proof(
         audit = LargerBoundsAudit(
             system, partial(induction_protocol_at, spec), {name: bounds[name] for name in symbolic_bounds}
         )
-        # A machine's audit may stop short of a very large constant, since its verdict then says so.
+        # For an edited copy, the audit need not reach sizes above a very large constant: the verdict then says so.
         audit.skips_large_constants = bool(edits)
         # The actions that the edit leaves unchanged need no audit.
         audit.unedited_actions = attempt.unedited_actions = find_unedited_actions(spec, system, fixed_bounds)

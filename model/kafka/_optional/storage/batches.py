@@ -1,12 +1,15 @@
-"""Batches of two records, which are written, fetched, committed and lost as a whole.
+"""Adds batches of two records to the Kafka model, for specs that set `batches=up-to-two`.
 
-A truncation inside a batch removes all of it but sets the log end as requested, so a first half alone is a gap.
+The core model moves one record at a time, whereas Kafka writes, fetches, commits and loses whole batches. That matters
+when an offset falls inside a batch. If a batch has offsets 0 and 1 and a follower truncates to 1, Kafka removes both
+records, yet sets the log end to 1. The model keeps the first half in the log, where it stands for a gap.
 
-`features` has the spec's choice of Kafka's behaviours.
+`state.batched_records` marks each record as alone, or as the FIRST or SECOND half of a batch. The actions for one
+record get further guards, so that they cannot split a batch. An action for a batch calls them within its own step
+through `run_handler`, and passes `_is_part=True` to lift those guards.
 
-`state.batched_records` marks each record as alone, or as the FIRST or SECOND half of a batch. A batch's action uses
-`run_handler` to run the action for one record inside its own step. `_is_part=True` lifts the guards that otherwise keep
-that action from splitting a batch. Keyword parameters are what `install` and other modules `provide` under those names.
+`install` adds all this while the model is built. An action's keyword parameters are filled in by name, with the spec's
+bounds and with whatever a module has passed to `model.provide`.
 
 Source (4.3.1, read): UnifiedLog.append, LocalLog.truncateTo, Partition.appendRecordsToFollowerOrFutureReplica.
 """
@@ -57,6 +60,7 @@ from tidegauge.model.language import (
 from tidegauge.model.language.marks import Function
 
 
+# Whether the replica's log has that half (FIRST or SECOND) of a batch at the offset.
 def is_half(half: int, state: State, replica: Replica, offset: Number | int) -> Truth:
     log = state.replicas[replica].log
     return any_of((offset == at) & log.has(at) & (state.batched_records[log[at].id] == half) for at in log.offsets)
@@ -87,6 +91,7 @@ def write_batch(state: State, leader: Replica, *, single: Single, records: int, 
 
 
 def begin_batch(state: State, leader: Replica, records: int, log_size: int) -> None:
+    # There must be room for two more records. Mark the next two record ids as the halves of a batch.
     require(state.next_record < records - 1, state.replicas[leader].log.length < log_size - 1)
     first = state.next_record
     state.batched_records = state.batched_records.mapped(
@@ -107,6 +112,7 @@ def commit_gap(state: State, leader: Replica, *, single: Single) -> None:
     """The high watermark passes what a truncation left of a batch. Nothing is acknowledged or becomes visible."""
     offset = state.replicas[leader].high_watermark
     require(is_half(FIRST, state, leader, offset), ~is_inside_batch(state, leader, offset + 1))
+    # `NO_LEDGER` turns off the bookkeeping of what clients have seen or had acknowledged.
     run_handler(single.commit, state, leader, producer=NO_LEDGER, _is_part=True)
 
 
@@ -123,13 +129,14 @@ def fetch_both_halves(
 ) -> None:
     own = state.replicas[follower]
     second = own.log.length + 1
-    # Only the first record is a fetch that the leader sees. `Unfinished` holds back users' handlers until both records
-    # are in the log. They then hear of the two appends in order, and of the response last.
+    # Fetch the first record in the usual way, and append the second from `rest()` without the leader's part. Users'
+    # code may listen for these events and must not see half a batch, so `Unfinished` holds the events back.
     with Unfinished() as fetch:
         run_handler(single.fetch, state, follower, leader, _is_part=True)
     response = rest()
     own.log.append(response.entries[0].record)
     own.high_watermark = maximum(own.high_watermark, minimum(response.high_watermark, own.log.length))
+    # Now tell the listeners of the first append, of the second, and last of the response.
     fetch.finish("append")
     hook("append", state, follower, second)
     fetch.finish()
@@ -165,6 +172,7 @@ class Batch(NamedTuple):
     high_watermark: Number
 
 
+# Replace the follower's log by the batch alone. The old log ends where the batch's second record belongs.
 def restart_with(
     state: State,
     follower: Replica,
@@ -181,6 +189,7 @@ def restart_with(
         run_handler(single.fetch, state, follower, leader, _is_part=True)
     fetch.cancel("append")
     source = batch()
+    # Copy the log up to the batch's end, note the batch's epoch, and hide the earlier entries below the log start.
     begin_at(own, source.log, second + 1)
     epoch_cache.appended(own, source.log[second].epoch, second - 1)
     advance_start(own, maximum(second - 1, source.log_start))
@@ -209,6 +218,7 @@ def fetches_one(state: State, follower: Replica, leader: Replica, *, _is_part: b
         require(~is_inside_batch(state, leader, offset), ~is_inside_batch(state, leader, offset + 1))
 
 
+# A power loss keeps the first `kept` entries of a log, and must not cut between the halves of a stored batch.
 def loses_whole_batches(state: State, replica: Replica, kept: Offset, *, is_stored: IsStored) -> None:
     if kept > 0:  # the log start may lie inside a batch
         require(~(is_inside_batch(state, replica, kept) & is_stored(state, replica, kept - 1)))
@@ -219,6 +229,7 @@ def deletes_whole_batches(state: State, replica: Replica, offset: Offset, *, _is
     require(_is_part or presumes_leadership(state, replica) | ~is_inside_batch(state, replica, offset))
 
 
+# Narrow the test of whether a replica stores a record: a first half without its second half is only a gap.
 def unless_torn(usual: IsStored) -> IsStored:
     def is_untorn(state: State, replica: Replica, offset: Number | int) -> Truth:
         is_stored = usual(state, replica, offset)
@@ -264,6 +275,8 @@ def if_log_is_empty(state: State, follower: Replica) -> Truth:
     return all_of(state.replicas[follower].log_start == state.replicas[follower].log.length)
 
 
+# These are the settings that a spec can choose. Each lists the other settings that it needs, of which any entry will
+# do. `WITH_LEDGER` are those that track acknowledgements, and `UNDELAYED` those without late fetch responses.
 _RESTART: Final = rule_feature(
     "batch_restart",
     "whether a follower restarts its log for a batch that spans its log end (KAFKA-6975)",
@@ -286,8 +299,10 @@ FEATURES: Final = (
 def install(model: Model) -> None:
     if model.features.batches == "one-record":
         return
+    # This adds the test `is_stored`, which is narrowed below.
     allow_deletion(model)
     model.variables(batched_records=(Map(model.record, Range(0, SECOND)), "A record is 0 alone, 1 first, 2 second."))
+    # Look up the actions that commit and fetch one record, and make them and `write` callable within a larger step.
     commit, fetch = model.get("advance_high_watermark"), record_fetch(model)
     model.provide(single=Single(*map(model._as_part, ("write", commit, fetch))))
     model.before(commit, commits_one)
@@ -305,5 +320,6 @@ def install(model: Model) -> None:
     if model.features.fetch_answers != "may-be-late":  # otherwise `delayed.py` has the fetches
         model.before(fetch, fetches_one)
         model.add(*fetching, late(*fetching)(fetches_in_old_epoch))
+    # A model may never have a gap, so do not warn if this action never runs.
     model.optional.add("commit_gap")
     text.redraw(model, text.draw_batches, "batched_records")

@@ -1,13 +1,17 @@
-"""Extends Kafka's safety proof to history variables, which remember the log of each epoch's leader (`past_of`).
+"""Helper invariants (lemmas) that let Kafka's safety proof reason about leaders that are gone.
 
-A leader then need not be alive when its follower hears from it, nor a follower in the epoch when its leader does. No
-lemma here is about a particular design. The model with late fetches would need further lemmas, and so has no history.
+Suppose that A leads epoch 1, sends a record to B and then loses its log. No current log then shows that B's record is
+right. So the proof adds a history, which the protocol itself never reads. The lemmas here tie it to the real state, as
+in "B's log equals that of epoch 1's leader up to this record". None is about a particular design. The model with late
+fetches would need further lemmas, and so has no history.
 
-`state.past_ends[replica][epoch]` is a broker's last log end in an epoch, and `state.visible[offset]` the record first
-committed at an offset. A broker's `floor` is the oldest epoch in which it may still act.
+The history has two parts. `past_of(state, epoch)` has the `log` of the epoch's leader, the offset at which the epoch
+started (`start`, none until then), and its highest high watermark (`committed`). `state.past_ends[replica][epoch]` is a
+broker's last log end in that epoch.
 
-A `Past` has that log, the offset at which the epoch started, and the highest high watermark in it (`committed`). A
-broker `may_start` an epoch that it was elected for and has yet to adopt.
+`state.requests` is keyed by epoch, so a loop over it means "for every epoch". `each_broker` gives a view of each
+broker, whose variables are in `own`. Conditions are formulas, with `&` for and, `~` for not, and `where(c, a, b)` for
+if-then-else.
 """
 
 from __future__ import annotations
@@ -20,6 +24,7 @@ from tidegauge.model.kafka._proofs.lemmas.terms import Broker, Entry, Rules, eac
 from tidegauge.model.language import Truth, all_of, implies, lemma, where
 
 
+# Whether both logs have the same record, with the same epoch, at this offset.
 def _agree_at(log: Any, other: Any, at: Any) -> Truth:
     return all_of(log.has(at), other.has(at), log[at].id == other[at].id, log[at].epoch == other[at].epoch)
 
@@ -37,6 +42,8 @@ def history_is_of_started_epochs(state: Any, *, rules: Rules) -> Truth:
         own = broker.own
         return all_of(~own.truncating, past.start == own.epoch_start, past.log.length == own.log.length)
 
+    # If an epoch has a history, the controller (`quorum`) has reached it, and no broker that was elected for it has yet
+    # to adopt it (`may_start`).
     return all_of(
         implies(was_led(state, epoch), (epoch <= state.quorum.leader_epoch) & ~broker.may_start(epoch))
         & implies(broker.leads & (broker.epoch == epoch), is_current(broker, past_of(state, epoch)))
@@ -61,6 +68,7 @@ def past_logs_split_at_their_start(state: Any) -> Truth:
     return all_of(is_split(epoch, past_of(state, epoch)) for epoch in state.requests)
 
 
+# Whether the log, up to each of its records, equals the log of the leader that wrote that record.
 def _comes_from_past_logs(state: Any, log: Any) -> Truth:
     return all_of(
         implies(log.has(at) & (log[at].epoch == epoch), _agree_at(log, past_of(state, epoch).log, earlier))
@@ -117,6 +125,7 @@ def truncated_brokers_follow_past_logs(state: Any, *, rules: Rules) -> Truth:
 @lemma
 def reached_ends_are_in_past_logs(state: Any, *, rules: Rules) -> Truth:
     """A broker has reached an end only within the leader's log, and stays truncated while it is in that epoch."""
+    # A broker's `floor` is the oldest epoch in which it may still act.
     return all_of(
         implies(
             state.past_ends[replica][epoch].is_some,
@@ -134,6 +143,7 @@ def reached_ends_are_in_past_logs(state: Any, *, rules: Rules) -> Truth:
 @lemma
 def past_watermarks_cover_commits(state: Any) -> Truth:
     """Every record below a past high watermark is committed."""
+    # `state.visible` has, for each offset, the record that was first committed there.
     return all_of(
         implies(at < past_of(state, epoch).committed, had_record(state, epoch, at, state.visible[at]))
         for epoch in state.requests
@@ -145,7 +155,8 @@ def past_watermarks_cover_commits(state: Any) -> Truth:
 def past_leaders_had_every_commit(state: Any, *, rules: Rules) -> Truth:
     """Whatever a leader can still commit, each leader of a later epoch has had."""
     everyone = each_broker(state, rules)
-    # `committable` says of each offset whether all whom the leader waits for have fetched past it, or still can.
+    # `ahead` is the broker in the role of leader. A commit of an offset is `possible` if all whom it waits for have
+    # fetched past the offset, or still can. `leaders_had` covers the given epoch and all later ones.
     return all_of(
         implies(possible, leaders_had(state, ahead.epoch + 1, offset, _id_of(ahead.log[offset])))
         for leader, ahead in everyone
@@ -157,6 +168,7 @@ def past_leaders_had_every_commit(state: Any, *, rules: Rules) -> Truth:
 def late_leaders_have_no_past_successors(state: Any, *, rules: Rules) -> Truth:
     """If a broker that has yet to learn of its election could commit, nobody has started a later epoch."""
     everyone = each_broker(state, rules)
+    # `could_commit` says that the epoch's in-sync replicas are enough, and that none has moved to a later epoch.
     return all_of(
         implies(
             some_may_start(everyone, epoch) & could_commit(state, everyone, epoch, rules),
