@@ -1,11 +1,17 @@
-"""Explores what a protocol can do once faults stop, to find out whether it can recover from a state.
+"""Looks for a way to recover from a given state, once faults have stopped.
 
-A recovery clause says that from every reachable state that `qualifies`, its fault-free (`benign`) steps can reach a
-goal. The goal is a list of subgoals (`milestones`). `stuck_states.py` uses this module to recognise states that cannot
-recover, and `ranking_search.py` to find plans, which are sequences of step numbers.
+For example, from a state in which all brokers are down, it may find: restart A, unfence A, elect A, and so on. Such a
+list of step numbers is a plan. `ranking_search.py` collects plans for a proof of recovery, and `stuck_states.py` looks
+for states that have none.
 
-There are two methods: cheap random runs from 256 states at once, and a best-first search from one state. A state is an
-array of Booleans. In a table of states, each state occupies one bit position (lane) of every row.
+A `Clause` sets the task: from each state that `qualifies`, reach the `goal` by fault-free (`benign`) steps. The goal is
+a list of subgoals (`milestones`). `run_randomly` tries that cheaply for 256 states at once, and `steps_taken_by` reads
+off a run's steps. `find_plan` searches from one state, and can also show that no plan exists.
+
+For speed, the protocol is a Boolean circuit whose inputs are the bits of a state. A `Transition` is one step in that
+form, and a `CircuitEvaluator` computes a list of conditions. One state is an array of Booleans. Many states form a
+table with a row for each of those Booleans, in which state i has bit i of every row. That bit position is its lane, so
+a set of states is a bit mask.
 """
 
 from __future__ import annotations
@@ -24,9 +30,11 @@ from tidegauge.checker._heuristics.learn.walks import Walker
 from tidegauge.model.language._internal.recovery import Clause
 from tidegauge.model.language.expr import Expr
 
-#: A random run has this many rounds, each of which offers every step this many times.
+#: A random run has this many rounds, each of which offers every step this many times. A state takes an offered step if
+#: it is enabled.
 _ROUNDS: Final = 16
 _OFFERS_PER_ROUND: Final = 4
+# Effort is reported to `charge_work` in units. One unit is a batch of random runs, or this many searched states.
 _STATES_PER_WORK_UNIT: Final = 100
 
 
@@ -52,8 +60,9 @@ def extract_lane(table: Array, lane: int) -> Array:
 
 
 class FaultFreeExplorer(Walker):
-    """Runs only the fault-free steps of one clause. It inherits from `Walker` how to prepare the native loop
-    `sweep`.
+    """Runs only the fault-free steps of one clause.
+
+    It borrows from `Walker` the compiled loop `sweep`, which offers a list of steps in turn to a whole table of states.
     """
 
     def __init__(self, system: TransitionSystem, clause: Clause) -> None:
@@ -66,8 +75,8 @@ class FaultFreeExplorer(Walker):
             for step, condition in clause.benign
         }
         self._system.transitions = transitions = list(self.transitions.values())
-        # This sets `_program`, the steps' code for `sweep`. The empty set says that no variable is to be used
-        # sparingly.
+        # This sets `_program`, the steps' code for `sweep`. Other walks name variables to use up only rarely
+        # (resources), and this one names none.
         self._assemble_program(set())
         self._guards = CircuitEvaluator(system.circuit, [transition.guard for transition in transitions])
         self._subgoals = self.evaluator_for(*(subgoal.expr for subgoal in clause.milestones))
@@ -77,12 +86,15 @@ class FaultFreeExplorer(Walker):
         # The random choices are drawn once, so that a run depends only on its start. Each lane gets 3/4 of the offers.
         rng = np.random.default_rng(0)
         offers = np.tile(np.arange(len(transitions)), (_ROUNDS * _OFFERS_PER_ROUND, 1))
+        # `_orders[round]` lists the steps to offer, and `_offered_lanes[round]` has a mask of states for each offer.
         self._orders = rng.permuted(offers, axis=1).reshape(_ROUNDS, _OFFERS_PER_ROUND * len(transitions))
         random_masks = np.asarray(rng.bit_generator.random_raw((2, *self._orders.shape, BLOCK_WORDS))).view(np.int64)
         self._offered_lanes = random_masks[0] | random_masks[1]
+        # For each round of the latest run, this has the mask of the states that took each offer.
         self._taking_lanes = list[Array]()
 
     def _restrict_guard(self, transition: Transition, condition: Expr) -> Transition:
+        """Return a copy of the step that is enabled only where the condition holds too."""
         circuit = self._system.circuit
         transition = copy(transition)
         transition.guard = circuit.both(transition.guard, self._system.state.holds(condition))
@@ -103,6 +115,7 @@ class FaultFreeExplorer(Walker):
         for order, offered_lanes in zip(self._orders, self._offered_lanes, strict=True):
             if not unfinished_lanes.any():
                 break
+            # The loop works in place on the circuit's inputs, so load the states there and copy them out afterwards.
             circuit.values[: circuit.input_count] = states
             self._taking_lanes.append(offered_lanes & unfinished_lanes)
             # The loop narrows the mask that was just appended to the lanes that took each step.
@@ -161,7 +174,8 @@ class FaultFreeExplorer(Walker):
                     return PlanSearchResult((*plan, transition.step.number))
                 visited.add(key)
                 self._system.charge_work(len(visited) % _STATES_PER_WORK_UNIT == 0)
-                # Two masks record which bits have ever been 1, and which 0, after this step.
+                # Two masks record which bits have ever been 1, and which 0, after this step. A successor that adds to
+                # neither shows nothing new, and waits behind those that do.
                 bits = int.from_bytes(key)
                 seen_before = seen_values.get((transition, subgoals_met), (0, 0))
                 seen_now = seen_values[transition, subgoals_met] = seen_before[0] | bits, seen_before[1] | ~bits

@@ -1,17 +1,23 @@
-"""Finds the messages in the state of a Kafka state machine, and says who may see or change each.
+"""Says who may see or change each message in flight, in a user's edited copy of a shipped model of Kafka (the
+original).
 
-A design must not pass by reading or altering a message in flight. Most functions here return a condition on the state
-before a step, which `locality.py` proves by SAT. `machines` has the user's edited copy and the shipped original that it
-began as. A step's `participants` are the brokers, or the controller, that take it.
+Messages are just variables of the model, so an edit could cheat. Say that A has sent B a message. A step of B may read
+and consume it. A step of A that erases it might make the design pass, but no real sender can do that.
 
-A `MessageSlot` is the cells (scalars of the state) that can hold one message. The original stores messages in ordinary
-variables, to which a copy may add fields: `replicas[A].proposal` is A's ISR request to the controller, and `unread` is
-the metadata log. A copy may also declare a `Messages` variable, which has a slot for each kind and key. The first cell
-of such a slot counts the equal messages in flight. With `per_pair`, the slots from one sender to one receiver form a
-queue, their channel.
+`locality.py` looks for such steps. It calls `find_message_slots` for the places that can hold one message. For a step
+and its `participants` (the brokers, or the controller, that take it), `cells_visible_to` says what it may read, and
+`may_change_slot` whether its writes are allowed. The answers are formulas over the cells, the integers of the state
+before the step, for a SAT solver to check.
 
-The machines store no partition epoch. In its place, an ISR request has the flag `stands` while its epochs are current,
-and `quorum.late_copies` has the current requests from closed connections. Clearing both outdates all requests.
+A slot has one of two forms:
+
+    shipped    An ordinary variable of the original, listed in `_LAYOUTS`. The copy may add fields to it.
+    declared   An entry of a `Messages` variable that the user has added, selected by the message's kind and key
+               fields. Its first cell counts the equal messages in flight, and the rest are the payload. With
+               the option `per_pair`, the slots from one sender to one receiver form a queue, their channel.
+
+A cell is known by its path. For `replicas[A].proposal.stands`, `path.names` has all four parts, `path._variable` is
+"replicas.proposal.stands", and `declared_name` gives "replicas.proposal".
 """
 
 from __future__ import annotations
@@ -45,7 +51,9 @@ class _MessageLayout(NamedTuple):
     is_remembered: bool = False  # whether a real sender would have it in its own state too
 
 
-#: By the variable. Such a message is there if its first field is set.
+#: The original's messages, by variable. In order, they are the announcement of a leader epoch, a metadata record, a
+#: leader's ISR request, its response, a delayed fetch, and an ISR request from a closed connection. Such a message is
+#: there if its first field is set.
 _LAYOUTS: Final = {
     "requests": _MessageLayout(depth=2, sender=CONTROLLER, receiver=_BROKERS, is_remembered=True),
     "unread": _MessageLayout(depth=3, sender=CONTROLLER, receiver=_BROKERS),
@@ -54,6 +62,7 @@ _LAYOUTS: Final = {
     "replicas.late_fetch": _MessageLayout(depth=3, sender=_HOLDER, receiver=_BROKERS),
     "quorum.late_copies": _MessageLayout(depth=3, sender=_BROKERS, receiver=CONTROLLER),
 }
+# The model stores no partition epoch. In its place, this flag says that an ISR request's epochs are still current.
 _STANDS: Final = "replicas.proposal.stands"
 #: A third party changes these fields while the message is in flight, so to see one would be to learn of its step.
 _HIDDEN_FIELDS: Final = (_STANDS, "replicas.late_fetch.restarted", "requests.isr")
@@ -67,7 +76,7 @@ class MessageSlot:
     """The cells that can hold one message."""
 
     cells: Sequence[Cell]
-    #: By an end and an actor, the condition that the actor is that end.
+    #: For example, `ends[SENDER, "A"]` is the condition that A has sent the message.
     ends: Mapping[tuple[str, str], ex.Expr]
     #: Those of the cells that the original has. A `Messages` variable has none.
     shipped_cells: Sequence[Cell] = ()
@@ -155,7 +164,7 @@ def _make_shipped_slot(cells: Sequence[Cell], shipped_cells: Sequence[Cell], act
 def new_slots_by_kind(machines: MachinePair) -> dict[str, list[MessageSlot]]:
     """Return the slots of each kind of message that the copy adds, by the name that declares the kind."""
     kinds = defaultdict(list)
-    # the machine of 0.6.0 is not typed: it names no actors
+    # The original of release 0.6.0 does not say who takes each action, so its copies get no slots.
     if machines.base.is_typed:
         brokers = [cell.path.names[1] for cell in cells_of(machines.copy, "replicas.up")]
         for slot in find_message_slots(machines, [*brokers, CONTROLLER]):
@@ -172,6 +181,7 @@ def _read_numeric_fields(kind: Kind, keys: Mapping[str, str], cells: Sequence[Ce
     numbers = {".".join(cell.path.names[depth:]): cell.read() for cell in payload}
     for name, domain in kind.address.items():
         if isinstance(domain.without_none, Range):
+            # The path has the key as text, so find the number that is written that way.
             numbers[name] = next(ex.constant(code) for code in domain.codes() if domain.show(code) == keys[name])
     return numbers
 
@@ -278,6 +288,7 @@ class _SlotChange:
             # as the message ends: a follower cannot alter its late fetch on the way.
             may_change_added = ex.disjunction((ex.negate(self._sends), self._is_gone))
         keeps_added = self._has_same_effect(cell for cell in slot.cells if cell not in slot.shipped_cells)
+        # Only a step that writes to this slot can serve as a precedent.
         for reference_step in [original_step] if original_step else peer_steps:
             if any(cell.number in assignments_of(reference_step) for cell in slot.shipped_cells):
                 is_enabled = ex.TRUE if original_step else reference_step.enabled

@@ -1,15 +1,21 @@
-"""Answers the generic checker's questions about a user's edited copy of a shipped Kafka state machine.
+"""Answers the generic checker's questions about a user's edited copy of a shipped, one-file model of Kafka (a machine).
 
-The checker knows nothing of Kafka, and asks through two interfaces. `MachineTraits` answers questions about the spec,
-such as its defaults. `MachineEdits` says how the copy differs from its original, the shipped machine that it began as:
-which actions are edited, which edits change what a verdict means, and which edits a counterexample depends on.
+Say that a user copies the machine, and deletes a guard from `advance_high_watermark`. The checker knows nothing of
+Kafka, so it asks `MachineTraits` what to check by default and at which bounds. It asks `MachineEdits` about the edit:
+`actions` names the edited action, `assumption_changes` says whether the edit could make a pass misleading, and
+`find_deviations` points to the step of a counterexample that the original would have refused.
 
-Most answers compare the two machines after staging, which turns their Python into steps over cells (the scalars of a
-state). Every original is typed, meaning that it names each action's actor, except that of release 0.6.0.
+Most methods only consult one of three objects:
 
-A `MachineSource` is an immutable recipe for the copy, so `replace` with another flag selects another form of it. Its
-`base` describes the original. A step's `twin` is the original's step with the same action and arguments. Under
-`restricts`, a spec declares the behaviour that its edits rule out on purpose.
+    source        An immutable recipe for building the copy. `replace` gives a variation, such as one with
+                  fewer actions. Its `base` describes the original.
+    source_diff   The comparison of the two files' texts, which finds the edited line to blame.
+    pair          The `copy` and the `original` after staging, which turns Python into guarded steps over
+                  cells, the integers of a state. `shared_cells` are in both, and `added_cells` only in the
+                  copy. A step's `twin` is the original's step with the same action and arguments.
+
+An original `is_typed` if it says which broker or controller takes each action, as all but that of release 0.6.0 do.
+History variables are added by proofs to remember earlier epochs.
 """
 
 from __future__ import annotations
@@ -99,6 +105,7 @@ class MachineTraits(Traits):
         return [*self._full_model_traits.merged_steps(), *merged]
 
     def unreleased_fixes(self) -> list[str]:
+        """List the fixes that the original has, but no release of Kafka."""
         return self._full_model_traits.unreleased_fixes()
 
     def without_code(self, _document: Document) -> MachineSource:
@@ -146,6 +153,7 @@ class MachineTraits(Traits):
         liveness = data[PROGRESS]
         if isinstance(liveness, list) and liveness and RECOVERABILITY not in liveness:  # only [] leaves it out
             data[PROGRESS] = [*liveness, RECOVERABILITY]
+        # Every selected property is expected to hold, unless the spec says otherwise.
         lists = (data[key] for key in (INVARIANTS, PROGRESS) if isinstance(data[key], list))
         if isinstance(expectations := data.get(EXPECT, {}), dict):
             data[EXPECT] = {str(name): "holds" for names in lists for name in names} | expectations
@@ -167,8 +175,8 @@ class MachineEdits:
         self.is_edited = self._source_diff.is_edited
         self.diff = self._source_diff.diff
         self.quote = self._source_diff.quote
-        # Stored advice from the original: its plans of recovery, what its proof needed, and runs that refute its
-        # mutants.
+        # These files ship with the original to give the copy's check a head start: candidate proofs of recovery, the
+        # quantifier instances that its proof needed, and counterexamples to deliberately broken versions.
         self.recovery_proof_file = self._source_diff.original.sketch
         self.instantiations_file = self._source_diff.original.records
         self.mutant_runs_file = self._source_diff.original.runs
@@ -188,6 +196,7 @@ class MachineEdits:
         return replace(self._source, aids=auxiliaries)
 
     def reads_history(self) -> bool:
+        """Whether the user's own lemmas or definitions mention history variables, so that a proof must add those."""
         return self._source.reads_history
 
     def can_use_history(self) -> bool:
@@ -206,10 +215,14 @@ class MachineEdits:
         return replace(self._source, only_actions=frozenset(remaining_actions | self.fault_model().crash_actions()))
 
     def crash_line(self) -> SourceLocation:
+        """Return the edited line to blame when the copy rules out a crash. `lose_power` is the crash action."""
         return self.responsible_edit("lose_power", None)
 
     def changed_assumption(self, fixed: Collection[str]) -> str:
-        """Return a warning if the crashes have Kafka's guard in this cluster, but perhaps not in others."""
+        """Return a warning if crashes are allowed as in the original at this cluster size, but perhaps not at others.
+
+        `fixed` names the bounds that keep their values. The result is empty if there is nothing to warn of.
+        """
         from tidegauge.checker._kafka.machine.crash_guard import has_original_guard
 
         fault_model = self.fault_model()
@@ -235,7 +248,9 @@ class MachineEdits:
         return part if owner in part.action_named else self.as_written()
 
     def variables(self) -> Collection[str]:
-        """Return what a spec may write after `ACTION:` under `restricts`."""
+        """Return the names that may follow `ACTION:` under `restricts`, where a spec declares its deliberate
+        assumptions.
+        """
         return dict.fromkeys((*map(declared_name, self._pair.copy.cells), MERGED_REQUEST))
 
     def actions(self) -> Collection[str]:
@@ -247,12 +262,17 @@ class MachineEdits:
         return [name for name in pair.copy.action_named if name not in pair.original.action_named]
 
     def largest_number(self) -> int:
-        """Return the largest number that the edit brings in. A check at lower bounds could miss what it does."""
+        """Return the largest number that the edit brings in, so that the checker can choose bounds above it.
+
+        For example, a new guard `offset > 5` is never true in a short log, so a check there would miss what it does.
+        """
         size = self._source.size
+        # Begin with the numbers in the edited text, and the values of any bounds beyond the standard ones in `size`.
         numbers = [0, self._source_diff.largest_number()]
         numbers += (value for name, value in self._source.sizes if name not in size)
 
-        # The new domains, of values and of keys. Those that the original has too grow with the bounds.
+        # Add the top of each new variable's range, and of the keys on its path. Ranges that the original has too are
+        # skipped, since they grow with the bounds.
         original_domains = {cell.domain.without_none for cell in self._pair.original.cells}
         for cell in self._pair.added_cells:
             domains = (cell.domain, *(getattr(part, "domain", cell.domain) for part in cell.path.parts))
@@ -314,6 +334,7 @@ class MachineEdits:
 
         yield from find_changed_assumptions(self._pair, self._source_diff)
         yield from find_non_local_uses(self._pair, self._source_diff)
+        # `per_pair` limits how many messages can be in flight from one sender to one receiver.
         if self.fault_model().per_pair():
             # A loss is also looked for with room for one more message between two actors, so check the edits there too.
             # With room for only one, to take a message back and send another looks just like sending.
@@ -351,6 +372,8 @@ class MachineEdits:
                 for cell in range(len(pair.copy.cells))
             ]
             differing_cells = [cell for cell, value in enumerate(unedited) if value != after[cell]]
+            # If the original has this step, report each of its guards that is false, and each edited line that changes
+            # the result.
             if original_step := pair.twin(step):
                 yield from self._guard_deviations(number, step, original_step, before)
                 lines = {cell: self._source_diff.blame_effect(step, original_step, [cell]) for cell in differing_cells}
@@ -370,6 +393,7 @@ class MachineEdits:
             # Quote the condition, unless the diff of the edit shows its line anyway.
             if condition.place and condition.place.source().partition("  #")[0] not in " ".join(self.diff(place)):
                 text = f"The original refuses this step by `{quote_expression(condition.place)}`."
+            # Run the original's step, to show in the report which values its guard reads.
             original_state = tuple(before[cell] for cell in self._pair.shared_cells)
             values = Execution(self._pair.original, original_step, original_state).lines
             yield Deviation(number, place, before, text, is_refused=True, original_values=values)

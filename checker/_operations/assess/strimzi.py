@@ -1,8 +1,14 @@
-"""Reads settings, storage and topics from the resources of Strimzi, the Kubernetes operator for Kafka.
+"""Reads settings, storage and topics from the YAML resources of Strimzi, the Kubernetes operator for Kafka.
 
+`tidegauge assess` says whether a cluster's configuration can lose records. Here it learns that configuration: a
+KafkaTopic `orders` with `replicas: 3` and `config: {min.insync.replicas: 2}` becomes a topic with those two settings.
 `inputs.py` calls `collect_resources` for each file, and then `read_resources` for all together, since a Kafka, its
-KafkaNodePools and its KafkaTopics may be in different files. `strimzi_harmless` checks the remaining fields. Whatever
-goes to `inputs.unclear` keeps `--require` from passing.
+KafkaNodePools and its KafkaTopics may be in different files. `strimzi_harmless` checks the fields that are not read
+here.
+
+A `Tree` is a parsed YAML value, with its line in `where`. A missing key gives an empty, false tree, so lookups can be
+chained. The findings go to `inputs`: `declare` adds a topic, `note` adds a remark to the report, and `unclear` adds a
+remark that also keeps `--require` from passing.
 
 The rules were read in Strimzi for Kafka 4.3.1: KafkaClusterSpec, KafkaConfiguration, KafkaBrokerConfigurationBuilder,
 KafkaTopicSpec and TopicOperatorUtil.
@@ -77,11 +83,14 @@ def collect_resources(inputs: Inputs, documents: Sequence[Tree]) -> list[Tree]:
             raise UsageError(
                 "this kind of Strimzi resource is not known", where=resource["kind"].where, instead=instead
             )
+    # Kustomize can patch these resources before they are deployed. So look in this folder and the few above it for
+    # kustomizations that include the file, directly or through each other, and check those too.
     file = Path(documents[0].where.file)
     included_paths = {file}  # and the folder of each kustomization that includes it
     for levels_up, name in product(range(_FOLDERS_ABOVE + 1), _KUSTOMIZATIONS):
         kustomization = Path(normpath(file.parent / ("../" * levels_up) / name))
         text = inputs._read_implicit_file(kustomization)
+        # These are the relative paths by which it could do so. It is parsed only if its text has one of them.
         entries = {relpath(path, kustomization.parent) for path in included_paths} - {"."}
         if not any(entry in text for entry in entries):
             continue
@@ -131,6 +140,8 @@ def read_resources(inputs: Inputs, all_resources: Sequence[Tree]) -> None:
         _read_storage(inputs, pool["spec"]["storage"], _has_brokers(pool))
     for topic in topics:
         _read_topic(inputs, topic)
+    # Topics with the brokers' defaults must be assessed too, if producers can create topics or if nothing applies a
+    # KafkaTopic.
     if topics and any(map(_creates_topics, kafkas)):
         # the empty name stands for topics with the defaults
         inputs.declare("", None, {}, kafkas[0].where)
@@ -144,6 +155,7 @@ def read_resources(inputs: Inputs, all_resources: Sequence[Tree]) -> None:
             strimzi_harmless.check_resource(inputs, resource, kafkas, pools)
         else:
             strimzi_harmless.check_other_kind(inputs, resource)
+    # Topics alone say nothing about the brokers' disks.
     inputs.lacks_storage |= bool(topics) and not (kafkas or pools)
 
 
@@ -154,6 +166,7 @@ def _creates_topics(kafka: Tree) -> bool:
 
 
 def _has_operator(topic: Tree, kafka: Tree) -> bool:
+    """Whether a Topic Operator applies this topic: one has written its status, or the Kafka resource deploys one."""
     return bool(topic["status"].pairs or kafka["spec"]["entityOperator"]["topicOperator"])
 
 
@@ -168,6 +181,7 @@ def _belongs_to_cluster(resource: Tree, kafka: Tree) -> bool:
 
 
 def _read_kafka(inputs: Inputs, resource: Tree, pools: Sequence[Tree]) -> None:
+    """Record a cluster's broker settings, its versions and its number of brokers."""
     spec = resource["spec"]["kafka"]
     status = resource["status"]
     if resource["spec"]["zookeeper"] and resource["metadata"]["annotations"]["strimzi.io/kraft"].text != "enabled":
@@ -175,6 +189,8 @@ def _read_kafka(inputs: Inputs, resource: Tree, pools: Sequence[Tree]) -> None:
     if not spec:
         raise UsageError("this Kafka resource has no spec.kafka", where=resource.where, instead="Give all of it")
     _require_in_config(resource["spec"], spec)
+    # One config serves all brokers, so it counts as one node's file. Its origin tells the report where to advise a
+    # change.
     inputs.static.append(Node(_read_config(inputs, spec["config"], NODE_SETTINGS)))
     inputs._origins.append(Origin(Syntax.STRIMZI, resource.where))
     inputs.not_modelled.update(name for key, name in _IMPLIED_SETTINGS.items() if spec[key])
@@ -223,6 +239,8 @@ def _read_storage(inputs: Inputs, storage: Tree, has_brokers: bool) -> None:
     for name in filter(
         None, (volume[key] for volume in volumes for key in ("class", "selector", "volumeAttributesClass"))
     ):
+        # The name is the only clue to whether a storage class keeps its data. One such as `tmp` keeps `--require` from
+        # passing.
         remark = inputs.unclear if re.search(f"{VOLATILE_NAME.pattern}|tmp", " ".join(name.words())) else inputs.note
         remark(name.where, "this storage class is assumed to keep its data when a pod or its node restarts")
     for kind in (volume["type"] for volume in volumes):
@@ -254,6 +272,7 @@ def _read_topic(inputs: Inputs, resource: Tree) -> None:
 
 
 def _require_in_config(*parents: Tree) -> None:
+    """Raise `UsageError` for a Kafka setting that is written directly in these mappings, and not under `config`."""
     for parent in parents:
         for key in (key for key in _MODELLED_SETTINGS if parent[key]):
             message = f"{key} is outside config, where Strimzi does not take it"
@@ -278,6 +297,8 @@ def _read_config(inputs: Inputs, config: Tree, valid_names: Collection[str]) -> 
                 raise UsageError(f"Kafka rejects {message}", where=config[key].where, instead=instead)
             inputs.note(config[key].where, f"Kafka ignores {message}")
         else:
+            # The model has no such setting, so check that it is harmless. A key may be repeated, and `[0]` is its first
+            # value.
             check_setting(inputs, key, ",".join(config.mapping()[key][0].words()), config.mapping()[key][0].where)
     return values
 

@@ -1,8 +1,16 @@
-"""Plans the steps that send, delay or receive a single message, for `tidegauge lab`.
+"""Makes real brokers send, delay or receive a single message, when `tidegauge lab` replays a trace of the model.
 
-A step of the model's trace becomes a list of `Driver` calls, which are later made on real brokers. `CannotForce` says
-why a step has no such calls. `position` is the step within its trace: `given` has its arguments, `before` the model's
-state, and `controls` the user's --control options.
+The brokers talk through a relay that holds their messages, and a `Driver` releases them one at a time. This module only
+plans the driver's calls, as `partial` objects that run later. For example, the step `send_fetch(follower=B, leader=A)`
+becomes `_serve_fetch`, which lets A handle B's request. The response stays held until a later `receive_record` becomes
+`_answer_fetch`. `CannotForce` says why real brokers cannot take a step.
+
+For each step, `plan.py` joins the calls of `plan_before_step`, `operations` and `plan_after_step`. The first and last
+add traffic that real Kafka needs. They apply only if `has_isr_messages`, which means that the model has separate steps
+for an ISR change's request (AlterPartition), response and metadata record.
+
+A `Position` is one step within its trace. `given` has its arguments, and `before` the model's state as nested
+dictionaries. `earlier` and `later` are the other steps, as pairs of an action and its arguments.
 """
 
 from __future__ import annotations
@@ -38,6 +46,8 @@ def plan_before_step(position: Position) -> Iterator[partial[None]]:
         return
     if position.action == "write":
         yield from _restart_lag_timers(position)
+    # Kafka asks to add a follower to the ISR while it serves a fetch. So if that request is the next step, the leader
+    # must be ready for it before this fetch.
     if position.action in metadata.SERVED_FETCHES and list(position.later[:1]) == [
         ("propose_expansion", dict(position.given))
     ]:
@@ -56,23 +66,33 @@ def _tell_of_follower(position: Position) -> Iterator[partial[None]]:
 
 
 def _restart_lag_timers(position: Position) -> Iterator[partial[None]]:
-    """A follower lags from its last fetch on, once the log grows. Those that are to stay repeat that fetch."""
+    """Before a write, let the caught-up followers fetch again, so that the wrong one is not dropped from the ISR.
+
+    Once the log grows, Kafka counts a follower's lag from its last fetch. That matters only if a leader shrinks the ISR
+    somewhere in the trace. The followers that it removes next are left to lag.
+    """
     if not any(action in SHRINKS for action, _ in position.steps):
         return
     leader = position.given["leader"]
-    replica = position.before["replicas"][leader]
-    next_shrink = next((leaving(arguments) for action, arguments in position.later if action in SHRINKS), [])
-    for name in replica["isr"]:
+    leader_state = position.before["replicas"][leader]
+    next_removed = next((leaving(arguments) for action, arguments in position.later if action in SHRINKS), [])
+    for name in leader_state["isr"]:
         follower = position.before["replicas"][name]
-        is_idle = all(follower[key] == replica[key] for key in ("log", "leader_epoch")) and not _awaits_response(
+        is_idle = all(follower[key] == leader_state[key] for key in ("log", "leader_epoch")) and not _awaits_response(
             follower
         )
-        # `positions` has each follower's fetch offset, as the leader last saw it.
-        if name not in (leader, *next_shrink) and is_idle and replica["positions"][name] == len(replica["log"]):
+        # The extra fetch must tell the leader nothing new, so the offset that it last saw (`positions`) must be its log
+        # end already.
+        if (
+            name not in (leader, *next_removed)
+            and is_idle
+            and leader_state["positions"][name] == len(leader_state["log"])
+        ):
             yield partial(Driver.fetch, follower=broker_id(name), leader=broker_id(leader))
 
 
 def _awaits_response(replica: ModelState) -> bool:
+    """Whether a fetch response is on its way to this follower. `answers` has a slot for each sender."""
     return any(response["fetched_from"] is not None for response in replica.get("answers", {}).values())
 
 
@@ -102,6 +122,7 @@ def _plan_fetch(position: Position) -> Operations | None:
 
 
 def _require_same_fetcher(position: Position) -> None:
+    """Raise `CannotForce` if the follower has had another leader since it sent the fetch that is now answered."""
     send_indices = (
         number
         for number, (action, arguments) in enumerate(position.earlier)
@@ -129,6 +150,7 @@ def _plan_isr_change(position: Position) -> Operations | None:
         case "controller_accepts_late_copy":
             return _plan_late_isr_request(position)
         case "change_partition_otherwise":
+            # Another order of the replicas changes the partition, but neither its leader nor its ISR.
             return [partial(Driver._reorder_replicas)]
         case "become_leader" | "leader_replays_partition" | "leader_replays_known_change":
             return _plan_metadata_read(position)
@@ -136,6 +158,7 @@ def _plan_isr_change(position: Position) -> Operations | None:
 
 
 def _follows_its_fetch(position: Position) -> bool:
+    """Whether the previous step was this follower's fetch, which makes a real leader ask to add it unprompted."""
     return any(
         action in metadata.SERVED_FETCHES and arguments == position.given for action, arguments in position.earlier[-1:]
     )
@@ -153,6 +176,7 @@ def _find_changed_followers(state: ModelState, leader: str) -> frozenset[int]:
 def _plan_late_isr_request(position: Position) -> Operations:
     """Deliver an AlterPartition request that a leader gave up on in an earlier step."""
     changed = frozenset(map(broker_id, position.given["changed"]))
+    # The driver keeps such requests by the followers that they add or remove. One of them must match exactly.
     abandoning_actions = ("retry_alter_partition", "leader_replays_known_change")
     earlier = zip(position.states, position.earlier, strict=False)
     if changed not in {
@@ -178,6 +202,8 @@ def _plan_metadata_read(position: Position) -> Operations:
     leader = position.broker("leader")
     changed = _find_changed_followers(position.before, position.given["leader"])
     read = partial(Driver.deliver_metadata, broker=leader, step=delivery[1])
+    # In this step the leader forgets its pending request, if it has one. The driver keeps it, since it may still arrive
+    # late.
     if position.action == "leader_replays_known_change":
         return [partial(Driver._keep_isr_request, leader=leader, changed=changed), read] if changed else [read]
     return [partial(Driver._clear_isr_request, leader=leader), read] if changed else [read]
@@ -185,6 +211,7 @@ def _plan_metadata_read(position: Position) -> Operations:
 
 def plan_after_step(position: Position) -> Iterator[partial[None]]:
     """The metadata that a leader reads because of the step, other than records of the partition."""
+    # `_plan_metadata_read` has already covered the actions that are named here.
     if not metadata.has_isr_messages(position.before) or position.action.startswith(
         ("become_leader", "leader_replays_")
     ):
@@ -192,6 +219,7 @@ def plan_after_step(position: Position) -> Iterator[partial[None]]:
     if delivery := metadata.find_metadata_read(
         position.states[: position.number + 1], position.steps[: position.number]
     ):
+        # `delivery[0]` is the leader. It reads the metadata log in order, and cannot skip a record of the partition.
         if not metadata.has_read_partition(position.before, delivery[0]):
             raise CannotForce("the leader would have to read the setting before an earlier record of the partition")
         yield partial(Driver._send_metadata, broker=broker_id(delivery[0]))

@@ -1,8 +1,15 @@
-"""Two losses of records that `tidegauge lab run` forces on real brokers by a fixed script, with no trace or prediction.
+"""Scripts two known ways to lose acknowledged records, which `tidegauge lab run NAME` forces on three real brokers.
 
-In one, eligible leader replicas (ELR) are switched off while all brokers are down. In the other, a broker restarts
-during a move between its log directories. `Pauser` forces faults by signals, and `Driver` through a relay that holds
-messages.
+`disabled-elr`: the controller keeps a list of eligible leader replicas (ELR), which are outside the ISR but safe to
+elect. Once that feature is switched off, it stops updating the list, but still elects from it. So B is elected although
+it has lost the record m1 in a power failure.
+
+`abandoned-future-log`: B moves its log to another directory by filling a copy, the future log. It restarts while that
+copy is behind, and replaces its complete log with the copy.
+
+Unlike the lab's other runs, these follow no trace of the model. `scenario_plan` returns the cluster's settings and a
+list of steps, each with a caption and the calls to make later. `Pauser` forces faults by signals, and `Driver` through
+a relay that holds messages.
 """
 
 from __future__ import annotations
@@ -27,7 +34,7 @@ A, B, C = BROKERS = (1, 2, 3)
 
 
 def scenario_plan(name: str, version: str, controls: Mapping[str, str]) -> Plan:
-    """Raises `UsageError` for a version or a control that the scenario cannot have."""
+    """Return the plan of a scenario. Raises `UsageError` for a version or a control that the scenario cannot have."""
     for control in map("=".join, controls.items()):
         if control not in SCENARIOS[name]:
             raise UsageError(f"{name} has no control {control}", instead=f"Use {' or '.join(SCENARIOS[name])}")
@@ -36,6 +43,7 @@ def scenario_plan(name: str, version: str, controls: Mapping[str, str]) -> Plan:
         values[ELR] = controls.get(ELR, "1")
     elif name == DISABLED_ELR or ELR in controls:
         raise UsageError(f"Kafka {version} has no eligible leader replicas", instead="They need 4.0 or later")
+    # `shrinks=False` says that leaders are not to remove lagging followers from the ISR.
     settings = Settings(full_version(version), values, controls, shrinks=False)
     if name == DISABLED_ELR:
         settings = replace(settings, _has_relay=False)
@@ -50,10 +58,14 @@ def scenario_plan(name: str, version: str, controls: Mapping[str, str]) -> Plan:
 
 
 def _step(text: str, *operations: Operation) -> Move:
+    """Return a step with this caption. Its last field, the state that the model predicts, stays empty."""
     return Move("scenario", text, operations, {})
 
 
 def _script_disabled_elr(is_switched: bool) -> Iterator[Move]:
+    """Stop all brokers, and start only the one that has lost a record. A control run does not switch ELR off on the
+    way.
+    """
     yield _step("m0 is written to A", partial(Pauser.commit, leader=A, value="m0"))
     yield _step("C stops cleanly", partial(Pauser.stop_cleanly, broker=C))
     yield _step("m1 is written to A", partial(Pauser.commit, leader=A, value="m1"))
@@ -66,6 +78,8 @@ def _script_disabled_elr(is_switched: bool) -> Iterator[Move]:
 
 
 def _script_abandoned_future_log(is_late: bool) -> Iterator[Move]:
+    """Restart B during its move. With `is_late`, brokers get no metadata from the start of the move until then."""
+
     def stop(broker: int) -> list[Operation]:
         return [partial(operation, broker=broker) for operation in (Driver._begin_shutdown, Driver.fence, Driver._stop)]
 

@@ -1,7 +1,14 @@
-"""Detects users' extensions that run without an error but do not do what they appear to.
+"""Warns of mistakes in a user's extension of the Kafka model that raise no error, but change what is checked.
 
-It finds parameters in the wrong order, handlers whose hook (an event such as `commit`) never occurs, and comparisons of
-a feature with a misspelt choice. In each case the verdict would be about a protocol that the user did not mean.
+There are three kinds:
+
+    A handler is written `(state, leader, follower)`, but is passed the follower first.   `Wiring.check_order`
+    A handler waits for an event (a hook) that never occurs in this model.                `Wiring.handlers`
+    The code tests `features.crash == "nnoe"`, which is always false.                     `Choice`
+
+The model keeps one `Wiring` while it is built. It calls `check_order` as each handler or rule is registered, and hands
+out the values of its features (the spec's switches) as `Choice` strings. `is_custom` says that a function is the
+user's.
 """
 
 from __future__ import annotations
@@ -20,22 +27,27 @@ from tidegauge.model.user_code import definition
 
 
 class Wiring:
-    """Collects the findings. `slips` maps lines to warnings, and `reached` has the hooks that the model has fired."""
+    """Collects the findings for one model."""
 
     def __init__(self) -> None:
+        # the warning for each suspect line
         self.slips: dict[SourceLocation, str] = {}
+        # the handlers of each event
         self.hooks: dict[str, list[Any]] = {}
+        # the events that the model's actions have fired
         self.reached: set[str] = set()
 
     def handlers(self) -> dict[tuple[str, SourceLocation], bool]:
-        """By hook and line, whether a custom handler has its event."""
+        """Return whether the event of each user's handler ever fires, by the event's name and the handler's line."""
         custom = (
             (hook, handler) for hook, handlers in self.hooks.items() for handler in handlers if is_custom(handler)
         )
         return {(hook, place): hook in self.reached for hook, handler in custom if (place := definition(handler))}
 
     def check_order(self, function: Any, caller: str, passed: Sequence[str]) -> None:
-        """Arguments go by position, so a parameter that is named after another one gets the wrong value."""
+        """Warn if a user's function names its parameters in another order than `passed`, in which `caller` passes
+        them.
+        """
         if not is_custom(function) or not (code := getattr(inspect.unwrap(function), "__code__", None)):
             return
         # An unused parameter does no harm, so find those that the function or its closures read.
@@ -44,8 +56,10 @@ class Wiring:
         for instruction in (
             instruction for instruction in dis.get_instructions(code) if "LOAD_FAST" in instruction.opname
         ):
+            # Newer versions of Python can load two locals in one instruction, which then has a tuple of names.
             read_names.update(instruction.argval if isinstance(instruction.argval, tuple) else [instruction.argval])
         for name, passed_name in zip(code.co_varnames[: code.co_argcount], passed, strict=False):
+            # A name of the user's own is fine. Only the name of a different argument suggests a mix-up.
             if name != passed_name and name in passed and name in read_names:
                 text = f"The parameter {name} of {function.__name__} receives {passed_name} from {caller}."
                 place = SourceLocation(code.co_filename, code.co_firstlineno)
@@ -59,6 +73,7 @@ class Choice(str):
     __hash__ = str.__hash__
 
     def watched(self, feature: Feature, wiring: Wiring) -> Choice:
+        """Set the feature that this is a value of, and where its warnings go."""
         self._feature, self._wiring = feature, wiring
         return self
 
@@ -71,19 +86,23 @@ class Choice(str):
         return super().__ne__(other)
 
     def __reduce__(self) -> tuple[Any, ...]:
+        """Pickle and copy as an ordinary string."""
         return str, (str(self),)
 
     def _note(self, other: object) -> None:
+        """Record a warning if a user's line compares this value with a plain value that the feature can never have."""
         feature = self._feature
         # Two frames up, past `__eq__` or `__ne__`, is the code that compares. Only users' lines get a warning.
         caller = sys._getframe(2)
         if type(other) not in (str, bool, int, float, list, tuple, set, type(None)) or other in feature.choices:
             return
+        # In a file written as plain Python, the language's helpers compare on the user's behalf, so skip their frames.
         while (
             caller.f_code.co_filename.startswith(f"{LANGUAGE}_plain") and caller.f_back
         ):  # plain Python compares there
             caller = caller.f_back
         place = SourceLocation(caller.f_code.co_filename, caller.f_lineno)
+        # Excuse tidegauge's own files, and a value that names a user's rule, which is valid although it is not listed.
         if not place.is_ours and not feature._is_custom(str(other)):
             text = f"The feature {feature.name} is compared with {other!r}, which is none of its choices."
             self._wiring.slips.setdefault(place, f"{text} {nearest(str(other), feature.choices)}")

@@ -1,13 +1,22 @@
-"""What proofs and searches need to know of AlterPartition responses, late copies, unread records and late fetches.
+"""Helps the checker with specs in which ISR changes and fetch requests travel as separate, delayed messages.
 
-The safety argument keeps its steps: in `terms`, they speak of the smallest ISR that a leader may yet use.
+A proof by induction considers states that no run reaches, such as a response to a request that was never sent. Each
+`@lemma` rules some of them out. The reductions further down let a search skip states. `install` adds those that fit the
+spec's `features`, and the checker proves each before it relies on it.
 
-`state.quorum` is the controller's view of the partition. A variable `own` is the state of one replica. `features` has
-the spec's choice of Kafka's behaviours.
+To read them, follow leader A as it drops C from the ISR {A, B, C}:
 
-A leader's request is its `proposal`, which `stands` while its epochs are current. `late_copies` has the followers that
-abandoned copies of requests would add or remove. Unread records are the ISR changes that a leader has yet to apply,
-oldest first, in slots whose ISR is empty if unused. A broker's `awaited` is its ISR and whom it has asked to add.
+    1. A asks for {A, B}, its `proposal`. The request is valid (`stands`) while its epochs are current.
+    2. The controller, `state.quorum`, accepts. A's `isr_response` goes from "pending" to "accepted".
+    3. The controller also logs a metadata record with {A, B}, which A has yet to read.
+
+`records_of` lists the unread records of an epoch, and `unread` those of a leader's epoch, oldest first. Unused slots
+have an empty ISR. If A's connection breaks after step 1, the request may still arrive, and `quorum.late_copies` then
+has C, the follower that it would change. `state.requests[epoch]` has the leader and ISR with which an epoch began.
+
+A broker `is_true_leader` if the controller agrees that it leads in its epoch, and `is_current` if it also has the
+controller's ISR and nothing left to read. `each_broker` pairs each replica with a helper that answers questions about
+it.
 """
 
 from __future__ import annotations
@@ -34,7 +43,7 @@ def _is_within(part: SetValue, superset: SetValue) -> Truth:
     return part.minus(superset).is_empty
 
 
-# Of the messages alone: these hold with Kafka's bugs too
+# Lemmas about the messages alone, which hold with Kafka's bugs too
 
 
 @lemma
@@ -91,6 +100,8 @@ def responses_answer_requests(state: State) -> Truth:
     def is_awaited(leader: Replica) -> Truth:
         broker = state.replicas[leader]
         has_record = ~broker.proposal.stands & (unread(state, leader)[0].isr == broker.proposal.isr)
+        # With "drops-request", `known_record` marks a change that the leader has from a response but has yet to read in
+        # the metadata log.
         return all_of(
             implies(
                 broker.isr_response != "pending", presumes_leadership(state, leader) & ~broker.proposal.isr.is_empty
@@ -104,7 +115,7 @@ def responses_answer_requests(state: State) -> Truth:
     return all_of(is_awaited(leader) for leader in state.replicas)
 
 
-# Of the safety argument
+# Lemmas for the proof that no committed record is lost
 
 
 @lemma
@@ -117,6 +128,7 @@ def unstarted_epochs_only_shrink(state: State, *, rules: Rules) -> Truth:
         is_unchanged = implies(oldest.is_empty, first == quorum.isr) & quorum.late_copies.is_empty
         return _is_within(oldest, first) & implies(quorum.leader_epoch == epoch, is_unchanged)
 
+    # A broker `may_start` an epoch for which it was elected, until it learns of that.
     return all_of(
         implies(broker.may_start(epoch), only_shrinks(epoch))
         for replica, broker in each_broker(state, rules)
@@ -137,6 +149,7 @@ def leaders_expect_every_member(state: State, *, rules: Rules) -> Truth:
             implies(is_true_leader(state, leader), _is_within(state.quorum.late_copies, awaited)),
         )
 
+    # `awaited` is the leader's ISR, and whom it has asked to add unless a refusal is on its way.
     return all_of(
         implies(broker.leads, expects(replica, broker.awaited)) for replica, broker in each_broker(state, rules)
     )
@@ -145,6 +158,7 @@ def leaders_expect_every_member(state: State, *, rules: Rules) -> Truth:
 @lemma
 def requests_know_min_insync(state: State) -> Truth:
     """The current leader's min.insync.replicas is at most the controller's, and equal if it has a valid request."""
+    # `first[epoch]` is the lowest value that the setting has had since that epoch began.
     quorum, first = state.quorum, state.first_min_insync
 
     def knows(leader: Replica) -> Truth:
@@ -169,6 +183,8 @@ def requests_know_min_insync(state: State) -> Truth:
 @lemma
 def committing_leaders_leave_nobody_out(state: State, *, rules: Rules) -> Truth:
     """Nobody is eligible while the current leader has read every record and may commit, by whatever value it uses."""
+    # `has_enough` says that the leader's ISR is large enough to commit. `electable` is the controller's ISR with the
+    # eligible leader replicas.
     return all_of(
         implies(is_current(state, replica) & broker.has_enough, _is_within(electable(state), broker.own.isr))
         for replica, broker in each_broker(state, rules)
@@ -180,6 +196,8 @@ def late_fetches_are_past(state: State) -> Truth:
     """A delayed request is not of a later epoch than its follower has adopted, or can adopt after a restart."""
 
     def is_past(own: ReplicaState, epoch: Epoch) -> Truth:
+        # A crash makes the follower forget its epoch. After the restart, it adopts none below its `registration`. An
+        # empty `any_of()` is false.
         is_forgotten = (~own.up | (epoch <= own.registration)) if features.crash != "none" else any_of()
         return (epoch <= state.quorum.leader_epoch) & ((epoch <= own.leader_epoch) | is_forgotten)
 
@@ -234,6 +252,7 @@ def old_late_fetches(state: State, follower: Replica) -> None:
 
 
 def _late_in_old_epochs(of_follower: str, of_leader: str) -> tuple[Late, Late]:
+    """Let a search skip these two actions, a follower's and a leader's, while that broker's epoch is outdated."""
     return late(of_follower)(follows_old_epoch.function), late(of_leader)(leads_old_epoch.function)
 
 
@@ -260,6 +279,8 @@ def install(model: Model) -> None:
 
 def _install_isr_messages(model: Model) -> None:
     structure = (unread_isrs_shrink, last_record_has_the_isr, valid_requests_are_current, responses_answer_requests)
+    # These lemmas of other modules are offered to the proofs of the reductions too. The last is left out if an operator
+    # can switch eligible leader replicas off.
     borrowed = [leader_is_in_its_isr, isr_is_active]
     borrowed += [] if model.rules[SELECTED].has_elr_switch else [leaderless_isr_is_minimal]
     model.add(*structure, unstarted_epochs_only_shrink, leaders_expect_every_member)

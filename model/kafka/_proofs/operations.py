@@ -1,11 +1,18 @@
-"""Reductions for delayed fetch responses, writes to disk and reassignment, and the lemmas that they rest on.
+"""Makes searches smaller for specs with delayed fetch responses, writes to disk or reassignment.
 
-`state.quorum` is the controller's view of the partition. `state.visible[offset]` is the record first committed at an
-offset. `features` has the spec's choice of Kafka's behaviours.
+Suppose that the controller (`state.quorum`) is in leader epoch 3, and B is still in epoch 2: B `is_behind`. B could as
+well have applied a fetch response before the election, so the search may skip that step now. Such a step is declared
+`late`. The response is then never read, so a `@normaliser` clears it, and states that differed only in it become one. A
+normaliser applies where its `require` holds, and `late_steps` says whether it is for a search that skips late steps or
+takes them.
 
-A reduction spares a search some states, and is proved before use. A `late` step is skipped because it could have been
-taken earlier. A `@normaliser` resets values that nothing will read, given that late steps are skipped, or taken. A
-broker `is_behind` if it lacks the current leader epoch, and to save is to flush or to checkpoint the high watermark.
+The checker proves each of these reductions before it uses it, and each `@lemma` here is a fact that those proofs may
+need. `install` adds the ones that fit the spec's `features`.
+
+A follower's `answers[leader]` is the fetch response on its way from that leader. Its `fetched_from` is the fetch
+offset, or none without a response. `state.visible[offset]` is the record first committed at an offset, and
+`state.requests[epoch]` the controller's announcement of an epoch. To save is to flush the log or to checkpoint the high
+watermark.
 """
 
 from __future__ import annotations
@@ -37,6 +44,7 @@ def _copies(state: State) -> Iterator[tuple[Truth, Any, Any]]:
     """Each place that can hold a record: whether it does, the record's number, and its offset."""
     for replica in state.replicas:
         broker = state.replicas[replica]
+        # A response with several records keeps them in `fetched_log`, a copy of the leader's log.
         for log in (broker.log, *([broker.fetched_log] if features.response_records == "several" else [])):
             yield from ((log.has(offset), log[offset].id, offset) for offset in log.offsets)
         for answer in (broker.answers[leader] for leader in broker.answers if leader != replica):
@@ -85,6 +93,9 @@ def sent_offsets_were_visible(state: State) -> Truth:
 
 
 def _was_visible(state: State, high_watermark: Any) -> Truth:
+    """Whether a record was committed at each offset below this one. A model that does not track commits claims
+    nothing.
+    """
     offsets = state.visible if features.acks != "unobserved" else ()
     return all_of(implies(offset < high_watermark, state.visible[offset].is_some) for offset in offsets)
 
@@ -121,6 +132,7 @@ def saves_in_old_epoch(state: State, replica: Replica) -> Truth:
         state.requests[epoch].leader.is_some & (epoch < current_epoch) & may_adopt(broker, epoch)
         for epoch in state.requests
     )
+    # `truncating` stands in for an old epoch that `old_views_and_saves` has erased.
     return is_behind(state, replica) & any_of(broker.leader_epoch.is_some, broker.truncating, *could_adopt)
 
 
@@ -132,6 +144,8 @@ def old_views_and_saves(state: State, replica: Replica) -> None:
         broker.flushed < broker.log.length if features.flush != "never" else False,
         broker.checkpointed != broker.high_watermark if features.checkpoint == "periodic" else False,
     )
+    # `forget_old_view` erases the outdated epoch of a broker that is behind. But that epoch decides whether a save is
+    # skipped, so keep that one bit in a flag that nothing else reads in such a broker.
     is_too_late = has_unsaved & saves_in_old_epoch(state, replica)
     forget_old_view(state, replica)
     broker.truncating = is_too_late
@@ -143,6 +157,7 @@ def old_views_and_saves(state: State, replica: Replica) -> None:
 @lemma
 def removals_are_past(state: State) -> Truth:
     """No replica has been removed in an epoch that has yet to begin."""
+    # For each leader epoch, this has the replicas that were removed in it.
     removals = state.removal_epochs
     return all_of(implies(state.quorum.leader_epoch < epoch, removals[epoch].is_empty) for epoch in removals)
 
@@ -160,6 +175,7 @@ def unreadable_records(state: State, epoch: Epoch) -> None:
 
 
 def _saves(variant: Features) -> bool:
+    """Whether the reductions for flushes and checkpoints apply to a model with these features."""
     return variant.uses_epoch_caches and (variant.checkpoint == "periodic" or variant.flush != "never")
 
 
@@ -177,7 +193,11 @@ def _lemmas(variant: Features) -> Iterator[PredicateFunction]:
 
 
 def _late(model: Model, condition: Any, *names: str) -> Iterator[Late]:
-    """For those of the actions that the model has, with that parameter: a custom mechanism may have replaced one."""
+    """Let a search skip the named actions wherever `condition(state, broker)` holds.
+
+    A user's extension may have replaced an action. So this takes only those that the model has, and that have a
+    parameter of the same name as the condition's second.
+    """
     _, parameter = signature(condition).parameters
     actions = (part for part in model.parts if isinstance(part, ActionFunction) and name_of(part) in names)
     return (late(action)(condition) for action in actions if parameter in signature(action.function).parameters)
@@ -188,6 +208,7 @@ def install(model: Model) -> None:
 
     def revise() -> None:
         added: list[Late | Normaliser] = [*_late(model, follows_old_epoch.function, "receive_one_of_several")]
+        # This collects the names of other modules' normalisers, whose place is taken by those added here.
         replaced = []
         if variant.fetch_answers == "may-be-late" and variant.answer_fencing == "leader-epoch":
             added.append(old_fetch_responses)
@@ -202,5 +223,7 @@ def install(model: Model) -> None:
         if lemmas := structural(*_lemmas(variant)):
             model.parts += [*lemmas, Revision(revise, tuple(added), tuple(replaced), tuple(map(name_of, lemmas)))]
 
+    # Bounds are symbolic only in a proof for all sizes. A `deferred` function runs once all extensions are installed,
+    # and so sees the final actions.
     if not is_symbolic(model.bounds.epochs):  # reductions are for searches
         model.deferred.append(revise)

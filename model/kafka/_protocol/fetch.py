@@ -1,13 +1,21 @@
-"""A fetch: the request, the leader serving it, the response, and the follower applying it.
+"""Models how a follower copies its leader's log: the fetch request, the leader serving it, the response, and its
+effect.
 
-Most actions take these four parts in one step. Others keep the response in the state between two steps, and those of
-`late_fetches` the request.
+Say that leader A has the log [m0, m1] and follower B has [m0]. B fetches from offset 1. A notes that offset in
+`positions[B]`, and returns m1 and its high watermark, which B applies. If the logs diverge, B truncates instead. B is
+`truncating` from when it adopts an epoch until its log is known to match.
 
-A variable `own` is the state of one replica. `features` has the spec's choice of Kafka's behaviours. Users can replace
-a function marked `@rule`. `hook` runs the handlers that extensions have attached to an event.
+The four numbered sections are building blocks. The actions after them combine these, and a spec's `features` select
+which actions the model has:
 
-`rules.truncation_policy` is the spec's algorithm for finding where two logs diverge. A follower is `truncating` from
-when it adopts an epoch until its log is known to match. A leader's `positions` are its followers' last fetch offsets.
+    fetch_record, fetch_nothing      a whole fetch in one step, by a follower that has finished truncating
+    *_if_matching, fetch_diverging   the same since Kafka 2.7, where the fetch itself compares the logs
+    replicate                        a simpler fetch, whose offset the leader does not store
+    send_*, receive_*                two steps, between which the response waits in `answers[leader]`
+
+`own` is the follower's state and `source` the leader's. A false `require` disables the whole action, so helpers such as
+`fetches` and `is_in_range` are guards and return nothing. `rules` has the parts that a spec can replace, such as each
+`@rule` and the `truncation_policy`, which finds where two logs diverge. `hook` runs extensions' handlers of an event.
 
 Source: Partition.readRecords, ReplicaFetcherThread.processPartitionData (4.3.1, read and run);
 AbstractFetcherThread.processFetchRequest (3.9.2 to 4.3.1, read, and before KAFKA-18991).
@@ -58,6 +66,7 @@ def may_fetch(state: State, follower: Replica, leader: Replica) -> Truth | bool:
     # `chosen.fetch_fencing` is the spec's entry of `FETCH_FENCING`, or a user's function.
     may = chosen.fetch_fencing(state, follower, leader)
     if features.flush == "before-it-counts":
+        # The leader counts everything below the fetch offset as replicated, so the follower must flush it first.
         own = state.replicas[follower]
         may = may & (flushed_end(own) == own.log.length)  # KAFKA-10533
     if features.fetch_answers == "may-be-late":
@@ -84,6 +93,7 @@ def checked(state: State, follower: Replica, leader: Replica) -> FetchCheck:
     own, source = state.replicas[follower], state.replicas[leader]
     last_epoch = rules.truncation_policy.epoch_asked_by(own)
     if features.has_idle_fetchers:
+        # With this bug, a fetcher whose last response was empty (`idle`) sends no epoch to compare.
         last_epoch = where(own.idle, UNDEFINED, last_epoch)  # KAFKA-15510
     return rules.truncation_policy.fetch_check(source.epoch_cache, source.log.length, last_epoch, own.log.length)
 
@@ -92,6 +102,7 @@ def checked(state: State, follower: Replica, leader: Replica) -> FetchCheck:
 
 
 def serve(state: State, follower: Replica, leader: Replica) -> None:
+    # The leader notes the fetch offset, by `fetched` below unless the spec has another rule.
     rules.positions.fetched(state, leader, follower)
     finish_serving(state, follower, leader)
 
@@ -114,6 +125,7 @@ def finish_serving(state: State, follower: Replica, leader: Replica) -> None:
 
 
 def is_in_range(state: State, follower: Replica, leader: Replica) -> None:
+    # The leader cannot serve an offset that retention has deleted.
     require(state.replicas[follower].log.length >= state.replicas[leader].log_start)
 
 
@@ -201,15 +213,19 @@ def adopt_log_start(
     advance_start: Callable[[ReplicaState, Number], None],
     _log_start: Number | None = None,
 ) -> None:
+    # A response also has the leader's log start, up to which the follower deletes. Only a delayed response passes
+    # `_log_start`.
     bound_high_watermark(state.replicas[follower])
     advance_start(state.replicas[follower], state.replicas[leader].log_start if _log_start is None else _log_start)
 
 
 def bound_high_watermark(own: ReplicaState) -> None:
+    # A high watermark below the log start is raised to it, though not past the log end.
     own.high_watermark = maximum(own.high_watermark, minimum(own.log_start, own.log.length))
 
 
 def raise_log_start(own: ReplicaState, offset: Number) -> None:
+    # The epoch cache, which has each epoch's first offset, loses its entries for the deleted records.
     own.epoch_cache = where(offset > own.log_start, trimmed(own.epoch_cache, offset), own.epoch_cache)
     own.log_start = maximum(own.log_start, offset)
 
@@ -298,6 +314,8 @@ def fetch_unanswered(state: State, follower: Replica, leader: Replica) -> None:
 
 
 def validate(state: State, follower: Replica, leader: Replica) -> None:
+    # These are the conditions for serving a fetch: it is not fenced, the logs agree, and the offset is not past the
+    # leader's log end.
     fetches(state, follower, leader)
     require(checked(state, follower, leader).served)
     require(state.replicas[follower].log.length <= state.replicas[leader].log.length)
@@ -330,6 +348,7 @@ def send_fetch(state: State, follower: Replica, leader: Replica) -> None:
     """The leader finds that the logs agree, records the fetch offset, and sends its response."""
     if features.checks_log_start and features.fetch_at_log_start == "not-counted":
         accepts_response(state, follower, leader)
+    # The leader does the same as when its response is lost. The rest of this action puts the response in flight.
     fetch_unanswered(state, follower, leader)
     own, source = state.replicas[follower], state.replicas[leader]
     offset, answer = own.log.length, own.answers[leader]
@@ -354,6 +373,7 @@ def send_diverging_fetch(state: State, follower: Replica, leader: Replica) -> No
         is_in_range(state, follower, leader)
     fetches_diverging(state, follower, leader)
     own = state.replicas[follower]
+    # The follower names its last epoch, and the leader looks up where that ends in its own log.
     end = rules.truncation_policy.answered_by(state.replicas[leader], rules.truncation_policy.epoch_asked_by(own))
     answer = own.answers[leader]
     answer.fetched_from = own.log.length
@@ -411,10 +431,12 @@ def receive_divergence(state: State, follower: Replica, leader: Replica) -> None
     answer = own.answers[leader]
     require(is_awaited(state, follower, leader))
     require(answer.diverges_at != none)
+    # `cut_by` gives the offset to which the follower truncates on this answer.
     truncate_log(own, rules.truncation_policy.cut_by(own, EpochEnd(answer.epoch, answer.diverges_at)).offset)
     forget_answer(answer)
 
 
 def _received(answer: Answer, *entries: Entry) -> Response:
+    # Turn the response that is stored in the state into the form that `apply` takes.
     log_start = answer.log_start if features.retention != "none" else None
     return Response(answer.high_watermark, list(entries), lambda: forget_answer(answer), log_start)

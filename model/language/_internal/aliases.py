@@ -1,15 +1,20 @@
-"""Makes references to parts of the symbolic state behave like Python's references.
+"""Makes a local variable that refers to a part of the state behave as it would in ordinary Python.
 
     me = state.nodes[n]      # `me` reads and writes the state
-    state.nodes[k] = fresh   # if k == n, `me` now keeps the old record
+    state.nodes[k] = fresh   # if k == n, `me` must keep the old record
+    me.term                  # gives: the old term if k == n, else the current term of node n
 
-An action runs once for all states, on a draft that holds an expression for each scalar (or leaf) of the state. So `k ==
-n` may hold in some states only. The draft therefore logs each replacement with its condition and a logical time. It
-hands out an `Alias` for each reference, which undoes the replacements made since the reference was looked up.
+That takes work, because the state is not made of objects. An action runs once for all states, on a draft: a flat list
+with an expression for each scalar, or leaf. Assigning a record overwrites its leaves, and `k == n` may hold in some
+states only.
+
+So `me` reaches the draft through an `Alias`. Before a record or other container is overwritten, `_release` logs the old
+values with the condition and the time, which is a count of replacements. `load` undoes the replacements since `me` was
+looked up, and `store` refuses to write to a record that has left the state.
 
 There is one exception, on which released protocols rely. After `state.nodes[n] = where(newer, fresh, me)`, an action
-that goes on to assign through `me` means `state.nodes[n]`, because Python would lose the assignment. The reference then
-follows its location. An action that only reads `me` could mean either value, and is refused.
+that goes on to assign through `me` means `state.nodes[n]`, because Python would lose the assignment. So `_follow`
+points `me` at the new value. An action that then only reads `me` could mean either value, and is refused.
 """
 
 from __future__ import annotations
@@ -46,10 +51,14 @@ class Followed:
 
     time: int
     place: SourceLocation | None
+    # the first read for which the old and the new value differ
     read_at: SourceLocation | None = None
     is_written: bool = False
 
     def want_unambiguous(self) -> None:
+        """Raise `ModelError` if the action has read the reference, but never assigned through it to show what it
+        means.
+        """
         if self.read_at and not self.is_written:
             raise ModelError(
                 "this could mean the value before or after it was replaced",
@@ -67,16 +76,18 @@ class _Draft(Source, Protocol):
     _scope: Expr
     # the number of replacements so far
     _time: int
+    # the replacements that have overwritten each leaf, oldest first
     _replaced: dict[int, list[Replacement]]
+    # the references to check for ambiguity once the action has run
     _followed: list[Followed]
 
 
 class Alias:
     """The draft as one reference sees it. A symbolic container reads and assigns its numbered leaves through this.
 
-    `times` says when each field or key of the reference's path was looked up. A frozen reference ignores later changes,
-    and its `past` holds the time and the cells at which it was frozen. Obligations (`rely_on`) and conditional model
-    errors (`forbid`) go straight to the draft.
+    `times` says when each part of the reference's path was looked up: for `state.nodes[n]`, first `nodes` and then
+    `[n]`. `past` is set only in a snapshot, and has the time and the draft's values when that was taken. `followed` has
+    an entry for each `_follow` of this reference, or of one that it was looked up through.
     """
 
     __slots__ = ("_draft", "_followed", "_past", "_times")
@@ -98,6 +109,9 @@ class Alias:
         return Alias(self._draft, (*self._times, self._draft._time), self._past, self._followed)
 
     def _frozen(self) -> Alias:
+        """Return a snapshot that ignores later changes. A sequence's element needs one, as `pop` may refill its
+        slot.
+        """
         past = self._past or (self._draft._time, self._draft.cells.copy())
         return Alias(self._draft, self._times, past, self._followed)
 
@@ -148,9 +162,11 @@ class Alias:
         draft.store(leaf, value)
 
     def rely_on(self, value: Expr, domain: Scalar, what: str) -> None:
+        """Pass on to the draft that `value`, such as a map's key, must be proved to lie in `domain`."""
         self._draft.rely_on(value, domain, what)
 
     def forbid(self, leaf: int, clash: Clash) -> None:
+        """Pass on to the draft an error that occurs only in some states, and so cannot simply be raised."""
         self._draft.forbid(leaf, clash)
 
     def _addresses(self, leaf: int) -> dict[int, Expr]:
@@ -158,7 +174,10 @@ class Alias:
         return {leaf: ex.negate(ex.disjunction(replacement.condition for replacement in self._list_replacements(leaf)))}
 
     def _release(self, addresses: dict[int, Expr], width: int) -> None:
-        """Log that the containers of `width` leaves at these addresses are being replaced."""
+        """Log the old values of a container of `width` leaves that is about to be overwritten.
+
+        `addresses` maps the first leaf of each possible target to the condition under which it is the target.
+        """
         draft = self._draft
         location = here()
         for base, is_target in addresses.items():
@@ -177,6 +196,8 @@ class Alias:
             return []
         times = self._times
         end_time = self._past[0] if self._past else self._draft._time
+        # Replacing something deeper, such as `me.log`, changes `me` but does not detach it. Any other replacement
+        # counts if it came after that part of the path was looked up, and before any snapshot.
         return [
             replacement
             for replacement in log

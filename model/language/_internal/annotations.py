@@ -1,8 +1,13 @@
-"""Reads the annotations of an action's parameters, to find the finite domain that each parameter ranges over.
+"""Reads the annotations of an action's parameters, to find the finite set of values (the domain) of each.
 
-`staging` and `_symbolic/staging` need the domains to run the action for every choice of arguments. The arguments of a
-step must be scalars, so a parameter that is a message is flattened into the key fields that identify the message. For
-example, `m: Net.vote`, with the key fields `sender` and `term`, becomes the parameters `m_sender` and `m_term`.
+`staging` and `_symbolic/staging` turn an action into steps by running it for every choice of arguments, which must be
+scalars. Take `def count(state, node: Node, m: Net.vote)`. `Net.vote` is a `Kind` of message, and the state stores such
+messages in a table by their key fields, say `sender` and `term`. Then:
+
+    declared_by          gives {"node": Node, "m": Net.vote}
+    flatten_parameters   gives the scalar parameters node, m_sender and m_term
+    with_messages        gives a function of those three, which looks the message up and calls `count`
+    flat_names           turns ("m",) into ("m_sender", "m_term"), for an option that names parameters
 """
 
 from __future__ import annotations
@@ -35,6 +40,7 @@ DeclaredParameters: TypeAlias = Mapping[str, Scalar | Kind]
 def flatten_parameters(function: Function, declared: DeclaredParameters) -> tuple[Parameter, ...]:
     """List one parameter for each scalar, and for each key field of a message."""
     parameters = [parameter for declaration in declared.items() for parameter in flattened(*declaration)]
+    # A generated name such as `m_term` may clash with a parameter that the user wrote.
     for name in (
         parameter.name for parameter in parameters if [other.name for other in parameters].count(parameter.name) > 1
     ):
@@ -55,10 +61,11 @@ def messages_of(declared: DeclaredParameters) -> dict[str, Kind]:
 
 
 def flat_names(names: tuple[str, ...] | None, declared: DeclaredParameters) -> tuple[str, ...] | None:
-    """Flatten the parameter names in an action's `fair_each` option, where None means all parameters.
+    """Flatten the names in `fair_each`, the parameters for each of whose values an action must get its turn.
 
-    A `per_pair` kind keeps a list of messages for each sender and receiver. Fairness is then for the pair, since
-    fairness for each position in the list would rule out the runs that deliver in order.
+    None means all parameters. A kind with the option `per_pair` keeps a list of messages for each sender and receiver,
+    and the position in that list is one more key. That key is left out, since demanding a turn for each position would
+    rule out the runs that deliver in order.
     """
     messages = messages_of(declared)
     if names is None and any(kind.per_pair for kind in messages.values()):
@@ -114,13 +121,15 @@ def declared_by(
     }
 
 
-# A class that declares a message stands for the `Kind` in its `__kinds__`, and `as_domain` translates other Python
-# types. A set becomes the scalar domain `Subsets`, with one bit mask for each of its 2 ** n values.
 def _find_parameter_domain(
     function: Function, parameter: inspect.Parameter, domains: Mapping[str, Scalar]
 ) -> Scalar | Kind:
+    """Return what one parameter ranges over. Raises `ModelError`, with advice, for an annotation that cannot be
+    used.
+    """
     annotation = parameter.annotation
     domain = _resolve_annotation(annotation, function, domains) if isinstance(annotation, str) else annotation
+    # A user's class that declares a message has its `Kind` in `__kinds__`. `as_domain` translates other Python types.
     message_kinds = is_struct(domain) and vars(domain).get("__kinds__")
     domain = message_kinds[0] if message_kinds else as_domain(domain)
     if isinstance(domain, Scalar | Kind):
@@ -128,6 +137,7 @@ def _find_parameter_domain(
     if isinstance(domain, Messages):
         problem = f"the parameter {parameter.name!r} of {function.__name__} names no kind of message"
         raise ModelError(problem, where=definition(function), instead=f"Add one: .{', .'.join(domain.fields)}")
+    # A set of n possible members becomes one scalar, a bit mask. Each of its 2 ** n values is a step, so n is limited.
     if isinstance(domain, Set):
         if domain.element.size >= MOST_SUBSETS.bit_length():
             problem = f"the parameter {parameter.name!r} of {function.__name__} has more than {MOST_SUBSETS:,} values"

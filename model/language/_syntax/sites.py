@@ -1,8 +1,13 @@
-"""Finds the node of the syntax tree that a frame is running, from the source position of its current instruction.
+"""Lets a function of the modelling language see the source code that is calling it, in order to refuse a misuse.
 
-The language uses this to see how it is being called. For example, `Net.lossy()` returns a new object, so `drops_result`
-catches a call whose result is thrown away. A range of unknown size can be iterated only by a generator expression,
-which `starts_clause` recognises. A site is one instruction of one code object.
+`drops_result` is true for the bare statement `Net.lossy()`, and false for `net = Net.lossy()`. The first is a mistake,
+since the method returns a new object.
+
+`starts_clause` is true when `span` is iterated by `all(ok(i) for i in span)`, and false for `[*span]`. A range whose
+size is unknown, in a proof for all sizes, cannot be listed, and supports only the first.
+
+Both take the caller's stack frame. `find_running_nodes` looks up the line and columns of its current instruction, and
+finds the nodes of the file's syntax tree that enclose them.
 """
 
 from __future__ import annotations
@@ -25,6 +30,7 @@ _NON_ITERATING_NODES: Final = ast.Name | ast.Attribute | ast.Subscript | ast.IfE
 
 
 def cache_per_site(inspect_frame: Callable[[FrameType], _Answer]) -> Callable[[FrameType], _Answer]:
+    """Cache a question about a frame by its site, the instruction that it is running, whose source never changes."""
     # An entry keeps its code object alive, so that the id is not reused.
     answers: dict[tuple[int, int], tuple[_Answer, CodeType]] = {}
 
@@ -50,6 +56,7 @@ def find_running_nodes(frame: FrameType) -> list[Any]:
         tree, code_objects = _parse_and_compile("".join(linecache.getlines(code.co_filename, file_globals)))
         if code not in code_objects:  # the file was edited, or a tool has rewritten the code
             return []
+    # Python can be run without column information, and a line alone does not identify a node.
     if column is None:
         return []
     return _find_enclosing_nodes(tree, (line, column), (end_line, end_column))
@@ -57,6 +64,7 @@ def find_running_nodes(frame: FrameType) -> list[Any]:
 
 @lru_cache(maxsize=64)
 def _parse_and_compile(text: str) -> tuple[ast.Module | None, set[CodeType]]:
+    """Return a file's tree and all its code objects, by which the caller checks that this text is what is running."""
     try:
         with warnings.catch_warnings(action="ignore"):  # Python has given them already
             tree = ast.parse(text)
@@ -73,13 +81,16 @@ def _walk_code(code: CodeType) -> Iterator[CodeType]:
 
 
 def _find_enclosing_nodes(node: Any, start: tuple[Any, Any], end: tuple[Any, Any]) -> list[Any]:
+    """Return the path from `node` down to the innermost node that spans both (line, column) pairs, or an empty list."""
     if has_position := hasattr(node, "lineno"):
+        # Decorators come before the position of their `def` or `class`.
         first_node = next(iter(getattr(node, "decorator_list", ())), node)
         if start < (first_node.lineno, first_node.col_offset) or end > (node.end_lineno, node.end_col_offset):
             return []
     inner_nodes = next(
         filter(None, (_find_enclosing_nodes(child, start, end) for child in ast.iter_child_nodes(node))), []
     )
+    # A node without a position, such as the module or a `for` clause, counts only if one of its children matches.
     if has_position or inner_nodes:
         return [node, *inner_nodes]
     return []
@@ -107,6 +118,7 @@ def starts_clause(frame: FrameType) -> bool | None:
         case [*_, ast.GeneratorExp() as generator, ast.comprehension(iter=iterable), node] if node is iterable:
             if isinstance(node, ast.Call) and (node.args or node.keywords):
                 return None  # in `for x in f(span)`, the clause and the call may have the same position
+            # In `for x in [*span]`, it may be the list that iterates, and not the clause.
             if not isinstance(node, _NON_ITERATING_NODES | ast.Call):
                 return False
         case _:
@@ -115,5 +127,6 @@ def starts_clause(frame: FrameType) -> bool | None:
 
 
 def _has_walrus(node: ast.AST) -> bool:
+    """Whether the node has a `:=`. One in a lambda's body does not count, since it binds only within the lambda."""
     parts = [node.args] if isinstance(node, ast.Lambda) else ast.iter_child_nodes(node)
     return isinstance(node, ast.NamedExpr) or any(map(_has_walrus, parts))

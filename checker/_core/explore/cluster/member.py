@@ -1,24 +1,24 @@
 """One process, or member, of a breadth-first search that is spread over a Ray cluster.
 
-The visited set is divided by hash into shards, and each thread of each member owns one shard. The coordinator cuts
-every level into pieces of consecutive states, and calls this class by method name. A round takes a few pieces through
-three tasks:
+The visited set is divided by hash into shards, one for each thread of each member. Say that member 0 generates a state
+whose hash belongs to member 1. It takes three calls from the coordinator, together a round, to deal with that:
 
-    expand     this member's pieces    -> a parcel for each member, with the successors for its shards
-    insert     all members' parcels    -> an answer to each member, which says which of its states were new
-    arrange    all members' answers    -> this member's new states, which are its pieces of the next level
+    expand     0 generates the state, and sends it to 1 in a parcel.
+    insert     1 adds it to its shard, and answers that it was new.
+    arrange    0 appends it to its own queue for the next level (its frontier), with its parent and step.
 
-Threads are numbered across the cluster as lanes, and a part is one lane's share of a piece. A lane's `Worker` collects
-successors in its outbox, which has a bucket for each shard. Up to `ROUNDS` rounds overlap, so that there is something
-to expand while parcels travel.
+So a state is expanded where it was generated, and that member knows the path to it. Paths lead back to the trunk, the
+states that the coordinator found alone and handed over in `begin`. Up to `ROUNDS` rounds overlap, so that there is
+something to expand while parcels travel. In this file, states have the member's local numbers.
 
-A state stays in its shard for good, and also with the member that generated it until it is expanded. So it is not sent
-again to be expanded, and that member knows the path to it from the trunk, the states that the coordinator found before
-it shared the search. In this file, states have the member's local numbers.
+Results must be exactly those of one thread, which is why so much here keeps track of order. A round is a list of
+pieces: `((0, 500), (1, 300))` means member 0's next 500 states, and then member 1's next 300. A member splits its
+pieces into parts for its threads. A thread's number across the cluster is its lane, so (piece, lane) orders all parts.
+If a step is faulty, by assigning a value outside its range, the search ends and later parts do not count.
 
-A `Mark` records the member's progress, and is saved as a checkpoint. The current level has the states from its `start`
-up to `end`, the next level goes on up to `states`, and `kept` has the shards' sizes. A faulty step assigns a value
-outside its domain, which ends the search.
+A `Worker` runs compiled code for one thread, and sorts successors into its outbox, which has a bucket for each shard. A
+`Column` is an array in a file, with a row for each state. A `Mark` is a record of progress that can be saved as a
+checkpoint.
 """
 
 from __future__ import annotations
@@ -94,6 +94,8 @@ class Member:
         # These are also the numbers of its shards.
         self._own_lanes = range(number * task.threads, (number + 1) * task.threads)
         self._storage = storage
+        # The current level has the states from a mark's `start` up to `end`, and the next goes on up to `states`.
+        # `kept` has the shards' sizes. The coordinator keeps the statistics, so the last two fields stay empty.
         self._empty_progress = Mark(
             levels=(0,),
             cursor=0,
@@ -118,6 +120,7 @@ class Member:
         self._storage.go_back(0)
         self._open_files(self._empty_progress)
         self._store_own_states(trunk)
+        # Find the trunk's numbers for the states in this member's pieces. These states become its first frontier.
         bounds = pairwise(accumulate((count for _, count in pieces), initial=start))
         own_pieces = [
             np.arange(*ends) for ends, (member, _) in zip(bounds, pieces, strict=True) if member == self._member_number
@@ -157,6 +160,7 @@ class Member:
         self._frontier = self._open_frontier(progress.start)
         self._next_frontier = self._open_frontier(progress.end)
         self._progress = progress
+        # the next row of the frontier to expand
         self._cursor = 0
         self._has_faulty_step = False
         self._recent_shard_sizes = [progress.kept] * 2  # at the start of the last two levels
@@ -222,6 +226,7 @@ class Member:
         self._cursor = 0
         if whole:
             self._storage.keep(self._progress)
+        # Let the storage drop the files that are no longer needed.
         self._storage.tidy(self._progress)
         self._recent_shard_sizes = [self._recent_shard_sizes[1], self._progress.kept]
 
@@ -246,6 +251,7 @@ class Member:
         first = self._cursor
         end = own_pieces[-1][1].stop if own_pieces else first
         threads = self._settings.threads
+        # Give each thread an equal range of rows, even if that splits a piece.
         bounds = [first + (end - first) * thread // threads for thread in range(threads + 1)]
         shares = [clip_pieces(own_pieces, *ends) for ends in pairwise(bounds)]
         lanes = list(self._parallel_map(partial(self._expand_on_thread, slot, most), range(threads), shares))
@@ -278,12 +284,14 @@ class Member:
             stop_row = worker.expand_more(
                 self._functions, self._frontier.address, rows, self._progress.start + rows.start
             )
+            # All parts share the outbox, so note how full each bucket is at the end of this part.
             bucket_ends = np.array(worker.filled, np.uint64)
             parts.append(
                 ExpandedPart(piece, range(rows.start, stop_row), bucket_ends, _copy_step_counts(worker) - counts_before)
             )
             if worker.faulty_step is not None:
                 break
+            # Without a faulty step, stopping early means that the outbox is full.
             if stop_row < rows.stop:
                 del self._workers[slot, thread]
                 return self._expand_on_thread(slot, 2 * capacity, thread, pieces)
@@ -293,6 +301,8 @@ class Member:
         """Return each local thread's successors for the shards of a member."""
         all_shards = self._settings.members * self._settings.threads
         shards = range(member * self._settings.threads, (member + 1) * self._settings.threads)
+        # `ends` tells the receiver where each part ends in each of its buckets, so that it can insert the parts in
+        # order.
         return tuple(
             Parcel(
                 pieces=tuple(part.piece for part in lane),
@@ -338,6 +348,7 @@ class Member:
             Answer(tuple(new_indices[lane] for new_indices in indices_by_shard), tuple(new_counts[lane]))
             for lane in range(len(lanes))
         ]
+        # Group the answers by the member whose threads they go to.
         return tuple(
             Answers(tuple(answers[first : first + threads]), hits, faulty_part)
             for first in range(0, len(lanes), threads)
@@ -420,6 +431,7 @@ class Member:
         for lane, new_by_part in zip(current_round.parts_by_thread, new_by_lane, strict=True):
             for part, count in zip(lane, new_by_part, strict=True):
                 new_by_piece[part.piece] = new_by_piece.get(part.piece, 0) + count
+        # `_locate_hits` and `cut` need the number of each piece's first new state.
         current_round.first_new_by_piece = dict(
             zip(new_by_piece, accumulate(new_by_piece.values(), initial=progress.states), strict=False)
         )
@@ -455,6 +467,8 @@ class Member:
     ) -> None:
         """Append the new states of one thread."""
         worker = current_round.workers[thread]
+        # The outbox still has all successors. Tell the worker which ones each shard found new, and it copies those to
+        # `rows`.
         for member, answer in enumerate(answers):
             for shard, new_indices in enumerate(answer.to_lanes[thread].news, start=member * self._settings.threads):
                 worker.answer(shard, new_indices)
@@ -475,6 +489,7 @@ class Member:
         """For each local state that met a predicate, yield the predicate, the piece and its index among the new
         states.
         """
+        # A shard reports only the state's content, so look for it among the states that this round has appended.
         for predicate, words in hits:
             for piece, count in new_by_piece.items():
                 first = current_round.first_new_by_piece[piece] - self._progress.end
@@ -496,8 +511,9 @@ class Member:
     # After the last round
 
     def cut(self, number: int, piece: int, count: int) -> Cut:
-        """Count what remains of round `number` if the limit on states leaves room for only `count` new states of
-        `piece`.
+        """Return the step counts and shard sizes as if round `number` had stopped exactly at the limit on states.
+
+        Earlier pieces count in full, `piece` only up to its first `count` new states, and later pieces not at all.
         """
         current_round = self._rounds[number % ROUNDS]
         step_counts = np.zeros(self._native.steps, np.int64)
@@ -509,6 +525,7 @@ class Member:
             before + sum(new_by_part[part_index] for part_index in uncut_parts)
             for before, new_by_part in zip(current_round.shard_sizes_before, current_round.new_counts, strict=True)
         ]
+        # Only the member that expanded the piece can count its beginning.
         if piece in current_round.first_new_by_piece:
             self._count_partial_piece(
                 current_round.first_row(piece), current_round.first_new_by_piece[piece], count, step_counts, shard_sizes

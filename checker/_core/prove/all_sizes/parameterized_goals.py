@@ -1,18 +1,23 @@
 """Proves that one step preserves the lemmas and invariants (the claims), for any number of replicas.
 
-`proof.py` uses this subclass of `GoalProver` when the number of replicas is unknown. Replicas are then Skolem
-constants, numbered from 0 and all distinct, and each claim is split into cases. Say that replica 0 takes a step, and a
-claim is about every replica r. One case has r = 0, and another has r = 1, which stands for any other replica. Each case
-is a goal for z3. Goals with the same number of Skolem constants share their solvers.
+Say that a leader writes, and the claim is "every replica's high watermark is within its log". The replicas cannot be
+listed, so the proof names a few: 0 is the leader, and 1 stands for any other. These distinct placeholders are Skolem
+constants. The claim splits into a case about 0 and a case about 1. Each case that the step changes is a goal for z3.
 
-A SAT solver for a small cluster selects the premises that z3 gets. That cluster may have more replicas than the goal
-has Skolem constants. A premise about such an extra replica goes to z3 in its general form, in which that replica is
-universally quantified again.
+All claims may be assumed before the step, but z3 gets only the few premises that a goal needs. A SAT solver picks
+those, by proving the goal in a small cluster of fixed size. If it uses a fact about an extra replica, such as 2 above,
+z3 gets the general form of that fact, which says "for every replica" again.
 
-The base class runs the proof, and calls the methods here. For each goal, it tries a recorded proof, then the
-`_matching_premises`, and then the premises that SAT selects among the `_candidate_premises`. It keeps the step's guard
-in `_condition`, the conjunction of the claims in `_hypothesis`, and proved goals that are worth reusing in `_lemmas`. A
-formula's `binder_depth` is 0 if it has no quantifier.
+The base class `GoalProver` drives the proof, and calls the methods here:
+
+    1. `_split_into_goals` lists what is to be proved, and `_solver_for` gives each goal's z3 solver.
+    2. A proof from an earlier run is tried, which may use only the `_recordable_premises`.
+    3. The `_matching_premises` are tried: the same claim about the same replicas, before the step.
+    4. `_select_premises` has SAT choose among the `_candidate_premises`, through `_minimise_premises`.
+
+It keeps the step's guard in `_condition`, all claims together in `_hypothesis`, and reusable proved goals in `_lemmas`.
+`_shared` has what all steps use: the `case_splitter`, the translation to SAT (`cluster_encoder`), and `in_domains`, the
+formula that every variable is in its range. A formula's `binder_depth` is 0 if it has no quantifier.
 """
 
 from __future__ import annotations
@@ -41,6 +46,7 @@ class ParameterizedGoalProver(GoalProver):
     def __init__(self, shared: SharedProofState, claims: Mapping[str, Formula], step_context: StepContext) -> None:
         super().__init__(shared, claims, step_context)
         self._skolem_numbers: dict[Formula, SkolemNumbers] = {}  # the constants that each goal was made with
+        # Goals with the same number of Skolem constants share their solvers.
         self._z3_solver_for = cache(self._make_z3_solver)
         self._sat_solver_for = cache(self._make_sat_solver)
 
@@ -57,8 +63,10 @@ class ParameterizedGoalProver(GoalProver):
         assumed_cases = cases_of(self._claims.get(name, default), skolem_count)
         groups = defaultdict(list)
         for conjunct in f.conjuncts(claim):
+            # This part reads the same after the step as before, where it is assumed.
             if conjunct in self._assumed_conjuncts:
                 continue
+            # `numbers` are the constants that were put in for the claim's replicas to make this case.
             for goal, numbers in cases_of(conjunct, skolem_count).items():
                 if goal not in assumed_cases:
                     self._skolem_numbers[goal] = numbers
@@ -112,6 +120,8 @@ class ParameterizedGoalProver(GoalProver):
         skolem_count = self._count_skolems(goal)
         cases = self._premise_cases(skolem_count)
         premises = [case for case, general_forms in cases.items() if not _is_always_assumed(case, general_forms)]
+        # A case that is its own general form has no extra replica. Within each group, fewer nested quantifiers come
+        # first.
         premises.sort(key=lambda case: (cases[case] != (case,), case.binder_depth))
         # A lemma with more constants is about a replica that this goal's solvers do not have.
         lemmas = (lemma for lemma in self._lemmas if self._count_skolems(lemma) <= skolem_count)
@@ -146,9 +156,10 @@ class ParameterizedGoalProver(GoalProver):
         return [premise for case in needed_cases for premise in cases.get(case, (case,))]
 
     def _select_premises(self, goal: Formula, preferred_premises: set[Formula]) -> list[Formula] | None:
-        """Return the premises, or None if SAT refutes the goal.
+        """Return the premises for z3, or None if SAT refutes the goal.
 
-        z3 takes long to give up. So SAT is also asked in a cluster above the numbers that the step uses.
+        A step that tests `len(isr) > 4` may be right in the small cluster and wrong in a larger one. z3 takes long to
+        give up on a false goal, so SAT first tries to refute it in a cluster that is large enough.
         """
         premises = super()._select_premises(goal, preferred_premises)
         # This cluster is above any number that the step compares with a count of replicas.

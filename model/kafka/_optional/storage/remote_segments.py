@@ -1,10 +1,16 @@
-"""Remote segments, and the lookups by leader epoch that `tiered_storage` makes in them (RemoteLogManager, 4.3.1).
+"""Answers the questions that a broker asks about remote segments, for `tiered_storage` (RemoteLogManager, 4.3.1).
 
-A variable `own` is the state of one replica. `state.visible[offset]` is the record first committed at an offset.
+After an unclean election, the remote store may hold segments of a log that has diverged. A broker recognises its own
+history, or lineage, by its epoch cache, which maps each leader epoch to its first offset. With the cache {0: 0, 2: 1},
+a segment with offsets 0 and 1 in epoch 0 is not in its lineage, since its own offset 1 is in epoch 2.
 
-`state.remote_epochs[epoch]` has the log that the epoch's leader copied, and each segment's end by its first offset. A
-loop over `state.visible` just runs over all offsets. An epoch cache maps an epoch to its first offset, and a segment is
-in a replica's lineage if its epochs fit that cache.
+    Is a segment part of my log?   `is_in_lineage`, or with a former bug `is_wholly_in_lineage`
+    How far is my log copied?      `within_own_epoch`, or with a former bug `of_any_lineage`
+    Where does my log start?       `first_remote_offset`
+
+`state.remote_epochs[epoch]` has the log that the epoch's leader copied, and each segment's end by its first offset.
+`own` is one replica's state, and a loop over `state.visible` runs over all offsets. Values are symbolic, so the code
+writes `where(c, a, b)` for `a if c else b`, and `first_of` picks the value of the first true (condition, value) pair.
 """
 
 from __future__ import annotations
@@ -35,6 +41,8 @@ class Segment:
 
     def epochs(self, own: ReplicaState) -> MapValue:
         """Where each of its epochs starts in it, in the form of a replica's epoch cache."""
+        # Scan the copied log for each epoch's start, and cut off what lies after and before the segment. `own` only
+        # supplies the shape of a cache.
         return trimmed(truncated(of_log(own.epoch_cache, self.log), self.end), self.first)
 
 
@@ -44,6 +52,7 @@ def segment_at(state: State, epoch: Epoch, first: Offset) -> Segment:
 
 
 def segments(state: State) -> list[Segment]:
+    # This lists every possible segment. One that does not exist covers no offset.
     return [segment_at(state, epoch, first) for epoch in state.remote_epochs for first in state.visible]
 
 
@@ -57,12 +66,15 @@ def is_in_lineage(epochs: MapValue, end: Number, cache: MapValue, log_end: Numbe
         # The segment's last epoch may go on in the cache. Each earlier one must end where it ends in the cache.
         border = next_start(cache, epoch)
         same_border = (_after(cache, epoch) == _after(epochs, epoch)) & (border == next_start(epochs, epoch))
+        # The cache must know the epoch. The segment must not start its first epoch earlier than the cache does, unless
+        # that is the cache's oldest, whose start retention may have moved up.
         return all_of(
             cache[epoch].is_some,
             implies((epoch == first_kept) & (oldest < epoch), epochs[epoch] >= cache[epoch]),
             where(epoch == last, (border == UNDEFINED) | (end <= border), same_border),
         )
 
+    # The segment must not lie wholly before the cached epochs, or reach past the log end.
     return all_of(
         oldest <= last,
         end <= log_end,
@@ -84,9 +96,13 @@ def _after(cache: MapValue, epoch: Number | int) -> Number:
 
 
 def _copied(state: State, own: ReplicaState, limit: Callable[[Epoch], Any]) -> Number:
-    """The end of what is remote of the replica's latest epoch that has anything remote."""
+    """Return the offset up to which the replica considers its log copied, or 0 if nothing is.
+
+    That is the end of the remote records of its latest epoch that has any, but at most `limit(epoch)`.
+    """
     copied_end: Any = 0
     for epoch in own.epoch_cache:
+        # This is one past the epoch's last offset in any segment, or 0 if no segment has the epoch.
         highest = maximum(
             0,
             *(
@@ -95,6 +111,7 @@ def _copied(state: State, own: ReplicaState, limit: Callable[[Epoch], Any]) -> N
                 for offset in own.log.offsets
             ),
         )
+        # Epochs ascend, so the last one that is both cached and remote wins.
         copied_end = where(own.epoch_cache[epoch].is_some & (highest > 0), minimum(highest, limit(epoch)), copied_end)
     return maximum(copied_end, 0)
 
@@ -114,6 +131,8 @@ def of_any_lineage(state: State, replica: Replica) -> Number:
 def first_remote_offset(state: State, replica: Replica) -> Number:
     """RemoteLogManager.findLogStartOffset: the first segment of the oldest cached epoch that has one."""
     broker = state.replicas[replica]
+    # For each epoch and then each offset `first`, ask whether a segment starts there that has a record of this epoch.
+    # `by` is the epoch of the leader that copied it.
     cases = (
         (
             broker.epoch_cache[epoch].is_some

@@ -1,13 +1,18 @@
 """Tiered storage (KIP-405): leaders copy committed segments to a shared store, and replicas delete their local copies.
 
-Segments of different leaders may overlap and, after an unclean election, disagree. Remote metadata is always current,
+Say that the leader of epoch 1 has offsets 0 to 2. `copy_segment` uploads 0 and 1, as the segment with `epoch=1`,
+`first=0` and `end=2`. `delete_local` then raises its `local_start` to 2, while its `log_start` stays 0. An empty
+follower can no longer fetch those records, and must `rebuild_from_tier`. Finally retention removes the segment, by
+`expire_segment` and `delete_segment`. The model keeps deleted records in `log`, and only moves the two starts.
+
+Segments of different leaders may overlap and, after an unclean election, disagree. A segment is in a replica's lineage
+if its epochs fit that replica's epoch cache, which has each epoch's first offset. Remote metadata is always current,
 and only the current leader deletes remote segments.
 
-A variable `own` is the state of one replica. `state.visible[offset]` is the record first committed at an offset.
-
-A segment is named by the `epoch` of the leader that copied it and by its `first` offset. It is in a replica's lineage
-if its epochs fit that replica's epoch cache. `install` provides the spec's choice for each of `_RULES` as the keyword
-parameter of that name. `advance_start` raises a log start, and `is_stored` says whether an offset can be read.
+`install` adds all this to the model, which passes in the keyword-only parameters by name. Each of `_RULES` is such a
+parameter, for which a spec chooses Kafka's behaviour with or without a bug. Two more are shared with retention:
+`advance_start` raises a log start, and `is_stored` says whether an offset can be read. `@takes` lets a caller override
+a rule. `own` is one replica's state, and a loop over `state.visible` runs over all offsets.
 
 Source (4.3.1, read): RemoteLogManager, TierStateMachine.buildRemoteLogAuxState, UnifiedLog.truncateTo,
 ReplicaManager.handleOffsetOutOfRangeError.
@@ -71,6 +76,7 @@ from tidegauge.model.language.marks import Function
 
 
 def _existing(state: State, epoch: Epoch, first: Offset) -> Segment:
+    """Return the segment, and disable the calling action if there is no such segment."""
     require(first < state.remote_epochs[epoch].log.capacity)
     segment = segment_at(state, epoch, first)
     require(segment.end.is_some)
@@ -89,9 +95,12 @@ def copy_segment(
     broker, copied = state.replicas[leader], state.remote_epochs[epoch]
     require(first < end)
     require(presumes_leadership(state, leader), broker.leader_epoch == epoch)
+    # `resume` is the first offset still to be copied. The segment must contain it, be on the local disk, be committed,
+    # and not overlap this leader's earlier segments.
     resume = maximum(copied_offset(state, leader), broker.local_start)
     require(broker.local_start <= first, copied.log.length <= first, first <= resume)
     require(resume < end, end <= broker.high_watermark)
+    # An epoch's segments share one copy of the log, and each is stored only as a range of it.
     copied.log = broker.log
     copied.log.truncate(end)
     copied.ends[first] = end
@@ -149,10 +158,12 @@ def rebuild_from_tier(state: State, follower: Replica, leader: Replica, epoch: E
     log, and takes its epoch cache from that segment."""
     fetches(state, follower, leader)
     broker, source, segment = state.replicas[follower], state.replicas[leader], _existing(state, epoch, first)
+    # The follower's next offset is one that the leader has only remotely.
     require(source.log_start <= broker.log.length, broker.log.length < source.local_start)
     require(segment.has(source.local_start - 1, epoch_at(source.epoch_cache, source.local_start - 1)))
     # The end is not none here. `maximum` only removes that value from its range.
     end = maximum(segment.end, 0)
+    # The local log is now empty and begins at `end`. The segment's records fill the offsets below that.
     begin_at(broker, segment.log, end)
     broker.epoch_cache = trimmed(of_log(broker.epoch_cache, broker.log), source.log_start)
     broker.log_start, broker.local_start, broker.high_watermark = source.log_start, end, end
@@ -164,10 +175,12 @@ def rebuild_from_tier(state: State, follower: Replica, leader: Replica, epoch: E
 
 @takes("truncation_policy")
 def does_not_diverge(state: State, follower: Replica, leader: Replica, *_: Any) -> None:
+    # A follower whose log diverges must truncate before it can rebuild.
     require(~checked(state, follower, leader).diverging)
 
 
 def is_local(state: State, follower: Replica, leader: Replica) -> None:
+    # An ordinary fetch is served only from the leader's local log.
     require(state.replicas[follower].log.length >= state.replicas[leader].local_start)
 
 
@@ -190,12 +203,14 @@ def truncate_tiered(own: ReplicaState) -> None:
 
 
 def keep_local_start(state: State, replica: Replica, kept: Offset) -> None:
+    # A power loss shortens the log to `kept` records. It can take only local ones.
     require(kept >= state.replicas[replica].local_start)
 
 
 def load_log_start(
     state: State, replica: Replica, *, loaded_log_start: OffsetRule, advance_start: AdvanceStart
 ) -> None:
+    # After a restart, the spec's rule says where the log starts.
     advance_start(state.replicas[replica], loaded_log_start(state, replica))
 
 
@@ -206,6 +221,7 @@ def find_log_start(state: State, leader: Replica, *, leader_log_start: OffsetRul
 
 
 def with_local_start(usual: AdvanceStart) -> AdvanceStart:
+    # Whenever the log start rises, the local start must keep up with it.
     def advance(own: ReplicaState, offset: Number) -> None:
         usual(own, offset)
         own.local_start = maximum(own.local_start, own.log_start)
@@ -323,6 +339,8 @@ def own_log_start(state: State, replica: Replica) -> Any:
 
 
 _NEEDS: Final = ("tiering=remote",)
+# Each has a name, a description, the features that it needs, its choices (the default first), the parameters of a
+# user's own rule, and `OFFSET` if it returns an offset and not a condition.
 _RULES: Final = (
     rule_feature(
         "copied_offset",
@@ -363,6 +381,7 @@ _RULES: Final = (
         "epochs end cache log_end",
     ),
 )
+# Tiering needs retention, and is modelled only without compaction, larger batches and delayed fetch responses.
 FEATURES: Final = (
     Feature(
         "tiering",
@@ -392,6 +411,7 @@ def install(model: Model) -> None:
     model.add(copy_segment, delete_local, expire_segment, delete_segment, rebuild_from_tier)
     model.add(local_start_in_range, log_is_readable, log_start_is_current, segments_can_expire, record_only_remote)
     model.add(*structural(tiered_offsets_are_in_log))
+    # These handlers run as part of the step of the named action or event, so a `require` in one restricts that step.
     model.before(rebuild_from_tier, does_not_diverge if model.features.truncates == "on-fetch" else is_done_truncating)
     model.before("delete_records", only_at_leader)
     model.after("delete_records", note_expiry)
@@ -401,5 +421,6 @@ def install(model: Model) -> None:
     model.on("power_loss", keep_local_start)
     model.on("restart", load_log_start)
     model.on("become_leader", find_log_start)
+    # Show both tiers in the pictures of traces, with a row (lane) for the remote store.
     text.redraw(model, text.draw_tiers, "local_start", "remote_epochs", "expired_below")
     model.wrap("lanes", lambda draw_lanes: lambda state: (*draw_lanes(state), text.remote_lane(state)))
