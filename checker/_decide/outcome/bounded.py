@@ -1,12 +1,15 @@
 """Turns a finished check at fixed bounds into an `Outcome`, from which reports, JSON and the exit code come.
 
-A `BoundedCheck` collects evidence while its searches and proofs run, and its owner then calls `build_bounded_outcome`.
-Besides a verdict for each property, the outcome has warnings that `holds` may be vacuous: actions that are never
-enabled, variables that are never written, properties that are trivially true, and thresholds such as `offset > 4000`
-that the bounds never reach.
+Suppose that a user's model keeps `Durability`, but its new branch `if offset > 4000` cannot run with logs of two
+records. The outcome says `holds`, and warns of that threshold. It also warns of other reasons why a pass may mean
+little: actions that never run, variables that are never written, and properties that are trivially true.
 
-`method` is the `--method` that the outcome reports. `QUICK` accepts any counterexample, and not only a shortest one.
-`check.limit` is the resource limit or Ctrl-C that has ended the check, if any.
+The input is a `BoundedCheck`, in which searches and proofs have left their results. It gives a `verdict` for each
+property, and has `notes` for the report. Its `limit` is the resource limit or Ctrl-C that ended it early, if any.
+
+`build_bounded_outcome` is the usual entry point. `build_replayed_outcome` is for a check that only replayed known
+counterexamples, and so has no statistics. `interrupted_outcome` says only why the work stopped. `method` is the
+`--method` to report, where `QUICK` accepts a counterexample that may not be a shortest one.
 """
 
 from __future__ import annotations
@@ -40,7 +43,8 @@ def build_bounded_outcome(check: BoundedCheck, method: str) -> Outcome:
     """
     thresholds = _find_unreached_thresholds(check)  # first, since it may set `check.limit`
     outcome = _summarise_exploration(check)
-    # A witness is a condition that some run must reach. A check that ended early must not report one as unreached.
+    # A witness is a condition that some run must reach. Report witnesses only if the check has looked for them, which
+    # it may not have if a limit or an early counterexample ended it.
     witness_traces: dict[str, Trace | None] = {}
     has_sought_witnesses = outcome.explored.complete or (
         not check.limit and (check.final_search or not check.violated_invariants)
@@ -79,6 +83,8 @@ def _trace_lengths(traces: Mapping[str, Trace | None]) -> dict[str, int | None]:
 
 def _relevant_notes(check: BoundedCheck) -> Account:
     """Return the notes for the report, without those on a failed proof if a later result has made them irrelevant."""
+    # The failed proof is of no interest if nothing is left to prove, or if there is a real counterexample at these or
+    # other bounds.
     if not check.invariants_to_prove or check.violated_invariants or check.is_refuted_elsewhere:
         # The `counterexample` of the notes is a counterexample to induction, which may be unreachable.
         return replace(check.notes, failure="", counterexample=None, ruled_out=None)
@@ -103,6 +109,7 @@ def _find_unreached_thresholds(check: BoundedCheck) -> dict[str, Exercise]:
     """Return, by property, a threshold in the user's code that the bounds do not reach. Look only if a property
     holds.
     """
+    # Only a user's own code is tested, and only for commands that warn of a meaningless pass.
     is_requested = check.has_user_code and check.command.tests_vacuity
     was_interrupted = check.limit or current_results().is_interrupted
     if check.spec is None or not is_requested or was_interrupted:
@@ -140,7 +147,9 @@ def _stop_after_search(check: BoundedCheck, searched: Outcome, stopped: Stopped)
     """Keep the counts of a complete search, in an outcome that Ctrl-C or a limit has since made inconclusive."""
     has_queries = check.spec and check.spec.queries
     if has_queries or check.scope.is_chosen or not check.command.announces:
-        # Queries, gates and further plans would draw conclusions from a search that is marked as complete.
+        # Mark the search itself as stopped if other code would take a complete search for a final answer: for `--reach`
+        # and `--never`, at bounds that the checker chose, and in commands such as `gate` that do not print each verdict
+        # as it arrives.
         explored = replace(searched.explored, stopped=stopped)
         return replace(searched, explored=explored)
     why = f"The search is complete, but the check did not finish: {stopped.text}."

@@ -1,9 +1,15 @@
 """Formats the output of `conform fuzz --against`, and of `conform replay` for its runs.
 
-These commands check that the model can follow random walks of Kafka's real classes. Where the search for the model's
-steps is `stuck`, the report sets the model's nearest state beside Kafka's. That is a gap in the model if the search was
-complete, and otherwise undecided. A spec's assumption is a list of clauses on how the cluster is operated, and careful
-walks skip the events that would break a clause.
+These commands run Kafka's real classes through random events (a walk), and search for steps of the model through the
+same states. Where the search is `stuck`, the report lists the events and what differs, as in "ISR: {A, B}, but {A} in
+Kafka". That is a gap in the model if the search was complete, and otherwise undecided.
+
+A `Comparison` has the totals of many walks, and the shortest run for each kind of gap. `comparison_lines` turns it into
+text, and `comparison_document` into JSON. An `Outcome` is the result of one run, which `outcome_lines` reports.
+
+A spec may have an assumption: a list of rules (clauses) on how the cluster is operated. Careful walks skip the events
+that would break one. They end by stopping all faults, and Kafka must then recover and acknowledge a new write, which is
+counted as "caught-up".
 """
 
 from __future__ import annotations
@@ -30,6 +36,7 @@ _REASONS: Final = {
     "left-out": "an event is outside the spec's features",
     "exception": "Kafka threw an exception",
 }
+# The report's words for the model's variables. ISR is the in-sync replicas, and ELR the eligible leader replicas.
 _VARIABLES: Final = {
     "isr": "ISR",
     "eligible": "ELR",
@@ -109,6 +116,7 @@ def comparison_lines(
     cut_reasons = (
         f"{count_text(count, 'walks')}: {_REASONS[why]}" for why, count in sorted(comparison.cut_short.items())
     )
+    # `labelled` prints nothing if its text is empty.
     yield from labelled("cut short", "; ".join(cut_reasons), width, Style.WARNING)
     yield from labelled("left out", ", ".join(comparison.left_out), width)
     if bounds := comparison.model.bounds:
@@ -164,6 +172,9 @@ def _counts_text(events: int, acknowledged: int, elections: int) -> str:
 
 
 def _gap_lines(outcome: Outcome, width: int) -> Iterator[Line]:
+    """Yield the events up to the state of Kafka that the model did not reach, and how the model's nearest state
+    differs.
+    """
     assert outcome.stuck is not None
     length = outcome.stuck.observation.length
     yield from steps_lines(replace(outcome.run, steps=outcome.run.steps[:length], violation=None), width)
@@ -181,6 +192,9 @@ def _gap_lines(outcome: Outcome, width: int) -> Iterator[Line]:
 
 
 def _describe_differences(outcome: Outcome) -> Iterator[dict[str, str]]:
+    """Yield the name of each variable that differs where the model is stuck, with its value in Kafka and in the
+    model.
+    """
     assert outcome.stuck is not None
     kafka = outcome.stuck.observation.compared
     model = outcome.stuck.nearest
@@ -207,6 +221,7 @@ def _value_text(variable: tuple[str, ...], paths: list[tuple[str, ...]], values:
             )
             return f"[{', '.join(f'm{record} of epoch {epoch - epoch_offset}' for record, epoch in entries)}]"
         case "acknowledged":
+            # Each record has the offset at which it was acknowledged, or else `NOBODY`, the code for none.
             return f"{{{', '.join(f'{path[-1]} at {values[path]}' for path in paths if values[path] != NOBODY)}}}"
         case "up":
             return "running" if values[variable] else "down"

@@ -43,7 +43,7 @@ def only_if(condition: Truth) -> Iterator[None]:
     guard_count = len(draft.guard)
     reliance_count = len(draft.reliances)
     # A wrong value can mislead a `require` only once it is read, so the draft lists the unread ones by cell.
-    unread_errors = {cell: list(errors) for cell, errors in draft._faults.unread.items()}
+    unread_errors = {leaf: list(errors) for leaf, errors in draft._faults.unread.items()}
     # Put the condition in the guard for now, so that under `if k < 3` the range of k is known (`known_so_far`). Each
     # entry of the guard needs one in `_failed_before`: the states in which the action has already gone wrong. The guard
     # must not disable the step there, or it would hide the mistake.
@@ -71,8 +71,8 @@ def only_if(condition: Truth) -> Iterator[None]:
             reliance for reliance in draft.reliances[reliance_count:] if not reliance.is_met(known_ranges)
         ]
         # Each assigned cell keeps its old value where the condition is false.
-        for cell in draft.assigned:
-            draft.cells[cell] = ex.choose(test, draft.cells[cell], old_cells[cell])
+        for leaf in draft.assigned:
+            draft.cells[leaf] = ex.choose(test, draft.cells[leaf], old_cells[leaf])
         # Remove the condition from the guard, and make it the premise of each conjunct that the block added.
         draft.guard[guard_count:] = [
             replace(conjunct, expr=ex.disjunction((ex.negate(test), conjunct.expr)), formula=None)
@@ -80,8 +80,8 @@ def only_if(condition: Truth) -> Iterator[None]:
         ]
     draft._scope = outer_scope
     # A wrong value that the block has read is still unread where the block is skipped, so list it again.
-    for cell, errors in unread_errors.items():
-        draft._faults.unread[cell] = list(dict.fromkeys((*errors, *draft._faults.unread.get(cell, ()))))
+    for leaf, errors in unread_errors.items():
+        draft._faults.unread[leaf] = list(dict.fromkeys((*errors, *draft._faults.unread.get(leaf, ()))))
 
 
 @or_symbolic

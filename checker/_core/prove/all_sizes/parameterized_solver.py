@@ -1,22 +1,22 @@
-"""Chooses the facts to give z3 when the number of replicas is unknown. Any choice is sound.
+"""Chooses the facts that the solver z3 needs to prove an invariant for any number of replicas.
 
-z3 sees a quantifier as an opaque Boolean. In each round it finds a model, and is then given valid facts that rule the
-model out: instances of quantifiers, or comparisons of set sizes. `parameterized_goals.py` uses the subclasses here,
-which add two heuristics to `instances.py` and `solver.py`.
+z3 sees each "for all" as an opaque Boolean, and each size of a set (a count) as an unknown number. So it finds spurious
+counterexamples, called models. In each round, a chooser looks at the model and picks facts that rule it out. These
+facts are always true, so a bad choice cannot prove a false claim. The subclasses here add two heuristics to
+`instances.py` and `solver.py`.
 
-1. To show that a step preserves `forall r: P(r)`, z3 assumes it before the step, and assumes that P is false after the
-   step at some witness w. The instance that helps is nearly always P(w). So a true quantifier is first tried at the
-   witnesses of false quantifiers that look similar.
-2. z3 sees the size of a set as an unknown number, and may make a subset larger than its superset. A `SizeComparison`
-   that the model does not yet satisfy is then added.
+First, suppose that a step must preserve "for all replicas r, P(r)". The model says that this is true before the step,
+and false afterwards for some replica w, its witness. The fact that helps is nearly always the instance "then P(w) held
+before". So a true quantifier is first tried at the witnesses of false quantifiers that look similar. An instance can
+bring in a further witness, without end. So a witness is tried later (costs more) the more replica witnesses led to it,
+which is its generation.
 
-An instance at a witness can bring in a further witness, and such a chain need never end. So a witness costs more the
-later its generation, which is the number of replica witnesses in the chain.
+Second, a model may give a set size 3 and its superset size 2. A `SizeComparison` of the two is then added.
 
-The base chooser first walks the formulas on which the model rests (`collect_relevant`), and calls `_explaining_axioms`
-at each false quantifier and each count. Then `choose_facts` tries the true quantifiers at their
-`_candidates_with_costs`, the cheapest first. If the model violates no instance, it calls `_add_size_comparisons`.
-`_evaluate` gives a formula's value in the model, or None if that is open.
+`ParameterizedSolver` runs the rounds, and makes a `ParameterizedChooser` for each model. The chooser's base class calls
+`_explaining_axioms` at each false quantifier and count that matters, then `_candidates_with_costs` for the true
+quantifiers, and `_add_size_comparisons` if the model violates no instance. Its `_evaluate` gives a formula's value in
+the model, or None if that is open, and its `_axioms` builds the witnesses and the facts' formulas.
 """
 
 from __future__ import annotations
@@ -34,8 +34,8 @@ from tidegauge.checker._core.prove.all_sizes.solver import Solver, SolverContext
 from tidegauge.checker._core.prove.all_sizes.trees import HOLE
 from tidegauge.model.language._symbolic.terms import REPLICAS_BOUND
 
-#: The bounds whose quantifiers are matched. Two quantifiers are similar if they range up to the same bound and have the
-#: same rank, which is how many levels of quantifiers depend on each other in them.
+#: Two quantifiers are similar if both are over epochs or both over replicas (`bound_name_of`), and they have the same
+#: rank, which is how many levels of quantifiers depend on each other in them.
 _MATCHED_BOUNDS: Final = ("epochs", REPLICAS_BOUND)
 #: Instances at the witnesses of similar quantifiers are added in advance for this many levels of nesting.
 _EAGER_LEVELS: Final = 3
@@ -52,6 +52,7 @@ class ParameterizedChooser(InstanceChooser):
         compares_complements: bool,
     ) -> None:
         super().__init__(*base_arguments)
+        # The Skolem constants: names for the arbitrary, distinct replicas that the step and the goal are about.
         self._skolems = skolems
         self._asserted_facts = asserted_facts
         # This is set for the second, more thorough attempt at a goal.
@@ -65,7 +66,9 @@ class ParameterizedChooser(InstanceChooser):
         return self._axioms.rank(quantifier) == 1 and super()._has_false_instance(quantifier)  # others take too long
 
     def _explaining_axioms(self, binder: Formula) -> list[Formula]:
-        """Return the axioms that explain a binder's value, and note each count and each witness on the way."""
+        """Note a count or a false quantifier's witness for the two heuristics, and return the facts that justify
+        its value.
+        """
         if binder.kind is f.COUNT:
             self._count_formulas.append(binder)
             return []
@@ -143,6 +146,7 @@ class ParameterizedChooser(InstanceChooser):
                 SizeComparison(subset, superset, exceptions)
                 for exceptions in (self._skolems, (*self._skolems, *only_in_superset))
             )
+            # Take the first comparison whose formula is not already true in the model, since only that can rule it out.
             fact = next(
                 (comparison for comparison in comparisons if not self._evaluate(self._axioms.size_axiom(comparison))),
                 None,
@@ -186,7 +190,8 @@ class ParameterizedSolver(Solver):
             return
         rank = self._axioms.rank
         for _ in range(_EAGER_LEVELS):
-            # `_visited` has each asserted formula with its polarity, in order. Skip those from before this question.
+            # `_visited` lists the parts of the asserted formulas in order, each with whether it occurs unnegated. Skip
+            # those from before this question.
             new_nodes = islice(self._visited, self._sizes_before_question[0], None)
             new_quantifiers = [
                 (node, is_positive)
@@ -195,6 +200,7 @@ class ParameterizedSolver(Solver):
             ]
             positive_quantifiers = [node for node, is_positive in new_quantifiers if is_positive]
             negated_quantifiers = [node for node, is_positive in new_quantifiers if not is_positive]
+            # Apply each assumed "for all" at the witness of each similar one that is negated.
             instances = (
                 Instance(positive, self._axioms.witness_for(negated))
                 for positive, negated in product(positive_quantifiers, negated_quantifiers)
