@@ -1,9 +1,15 @@
 """Finds which of a user's edits a counterexample needs, for `cause.py` to report. Nothing here changes a verdict.
 
-The user has edited a copy of a shipped protocol, the original. A deviation is a difference between a step of the trace
-and what the original would do. It is blamed if the original would refuse the step, or if the original's effect would
-make the rest of the trace harmless. In a trace that ends stuck, a line that disables recovery is blamed as well,
-with the steps that wrote what the line reads. No guess is made among a blamed step's lines: all its edits are quoted.
+Suppose that a user copies a shipped protocol (the original), makes several edits, and now loses a record. The original
+would have refused step 4, and without that step nothing is lost. The result then says "allows step 4", with a diff of
+the edited lines that this step runs.
+
+An `Edits` object compares the two protocols. It quotes diffs, and lists the deviations: the steps of the trace that the
+original would refuse, or take with another effect. `_is_needed` tests a deviation by replaying the rest of the trace
+from the original's result, `_blame_steps` orders the culprits, and `_describe_step` words each one.
+
+A trace may instead end stuck, in a state from which the system cannot recover (`trace._stall` is then set). The line
+that blocks recovery is then blamed first, and `_find_writers` adds the steps that wrote the variables it tests.
 """
 
 from __future__ import annotations
@@ -68,8 +74,10 @@ def _blame_steps(trace: Trace, obstacle: Obstacle, edits: Edits | None) -> Itera
     if edits is None:
         return
     deviations = [*edits.find_deviations(trace.steps, trace.states)]
+    # These steps would have helped recovery, if an edit had not changed their effect.
     futile = [deviation for deviation in deviations if trace.steps[deviation.number - 1] == obstacle.changed]
     blamed = [deviation for deviation in deviations if deviation in futile or _is_needed(trace, deviation)]
+    # Nothing is blamed so far. A stuck trace may be due to an action that the user has deleted.
     if not (blamed or obstacle.place):
         if trace._stall and (lacking := listed(edits.removed_actions_enabled_in(trace.states[-1]))):
             text = f"The design lacks {lacking}, with which the original could go on."
@@ -78,7 +86,8 @@ def _blame_steps(trace: Trace, obstacle: Obstacle, edits: Edits | None) -> Itera
             yield BlamedEdit(len(trace.steps), [place.portable], [text], f"disables {lacking}")
             return
         blamed = deviations  # no single one explains the harm
-    # A line that several steps run is quoted with the values of the first of them in this order.
+    # Order the steps: those that wrote what blocks recovery, the last futile one, and then the trace's blamed steps
+    # from last to first. A line that several steps run is quoted with the values of the first in this order.
     numbers = [deviation.number for deviation in futile[-1:]]
     numbers += [deviation.number for deviation in reversed(blamed) if deviation.number <= trace_length]
     writers: dict[int, str] = {}
@@ -124,6 +133,7 @@ def _find_writers(trace: Trace, disabled: Step) -> dict[int, str]:
     """
     state = trace.states[-1]
     false_conditions = (condition.expr for condition in disabled.guard if not evaluate(condition.expr, state))
+    # Find the variables (cells) that make those conditions false, and walk back until one had another value.
     cells = {cell for condition in false_conditions for cell in find_deciding_cells(condition, state)}
     writers: dict[int, str] = {}
     for number in range(len(trace.steps), 0, -1):

@@ -1,9 +1,16 @@
 """Recovers the model's Python helper functions as TLA+ operators, so that the export is readable.
 
-Staging runs the model's Python on symbolic values to get terms (expression trees), and so inlines every call. `Helpers`
-watches those calls. Each gives a pattern: the result, with parameters in place of the arguments. `module.py` then has
-terms replaced by calls. That happens only to an instance of the pattern, so a bad pattern can cost readability but
-cannot change the meaning.
+The export runs the model's Python on symbolic values to get terms, which are expression trees with an `op`, `args` and
+a set of `free` variables. That inlines every call: `is_true_leader(state, r)` leaves only three comparisons, repeated
+in every action that uses it. This module gives those comparisons a definition with the parameter `replica`, and puts a
+call wherever they occur.
+
+`module.py` first runs the model inside `Helpers.watching`, where a profiler hook sees each function's arguments and
+result. The result, with parameters in place of the arguments, is that function's pattern. `insert_calls` later replaces
+terms that match a pattern exactly, so a bad pattern can cost readability but cannot change the meaning.
+
+Matching must take care with binders, such as "for all i in s: body". A binder keeps its variable in `value`, and two
+binders match even if their variables have different names.
 """
 
 from __future__ import annotations
@@ -64,6 +71,7 @@ def count_operations(term: Term) -> int:
 
 
 def _get_type_key(term: Term) -> object:
+    """Return a term's type for matching. Numbers have the same type whatever their ranges, and so do sets of them."""
     domain = term.domain
     if isinstance(domain, Set):
         return (domain.element.sort,)
@@ -72,6 +80,8 @@ def _get_type_key(term: Term) -> object:
 
 @dataclass(frozen=True, eq=False)
 class Helper:
+    """A TLA+ operator. `body` is its pattern, `size` counts operations, and `summary` is from the Python docstring."""
+
     name: str
     summary: str
     parameters: tuple[Term, ...]
@@ -98,6 +108,7 @@ class Helper:
                 return bindings.setdefault(pattern, term) is term and not any(
                     variable in term.free for _, variable in scope
                 )
+            # A bound variable matches only the variable of the corresponding binder in the term.
             if pattern.op is Op.VARIABLE:
                 return next((pair for pair in scope if pattern is pair[0] or term is pair[1]), None) == (pattern, term)
             if (pattern.op, len(pattern.args)) != (term.op, len(term.args)):
@@ -119,6 +130,7 @@ class Helpers:
     def __init__(self, skipped: Collection[str]) -> None:
         self.ranked: list[Helper] = []
         self.labels: dict[Term, str] = {}
+        # The names of functions that must not become helpers, such as the actions themselves.
         self._skipped = skipped
         self._by_name: dict[str, Helper] = {}  # of a function's patterns the most general; the others stay inline
         self._arguments: dict[FrameType, list[tuple[str, Term]]] = {}
@@ -137,6 +149,7 @@ class Helpers:
     def _on_profile_event(self, frame: FrameType, event: str, result: object) -> None:
         """Note a model function's arguments at its call, and its pattern at its return, as Python's profiler hook."""
         code = frame.f_code
+        # Ignore the modelling language's own functions, and nameless code such as `<lambda>` and `<genexpr>`.
         if event not in ("call", "return") or code.co_filename.startswith(LANGUAGE) or code.co_name[0] == "<":
             return
         if frame.f_globals.get("__name__") in sys.stdlib_module_names:  # their names would vary with Python's version
@@ -155,8 +168,10 @@ class Helpers:
                 self._record_pattern(name, code, arguments, term)
 
     def _record_pattern(self, name: str, code: CodeType, arguments: list[tuple[str, Term]], result: Term) -> None:
+        """Make a pattern from one observed call, and keep it if it is the function's most general pattern so far."""
         if count_operations(result) < MIN_OPERATIONS:
             return
+        # Each argument that is not constant becomes a parameter. A term that is passed twice gets its first name.
         parameters = {
             term: rebuild_term(t.node(Op.VARIABLE, term.domain, value=t.Name(text, 0)))
             for text, term in reversed(dict(arguments).items())
@@ -186,6 +201,8 @@ class Helpers:
         def visit(term: Term) -> Term:
             rewritten = term
             for helper in (candidate for candidate in usable if candidate.body.op is term.op):
+                # Several helpers may each replace a part of an AND or OR. Any other term goes to the first that
+                # matches.
                 if term.op in (Op.AND, Op.OR) and rewritten.op is term.op:
                     rewritten = _match_in_junction(rewritten, helper)
                 elif rewritten is term:
@@ -211,6 +228,9 @@ def _match_in_junction(junction: Term, helper: Helper) -> Term:
 
 
 def _is_variable(term: Term) -> bool:
+    """Return whether the term's value can vary, because it reads a free variable or the state before or after a
+    step.
+    """
     return bool(term.free) or any(node.op in (Op.STATE, Op.NEXT) for node in walk([term]))
 
 

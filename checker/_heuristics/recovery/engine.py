@@ -1,14 +1,20 @@
-"""The entry point of the searches for `Recoverability`, the property that a protocol can recover once faults stop.
+"""Looks for a state from which a protocol cannot recover once faults stop, or for a proof that there is none.
 
-The property consists of clauses, each of which lists subgoals (`milestones`) that fault-free steps must be able to
-reach. `_decide` first calls `find_stuck_state`, which tests random reachable states. If none is stuck, `find_proof`
-looks for lemmas, and for sequences of steps (plans) that reach each subgoal. The caller must still check that proof.
+Suppose that an edit lets no follower back into the ISR. `find_stuck_state` samples states by random walks, tries to
+recover from each, and returns a trace in which B drops out for good. If no sample is stuck, `_decide` calls
+`find_proof`, and then checks the proposed proof.
+
+Recovery is claimed for several scenarios (clauses), such as "every broker restarts". Each has an ordered list of
+subgoals (`milestones`), and a state's rank is how many of them it meets in order. A proof gives, for each rank,
+sequences of fault-free steps (plans) of which one always raises the rank. This file only connects the workers:
+
+    TransitionSystem     the protocol as a Boolean circuit
+    FaultFreeExplorer    runs the steps that one scenario allows
+    StuckStateFinder     tests sampled states with that explorer
+    RankProver           asks a SAT solver for a state of one rank that no plan helps yet, and adds a plan
+    RankingSearch        guesses a lemma to exclude such a state, if it has no plan and seems unreachable
 
 Budgets count work and not time, so that every run gives the same result.
-
-Each clause gets an explorer, which runs its fault-free steps, and a finder, which tests samples with that explorer. For
-a proof, a `RankProver` asks SAT for states that no plan helps yet, and adds plans for them. If such a state has no plan
-and seems unreachable, `RankingSearch` guesses a lemma that excludes it.
 """
 
 from __future__ import annotations
@@ -74,6 +80,7 @@ class RecoveryEngine:
         self._next_poll = 0
         self._work_limit = _MAX_WORK
         self._stuck_state_finders: dict[FaultFreeExplorer, StuckStateFinder] = {}
+        # This generator is lazy, so each call of `find_stuck_state` continues where the last one stopped.
         self._batch_results = self._test_batches(should_search)
 
     @cached_property
@@ -144,6 +151,7 @@ class RecoveryEngine:
         # From here on, the solver may use the invariants and symmetries that induction has proved.
         system.assume(certificate)
         subgoals = [subgoal for explorer in self._stuck_state_finders for subgoal in explorer.clause.milestones]
+        # `Atoms` has the simple conditions from which new lemmas are built.
         search = RankingSearch(system, Atoms(system, [predicate.expr for predicate in (*protocol.lemmas, *subgoals)]))
         # A proof must not rely on `unclear` steps, which a real system may be unable to take. So a clause with such
         # steps gets a second explorer that does without them.
@@ -158,6 +166,7 @@ class RecoveryEngine:
                 rank_provers[clause_number, rank] = RankProver(
                     search.graph, explorer, effects, rank, earlier_plans.get((clause_number, rank), ())
                 )
+        # Offer the handwritten lemmas that are still unproved, and those of the earlier proof, as first guesses.
         unproved_lemmas = [lemma for lemma in protocol.lemmas if lemma.name not in certificate.names]
         candidates = [(lemma.name, formula) for lemma in unproved_lemmas for formula in split_into_clauses(lemma.expr)]
         candidates += [("", formula) for formula in restore_lemmas(protocol, earlier_proof.lemmas).new_clauses]
@@ -172,6 +181,7 @@ class RecoveryEngine:
             # `WALK` is a placeholder for a property, and `fault_after` finds the error in the trace's last state.
             raise fault_after(replay(protocol, WALK, *search.samples.walker.path_to(*violation.args))) from None
         except NoPlan as failure:
+            # A reachable state has no plan. It is a counterexample only if the unclear steps cannot help either.
             failed_prover, sample = failure.args
             if trace := self._stuck_state_finders[unrestricted_by_explorer[failed_prover.explorer]].confirm_path(
                 *search.samples.walker.path_to(sample)

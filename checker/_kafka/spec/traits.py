@@ -1,16 +1,18 @@
-"""Answers the generic checker's model-specific questions (`Traits`) for the configurable Kafka model.
+"""Answers the generic checker's questions about the configurable Kafka model. The base class `Traits` lists them.
 
-The checker asks which bounds to try, which other rules might explain a counterexample, and what a report must warn of.
-The model has features, such as `election`, and a variant chooses a rule for each. A user's code may supply a rule, a
-log truncation policy, or a mechanism with further state and actions. Staging builds a protocol from all these.
+The checker knows nothing of Kafka, so it asks here which bounds to try, which known bug might explain a counterexample,
+and what a report must warn of. `KafkaTraits` answers for a spec that names a version of Kafka, and `CustomTraits` for a
+user's own protocol.
 
-Variants whose names end in `-messages` model a request and its arrival as separate steps. If those messages would
-bypass the user's code or make states too large, the model falls back to merged steps. That can hide a loss, so reports
-say so. A source's `_stated` features were chosen by the user and never fall back, and its `_conflict` has the reason
-for each feature that did.
+Answers come from `self.source`, an immutable recipe from which `protocol()` builds (stages) the model. It has the
+bounds in `size`, and in `rules` a choice for each feature, such as `truncation=kip-279`. `code` lists the user's files,
+which may replace a rule, supply a truncation algorithm (`policy`), or add variables and actions (`mechanisms`).
 
-The source is the recipe for the protocol. Its `code` lists the user's files, and `_as_staged()` returns it with the
-rules that remain after any fallback. `MERGED` has, for each feature with messages, the rule that merges its steps.
+Many methods deal with one complication. Versions named `…-messages` model a request and its arrival as two steps. If
+that would bypass the user's code or make states too large, `fit_features` falls back to the one-step rule in `MERGED`.
+For example, once `fetch_requests` has fallen back, `merged_steps` lists "fetch requests and their arrival", and the
+report warns of it, since merging can hide a loss. The source remembers the reasons in `_conflict`, and the user's
+explicit choices, which never fall back, in `_stated`. `_as_staged()` returns it with the rules that are really used.
 """
 
 from __future__ import annotations
@@ -126,6 +128,7 @@ class CustomTraits(Traits):
         with suppress(TidegaugeError), sized_for_proofs(), prints_aside():  # its file may have changed since
             if isinstance(source, KafkaSource) and not source.mechanisms.paths:  # staging would add nothing
                 return assemble(source.variant, source.size)._wiring if source.code else Wiring()
+            # Otherwise build the protocol. If it uses Kafka's model, it carries the record with its selected rules.
             if isinstance(variant := source.protocol()._context.get(SELECTED), Selected):
                 return variant.wiring
         return Wiring()
@@ -133,6 +136,7 @@ class CustomTraits(Traits):
     def uncorrected(self) -> ProtocolSource:
         """Return the source without the corrections of release 0.5.0, to open what an older release stored."""
         source = self.source
+        # Only custom code and assumptions were corrected. The flag builds the model as release 0.4 did.
         if isinstance(source, KafkaSource) and (source.code or source.rules.assumption != "none"):
             return replace(source, _as_in_0_4=True)
         return replace(source, _as_in_0_4=True) if isinstance(source, UserSource) else source
@@ -192,6 +196,7 @@ class KafkaTraits(CustomTraits):
         )
 
         def with_rules(rules: Variant) -> KafkaSource:
+            """Return the changed source under these rules, noting what they switch off so that it can be restored."""
             candidate = change(
                 replace(with_messages, rules=rules, _left_out=tuple(differences(with_messages.rules, rules).items()))
             )
@@ -199,6 +204,7 @@ class KafkaTraits(CustomTraits):
             return candidate
 
         def try_rules(rules: Variant) -> KafkaSource:
+            """Return that source, or raise if its states are too large or its messages bypass the user's code."""
             candidate = with_rules(rules)
             candidate._require_size()
             if candidate.code:
@@ -231,6 +237,7 @@ class KafkaTraits(CustomTraits):
             {**_SUFFICIENT_BOUNDS, "replicas": min_replicas},
             {**_SUFFICIENT_BOUNDS, "replicas": min_replicas + 1, "records": 1, "log_size": 1},
         )
+        # Keep only the limits that are below the spec's own bounds.
         sizes = [{name: limit for name, limit in caps.items() if limit < spec_bounds.get(name, 0)} for caps in limits]
         return [bounds for bounds in sizes if bounds]
 
@@ -311,8 +318,10 @@ class KafkaTraits(CustomTraits):
             staged = source.protocol()
             mechanisms = source.mechanisms
             model = assemble(source.variant, source.size, source.initial, mechanisms.paths, mechanisms.chosen)
+            # Find the actions with a precondition that is written in the user's files and not in tidegauge's.
             places = ((step.action, condition.place) for step in staged.steps for condition in step.guard)
             guarded_by_user = {action for action, place in places if place and not place.is_ours}
+            # Build the model without the user's mechanisms too, to see which actions have lost all their steps.
             shipped_actions = {step.action for step in replace(source, mechanisms=UserMechanisms()).protocol().steps}
             without_steps = shipped_actions - {step.action for step in staged.steps}
             # An action is not `possible` if its parameters alone rule out each of its steps.

@@ -1,9 +1,14 @@
 """Guesses the steps of the model that match each event in a recorded run of Kafka, for `conform fuzz --against`.
 
-For example, a successful "write" event suggests the step `write` of the same broker. The guesses only save time, and no
-verdict depends on them: a step is skipped unless the model allows it and it agrees with what was observed, and where
-guesses fall short all actions are searched. They can use the run's future, and so take a step whose effect shows only
-later, such as sending a response that will arrive.
+That command asks whether the model can do what real Kafka did. Searching all actions after each event is slow, so
+guesses come first. If broker 0 accepts a write and its high watermark rises by one, they are `write(0)` and
+`advance_high_watermark(0)`. A wrong guess only costs time: a step is skipped unless the model allows it and it agrees
+with what was observed.
+
+The caller uses `Moves.at_start` once, and then `before` and `after` for each event. Events count from 1, and
+`states[n]` is a JSON snapshot of the controller and the brokers after event n. A broker's "replica" entry is its view
+of the partition. Only a leader's view has an "isr", and its "proposal" is the ISR that it has asked the controller for.
+The whole run is known, so a guess can look ahead, for example to see whether a response will ever arrive.
 """
 
 from __future__ import annotations
@@ -104,15 +109,21 @@ class Moves:
         self.states = [run.initial, *(step.state for step in run.steps)]
         #: By leader epoch, the first partition epoch and the ISR of each record that the model's leader has not read.
         self.unread: dict[int, list[tuple[int, Any]]] = defaultdict(list)
+        # By broker, the leader epochs in which it was removed from the partition.
         self.removals: dict[int, list[int]] = defaultdict(list)
+        # By broker, whether its last outage was a clean stop.
         self.is_clean: dict[int, bool] = {}
-        #: By the number of the event.
+        #: By the number of the event, the moves that put a delayed fetch on the network, and that deliver it.
         self.delays: dict[int, list[Move]] = defaultdict(list)
         self.arrivals: dict[int, Move] = {}
         self._plan_late_fetches()
 
     def at_start(self) -> list[Move]:
-        """The fourth broker is removed, if the model has it."""
+        """Return the moves that bring the model to Kafka's initial state, in which broker 0 leads brokers 1 and 2.
+
+        A model with a fourth broker must first remove it. That uses up a leader epoch, which is the reason for
+        `offset`.
+        """
         moves = [_move("set_min_insync", min_isr(self.states[0]["controller"]))]
         if self.offset:
             moves += [_move("remove_replica", 3), _move("delete_log", 3), _move("become_leader", 0, self.offset)]
@@ -120,7 +131,7 @@ class Moves:
         return [*moves, _move("leader_replays_partition", 0)]
 
     def before(self, number: int) -> Iterator[Move]:
-        """The moves for that event, which are made before any search."""
+        """Yield the moves to try before any search: for the event itself, and then for each change that it caused."""
         step = self.steps[number - 1]
         old = self.states[number - 1]
         new = self.states[number]
@@ -132,6 +143,7 @@ class Moves:
         if old["controller"] is not new["controller"]:
             yield from self._guess_for_controller(step, old["controller"], new["controller"])
         for broker_id, (old_broker, new_broker) in enumerate(zip(old["brokers"], new["brokers"], strict=True)):
+            # Look only at running brokers whose view of the partition has changed.
             if (
                 old_broker is not new_broker
                 and old_broker["replica"] != new_broker["replica"]
@@ -147,6 +159,7 @@ class Moves:
         """The moves that change nothing that is compared, once the model agrees with Kafka."""
         old = self.states[max(0, number - 1)]["controller"]
         new = self.states[number]["controller"]
+        # The controller has changed the partition within one leader epoch.
         is_changed = old["partition_epoch"] != new["partition_epoch"] and old["leader_epoch"] == new["leader_epoch"]
         changes = []
         if is_changed:
@@ -165,6 +178,7 @@ class Moves:
             case "fetch-response" if step.error == "NONE":
                 link = (broker_id, old_broker["replica"]["leader"])
                 count = log_end(new_broker) - log_end(old_broker)
+                # The model appends one record in each step, so a response with several records takes several steps.
                 yield from [_move("receive_one_of_several fetch_record_if_matching", *link)] * (count - 1)
                 if count > 0:
                     yield _move("receive_record fetch_record_if_matching", *link)
@@ -219,8 +233,10 @@ class Moves:
     def _guess_for_fetch(self, kind: str, number: int, follower: int, replica: _Json) -> Iterator[Move]:
         """A response is sent only if it will arrive, because the follower waits for it."""
         link = (follower, replica["leader"])
+        # There is nothing to guess unless the receiver leads in the follower's epoch.
         if _get_leader_view(self.states[number]["brokers"][link[1]]).get("leader_epoch") != replica["leader_epoch"]:
             return
+        # Look ahead to this follower's next fetch event, which shows whether the response arrives.
         for index in range(number, len(self.steps)):
             event = self.steps[index].event
             if event.broker == follower and event.event in _ENDS_A_FETCH:
@@ -234,6 +250,9 @@ class Moves:
             yield _move("fetch_unanswered", *link)
 
     def _guess_for_controller(self, step: Step, old: _Json, new: _Json) -> Iterator[Move]:
+        """Yield the moves for an accepted ISR request or a change of fencing, and note what brokers will learn
+        later.
+        """
         epoch = new["leader_epoch"]
         broker_id = step.event.broker
         if epoch == old["leader_epoch"] and new["partition_epoch"] != old["partition_epoch"]:
@@ -250,6 +269,7 @@ class Moves:
             yield _move("unfence_and_elect unfence unfence_offline", broker_id)
 
     def _guess_for_role(self, broker_id: int, old_view: _Json, new_view: _Json) -> Iterator[Move]:
+        """Yield the move by which a broker drops its replica, or enters a new epoch as leader or follower."""
         if not new_view:
             epoch = next(
                 (removal for removal in self.removals[broker_id] if removal > old_view["leader_epoch"]), NOBODY
@@ -264,8 +284,10 @@ class Moves:
             )
 
     def _guess_for_leader(self, step: Step, leader: int, old_view: _Json, new_view: _Json) -> Iterator[Move]:
+        """Yield the moves by which a leader learns of ISR changes, drops or sends an ISR request, and commits."""
         records = self.unread[new_view["leader_epoch"]]
         is_response = step.event.event == "alter-response"
+        # Apply each of the controller's changes that Kafka's leader has now seen.
         while records and records[0][0] <= new_view["partition_epoch"]:
             del records[0]
             yield _move(f"{'leader_learns_isr' if is_response else ''} leader_replays_partition", leader)
@@ -280,6 +302,7 @@ class Moves:
                 yield gives_up if records else gives_up + _move("leader_replays_partition", leader)
             else:
                 yield from (_move("retry_alter_partition", leader), _move("leader_replays_known_change", leader))
+        # If an up-to-date leader has a new request, the difference from its ISR says whom it adds or removes.
         is_current = new_view["partition_epoch"] == step.state["controller"]["partition_epoch"]
         if is_current and new_view["proposal"] and not old_view.get("proposal"):
             changed = set(new_view["proposal"]) ^ set(new_view["isr"])
@@ -290,6 +313,7 @@ class Moves:
                 request = _move(
                     "propose_shrink" if changed < set(new_view["isr"]) else "propose_expansion", leader, *changed
                 )
+            # If the request is not possible yet, let the leader read the new min ISR, and try again.
             yield from (request + _move("leader_reads_min_insync", leader), request)
         commits = new_view["high_watermark"] - old_view.get("high_watermark", new_view["high_watermark"])
         yield from [_move("advance_high_watermark", leader)] * commits
@@ -300,6 +324,7 @@ class Moves:
         """
         busy_until: dict[tuple[int, int], int] = {}
         for sent, number, follower, leader in sorted(self._late_fetches()):
+            # Each follower has three slots. Slot 0 has its own actions, and the "further" slots count from 0 again.
             slot = next((candidate for candidate in range(2) if busy_until.get((follower, candidate), 0) <= sent), 2)
             busy_until[follower, slot] = number
             if slot:
@@ -320,9 +345,11 @@ class Moves:
             before = self.states[number - 1]["brokers"]
             follower_view = before[follower]["replica"] or {}
             for leader, (old, new) in enumerate(zip(before, step.state["brokers"], strict=True)):
+                # The receiver of the fetch is a leader whose state has changed.
                 if old is new or old == new or not (leader_view := _get_leader_view(new)):
                     continue
                 if kind == "late-fetch" or follower_view.get("leader_epoch") != leader_view["leader_epoch"]:
+                    # The fetch was sent while the follower had the epoch and log end that the leader has now recorded.
                     position = (leader_view["leader_epoch"], leader_view["follower_offsets"][follower])
                     times = (
                         index

@@ -1,7 +1,12 @@
-"""Finds what is wrong with one partition's logs on disk: divergence, damage, holes and missing committed records.
+"""Finds what is wrong with one partition's logs on the disks of a stopped cluster. Elections are not considered.
 
-`examine.py` calls `judged`, which yields a `Judgement` (a finding for the report) for each fault. A `Parting` is the
-point where two logs diverge, and a `Tail` is the invalid rest of a segment. Elections are not considered here.
+If broker 1 has checkpointed a high watermark of 10 but its log ends at 7, it has lost committed records. The finding is
+`Judgement(kinds.MISSING, (1,), files, (7, 10))`: the kind, which selects the report's sentence, then the brokers, the
+files that show it, and a half-open range of offsets. Some kinds add leader epochs.
+
+`examine.py` calls `judged` once the files are read. The `Partition` has each broker's checkpoints and a summary of its
+log, and in `partings` the first offset at which each diverging pair of logs differs. The `Registration` is the
+controller's record of the leader epoch and ISR. `acknowledged` lists offsets that producers were told are written.
 """
 
 from __future__ import annotations
@@ -31,6 +36,7 @@ def committed_end(partition: Partition, acknowledged: Sequence[int]) -> int:
 
 def best_witness(partition: Partition) -> Replica:
     """Return the replica whose log has the most committed offsets. Others may have committed records that it lacks."""
+    # `vouched` is the high watermark, capped at the log end. The lowest broker id wins a tie.
     return max(partition.replicas.values(), key=lambda replica: (replica.vouched, -replica.broker))
 
 
@@ -57,7 +63,7 @@ def judged(
 def _judge_divergence(replica: Replica, peer: Replica, divergence: Parting) -> Judgement:
     brokers = (replica.broker, peer.broker)
     files = (_segment_at(replica, divergence.offset), _segment_at(peer, divergence.offset))
-    # the logs differ within one epoch
+    # Different records within one epoch get their own finding, since Kafka's truncation cannot detect them.
     if divergence.clash is not None:
         epoch = epoch_at(replica.log.epochs, divergence.clash)
         return Judgement(kinds.SAME_EPOCH, brokers, files, (divergence.clash, divergence.clash + 1), (epoch,))
@@ -74,6 +80,7 @@ def _segment_at(replica: Replica, offset: int) -> Path:
 
 
 def _judge_replica(replica: Replica) -> Iterator[Judgement]:
+    """Yield the faults that one replica's own files show, without comparing it with any other."""
     log = replica.log
     brokers = (replica.broker,)
     if replica.is_absent:
@@ -85,9 +92,11 @@ def _judge_replica(replica: Replica) -> Iterator[Judgement]:
         disorder = log.disorder
         epochs = disorder.epoch_before, disorder.epoch
         yield Judgement(kinds.DISORDER, brokers, (disorder.file,), (disorder.offset, disorder.offset + 1), epochs)
+    # Kafka will truncate at this damage when it restarts. With `is_cut`, it will delete later segments too.
     if log.tail and log.tail.ending is not Ending.OLD_FORMAT:
         kind = kinds.CUT_LOG if log.is_cut else kinds.TAIL
         yield Judgement(kind, brokers, (log.tail.file,), (log.end, log.end), detail=_damage_text(log.tail))
+    # This damage is in segments that Kafka will not recover.
     for tail in log.corrupt:
         yield Judgement(kinds.CORRUPT, brokers, (tail.file,), detail=_damage_text(tail))
     for unreadable in replica.unreadable:
@@ -105,6 +114,7 @@ def _judge_missing_offsets(partition: Partition, replica: Replica, start: int, c
     log = replica.log
     brokers = (replica.broker,)
     peers = [peer for peer in partition.replicas.values() if peer is not replica]
+    # Report missing offsets before the first record and between records. Those below `start` were deleted on purpose.
     for first_offset, end in ((start, log.start), *log.holes):
         if end > start:
             yield Judgement(kinds.HOLE, brokers, (_segment_at(replica, first_offset),), (max(first_offset, start), end))
@@ -120,6 +130,7 @@ def _judge_missing_offsets(partition: Partition, replica: Replica, start: int, c
     if (replica.recovery_point or 0) > max(log.end, committed):
         flushed = offsets_text(log.end, replica.recovery_point or 0)
         yield inconclusive(f"Broker {replica.broker} has lost the flushed {flushed}, which may have been committed")
+    # Another replica has deleted old records that this one still has, which is only worth a remark.
     if not partition.cleanup.tiered and replica.start < min(start, log.end):
         text = f"Broker {replica.broker} still has {offsets_text(replica.start, min(start, log.end))}"
         yield Judgement(kinds.REMARK, brokers, detail=f"{text}, below another replica's log start offset")
@@ -142,6 +153,7 @@ def _judge_epoch_cache(replica: Replica) -> Iterator[Judgement]:
 
 
 def _compare_with_metadata(partition: Partition, registration: Registration, committed: int) -> Iterator[Judgement]:
+    """Report logs with a newer epoch than the controller knows of, and ISR members that lack committed records."""
     for replica in partition.replicas.values():
         brokers = (replica.broker,)
         log = replica.log
@@ -169,6 +181,7 @@ def _judge_unknown_commits(partition: Partition, committed: int, spans: Sequence
     """Report what the high watermarks leave open: whether anything was committed, or which of the diverged records."""
     if not committed and any(replica.log.end for replica in partition.replicas.values()):
         yield Judgement(kinds.NO_MARK, tuple(partition.replicas))
+    # A span is one version of a range of records. It is presumed if it may or may not be the committed version.
     uncertain_spans = [span for span in spans if span.is_presumed]
     brokers = tuple(sorted({broker for span in uncertain_spans for broker in span.holders}))
     for offsets in ranges_of(uncertain_spans):

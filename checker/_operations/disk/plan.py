@@ -1,12 +1,16 @@
-"""Plans the restart of a stopped cluster for `diagnose`: an order of brokers, with unclean elections that save records.
+"""Tells an operator in which order to restart a stopped cluster's brokers, so that the fewest records are lost.
 
-If only broker 2 has offsets 7–9 and broker 1 could be elected, the plan starts broker 2 first. Where no order is
-enough, a second plan first copies partition folders. Every order is tried if few brokers matter, and otherwise local
-search improves one order. Either way, the stated losses are those of the chosen order, over every order of fencing and
-every value of an unknown setting.
+Followers truncate to whichever replica is elected. So if only broker 2 has offsets 7–9 and broker 1 could be elected,
+the plan starts broker 2 first, with an unclean election if that is needed.
 
-A `Leading` is the result of electing one broker, and a `Stake` is its cost in comparable form. `unconfirmed` records
-lie above the high watermark and may have been acknowledged. A diagnosis with the weight `REMARK` needs no planning.
+The input is a `Diagnosis` for each partition. It has the faults found (`judgements`), which brokers hold which ranges
+of records (`spans`), and what electing each broker would lose (`leading`). A `Stake` sums up such a loss for
+comparison. Records are `unconfirmed` if they lie above the high watermark but may have been acknowledged.
+
+`_possible_leaders` simulates one partition's restart, and `_best_choice` decides whether to force an election in it.
+`_best_order` minimises the cost over all partitions, and `plan_for` writes out the result. If that leaves losses or
+doubts, `plan_repair` tries copying partition folders first. The stated losses cover every order in which brokers'
+sessions may expire, and every value of an unknown setting.
 """
 
 from __future__ import annotations
@@ -49,8 +53,11 @@ class _Case(NamedTuple):
     a leader.
     """
 
+    # The broker ids. The other fields, and `_Choice`, refer to a replica by its index here.
     replicas: tuple[int, ...]
+    # The controller's state, and whether each broker stopped cleanly.
     situation: Situation
+    # The possible election settings, the likeliest first.
     rules: tuple[Rules, ...]
     stakes: tuple[Stake, ...]
     is_fully_known: bool
@@ -66,6 +73,7 @@ class _Choice(NamedTuple):
 
 def plan_for(partitions: Sequence[Diagnosis], brokers: Iterable[int] = (), copies: Sequence[Copy] = ()) -> Plan:
     """Return the plan once the `copies` are made, with further `brokers` last. It is empty if any order will do."""
+    # A partition whose findings are only harmless remarks needs no planning.
     affected = [diagnosis for diagnosis in partitions if diagnosis.weight is not Weight.REMARK]
     # By partition, whose log each broker will start with: its own, unless a copy replaces it.
     log_sources = {
@@ -94,6 +102,7 @@ def plan_for(partitions: Sequence[Diagnosis], brokers: Iterable[int] = (), copie
         if choice.elect_after is not None:
             elect[case.replicas[choice.elect_after]].append(diagnosis.name)
         logs = {election.leader: election for election in diagnosis.leading}
+        # For each broker that may end up leading, look up the result of electing the log that it starts with.
         leaders = {broker: logs[log_source[broker]] for broker in logs if case.replicas.index(broker) in choice.leaders}
         losses += (
             *_list_losses(diagnosis, leaders, is_committed=True),
@@ -102,6 +111,7 @@ def plan_for(partitions: Sequence[Diagnosis], brokers: Iterable[int] = (), copie
         bad_followers = _find_followers_to_rebuild(diagnosis, leaders, log_source)
         elections = list(leaders.values())
         is_rebuild_unsafe = _is_rebuild_unsafe(diagnosis, [log_source[broker] for broker in bad_followers], elections)
+        # Advise rebuilding followers only if there will be a leader, and no doubt remains about its log.
         if NO_LEADER in choice.leaders or _stays_inconclusive(diagnosis, elections, log_source) or is_rebuild_unsafe:
             undecided.append(diagnosis.name)
         else:
@@ -185,6 +195,7 @@ def _list_losses(diagnosis: Diagnosis, leaders: Mapping[int, Leading], *, is_com
         spans_in_range = (
             span for span in diagnosis.spans if any(start <= span.start < end for start, end in lost_ranges)
         )
+        # Keep the records that some losing leader lacks. Their holders are where the operator can still find them.
         spans = (span for span in spans_in_range if span.is_committed == is_committed and not span.holders >= logs)
         # A log that an unfinished move between disks will delete is no holder, but its backup has the records.
         moves = (judgement for judgement in diagnosis.judgements if judgement.kind is kinds.FUTURE_LOG)
@@ -201,10 +212,12 @@ def _list_losses(diagnosis: Diagnosis, leaders: Mapping[int, Leading], *, is_com
 
 def _stays_inconclusive(diagnosis: Diagnosis, leaders: Sequence[Leading], log_source: Mapping[int, int]) -> bool:
     """Whether the result stays inconclusive for a reason that neither the leader nor a copy settles."""
+    # A finding about a single broker no longer matters once a copy replaces that broker's log.
     replaced = {(broker,) for broker, source in log_source.items() if broker != source}
     remaining_kinds = {judgement.kind for judgement in diagnosis.judgements if judgement.brokers not in replaced} - set(
         kinds.SETTLED_BY_ELECTION
     )
+    # A log has a newer epoch than the metadata, or the partition is on no disk and no commit is known.
     is_unknown = kinds.AHEAD in remaining_kinds or (kinds.NO_FOLDER in remaining_kinds and not diagnosis.committed)
     # damage that replication does not repair
     damaged = brokers_with(diagnosis, *kinds.LASTING)
@@ -248,6 +261,7 @@ def _is_rebuild_unsafe(diagnosis: Diagnosis, followers: Iterable[int], leaders: 
 
 
 def _best_order(cases: Counter[_Case]) -> list[int]:
+    """Return the cheapest order found. Each case is weighted by the number of partitions that share it."""
     cases_by_broker: dict[int, list[_Case]] = {}
     for case in cases:
         for broker, clean in zip(case.replicas, case.situation.clean, strict=True):
@@ -298,6 +312,7 @@ def _best_choice(
     order: tuple[int, ...],
     is_fully_known: bool,
 ) -> _Choice:
+    """Try no unclean election, and one after each start. At equal loss, prefer having a leader, then no election."""
     # An unclean election could discard the records of a replica that was not seen.
     is_complete = len(order) == len(stakes) and not stopped_state.offline
     choices = []
@@ -339,6 +354,7 @@ def _rank_outcome(stakes: Sequence[Stake], likely_leaders: frozenset[int], all_l
 def _possible_leaders(
     stopped_state: Situation, rules: Rules, order: tuple[int, ...], elect_after: int | None
 ) -> frozenset[int]:
+    """Return who may lead after all old sessions have expired and the replicas have started in this order."""
     outcomes = all_fenced(stopped_state, rules)
     if not rules.elr:  # the start of any other broker, or the periodic preferred election, clears a leftover ELR
         outcomes |= {Outcome(outcome.quorum._replace(elr=frozenset())) for outcome in outcomes}

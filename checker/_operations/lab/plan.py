@@ -1,9 +1,15 @@
-"""Translates a model's trace into operations on real brokers, or names the steps that cannot be forced.
+"""Plans how to reproduce a model's trace on real Kafka brokers, or names the steps that cannot be forced.
 
-For example, `fence(B)` becomes a call of `Driver.fence`, which withholds B's heartbeats. Nothing is started here, so
-`tidegauge lab run` can refuse a trace at once. Controls are the user's --control options, which should prevent the
-violation. In the model's states, `quorum` is the controller's view. A `Position` is a step within its trace, with its
-arguments as `given`.
+A `Driver` runs the brokers behind a proxy (the relay), and so decides when their messages arrive. Each step becomes a
+list of calls to make on it later. For example, `fence(B)` becomes `Driver.fence`, which withholds B's heartbeats.
+Nothing is started here, so `tidegauge lab run` can refuse a trace at once.
+
+`plan_for` adapts the trace to the chosen Kafka release. `_plan_setup` then builds its initial state, and `_plan_step`
+passes each step to the function for its kind of actor. The user may add --control options, which are protective
+measures that should prevent the violation.
+
+The model's states are JSON, with the controller's view under "quorum" and each broker's under "replicas". A `Position`
+points at one step: `given` has its arguments, and `before` the state in which it starts.
 """
 
 from __future__ import annotations
@@ -105,6 +111,7 @@ def plan_for(stored: StoredTrace, version: str, controls: Mapping[str, str]) -> 
     if not settings._announces_stops:
         notes.append("The brokers have controlled.shutdown.enable=false, because an unfenced one stops unannounced.")
     early_elections = None
+    # The model may take a separate step for an election that Kafka holds at once, so align the trace with Kafka.
     if elects_in_own_step(source.rules):
         states, steps, early_elections = fitting.automatic_elections(states, steps, settings.values[UNCLEAN] == "true")
     if early_elections:
@@ -121,6 +128,7 @@ def plan_for(stored: StoredTrace, version: str, controls: Mapping[str, str]) -> 
 
 
 def _require_effect(controls: Mapping[str, str], steps: Sequence[fitting.Step]) -> None:
+    """Refuse a --control option that this trace would never use, or would overwrite."""
     for name, actions in _ACTIONS_BY_CONTROL.items():
         if name in controls and not any(action in actions for action, _ in steps):
             what = f"--control {name}={controls[name]} would change nothing"
@@ -175,6 +183,7 @@ def _plan_step_in_context(trace: _Trace, number: int) -> Iterator[Operation]:
     history = trace.states[:number]
     if trace.flushes and action == "lose_power" and view_of(history[-1]).logs != view_of(trace.states[number]).logs:
         raise CannotForce(f"with {FLUSH}=1, lab cannot stop a broker between an append and its flush")
+    # Kafka will elect during this step and has several candidates, so make it prefer the trace's winner.
     if (
         trace.early_elections
         and number in trace.early_elections
@@ -183,6 +192,8 @@ def _plan_step_in_context(trace: _Trace, number: int) -> Iterator[Operation]:
         yield partial(Driver.prefer, broker=broker_id(trace.early_elections[number]))
     position = Position(trace.states, trace.steps, number, trace.settings.controls)
     yield from messages.plan_before_step(position)
+    # Three steps are special. The first may finish a reassignment that the setup began. A write that will be retried
+    # must be idempotent. A manual election needs no operation if Kafka elects by itself.
     if trace.replaced and number == 1:
         yield from _complete_replacement(history[0], trace.replaced)
     elif action == "write" and (value := _next_value(history[-1])) in trace.retries:
@@ -201,6 +212,7 @@ def _plan_step_in_context(trace: _Trace, number: int) -> Iterator[Operation]:
 def _find_producer_retries(states: Sequence[ModelState], steps: Sequence[fitting.Step]) -> dict[str, int]:
     """The model lets whichever leader commits a record acknowledge it. Kafka responds only at the broker that has the
     request, while it leads. Any other acknowledgement takes a retry: this gives the step for each such record."""
+    # For each unacknowledged record, the broker that has its request, or None once that broker stops leading.
     waiting_at: dict[str, str | None] = {}
     retries = {}
     for number, (action, arguments) in enumerate(steps, start=1):
@@ -251,11 +263,15 @@ def _find_replaced_replica(start: ModelState, steps: Sequence[tuple[str, Mapping
 
 
 def _first_leader(start: ModelState, replaced: str | None) -> int:
+    """Return the broker that leads at boot. If the trace's leader has yet to be added, the one it replaces leads."""
     quorum = start["quorum"]
     return broker_id(replaced if replaced and quorum["leader"] in quorum["adding"] else quorum["leader"])
 
 
 def _is_constructible(start: ModelState, replaced: str | None, min_isr: int) -> bool:
+    """Return whether `_plan_setup` can reach this state from a new cluster. Its error message sums up the
+    conditions.
+    """
     quorum = start["quorum"]
     replicas = start["replicas"]
     if quorum["leader"] is None or quorum["leader_epoch"] or quorum.get("removed") or quorum.get("eligible"):
@@ -298,6 +314,7 @@ def _plan_setup(start: ModelState, replaced: str | None, min_isr: int) -> Iterat
             yield partial(Driver.crash, broker=broker_id(name))
     yield from (partial(Driver.fence, broker=broker_id(name)) for name in quorum["fenced"])
     if replaced:
+        # Take the reassignment up to where the new replica has caught up. The trace's first step completes it.
         new_broker = broker_id(quorum["adding"][0])
         yield partial(Driver.reassign, add=new_broker, remove=broker_id(replaced))
         yield partial(Driver.prefer, broker=broker_id(quorum["leader"]))
@@ -319,10 +336,12 @@ def _plan_step(position: Position, settings: Settings) -> list[Operation]:
     action = position.action
     arguments = position.given
     history = position.states[: position.number]
+    # Two other modules plan some of the actions, such as those of single messages, and return None for the rest.
     if (operations := messages.operations(position)) is not None:
         return operations
     if (operations := maintenance.operations(position, settings)) is not None:
         return operations
+    # A leader shrinks its ISR on a timer. So keep the other followers caught up, and wait for its request.
     if action in SHRINKS:
         catch_up_fetches = _keep_in_sync(position.before, arguments["leader"], leaving(arguments))
         await_proposal = partial(Driver.await_isr_request, leader=position.broker("leader"))
@@ -451,6 +470,7 @@ def _plan_metadata_refresh(state: ModelState, leader: str | None) -> list[Operat
         return []
     if not metadata.has_isr_messages(state):
         return [partial(Driver.deliver_metadata, broker=broker_id(leader))]
+    # Here the model has its own steps for reading metadata, so send none unless the leader has read it all.
     if metadata.is_current(state, leader):
         return [partial(Driver._send_metadata, broker=broker_id(leader))]
     return []

@@ -1,8 +1,12 @@
-"""Runs a plan on a new Kafka cluster for `tidegauge lab run`, and records what was predicted beside what was observed.
+"""Replays a model's trace on a new Kafka cluster for `tidegauge lab run`, and compares Kafka with the model.
 
-A plan has a move for each step of a model's trace: the operations that force the step, and the expected state. A
-scenario is a plan without a trace. After the last move all faults end, and a consumer reads back what has survived. A
-control run adds a protective setting, and a patched run the user's classes, so neither should lose anything.
+Suppose that the model says that the acknowledged record m0 gets lost. `open_cluster` provides a driver, the object that
+controls and queries the real brokers. `_force_move` makes them take one step of the plan, and compares their leader,
+ISR and logs (a `View`) with the model's. After the last step, `_execute_plan` ends all faults and reads the partition
+back. The run passes if everything matched and m0 is indeed gone.
+
+With a protective setting (`controls`) or the user's patched Kafka classes (`_patch`), the goal is the opposite: nothing
+may be lost. A scenario is a plan without a trace, so it has no predictions to compare.
 """
 
 from __future__ import annotations
@@ -85,6 +89,7 @@ class LabResult:
     violation: Violation | None = None
     interventions: tuple[Intervention, ...] = ()
     pauses: tuple[Pause, ...] = ()
+    # What clients saw during the run, from which the violation is judged.
     _history: History = field(default_factory=History, kw_only=True)
     _notes: tuple[str, ...] = field(default=(), kw_only=True)
     _is_scenario: bool = field(default=False, kw_only=True)
@@ -152,6 +157,7 @@ def open_cluster(plan: Plan, keep: Path | None) -> Iterator[RunningCluster]:
         # On leaving, raise if a patched node has logged that its classes do not fit Kafka's.
         stack.callback(nodes._require_linked)
         driver: RunningCluster
+        # `Driver` orders messages through a proxy, the relay. Without one, `Pauser` uses signals such as SIGSTOP.
         if plan.settings._has_relay:
             driver = Driver(plan.settings, nodes, stack.enter_context(contextlib.closing(Relay(nodes.ports))))
         else:
@@ -168,6 +174,7 @@ def _execute_plan(plan: Plan, driver: RunningCluster, observer: Observer) -> Lab
         driver._read_everywhere()
     observer.phase("replaying")
     steps: list[StepResult] = []
+    # This stays true until Kafka first differs from the model. The remaining steps are run even then.
     on_trace = True
     for number, move in enumerate(plan.moves, start=1):
         with _label_errors(f"step {number}, {move.text}"):
@@ -182,6 +189,7 @@ def _execute_plan(plan: Plan, driver: RunningCluster, observer: Observer) -> Lab
     )
     with _label_errors("recovery"):
         read_back = driver.recover()
+        # If Kafka has followed the trace, also ask brokers where each epoch ends, to compare with the model's answers.
         queries = tuple(
             EpochQuery(name, current, epoch, answer, driver.epoch_end(broker_id(name), current, epoch))
             for name, current, epoch, answer in (epoch_answers(final_state) if predicted and on_trace else ())
@@ -226,6 +234,7 @@ def _force_move(plan: Plan, move: Move, driver: RunningCluster, on_trace: bool) 
     observed = _observe(plan, driver)
     if predicted is None:
         return StepResult(move.text, observed, observed, ())
+    # An ISR shrinks on a real timer. If that drops the wrong follower, the run has failed, and not the model.
     wrongly_removed = set(predicted.isr) - set(observed.isr)
     if on_trace and plan.settings.shrinks and move.action == "controller_alters_isr" and wrongly_removed:
         raise LabError("the leader's lag timer expired out of turn, and it requested a different ISR")

@@ -1,17 +1,20 @@
-"""What an operator does to a partition: reassign its replicas, and change min.insync.replicas.
+"""What an operator does to a partition: reassign replicas, change min.insync.replicas, and switch ELR on or off.
 
-The model does not store the target of a reassignment: any replica may be the one to go, at once or later.
+To replace broker C by D, `assign_replica(D)` moves D from the set `removed` to `adding`. Once D is in the ISR,
+`remove_replica(C)` puts C in `removed` and `deleting`, and `delete_log(C)` later empties its log. Kafka can combine a
+removal with an ISR change or an election, so those cases have their own actions. The target of a reassignment is not
+stored: any replica may be the one to go.
 
-`state.quorum` is the controller's view of the partition. A variable `own` is the state of one replica. `features` has
-the spec's choice of Kafka's behaviours. Users can replace a function marked `@rule`.
+Those sets are in `state.quorum`, the controller's state, as is `eligible`, the ELR (replicas outside the ISR that may
+still be elected). `own` is one broker's state, and `features` has the spec's choice of Kafka's behaviours. A step is
+possible only if each `require` holds, and `where` is an if-then-else. Users can replace a function marked `@rule`.
 
-The controller has the sets `removed` (not assigned), `adding` (assigned since the last removal) and `deleting` (told to
-delete the log). A spec may assume that operators are careful. Each call into `assumption` then disables the step if it
-would break a clause of that assumption, for example by leaving too few replicas.
+If a spec assumes careful operators, the calls into `assumption` disable careless steps, such as leaving too few
+replicas.
 
-Source: KIP-455, KIP-570; PartitionReassignmentReplicas.maybeCompleteReassignment before and after KAFKA-19975
-(4.2.1 and 4.3.1, read); PartitionReassignmentRevert, PartitionChangeBuilder.build, TopicDelta.localChanges (4.3.1, read
-and run).
+Source: KIP-455, KIP-570; PartitionReassignmentReplicas.maybeCompleteReassignment before and after KAFKA-19975 (4.2.1
+and 4.3.1, read); PartitionReassignmentRevert, PartitionChangeBuilder.build, TopicDelta.localChanges (4.3.1, read and
+run).
 """
 
 from __future__ import annotations
@@ -84,6 +87,7 @@ def _assign(state: State, replica: Replica) -> None:
     store_isr(state, state.quorum.isr)
     state.quorum.removed.remove(replica)
     state.quorum.adding.add(replica)
+    # With KIP-903, no fetch or request from before this assignment may take the replica into the ISR.
     outdate_progress_of(state, replica)
     outdate_deletion(state, replica)
 
@@ -101,12 +105,14 @@ def outdate_deletion(state: State, replica: Replica) -> None:
 def remove_replica(state: State, replica: Replica) -> None:
     """A reassignment ends: the replica leaves the partition, and is to delete its log."""
     quorum, isr = state.quorum, state.quorum.isr.without(replica)
+    # A new replica that is not yet in the ISR can be withdrawn without waiting for anyone.
     is_taken_back = quorum.adding.has(replica) & ~quorum.isr.has(replica)
     if features.reassignment_completes == "all-in-sync":  # up to Kafka 4.2
         require(is_taken_back | _has_all_others(state, isr, replica))
     require(quorum.leader != replica)
     require(quorum.leader != none)
     require(~quorum.removed.has(replica))
+    # Otherwise the ISR must have all new replicas, or all replicas that remain.
     require(is_taken_back | _has_all_added(state, isr) | _has_all_others(state, isr, replica))
     _unassign(state, isr, replica)
     enter_epoch(state, quorum.leader, quorum.isr)
@@ -152,6 +158,7 @@ def remove_replica_and_elect(state: State, replica: Replica, successor: Successo
     """A reassignment is cancelled, or complete as it stands, and the leader cannot stay."""
     quorum, isr = state.quorum, state.quorum.isr.without(replica)
     is_cancelled = quorum.adding.has(replica)
+    # The leader changes, unless there is none, and the ISR keeps a member.
     require(successor != replica, (quorum.leader != successor) | (quorum.leader == none), ~isr.is_empty)
     require(is_cancelled | _is_complete(state, isr, replica))
     _unassign(state, isr, replica)
@@ -163,6 +170,7 @@ def remove_replica_and_elect(state: State, replica: Replica, successor: Successo
 def _hand_over(state: State, removed: Replica, successor: Successor, is_cancelled: Truth | bool) -> None:
     hand_over(state, successor)
     if features.removed_leader == "never-last-known":  # the patch for removed-last-leader
+        # With the fix, only a cancellation may leave no leader, and a removed replica is not the last known leader.
         require(any_of(is_cancelled, successor != none))
         state.quorum.last_leader = where(state.quorum.last_leader == removed, none, state.quorum.last_leader)
 
@@ -237,7 +245,9 @@ def delete_log(state: State, replica: Replica) -> None:
 def delete_log_late(state: State, replica: Replica, epoch: Epoch) -> None:
     """A broker reads of its removal in that epoch and deletes its replica, although it may be assigned again by now."""
     own, removals = state.replicas[replica], state.removal_epochs
+    # The removal must be newer than anything that the broker knows of.
     require(removals[epoch].has(replica), own.up, own.leader_epoch < epoch, own.registration < epoch)
+    # If the replica was removed again later, that deletion is still to come.
     is_last = all_of(implies(later > epoch, ~removals[later].has(replica)) for later in removals)
     state.quorum.deleting = where(is_last, state.quorum.deleting.without(replica), state.quorum.deleting)
     truncate_log(own, 0)
@@ -278,6 +288,7 @@ def set_min_insync(state: State, value: MinInsync) -> None:
             own = state.replicas[replica]
             own.min_insync = where(presumes_leadership(state, replica), own.min_insync, minimum(own.min_insync, value))
     else:
+        # With a fix, a new partition epoch outdates earlier ISR requests, either always or only if the value rises.
         new_partition_epoch(state, when=features.min_insync_fencing == "partition-epoch" or is_rise)
     assumption.isr_has_min_isr(state)
 

@@ -1,11 +1,19 @@
-"""Records what a model's function does when it runs with unknown bounds, for proofs for all sizes and for TLA+.
+"""Turns one run of a model's Python function into formulas, while bounds such as the log size are unknown.
 
-`staging` makes a `Draft` for each run. The draft holds the whole state as one term, the guard, and the checks whose
-failure is a model error. After `state.logs[r].append(x)`, the variable `logs` is `PUT(logs, r, APPEND(logs[r], x))`,
-and a check says that the log was not full. Containers of the state read and write the draft through a `Place`.
+Proofs for all sizes and the export to TLA+ need this. The function runs on stand-in objects, which build terms
+(expression trees with an `op` and `args`) and report to a `Draft`. For example:
 
-The draft also tracks the largest constant that the function uses, such as the 5 in `offset > 5`. That tells the checker
-how large concrete bounds must be to reach the code behind such a test.
+    require(state.leader == r)    adds `leader == r` to `guard`, the conditions that enable the step
+    state.logs[r].append(x)       makes `logs` in `state` the term `PUT(logs, r, APPEND(logs[r], x))`,
+                                  and adds "the log is not full" to `checks`, whose failure is a model error
+
+A stand-in for a container, such as `state.logs[r]`, reads and writes through a `Place`. `only_if` handles a conditional
+block, and `in_turn` a `for` statement. `wrap` makes a stand-in from a term, and `term_of` does the reverse. Code that
+has no exact formula raises `Refused`. If a loop of known length is the cause, `staging.py` runs the function again with
+that loop unrolled.
+
+Separately, `note` tracks the largest constant in the code, such as the 5 in `offset > 5`. That tells the checker how
+large concrete bounds must be to reach the code behind such a test.
 """
 
 from __future__ import annotations
@@ -75,6 +83,7 @@ class Place:
     has_keys: Term = t.TRUE
 
     def part(self, selector: str | Term, domain: Domain) -> Place:
+        """Return a reference to one field or entry of this container."""
         has_key = t.TRUE
         self.draft.has_seen_numbers |= _is_numeric(domain)
         if isinstance(selector, Term) and isinstance(self.domain, Map):
@@ -90,6 +99,7 @@ class Place:
         """List the time and condition of each write that has replaced this container, or one that encloses it."""
         replacements = []
         for time, write in enumerate(self.draft.writes):
+            # Only a write that came after the lookup of that part of the path can leave this reference behind.
             if write.may_replace(self) and self.times[len(write.path) - 1] <= time:
                 replacements.append((time, t.both(write.replaces, self.draft.overlap(write.path, self.path))))
         return [replacement for replacement in replacements if replacement[1] is not t.FALSE]
@@ -98,6 +108,7 @@ class Place:
         return self.draft is other.draft and self.path == other.path and not self._list_replacements()
 
     def read(self) -> Term:
+        """Return the value. After `old = state.log; state.log = other`, reading `old` must give the earlier log."""
         draft = self.draft
         draft.has_seen_numbers |= isinstance(self.domain, Record | Map)  # in a copy, parts are not seen one by one
         value = draft.read_path(draft.state, self.path)
@@ -112,6 +123,7 @@ class Place:
         return value
 
     def write(self, value: Term, replaces: bool = False) -> None:
+        """Assign through this reference. Refuse if its container may no longer be the one in the state."""
         if self._list_replacements():
             self._refuse()
         self.draft.check(self.has_keys, "assigns to a key that the map does not have")
@@ -136,6 +148,7 @@ def _is_replica_count(number: Term) -> bool:
     """Return whether a term is the unknown number of replicas, min ISR, or the size of a set of such replicas."""
     if number.op is Op.BOUND:
         return number.value.name in (t.REPLICAS_BOUND, t.MIN_ISR_BOUND)
+    # `_is_crowd` marks the type of replicas whose number is unknown.
     return number.op is Op.SIZE and number.args[0].domain.element._is_crowd
 
 
@@ -176,7 +189,9 @@ class Draft:
         self.magnitudes: dict[Term, int] = {}
         self._is_fixed = cache(self._has_fixed_range)
         self._grows_with_cluster = cache(self._mentions_replica_count)
+        # The first refusal, which counts even if the model's code catches the exception.
         self.refusal: Refused | None = None
+        # The first flag is set within `unguarded`, and the second once a `require` can never hold.
         self.ignores_guards = self.is_ruled_out = False
         # The condition of the enclosing `if` and `when` blocks.
         self._scope = t.TRUE
@@ -216,6 +231,7 @@ class Draft:
             self.most_members = total
 
     def _mentions_replica_count(self, number: Term) -> bool:
+        """Return whether a number is computed from a count of replicas, or is declared to range up to such a count."""
         if number.domain is t.INTEGER and (domain := self.declared(number)):
             return not isinstance(domain.high, int) and any(map(_is_replica_count, t.walk([domain.high._term])))
         return _is_replica_count(number) or any(
@@ -272,6 +288,7 @@ class Draft:
         return t.both(*equalities)
 
     def write(self, path: Path, value: Term, replaces: bool = False, touched: tuple[Path, ...] = ()) -> None:
+        """Assign at a path and log the assignment. Where the enclosing conditions are false, the old value stays."""
         self._require_no_quantifier("the state changes", "Assign outside it")
         value = t.choose(self._scope, value, self.read_path(self.state, path))
         self.writes.append(
@@ -296,6 +313,7 @@ class Draft:
             self.checks.append(Check(t.implies(t.both(*self.guard, self._scope), holds), what, here()))
 
     def require(self, condition: Any) -> None:
+        """Add a condition to the guard. If it is always false, abandon the block or step by raising `Impossible`."""
         term = term_of(condition, t.BOOLEAN)
         self._require_no_quantifier("a condition is required", "Write require(all_of(...))")  # its range may be empty
         if self.ignores_guards:
@@ -389,6 +407,7 @@ class Draft:
         accumulator in each of them, and so stands for any iteration.
         """
         span: Span = keys if isinstance(keys, Span) else keys.keys()
+        # In an unrolled loop or a conditional block, run the body for each key, which needs a known number of keys.
         if site in self.unrolled or self._scope is not t.TRUE:
             yield from list(span)
             return
@@ -398,10 +417,12 @@ class Draft:
         write_count = len(self.writes)
         guard_count = len(self.guard)
         check_count = len(self.checks)
+        # The first run only finds the assigned state variables, and is then undone.
         yield wrap(loop.variable)
         touched = tuple(path for write in self.writes[write_count:] for path in write.touched)
         names = list(dict.fromkeys(str(path[0]) for path in touched))
         restore()
+        # In the second run, each of them holds `SO_FAR`, which stands for its value after the earlier iterations.
         accumulators = {
             name: t.node(Op.SO_FAR, state_before.domain.fields[name], loop.variable, value=name) for name in names
         }
@@ -418,6 +439,7 @@ class Draft:
             other_accumulators = {term for other, term in accumulators.items() if other != name}
             if other_accumulators.intersection(t.walk(terms)) or (new_guards and new_checks):
                 raise Refused("the turns of this loop depend on each other", "Use a quantifier", loop.variable)
+        # Replace that run by the whole loop: its conditions hold for all keys, and each variable gets its final value.
         restore()
         self.require(wrap(loops.quantify_loops(Op.ALL, [loop], t.both(*new_guards))))
         self.checks += [check._replace(holds=loops.quantify_loops(Op.ALL, [loop], check.holds)) for check in new_checks]

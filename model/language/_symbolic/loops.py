@@ -1,13 +1,19 @@
-"""Turns Python's iteration into quantified terms, when a model runs with unknown bounds.
+"""Turns a model's loops into "for all" and "exists" formulas, when the number of iterations is unknown.
 
-In `all_of(log[i] > 0 for i in log.offsets)`, the offsets are a `Span` of unknown size. The span yields a single fresh
-variable, so the body runs once. `all_of` then binds that variable, which gives "for all i in offsets: log[i] > 0". The
-draft (the record of the function being run) routes the language's `all_of`, `count` and so on to the versions here.
+A proof for all sizes runs the model without knowing how long a log is. In `all_of(log[i] > 0 for i in log.offsets)`,
+the offsets are then a `Span`, which yields a single variable in place of numbers. The body runs once, and `all_of`
+turns its result into "for all i in offsets: log[i] > 0". `any_of`, `count`, `first`, `minimum` and `maximum` work
+alike, and all are called quantifiers here.
 
-Python must never see the number of iterations, since it would be one. So a range of unknown size can be iterated only
-by a `for` clause of a generator expression that a quantifier itself is running. `list`, `enumerate`, `zip`, `*` and
-`for` statements get the members of a range of known size, and are refused otherwise. A site identifies one loop in the
-model's code. If the body needs a concrete value, the function is run again with that site in `draft.unrolled`.
+The trick would give wrong answers if Python could count the iterations, as in `len(list(log.offsets))`. So a span
+inspects its caller, and yields a variable only to a generator expression that a quantifier is running. Other callers
+get the real members, or the error `Refused` if their number is unknown.
+
+Spans and quantifiers communicate through the draft, which is the record of the function being run. Its stack
+`quantifying` has the running quantifiers, and `ranges` has the set that each variable ranges over. `unrolled` has the
+loops, by position in the code (site), that must yield real members because an earlier attempt needed a concrete value.
+
+Formulas are trees of `Term`. `wrap` gives a term Python's operators for the model's code, and `term_of` unwraps it.
 """
 
 from __future__ import annotations
@@ -92,6 +98,7 @@ class Span:
     def __init__(self, over: Term, item: Callable[..., Any] = lambda member: member, table: Any = None) -> None:
         self.over = over
         self.item = item
+        # If the items come from a map, remember its present value, so that a later change can be noticed.
         self._table = table
         self._before = None if table is None else _peek_term(table)
 
@@ -136,6 +143,7 @@ class Span:
         # `_run_generator` has put the frame of the quantifier's generator here.
         frame, open_loops = draft.quantifying[-1] if draft.quantifying else (None, [])
         caller = sys._getframe(1)
+        # The item must go straight to a `for` clause of that generator, and not to a helper such as `enumerate`.
         is_quantified = frame is caller and (is_clause or bytecode.runs_clause(caller.f_code, caller.f_lasti))
         if not is_quantified or site in draft.unrolled:
             yield from self._unroll()
@@ -157,6 +165,7 @@ class Span:
     def __getitem__(self, index: Any) -> Any:
         if enumerate_range(self.over) is not None:
             return list(Span(self.over, self._get_original_item)._unroll())[index]
+        # The size is unknown. An index is then its own member, provided that the range starts at 0.
         low, high = self.over.args
         if low is not t.ZERO or (isinstance(index, slice) and index.step is not None):
             # This raises `Refused`, since the size is unknown.
@@ -175,6 +184,7 @@ class Span:
 
     def _check_position(self, index: object) -> Term:
         """Return an index as a term. Refuse one that may be negative, which Python would count from the unknown end."""
+        # Split `i + 1` into `i` and 1. Accept a constant from 0 up, plus at most a variable whose range starts at 0.
         base, offset = t.split_offset(term_of(index))
         over = symbolic_draft().ranges.get(base)
         if offset < 0 or not (base is t.ZERO or (over and over.op is Op.RANGE and over.args[0] is t.ZERO)):
@@ -213,6 +223,7 @@ class Members(Span):
 def apply_over_range(over: Term, function: Callable[[Any], Any], site: Any) -> Iterator[tuple[Loop | None, Term, Any]]:
     """Yield (loop, argument, result) once for a fresh variable or, if the site is unrolled, for each member."""
     draft = symbolic_draft()
+    # If the site is a function, its code identifies the loop, since a lambda is a new object in each run.
     code: Any = site if isinstance(site, tuple) else getattr(site, "__code__", type(site))
     if code in draft.unrolled:
         yield from ((None, member, function(wrap(member))) for member in Span(over)._members())
@@ -294,8 +305,12 @@ def where(condition: Any, then: Any, otherwise: Any) -> Any:
 
 
 def _choose_value(choose: Callable[[Term, Term], Term], *values: Any) -> Any:
-    """Choose between two values. If the code for none may not be -1, return a `Choice`, which can only be assigned."""
-    # Here none is always -1. With known bounds, it lies just below the range of the other value.
+    """Choose between two values, either of which may be `none`.
+
+    `none` is stored as a number. Here that is always -1, but with known bounds it is one below the other value's range.
+    Where the two could disagree, as in `where(found, offset + 1, none)`, return a `Choice`, which refuses every use
+    except assignment.
+    """
     term = choose(*to_common_terms(*(wrap(value.assigned) if isinstance(value, Choice) else value for value in values)))
     has_none = term.domain is t.INTEGER and any(value is none for value in values)
     is_choice = any(isinstance(value, Choice) or (has_none and not _begins_at_0(value)) for value in values)
@@ -336,6 +351,7 @@ def count(*conditions: Any) -> Any:
 
 
 def first(cases: Iterable[tuple[Any, Any]], *, otherwise: Any) -> Any:
+    """Return the value of the first case whose condition holds, as an if-then-else chain built from its end."""
     used_variables: list[Term] = []
     for loops, (condition, value) in reversed(list(_collect_arguments((cases,)))):
         if not loops:
@@ -351,10 +367,12 @@ def first(cases: Iterable[tuple[Any, Any]], *, otherwise: Any) -> Any:
 
 
 def _min_or_max(binary_op: Op, binder_op: Op, values: tuple[Any, ...]) -> Any:
+    """Return a minimum or maximum. `binder_op` takes it over a loop, and `binary_op` between two arguments."""
     terms = []
     for loops, number in _collect_arguments(values):
         term = term_of(number, t.INTEGER)
         for loop in reversed(loops):
+            # An empty range has no extreme value, so its start must be known to lie below its end.
             if loop.over.op is Op.RANGE and t.compare(Op.LESS, *loop.over.args) is not t.TRUE:
                 raise Refused("this range may be empty", "Use the whole range, with where(...)", loop.variable)
             term = loop.closed(binder_op, t.INTEGER, term)

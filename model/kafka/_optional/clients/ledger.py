@@ -1,10 +1,14 @@
-"""Producers' acknowledgements, and the history variables that the invariants are judged by.
+"""Records what clients were promised, so that invariants can tell whether a record was lost.
 
-A variable `own` is the state of one replica. `state.visible[offset]` is the record first committed at an offset.
-`features` has the spec's choice of Kafka's behaviours.
+With acks=all, when the high watermark passes record 0 at offset 2, `state.visible[2]` becomes 0: consumers may have
+read it. If enough replicas are in sync, `state.acknowledged[0]` also becomes 2. No real broker has these two maps,
+which are called the ledger.
 
-The history variables are called the ledger. A `Producer` has three functions that the leader calls: `admits` before a
-write, `appended` after it, and `committed` when the high watermark passes the record.
+Each acks setting is a `Producer`, with three functions that the leader calls: `admits` before a write, `appended` after
+it, and `committed` when the high watermark passes the record. By default, commit and response are one step. If the spec
+sets `acknowledges`, the request waits in the leader's map `waiting` until `acknowledge_by_offset` answers it.
+
+The code builds formulas, so it writes `where(condition, a, b)` for if-then-else. `own` is one replica's state.
 
 Source: KIP-679 (acks), min.insync.replicas; KAFKA-15583 (the high watermark frozen below it). For delayed responses:
 DelayedProduce, Partition.checkEnoughReplicasReachOffset, ReplicaManager.applyLocalFollowersDelta (4.3.1, read).
@@ -76,6 +80,7 @@ def acknowledge_by_offset(state: State, leader: Replica, *, commitment: Commitme
 
     require(presumes_leadership(state, leader))
     require(any_of(is_passed(own.waiting[written]) for written in own.waiting))
+    # Answer every request below the high watermark. `in_turn` lets the loop work for an unknown number of records.
     for written in in_turn(own.waiting):
         acknowledge(state, written, own.waiting[written], when=is_passed(own.waiting[written]) & enough)
     own.waiting = own.waiting.mapped(lambda _, offset: where(is_passed(offset), none, offset))
@@ -116,6 +121,8 @@ _ACKS: Final = Feature(
     "the producers' acks setting; with `unobserved`, acknowledgements are not tracked",
     custom=RuleKind(PRODUCERS, "all", ("admits", "appended", "committed"), bundle=Producer),
 )
+# These are the spec's switches, each with its default first. Delayed responses need acks=all, and a kind of truncation
+# that uses leader epoch caches (`CACHES`).
 FEATURES: Final = (
     _ACKS,
     Feature(
@@ -140,6 +147,7 @@ def producers_wait_for_their_record(state: State, *, rules: Rules) -> Truth:
 
 
 def install(model: Model) -> None:
+    """Add the variables, actions and handlers that the spec's two switches call for to the model being assembled."""
     features, slot = model.features, Range(0, model.bounds.log_size - 1)
     # `deposed` runs when a broker becomes a follower. With `whoever-led`, its waiting requests survive that.
     model.provide(

@@ -1,8 +1,15 @@
 """Lemmas which say that whatever a broker has learned to be committed, its possible leaders have.
 
-Proofs need this with retention, with high watermark checkpoints, and with a user's truncation policy that keeps what is
-below the high watermark. `state.visible[offset]` is the record first committed at an offset, and a broker's `floor` is
-the oldest epoch in which it may still act.
+If B is in epoch 2 with a high watermark of 1, then everyone who may lead epoch 2 or a later one has the record that was
+committed at offset 0. A proof by induction needs this fact where brokers rely on the high watermark: with retention,
+with checkpoints, or with a user's truncation algorithm that keeps all records below it.
+
+`_leaders_have` builds the formula. `add_for_policy` adds the lemma to the model if the user's algorithm seems to need
+it, and `spare` offers it as a guess to the automatic search for lemmas (the learner).
+
+`state.visible[offset]` is the record first committed at an offset, and the keys of `state.requests` are the epochs. A
+`Broker` wraps one replica's variables (`own`) and messages in flight. Its `floor` is the oldest epoch in which it may
+still act.
 """
 
 from __future__ import annotations
@@ -44,6 +51,7 @@ def _committed_ends(broker: Broker) -> list[tuple[Number, Epoch]]:
         (where(fetch.epoch.is_some & fetch.last_epoch.is_none, fetch.offset, 0), fetch.epoch)
         for fetch in broker.late_fetches
     ]
+    # Besides its current high watermark, count those in its checkpoint and in responses on their way to it.
     return [*((mark, broker.floor) for mark in broker.high_watermarks), *late]
 
 
@@ -54,6 +62,9 @@ def leaders_have_known_commits(state: State, *, rules: Rules) -> Truth:
 
 
 def _leaders_have(state: State, rules: Rules, ends: Callable[[Broker], Iterable[tuple[Number, Epoch]]]) -> Truth:
+    """State for each pair (end, epoch) in `ends(broker)` that all offsets below the end are committed, and that all
+    possible leaders from that epoch on have those records.
+    """
     everyone = each_broker(state, rules)
 
     def is_known(offset: Number) -> Truth:
@@ -71,7 +82,9 @@ def _leaders_have(state: State, rules: Rules, ends: Callable[[Broker], Iterable[
 
 
 def spare(model: Model) -> list[PredicateFunction]:
-    """Guesses for the learner: the lemma, and the same of each custom offset with each epoch that is kept beside it."""
+    """Return lemmas for the learner to try: the lemma above, and the same claim about each offset variable that the
+    user has added, in case that variable also marks committed records.
+    """
 
     # The learner tests guessed lemmas on a user's design, and keeps those that it can prove. This function returns the
     # user's variables in `holder` that have the domain, with or without none.
@@ -84,6 +97,8 @@ def spare(model: Model) -> list[PredicateFunction]:
     def leaders_have_custom_offsets(state: State, *, rules: Rules) -> Truth:
         def ends(broker: Broker) -> Iterable[tuple[Number, Epoch]]:
             current_epoch = state.quorum.leader_epoch
+            # The user's variable may be global, the controller's or a broker's. Its epoch is not known, so pair it with
+            # its owner's epoch, and with each epoch variable that the user has added there.
             for holder, prefix, epoch in (
                 (state, "", current_epoch),
                 (state.quorum, "quorum.", current_epoch),
@@ -93,9 +108,11 @@ def spare(model: Model) -> list[PredicateFunction]:
 
         return _leaders_have(state, rules, ends)
 
+    # With `acks=unobserved`, the model has no `state.visible`.
     if not model.features.uses_epoch_caches or model.features.acks == "unobserved":
         return []
     guesses = leaders_have_known_commits, leaders_have_custom_offsets
+    # Leave out a lemma that the model already has.
     return [guess for guess in guesses if guess.name not in map(name_of, model.parts)]
 
 
@@ -105,6 +122,7 @@ def add_for_policy(model: Model) -> None:
     policy, reads = model._rule("truncation_policy"), []
 
     def probe(state: Any) -> bool:
+        # This is the leader's answer to where an epoch ends. From it, `cut` computes the offset to truncate to.
         answer = EpochEnd(state.epoch, state.offset)
         # Pass two different values as the high watermark, and see whether the resulting expressions differ.
         cuts = (policy.cut(state.cache, state.end, watermark, answer).offset for watermark in (state.mark, state.end))
