@@ -1,10 +1,13 @@
-"""Chooses the bounds at which a spec is checked, and the method. The spec, the options and the command all affect both.
+"""Chooses the bounds (log size, epochs, crashes and so on) at which a spec is checked, and the method.
 
-`driver.py` calls `choose_sizes`, whose answer selects the plan: the list of searches and proofs to run. A machine (a
-user's edited copy of a shipped state machine) begins at its base bounds, which are the bounds in its spec.
+Suppose that a spec says `method = "all-sizes"`. For a plain check of its invariants, `choose_sizes` returns `ALL`, and
+`driver.py` runs the list of searches and proofs (the plan) for that answer. With a query such as `--never EXPR`, it
+returns `GIVEN`, which means fixed bounds. A machine, which is a user's edited copy of a shipped model, has plans of its
+own that begin at the bounds in its spec.
 
-A check at fixed bounds then has one of three methods. `search` explores every state. `auto` may replace that search
-with a proof. `quick` may too, and it also stops at the first counterexample, which need not be a shortest one.
+At fixed bounds there are three methods. `search` explores every state. `auto` may replace that search with a proof.
+`quick` may too, and it also stops at the first counterexample, which need not be a shortest one. `resolve_method` picks
+one from the flags and the spec, and `choose_bounded_method` overrides it where it cannot answer the question.
 """
 
 from __future__ import annotations
@@ -52,6 +55,7 @@ def choose_sizes(spec: Spec, options: Options, command: Command) -> Sizes:
         return Sizes.STATED
     # `progress` has the temporal properties.
     has_invariants = any(name not in spec.vocabulary().progress for name in spec.invariants)
+    # The user has given no query, no --method, and no flag that needs every state.
     is_default_question = not (spec.queries or options.method or needing_search(options))
     wants_all_sizes = is_default_question and spec.method == SIZELESS  # given bounds change `spec.method`
     if spec._edits:  # a machine
@@ -62,6 +66,7 @@ def choose_sizes(spec: Spec, options: Options, command: Command) -> Sizes:
         return Sizes.LIVENESS if spec.method == SIZELESS or spec._is_unsized else Sizes.STATED
     if wants_all_sizes:
         return Sizes.ALL
+    # The user has given bounds, but has left the length of logs to the checker.
     if is_default_question and spec._is_unsized:
         return Sizes.LONGER_LOGS
     # A cheap search with fewer replicas saves time only if its counterexample may end the check.
@@ -91,7 +96,7 @@ def choose_bounded_method(check: BoundedCheck) -> str:
     method = check.options.method or SEARCH
     if method != SEARCH:
         require_compatible(check.options)
-    # An unbounded search keeps its states within a finite range. A proof would cover only that range.
+    # A search for any number of epochs renumbers them to stay in a finite range. A proof would cover only that range.
     if check.spec and check.spec.unbounded:
         return SEARCH
     wants_shortest = check.queried_witnesses or not check.properties  # a query, or only reachability goals

@@ -1,6 +1,11 @@
 """The facts that `assess` collects from a cluster's configuration files and the output of Kafka's tools.
 
-The reader of each format adds to one `Inputs`. `groups.py` then resolves each topic's effective settings from it.
+One setting can be given in many places, so the readers only record what they see, all in one `Inputs`. A broker's file
+with `min.insync.replicas=2` adds a `Node` to `static`, with a `Setting` that has the name, the text and the line. A
+topic's override from kafka-topics goes to `topics`. `groups.py` then works out which value applies to each topic.
+
+Static settings come from files, and dynamic settings were made on the running cluster. A factor is a replication
+factor. Strimzi is a Kubernetes operator for Kafka.
 """
 
 from __future__ import annotations
@@ -120,7 +125,9 @@ class Inputs:
     static: list[Node] = field(default_factory=list)
     producers: list[Values] = field(default_factory=list)
     fragments: list[Values] = field(default_factory=list)
+    # the feature levels that kafka-features prints
     features: list[Values] = field(default_factory=list)
+    # the names of settings that were seen, but that the model leaves out
     not_modelled: set[str] = field(default_factory=set)
     #: Topics that a file asks for. The empty name stands for those that are created with the defaults.
     declared: list[tuple[str, Topic]] = field(default_factory=list)
@@ -129,10 +136,13 @@ class Inputs:
     metadata_versions: list[Setting] = field(default_factory=list)
     #: Zero unless the files list the whole cluster.
     brokers: int = 0
+    # whether some storage is ephemeral, and whether the files leave some storage undescribed
     is_ephemeral: bool = False
     lacks_storage: bool = False
     # the places of each note
     remarks: dict[str, dict[SourceLocation, None]] = field(default_factory=dict)
+    # These three say where settings can be changed: nodes' files, producers' files, and single brokers' dynamic
+    # settings.
     _origins: list[Origin] = field(default_factory=list)
     _producer_files: list[str] = field(default_factory=list)
     _per_broker: dict[str, set[str]] = field(default_factory=dict)
@@ -161,6 +171,7 @@ class Inputs:
             return ""
 
     def notes(self, *, only_unclear: bool = False) -> Iterator[str]:
+        """Yield each note once for the report, after the first few places to which it applies."""
         for text, places in self.remarks.items():
             if only_unclear and text not in self._unclear:
                 continue

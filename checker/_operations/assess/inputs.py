@@ -119,6 +119,7 @@ def _read_yaml(inputs: Inputs, project: compose.Project, text: str, file_format:
     except UsageError as error:
         raise add_example_commands(error if is_generic else file_format.refusal("assess", ASK_CLUSTER)) from None
     if any(map(strimzi.is_kubernetes, documents)):
+        # `<<` is YAML's merge key. If it occurs, parse again to resolve it as kubectl does.
         merged_documents = (
             yaml_tree.parse_documents(text, file_format.where.file, as_kubectl=True) if "<<" in text else documents
         )
@@ -136,10 +137,12 @@ def _read_yaml(inputs: Inputs, project: compose.Project, text: str, file_format:
 
 
 def _read_properties(inputs: Inputs, content: bytes, file: str) -> None:
+    """Record a properties file as a node's, a producer's, or a fragment of unknown owner, judging by its keys."""
     if len(content) > SIZE_LIMIT:
         raise UsageError("a properties file may have at most 1 MiB", where=SourceLocation(file, 1))
     relevant_keys = (*NODE_SETTINGS, ACKS, _ROLES, _ZOOKEEPER)
     text = decode_like_kafka(content, file, relevant_keys)
+    # Tell the user of lines that seem to set a relevant key, but that Kafka would ignore.
     ineffective_lines = list(ignored_lines(text, file, relevant_keys))
     for where, cause in ineffective_lines:
         inputs.note(where, cause)
@@ -161,6 +164,7 @@ def _read_properties(inputs: Inputs, content: bytes, file: str) -> None:
     _require_kraft(settings)
     is_node = any(name in settings for name in _NODE_KEYS)
     has_defaults = is_node or any(name in settings for name in NODE_SETTINGS)
+    # Screen all entries, also those that are not kept, for anything that could make the assessment wrong.
     for entry in parse_entries(text, file):
         if entry.key == "export":  # a shell's line has no effect
             continue
@@ -175,12 +179,14 @@ def _read_properties(inputs: Inputs, content: bytes, file: str) -> None:
         raise UsageError(f"assess reads {ACKS}, but not {acks_alias.name}", where=acks_alias.where, instead=instead)
     is_client = not is_node and any(name in settings for name in _CLIENT_KEYS)
     _reject_misplaced_keys(settings, is_node, is_client)
+    # This matches `ALL` or `All`, but not `all`.
     if re.fullmatch(r"\W*(?!all)(?i:all)\W*", _get_text(settings, ACKS)):
         raise UsageError(
             "Kafka's producer rejects this acks", where=settings[ACKS].where, instead="Write all in lower case"
         )
     inputs.not_modelled.update(name for name in settings if name in NOT_MODELLED)
     values = {name: setting for name, setting in settings.items() if name in (*NODE_SETTINGS, ACKS)}
+    # Remember the file, so that the report can say where to change a setting.
     if is_node or values.keys() - {ACKS}:
         inputs._origins.append(Origin(Syntax.PROPERTIES, SourceLocation(file, 0)))
     if is_client or ACKS in values:
@@ -247,6 +253,7 @@ def _read_tool_output(inputs: Inputs, text: str, file: str) -> None:
             if topic or broker or section is next(reversed(inputs.cluster), None):  # not a group's or a logger's
                 is_default = not is_dynamic and not re.search("(?:DYNAMIC|STATIC)_", match[3])
                 _record_setting(inputs, section, Setting(match[1], match[2], where), is_default)
+            # Note whether the topic or broker sets the value itself, or merely inherits it.
             if topic and match[1] in section:
                 topic.is_own[match[1]] = is_dynamic or "DYNAMIC_TOPIC_CONFIG:" in match[3]
             if broker and match[1] in section and (is_dynamic or f"DYNAMIC_BROKER_CONFIG:{match[1]}=" in match[3]):
@@ -303,6 +310,9 @@ def _read_partition_line(inputs: Inputs, match: re.Match[str], where: SourceLoca
 
 
 def _open_section(inputs: Inputs, kind: str, name: str, where: SourceLocation) -> Values:
+    """Return the dictionary for the entries below a heading of kafka-configs, filed under its topic, broker or
+    cluster.
+    """
     values: Values = {}
     if kind == "topic":
         if not re.fullmatch(TOPIC_NAME, name or ""):
@@ -316,6 +326,7 @@ def _open_section(inputs: Inputs, kind: str, name: str, where: SourceLocation) -
 
 
 def _record_setting(inputs: Inputs, values: Values, setting: Setting, is_default: bool = False) -> None:
+    """Keep a setting from a tool's output if the assessment needs it, and screen those that could make it wrong."""
     if setting.text == "null":
         return
     # With --all, Confluent Server lists hundreds of its own defaults.

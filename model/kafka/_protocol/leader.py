@@ -1,15 +1,15 @@
 """A replica that considers itself leader: it starts its epoch, appends records, and advances the high watermark.
 
-It learns how far a follower has come from the offset of its fetch, and so one fetch late. The published models look
-into the followers' logs instead.
+For example, A takes `become_leader` with the ISR {A, B}, and `write` appends a record at offset 0. B fetches it, but A
+learns that only from B's next fetch, which sets A's `positions[B]` to 1. Now `advance_high_watermark` can commit it.
 
-`state.quorum` is the controller's view of the partition. A variable `own` is the state of one replica. `features` has
-the spec's choice of Kafka's behaviours. Users can replace a function marked `@rule`. `hook` runs the handlers that
-extensions have attached to an event.
+The file covers many versions of Kafka. `features` has the spec's switches, and a variable exists only if a switch needs
+it. Similar functions, such as the four `by_…`, are alternatives, and `rules` and `chosen` hold those that the spec
+selects. Users can replace a function marked `@rule`, and `hook` runs their handlers for an event.
 
-A leader's `positions` are those fetch offsets, and its `proposal` is its pending AlterPartition request. `rules` has
-the functions that the spec has selected. For example, `rules.producer` admits and acknowledges writes as `acks`
-demands.
+`state.quorum` is the controller's view, and `state.requests[epoch]` has the leader and ISR that it announced for an
+epoch. `own` is one replica's state, whose `proposal` is its pending AlterPartition request. A step is possible only if
+each `require` holds. `where` is an if-then-else, and `reset` clears a field.
 
 Source: Partition.makeLeader, makeFollower, Replica.resetReplicaState (4.3.1, read and run);
 Partition.maybeIncrementLeaderHW (4.3.1, read).
@@ -119,6 +119,7 @@ def accepts_epoch(state: State, replica: Replica, epoch: Epoch) -> Truth | bool:
 def leave_epoch(own: ReplicaState) -> None:
     if features.has_registrations and features.has_broker_epochs:
         own.registration = none  # its new epoch now rules out older ones
+    # Fetch responses that are still on their way belong to the old epoch, and would be rejected.
     if features.fetch_answers == "may-be-late" and features.answer_fencing == "leader-epoch":
         forget_answers(own)  # KAFKA-18991
 
@@ -141,6 +142,7 @@ def start_leading(state: State, leader: Replica) -> None:
         value = state.first_min_insync[own.leader_epoch]
         # In Kafka, a batch of metadata updates the log's configuration after the partition.
         own.min_insync = minimum(own.min_insync, value) if features.min_insync_fencing == "none" else value
+    # Drop the copy of its former leader's log, which stood for a fetch response with several records.
     if features.response_records == "several":
         reset(own, "fetched_log")
     if features.outsider_offsets == "kept":
@@ -155,6 +157,7 @@ def forget_leadership(own: ReplicaState) -> None:
         forget_followers(own)
     if features.isr_messages == "separate":
         _forget_response(own)
+    # Drop the fetch offsets that it has validated but not yet recorded.
     if features.fetch_recording == "after-check":
         reset(own, "stalled_fetches")
     if features.outsider_offsets == "kept":
@@ -176,6 +179,7 @@ def forget_request(own: ReplicaState) -> None:
 
 def _forget_response(own: ReplicaState) -> None:
     reset(own, "isr_response")
+    # This flag says that it knows an ISR change from the response, and has yet to read it in the metadata.
     if features.known_metadata == "drops-request":
         own.known_record = False
 
@@ -258,7 +262,8 @@ def advance_high_watermark(state: State, leader: Replica) -> None:
 
 def may_acknowledge(state: State, leader: Replica, waited_for: SetValue, min_insync: int) -> Truth:
     """A producer gets a success response if the maximal ISR is large enough, even if custom code waits for fewer."""
-    # `is_as_in_0_4` asks for the model of tidegauge 0.4, which lacked this case.
+    # If the user's code chooses whom to wait for, either set may be large enough. `is_as_in_0_4` asks for the model of
+    # tidegauge 0.4, which lacked this case.
     if rules.commitment.waits_for not in COMMITMENT_WAITS_FOR.values() and not features.is_as_in_0_4:
         kafka_isr = maximal_isr(state, leader) if features.has_proposals else the_isr(state, leader)
         return any_of(is_enough_for(state, leader, isr, min_insync) for isr in (waited_for, kafka_isr))
