@@ -97,9 +97,8 @@ def user_cache() -> Cache:
     is absolute, because Maven, the JVMs and Ray run in other directories."""
     configured_folder = os.environ.get(DIRECTORY_VARIABLE)
     xdg_folder = os.environ.get("XDG_CACHE_HOME", "")
-    if (
-        not configured_folder and Path(xdg_folder).is_absolute()
-    ):  # the XDG specification asks for relative paths to be ignored
+    # The XDG specification asks for relative paths to be ignored.
+    if not configured_folder and Path(xdg_folder).is_absolute():
         return Cache(Path(xdg_folder) / "tidegauge")
     try:
         # CI systems pass ~ on unexpanded.

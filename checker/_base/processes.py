@@ -231,11 +231,12 @@ def _serve(connection: Connection, stop: Any, parent: int, work: Callable[..., A
     warned_lines.update(warned)
     while (piece := _receive_piece(connection)) is not None:
         value = None
+        # It heeds `Stopping`.
         with (
             snapshot(piece[0]),
             files_read() as read_paths,
             contextlib.suppress(KeyboardInterrupt),
-        ):  # it heeds `Stopping`
+        ):
             value = work(*piece[1:])
         with contextlib.suppress(OSError):  # the parent no longer waits
             connection.send((value, read_paths))

@@ -42,9 +42,8 @@ def run_all_phases(conclusion: Conclusion) -> None:
     # Test whether the CI command `tidegauge gate` (which sets `judges_idle`) is checking a machine (which has
     # `_edits`).
     if conclusion.command.judges_idle and expects_pass and spec._edits:
-        conclusion.command = replace(
-            conclusion.command, may_stop_early=True
-        )  # one counterexample fails a machine's gate
+        # One counterexample fails a machine's gate.
+        conclusion.command = replace(conclusion.command, may_stop_early=True)
     # The type tells the built-in property from a user's invariant of the same name.
     if RECOVERABILITY in spec.invariants and isinstance(spec.vocabulary().predicates[RECOVERABILITY], Recovery):
         _decide_with_recovery(conclusion)

@@ -233,9 +233,8 @@ class Stager:
             [*added, *(reduction for reduction in marked if reduction.function.__name__ in kept_names)], lemmas
         )
         older_lemmas = [stage for stage in lemmas if stage().name not in revision.lemmas]
-        reusable_marks = tuple(
-            reduction for reduction in marked if isinstance(reduction, Late)
-        )  # only these can be pasted elsewhere
+        # Only these can be pasted elsewhere.
+        reusable_marks = tuple(reduction for reduction in marked if isinstance(reduction, Late))
         return replace(revised, _late_marks=reusable_marks, _unrevised=partial(self.staged, marked, older_lemmas))
 
     def _stage_rewrite(self, function: Body, late_steps: LateSteps | None = None) -> Rewrite:

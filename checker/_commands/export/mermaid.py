@@ -23,9 +23,8 @@ EMPTY: Final = "#160;"
 NAMELESS: Final = "state"  # the participant for notes if the protocol names none
 
 _PLAIN_NAME: Final = re.compile(r"[A-Za-z][A-Za-z0-9]*")
-_UNSAFE_CHARACTER: Final = re.compile(
-    r"""[^\w .,:()\[\]{}=+*/!?|'→-]|:(?! )|(?<=wrap):"""
-)  # `wrap:` is a command to Mermaid
+# `wrap:` is a command to Mermaid.
+_UNSAFE_CHARACTER: Final = re.compile(r"""[^\w .,:()\[\]{}=+*/!?|'→-]|:(?! )|(?<=wrap):""")
 _RESERVED: Final = re.compile(
     "activate|actor|and|alt|as|autonumber|box|break|create|critical|deactivate|destroy|details|else|end|link|links|loop"
     "|note|off|opt|option|over|par|participant|properties|rect|title|acctitle|accdescr|sequencediagram",

@@ -37,9 +37,8 @@ def meaning_notes(results: Iterable[Row | SpecResult]) -> list[str]:
             else:
                 # `MERGES` says which steps of Kafka the model takes as one, and `FIXES` which unreleased fixes it has.
                 # A caveat with a `notice` is left out, since the gate lists it among its findings.
-                merges = (
-                    "" if findings.text(CaveatKind.WEAKENED) else findings.text(CaveatKind.MERGES)
-                )  # or a remark has it
+                # Or a remark has it.
+                merges = "" if findings.text(CaveatKind.WEAKENED) else findings.text(CaveatKind.MERGES)
                 rules: tuple[str, ...] = (
                     findings.text(CaveatKind.FIXES),
                     merges and f"The model merges {merges}",

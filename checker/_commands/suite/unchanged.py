@@ -107,9 +107,8 @@ def _build_cache_key(spec: Spec, options: Options, is_general: bool) -> str | No
         key: (value, document._is_shipped(key)) for key, value in document.data.items() if key not in ignored
     }
     spec_entries.pop(TESTGEN, None)  # no check reads it
-    base_spec_texts = [
-        *map(source_text, document.files[1:])
-    ]  # custom code is compared with the rules that it overrides
+    # Custom code is compared with the rules that it overrides.
+    base_spec_texts = [*map(source_text, document.files[1:])]
     # `_is_unsized` says that the spec asked for all sizes, and that no bound given since then limits them.
     other_inputs = (
         spec_entries,

@@ -36,9 +36,8 @@ class Announcer:
                 self._already_reported.add((prop.name, description))
                 self._latest_verdicts[prop.name] = prop
                 names_by_result.setdefault(description, []).append(prop.name)
-                report_property_statuses(
-                    self._observer, {prop.name: description.partition(" (")[0]}
-                )  # without the details
+                # Without the details.
+                report_property_statuses(self._observer, {prop.name: description.partition(" (")[0]})
         for description, names in names_by_result.items():
             statement = f"{listed(names)} {agreeing(len(names), 'are')} {description}"
             report_interim_result(self._observer, f"So far: {statement}. {self._describe_remaining_work()}")

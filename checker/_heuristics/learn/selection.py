@@ -202,9 +202,8 @@ class _Selection:
         postconditions = [
             transition.preimage(conjunct) for conjunct in conjuncts if transition.preimage(conjunct) != conjunct
         ]
-        if postconditions and isinstance(
-            candidate, Guess
-        ):  # A declared lemma is harder, and gets a query for each conjunct.
+        # A declared lemma is harder, and gets a query for each conjunct.
+        if postconditions and isinstance(candidate, Guess):
             postconditions = [circuit.all_of(postconditions)]
         for goal in postconditions:
             # Ask whether the step can run and make this part false, with all selected guesses switched on.

@@ -162,9 +162,8 @@ class WidthSearch:
         tried_actions = set[str]()
         while remaining_budget > 0:
             action_counts = Counter(step.action for step in trace.steps)
-            untried = [
-                name for name in ("", *action_counts) if name not in tried_actions
-            ]  # The name "" omits no action.
+            # The name "" omits no action.
+            untried = [name for name in ("", *action_counts) if name not in tried_actions]
             if not untried:
                 return
             omitted_action = min(untried, key=action_counts.__getitem__)

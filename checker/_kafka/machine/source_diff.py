@@ -399,9 +399,8 @@ class SourceDiff:
             for statement in self._statements
             if any(file == statement.file and line in statement.lines for file, line in lines)
         }
-        callers = {
-            statement.owner for statement in relevant
-        }  # of these, only the lines that lead to the comparison count
+        # Of these, only the lines that lead to the comparison count.
+        callers = {statement.owner for statement in relevant}
         frontier = relevant
         while frontier:
             # Add the functions that the frontier mentions, and the assignments to the variables that it mentions.

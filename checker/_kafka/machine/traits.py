@@ -283,9 +283,8 @@ class MachineEdits:
         comparisons = (use for sites in self._pair.copy._margins.values() for uses in sites.values() for use in uses)
         for left_side, _, right_side, _ in comparisons:
             constants = (abs(operand.value) for operand in (left_side, right_side) if operand.is_constant)
-            numbers += (
-                constant for constant in constants if constant > max(size.values())
-            )  # smaller ones are mostly the bounds
+            # Smaller ones are mostly the bounds.
+            numbers += (constant for constant in constants if constant > max(size.values()))
         return max(numbers)
 
     def fault_model(self) -> FaultModel:

@@ -396,9 +396,8 @@ def _parse_rules(top: Table, name: str) -> tuple[Variant, UserMechanisms]:
     for feature, rule in rules.items():
         if not isinstance(rule, str):
             raise table.error(f"the feature {shown(feature)} is {shown(rule)}", feature, instead="Give a string")
-        if _is_user_code(rule) and table.folder(feature) != _find_user_folder(
-            top
-        ):  # from an extended spec in another folder
+        # From an extended spec in another folder.
+        if _is_user_code(rule) and table.folder(feature) != _find_user_folder(top):
             rules[feature] = os.path.relpath(table.folder(feature) / rule, _find_user_folder(top))
         elif feature in HIDEABLE and table.document._is_shipped(FEATURES, feature):
             # `HIDEABLE` has the features that are newer than release 0.2.0. An `Inherited` choice gives way to the

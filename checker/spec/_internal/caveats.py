@@ -46,11 +46,12 @@ class CaveatKind(enum.StrEnum):
     MERGED = "merged"  # one group of merged steps
     WEAKENED = "weakened"  # Steps are merged although the spec's name suggests otherwise.
     SKIPS = "skips"  # An invariant leaves out cases that a stronger invariant covers.
+    # Steps are merged although nobody asked for that.
     FALLBACK = (
         "merged steps",
         CaveatPlacement.WARNING,
         "merged steps",
-    )  # Steps are merged although nobody asked for that.
+    )
     MISNAMED = "wrong name", CaveatPlacement.WARNING, "wrong name"
     AMBIGUOUS = "ambiguous code", CaveatPlacement.ON_REQUEST, "ambiguous code"
     UNLIMITED = "bound ignored", CaveatPlacement.WARNING, "bound ignored"
@@ -67,11 +68,12 @@ class CaveatKind(enum.StrEnum):
     OTHER_CLUSTER = "other cluster", CaveatPlacement.ASIDE, "other cluster"
     LARGER_BOUNDS = "restricted at larger bounds", CaveatPlacement.ASIDE
     # The shipped model forgets a request where it cannot be in flight, and that is not proved for the user's edit.
+    # Named as `restricts` declares it.
     UNPROVED_SHORTCUT = (
         "unproved shortcut",
         CaveatPlacement.ASIDE,
         "unproved shortcut",
-    )  # named as `restricts` declares it
+    )
     LOSSES_OPEN = "open with lost messages", CaveatPlacement.ASIDE
     STALL = "stuck state", CaveatPlacement.ASIDE
     UNUSED_RUN = "unused run", CaveatPlacement.ASIDE, "code not used"  # about a counterexample that the spec lists

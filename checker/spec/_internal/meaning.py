@@ -109,9 +109,8 @@ def skipped(spec: Spec, holding: Iterable[str]) -> dict[str, str]:
             else set()
         )
         if protocol:
-            builtin_names.update(
-                protocol._unrequested
-            )  # These are built in too, but are added only when a spec selects them.
+            # These are built in too, but are added only when a spec selects them.
+            builtin_names.update(protocol._unrequested)
         names = [name for name in names if {name, traits.stronger_invariants[name][1]} <= builtin_names]
     return {name: "skips {}; {} does not".format(*traits.stronger_invariants[name]) for name in names}
 

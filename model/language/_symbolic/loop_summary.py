@@ -142,10 +142,11 @@ def _value_after_loop(draft: Draft, loop: Loop, after_turn: Term, unknown: Term,
         entry_key = entry_loop.variable
         # If every turn just does `map[i] = value`, entry k is the value from turn k, or the old entry if there is no
         # such turn.
+        # Simpler for the solver: one turn for each entry.
         if after_turn.op is Op.PUT and after_turn.args[:2] == (
             unknown,
             key,
-        ):  # simpler for the solver: one turn for each entry
+        ):
             final_entry = t.choose(
                 t.has(loop.over, entry_key),
                 t.substitute(after_turn.args[2], {key: entry_key}),

@@ -242,9 +242,8 @@ class ShardedStore:
         total_states = self._progress.states + new_states
         self._parents.make_room(total_states)
         self._steps.make_room(total_states)
-        return Rows(
-            self._frontiers.found(total_states), self._parents.address, self._steps.address, 2**32 - 1
-        )  # no limit on rows
+        # No limit on rows.
+        return Rows(self._frontiers.found(total_states), self._parents.address, self._steps.address, 2**32 - 1)
 
     def close(self) -> None:
         """From now on `advance` gives FULL as soon as it meets a new state."""
