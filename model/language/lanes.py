@@ -68,7 +68,7 @@ def _find_owner_domain(protocol: Protocol, domain: Domain) -> Scalar | None:
 
 
 def _draw_participant(protocol: Protocol, values: dict[str, Any], participants: Scalar, code: int) -> Lane:
-    """Draw one participant, with its entry of each map, and a badge for each variable that names or contains it."""
+    """Draw one participant, with its entry of each map, and a badge for each scalar or set that holds it."""
     member = participants.show(code)
     parts: list[_Part] = []
     badges: list[Badge] = []

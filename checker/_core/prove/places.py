@@ -1,8 +1,8 @@
 """Finds the line at which a user's code takes part in an action.
 
 A message about a failed proof points there, since the user cannot change a line of the shipped model. For example, if a
-shipped election calls the user's function in its guard, the message names a line of that function. Each part of a
-protocol has its source location in the attribute `place`.
+shipped election calls the user's function in its guard, the message names a line of that function. Actions, conditions,
+updates, choices and formulas have their source location, if known, in the attribute `place`.
 """
 
 from __future__ import annotations

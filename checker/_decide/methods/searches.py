@@ -135,7 +135,10 @@ def search_all_states(check: BoundedCheck) -> Iterator[Evidence]:
 
 
 def search_large_model(check: BoundedCheck, budget: int) -> Iterator[Evidence]:
-    """Search until every invariant has a counterexample, or the budget is spent. A search that finds none is cached."""
+    """Search until every invariant has a counterexample, or the budget is spent.
+
+    A search that reaches its limit on states with no invariant violated is cached, so that the next check skips it.
+    """
     state_limit = check.options.max_states or budget
     key = check.make_cache_key(__name__, state_limit, "in vain")
     if recall(check.cache, key, bool):

@@ -1,9 +1,10 @@
 """The order of the searches and proofs for a spec of the full Kafka model that leaves its bounds to the checker.
 
 Such a spec usually tests a user's policy: the rule by which a follower truncates its log. `chosen_bounds.py` runs
-`POLICY`, which is the place to start reading. It begins with a breadth-first search (BFS) at the bounds `FIRST_LOOK`,
-at which most wrong policies fail. Then it proves the invariants at small bounds, and then for all sizes. If that fails,
-`SAMPLE_GROWING_BOUNDS` searches a sample of the states at ever larger bounds. Any counterexample ends the plan.
+`POLICY`, which is the place to start reading. After replaying any trace from the previous check, it runs a
+breadth-first search (BFS) at the bounds `FIRST_LOOK`, at which most wrong policies fail. Then it proves the invariants
+at small bounds, and then for all sizes. If that fails, `SAMPLE_GROWING_BOUNDS` searches a sample of the states at ever
+larger bounds. Any counterexample ends the plan.
 
 A `Row` has a label for the log, and a function that it calls if all conditions under `when` hold. The function runs the
 nested `plan`, on each spec from `for_specs` if the row has that field. A `budget` limits its work. A `Block` shares

@@ -1,8 +1,9 @@
 """The layout of the memory that `search_pass.py` shares with the native loops in `kernels.py`.
 
 Together they run a width search, which keeps a successor (a candidate) only if it is novel. A state's partition is the
-set of lemmas that are false in it. An atom says that a cell, one scalar of the state, has a certain value. A row of
-bits for each partition and step records the atoms seen so far, and a candidate is novel if it adds an atom to its row.
+set of lemmas that are false in it, or only their number if there are too many sets. An atom says that a cell, one
+scalar of the state, has a certain value. A row of bits for each partition and step records the atoms seen so far, and a
+candidate is novel if it adds an atom to its row. States that differ in the bits of `split` have separate rows.
 """
 
 from __future__ import annotations

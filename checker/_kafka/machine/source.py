@@ -164,7 +164,7 @@ class MachineSource(UserSource):
         return self._validate_protocol(variant)
 
     def names(self) -> dict[str, Any]:
-        """Return what a condition on the command line may use: Kafka's helpers, the bounds and the file's functions."""
+        """Return what a query may use: Kafka's helpers, the bounds, and the file's functions and constants."""
         return {**HELPERS, **super().names()}
 
     def with_bounds(self, changes: Mapping[str, int], owner: str) -> UserSource:

@@ -1,9 +1,9 @@
 """Answers the generic checker's questions about a user's edited copy of a shipped, one-file model of Kafka (a machine).
 
-Say that a user copies the machine, and deletes a guard from `advance_high_watermark`. The checker knows nothing of
-Kafka, so it asks `MachineTraits` what to check by default and at which bounds. It asks `MachineEdits` about the edit:
-`actions` names the edited action, `assumption_changes` says whether the edit could make a pass misleading, and
-`find_deviations` points to the step of a counterexample that the original would have refused.
+Say that a user copies the machine, and deletes a guard from `advance_high_watermark`. The checker asks `MachineTraits`
+what to check by default and at which bounds. It asks `MachineEdits` about the edit: `actions` names the edited action,
+`assumption_changes` says whether the edit could make a pass misleading, and `find_deviations` points to the step of a
+counterexample that the original would have refused.
 
 Most methods only consult one of three objects:
 

@@ -8,8 +8,9 @@ depends on the state, both branches run, and their locals are then merged:
         x = 1       # afterwards, x is the expression "1 if up else 0"
 
 Running a block gives its `Exits`. For each way out ("Next" for falling through, "Return", "Break" or "Continue"), they
-hold the condition under which it is taken and the locals at that point. A loop is unrolled, unless the bounds are
-unknown, as in a proof for all sizes. Its body then runs with a variable that stands for every turn (iteration).
+hold the condition under which it is taken and the locals at that point. A loop is unrolled, unless its length depends
+on an unknown bound, as it may in a proof for all sizes. Its body then runs with a variable that stands for every turn
+(iteration).
 """
 
 from __future__ import annotations

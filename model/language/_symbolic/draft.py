@@ -313,7 +313,10 @@ class Draft:
             self.checks.append(Check(t.implies(t.both(*self.guard, self._scope), holds), what, here()))
 
     def require(self, condition: Any) -> None:
-        """Add a condition to the guard. If it is always false, abandon the block or step by raising `Impossible`."""
+        """Add a condition to the guard. If it is always false, abandon the block or step by raising `Impossible`.
+
+        While `ignores_guards` is set, the condition is only noted.
+        """
         term = term_of(condition, t.BOOLEAN)
         self._require_no_quantifier("a condition is required", "Write require(all_of(...))")  # its range may be empty
         if self.ignores_guards:

@@ -1,8 +1,8 @@
 """The list of bug fixes in tidegauge that changed a model, so that an older checkpoint of that model cannot resume.
 
-If a checkpoint's model has another hash than today's model, `origin.py` uses this list to tell the user which fix is
-the cause. Add an entry whenever a fix changes a `Protocol.content_hash`. Checkpoints store the names, so never change a
-name.
+If a checkpoint's model has another hash than today's model, `origin.py` uses this list to tell the user which fixes may
+be the cause, unless another difference explains it. Add an entry whenever a fix changes a `Protocol.content_hash`.
+Checkpoints store the names, so never change a name.
 
 Each entry tests the user's `ModelChoices` to see whether it affects a search. Quoted names are features of the Kafka
 model (`"retention"`) or its invariants (`"WeakIsr"`).

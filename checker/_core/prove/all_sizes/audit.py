@@ -74,7 +74,7 @@ class LargerBoundsAudit:
             self._encodings_at(size, actions).require_same_steps(without=sizes.keys() - actions)
 
     def compare_claim(self, symbolic_claim: Predicate) -> None:
-        """Compare an invariant or a lemma at the size that its largest constant calls for."""
+        """Compare an invariant or a lemma at a larger size, if its largest constant calls for one."""
         size = _required_size(symbolic_claim)
         if size > self._compared_size:
             self._compare_claim_in(self._encodings_at(size), symbolic_claim)
