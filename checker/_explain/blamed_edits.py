@@ -31,9 +31,10 @@ from tidegauge.model.language.protocol import Step
 
 
 class BlamedEdit(NamedTuple):
-    """A blamed step, by its number, with the places of the edits that it runs. `texts` are a sentence and a diff.
+    """A blamed step, by its number, with the places of the edits that it runs.
 
-    Both are empty if another step has quoted those edits. `effect` says what they do, as in `allows step 4`.
+    `texts` are a sentence and the diff, if any. Edits that another step has quoted are left out, so `places` and
+    `texts` may be empty. `effect` says what the edits do, as in `allows step 4`.
     """
 
     step: int

@@ -176,6 +176,7 @@ def _select_departures(rules: OtherRules, replay: CrossReplay) -> list[Departure
 def _replay_for_departures(rules: OtherRules, replay: CrossReplay) -> Iterator[Departure]:
     """Yield each step that the rules lack or refuse, or whose effect under them would alone prevent the violation.
 
+    A step that they lack counts only if it changes a shared variable, and an effect only if it changes no other.
     After a departure, the replay goes on with the trace's values of the shared variables.
     """
     state = replay.start

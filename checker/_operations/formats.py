@@ -69,7 +69,10 @@ _KAFKA_KEYS_WITHOUT_DOT: Final = ("acks", "retries", "listeners")
 
 @dataclass(frozen=True, slots=True)
 class Format:
-    """A file's format as a noun phrase, and the first line that shows it. `is_tree` is true for any YAML or JSON."""
+    """A file's format as a noun phrase, and the first line that shows it.
+
+    `is_tree` is true for YAML or JSON of any program, but not for a Helm template.
+    """
 
     name: str
     where: SourceLocation

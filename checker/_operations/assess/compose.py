@@ -204,7 +204,7 @@ class Project:
                 inputs.unclear(app.get("build").where, "this builds the image that a node runs")
 
     def _check_file(self, document: Tree, services: Tree) -> None:
-        """Note what lies outside the services, above all other files that Compose would find and merge by itself."""
+        """Note what concerns the whole file, above all other files that Compose would read too, or instead."""
         if services is not document:
             for where in document.unknown_keys(_TOP_KEYS):
                 self._inputs.unclear(where, "this key of a Compose file is not known")

@@ -1,4 +1,4 @@
-"""Defines `tidegauge conform` and its subcommands, which test Kafka's real classes in a JVM.
+"""Defines `tidegauge conform` and its subcommands (except `fixes`), which test Kafka's real classes in a JVM.
 
 The commands save what they find for `conform replay`, or print it. A gap is a run of Kafka that the model cannot
 follow. `ask` is the function that sends requests to the running Java program.

@@ -312,7 +312,10 @@ def _best_choice(
     order: tuple[int, ...],
     is_fully_known: bool,
 ) -> _Choice:
-    """Try no unclean election, and one after each start. At equal loss, prefer having a leader, then no election."""
+    """Try no unclean election, and one after each start.
+
+    At equal loss, prefer having a leader (only if `is_fully_known`), then no election.
+    """
     # An unclean election could discard the records of a replica that was not seen.
     is_complete = len(order) == len(stakes) and not stopped_state.offline
     choices = []

@@ -154,7 +154,7 @@ def _find_election_inputs(model: Model, *, without_isr: bool) -> set[str] | None
 
 
 def _are_standard_inputs(inputs: set[str] | None) -> bool:
-    """Whether the rule reads only the controller's ISR, eligible replicas and last known leader."""
+    """Whether, besides the candidate's status, the rule reads only the controller's ISR, ELR and last known leader."""
     variables = {path.partition("[")[0] for path in inputs or ()}
     return variables <= {"quorum.isr", "quorum.eligible", "quorum.last_leader"}
 

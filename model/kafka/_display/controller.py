@@ -1,4 +1,4 @@
-"""Describes the controller's steps in a printed trace.
+"""Describes the controller's steps in a printed trace, and the brokers' part in ISR changes and reassignments.
 
 Each function gets the states before and after a step, and the action's arguments. `describe_*` returns a sentence, and
 `draw_*` the arrows and notes of a sequence diagram. A state's `quorum` is the controller's view of the partition.

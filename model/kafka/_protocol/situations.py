@@ -4,7 +4,7 @@ They read only what reductions preserve: logs, high watermarks, the ledger and t
 
 With one record, for example, logs cannot disagree, so it means little that they never do. `bound` names the bound that
 the report suggests raising. An invariant names one of the tuples at the end as its `exercised_by`. Reductions let a
-search skip states, the ledger is the history of acknowledgements, and `brokers.works` says that a broker is up.
+search skip states, the ledger records commits and acknowledgements, and `brokers.works` says that a broker is up.
 """
 
 from __future__ import annotations

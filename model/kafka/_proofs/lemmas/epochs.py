@@ -1,4 +1,4 @@
-"""Step 1 of the safety proof: each leader epoch has one leader, which leads it at most once.
+"""Step 1 of the safety proof: each leader epoch has at most one leader, which leads it at most once.
 
 `state.quorum` is the controller's view. A broker's `floor` is the oldest epoch in which it may still act.
 
