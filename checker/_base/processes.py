@@ -231,7 +231,7 @@ def _serve(connection: Connection, stop: Any, parent: int, work: Callable[..., A
     warned_lines.update(warned)
     while (piece := _receive_piece(connection)) is not None:
         value = None
-        # It heeds `Stopping`.
+        # The work heeds `Stopping`.
         with (
             snapshot(piece[0]),
             files_read() as read_paths,

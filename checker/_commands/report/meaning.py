@@ -37,7 +37,7 @@ def meaning_notes(results: Iterable[Row | SpecResult]) -> list[str]:
             else:
                 # `MERGES` says which steps of Kafka the model takes as one, and `FIXES` which unreleased fixes it has.
                 # A caveat with a `notice` is left out, since the gate lists it among its findings.
-                # Or a remark has it.
+                # If the model is weakened, a remark already names the merged steps.
                 merges = "" if findings.text(CaveatKind.WEAKENED) else findings.text(CaveatKind.MERGES)
                 rules: tuple[str, ...] = (
                     findings.text(CaveatKind.FIXES),

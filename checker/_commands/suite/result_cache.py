@@ -59,7 +59,7 @@ def identity(spec: Spec) -> str:
     """Describe as text what the spec asks to check. The expected verdicts are left out, since they change no result."""
     parts = [spec.name, spec.model_document(), spec.all_bounds(), spec.unbounded]
     # An expectation may list the steps of a run to replay. That does affect the result, so it joins the key.
-    # Which take the place of the search.
+    # Such runs take the place of the search.
     if runs := [expectation._run for expectation in spec.expect.values() if expectation._run]:
         parts += [*runs, spec.never_enabled, spec.document.data.get("method", "")]
     return json.dumps([*parts, spec.invariants, spec.reachable, spec.exact_counts, spec.method], sort_keys=True)

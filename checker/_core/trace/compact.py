@@ -47,7 +47,7 @@ def sort_step_arguments(protocol: Protocol, text: str) -> str:
     action, argument_text = call.groups()
     positions = {parameter.name: index for index, parameter in enumerate(protocol.action_named[action].parameters)}
     arguments = re.split(r",\s*(?=\w+\s*=)", argument_text.strip())  # only before `name=`, since a set has commas too
-    # Unknown ones last.
+    # Arguments with unknown names go last.
     arguments.sort(key=lambda argument: positions.get(argument.partition("=")[0].strip(), len(positions)))
     return f"{action}({', '.join(arguments)})"
 

@@ -36,7 +36,7 @@ class Announcer:
                 self._already_reported.add((prop.name, description))
                 self._latest_verdicts[prop.name] = prop
                 names_by_result.setdefault(description, []).append(prop.name)
-                # Without the details.
+                # The status leaves out the details in parentheses.
                 report_property_statuses(self._observer, {prop.name: description.partition(" (")[0]})
         for description, names in names_by_result.items():
             statement = f"{listed(names)} {agreeing(len(names), 'are')} {description}"

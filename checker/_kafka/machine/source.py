@@ -168,7 +168,7 @@ class MachineSource(UserSource):
         return {**HELPERS, **super().names()}
 
     def with_bounds(self, changes: Mapping[str, int], owner: str) -> UserSource:
-        # Refuses 0 replicas.
+        # This only validates the bounds, and so refuses 0 replicas.
         Bounds(**{name: value for name, value in changes.items() if name in DEFAULT_MACHINE_BOUNDS})
         # This bound enlarges every message queue (`per_pair`). No file declares it, so it is added on first use.
         if EXTRA_PER_PAIR in changes and EXTRA_PER_PAIR not in self.bounds():

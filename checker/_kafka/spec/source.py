@@ -396,7 +396,7 @@ def _parse_rules(top: Table, name: str) -> tuple[Variant, UserMechanisms]:
     for feature, rule in rules.items():
         if not isinstance(rule, str):
             raise table.error(f"the feature {shown(feature)} is {shown(rule)}", feature, instead="Give a string")
-        # From an extended spec in another folder.
+        # The rule may come from an extended spec in another folder.
         if _is_user_code(rule) and table.folder(feature) != _find_user_folder(top):
             rules[feature] = os.path.relpath(table.folder(feature) / rule, _find_user_folder(top))
         elif feature in HIDEABLE and table.document._is_shipped(FEATURES, feature):

@@ -68,7 +68,7 @@ class CaveatKind(enum.StrEnum):
     OTHER_CLUSTER = "other cluster", CaveatPlacement.ASIDE, "other cluster"
     LARGER_BOUNDS = "restricted at larger bounds", CaveatPlacement.ASIDE
     # The shipped model forgets a request where it cannot be in flight, and that is not proved for the user's edit.
-    # Named as `restricts` declares it.
+    # The caveat has the name under which `restricts` declares it.
     UNPROVED_SHORTCUT = (
         "unproved shortcut",
         CaveatPlacement.ASIDE,

@@ -170,7 +170,7 @@ class _CacheWatcher:
         cells = self._block._draft.cells
         if self._hits is None:
             # A miss is counted when a call starts, but its result enters the cache only when it ends.
-            # A call is running.
+            # So a change in their difference means that a call is running.
             if statistics.misses - statistics.currsize != self._before.misses - self._before.currsize:
                 self._uses.append((cell_read, None if cell_read is None else cells[cell_read]))
             return

@@ -242,7 +242,7 @@ class ShardedStore:
         total_states = self._progress.states + new_states
         self._parents.make_room(total_states)
         self._steps.make_room(total_states)
-        # No limit on rows.
+        # The last argument sets no limit on the rows.
         return Rows(self._frontiers.found(total_states), self._parents.address, self._steps.address, 2**32 - 1)
 
     def close(self) -> None:
