@@ -260,7 +260,6 @@ def _blame_departure(trace: Trace, departure: Departure, *, is_sure: bool) -> Ca
         return Cause(
             number, fault or f"cannot happen with {rules.name}", (explanation,), values, is_in_words=bool(fault)
         )
-    # the other rules refuse the step
     if departure.after is None:
         explanation = (
             f"With {rules.name}: {instead}"

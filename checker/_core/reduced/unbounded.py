@@ -74,7 +74,6 @@ def unbounded_search(
         )
     # The reason, if one is known in advance, why this search can find a trace but never be complete.
     incomplete_reason = None
-    # `code` is the user's own Python, and `queries` are conditions that the user asks about, as with `--never`.
     if spec.code or spec.queries:  # a proof sees only the window, and these may treat larger numbers differently
         incomplete_reason = _warn_incomplete(Stopped.CUSTOM_CODE, spec, clock)
     probe_traces = _run_probe(protocol, symmetry, options, clock)

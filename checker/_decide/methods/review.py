@@ -40,7 +40,6 @@ def review_failed_proof(check: BoundedCheck, certificate: InductionCertificate) 
     Raises `TooWide` if a number has too many values for the SAT encoding.
     """
     protocol = check.full_protocol
-    # This says how the user's copy of a shipped model differs from the original. It is None for other models.
     edits = check.edits
     dropped_lemmas = sorted(find_dropped_lemmas(check, certificate), key=lambda lemma: not is_user_defined(lemma))
     goals = [goal for goal in check.protocol.invariants if goal.name not in certificate.names]
@@ -93,7 +92,6 @@ def review_failed_proof(check: BoundedCheck, certificate: InductionCertificate) 
     problems.sort(key=lambda problem: _rank_for_report(problem, edited_actions))
     reported_names = {problem.name for problem in problems}
     unneeded_names = tuple(lemma.name for lemma in dropped_lemmas if lemma.name not in reported_names)
-    # The first field says whether the invariants would follow once the reported predicates are proved.
     proof_review = Review(not unimplied_goals, tuple(problems), unneeded_names, refutations)
     return replace(proof_review, history=edits.history, edits=edits) if edits else proof_review
 

@@ -150,7 +150,6 @@ def symbolic_machine(source: MachineSource, fixed: Collection[str]) -> tuple[For
     """
     # Pass the source without its bounds, so that one cached inspection serves them all.
     _require_same_meaning(MachineSource(source.name, source.path, source.function), source._definition())
-    # This is the shipped machine that the user copied.
     base = source.base
     size = Bounds(**source.size)
     symbolic_bounds = unknown_bounds(equivalent_full_model(base, size).variant, size, fixed)
@@ -160,7 +159,6 @@ def symbolic_machine(source: MachineSource, fixed: Collection[str]) -> tuple[For
     # A proof for any number of brokers needs the map of brokers to have a symbolic number of keys (`_is_crowd`).
     if source.is_any_cluster and not cast("Map", copy.variables["replicas"]).key._is_crowd:
         raise ModelError("the number of brokers is not `replicas`", where=SourceLocation(str(source.path), 0))
-
     # The lemmas and the main properties come from the configurable model of Kafka that the unedited machine equals.
     on_fetch = truncates_on_fetch({action.function.__name__ for action in copy.action_functions})
     kafka = symbolic_kafka(
@@ -179,7 +177,6 @@ def symbolic_machine(source: MachineSource, fixed: Collection[str]) -> tuple[For
         for predicate in user_functions
         if predicate.name not in MAIN_INVARIANTS and not isinstance(predicate, Restated)
     ]
-    # A redefined term is nothing to prove. It reaches Kafka's lemmas through their keyword arguments.
     terms = Terms(collect_restated_terms(user_functions))
     mechanisms = {**with_terms(kafka.mechanisms, terms, source.aids.has_history), **copy.mechanisms}
 
@@ -191,7 +188,6 @@ def symbolic_machine(source: MachineSource, fixed: Collection[str]) -> tuple[For
         return {name: (lemma, rules) for name, lemma, rules in variants if lemma is not enough_replicas_keep_commits}
 
     # Kafka's lemmas need the history variable `visible`: the record that was first committed at each offset.
-    # `source.aids` has what the checker adds for this proof: guessed lemmas, and whether to record earlier epochs.
     form = Form(
         {**copy.variables, VISIBLE: kafka.variables[VISIBLE]},
         copy.start,

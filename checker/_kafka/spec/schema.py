@@ -25,7 +25,7 @@ from tidegauge.checker._kafka.spec.initial import EPOCH, IN_LOG, RECORD
 from tidegauge.checker._kafka.spec.vocabulary import kafka_vocabulary
 from tidegauge.checker.options import METHODS
 from tidegauge.checker.spec import EXACT, HOLDS, KEYS, LEAST_COUNT, SWEEP, VIOLATED
-from tidegauge.checker.spec._internal.keys import FEATURES, INITIAL, MECHANISMS, SCENARIOS, VARIANT
+from tidegauge.checker.spec._internal.keys import FEATURES, INITIAL, MECHANISMS, SCENARIOS, TESTGEN, VARIANT
 from tidegauge.checker.spec.expectations import VIOLATED_BY
 from tidegauge.checker.spec.proof import SIZELESS
 from tidegauge.checker.spec.protocol_source import MOST_INDIVIDUALS, Vocabulary
@@ -83,7 +83,7 @@ def spec_schema() -> Schema:
     It allows the names of all variants together, since which names a spec may use is known only once it is loaded.
     """
     vocabulary = _merge_vocabularies()
-    keys = _top_level_schemas()
+    keys = _top_level_schemas() | {TESTGEN: _testgen_schema()}
     return {
         "$schema": DIALECT,
         "title": "tidegauge spec",
@@ -197,6 +197,21 @@ def _strict_gate_schemas() -> dict[str, Schema]:
             "For a machine: the kinds of message whose loss would leave the partition stuck."
         ),
         "strictness": {"description": "For a machine: with 2, gate --strict fails on more warnings.", "enum": [1, 2]},
+    }
+
+
+def _testgen_schema() -> Schema:
+    actions = {"type": "array", "items": {"type": "string"}, "uniqueItems": True}
+    groups = {"type": "array", "items": actions}
+    return {
+        "type": "object",
+        "description": "How an implementation differs from the model, for `tidegauge testgen`.",
+        "properties": {
+            "eager": {**actions, "description": "Actions that the code takes by itself, as soon as it can."},
+            "same_call": {**groups, "description": "Groups of actions that are one call of the code."},
+            "never_refused": {**actions, "description": "Actions with a condition that only the model checks."},
+        },
+        "additionalProperties": False,
     }
 
 

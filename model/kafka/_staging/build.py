@@ -178,6 +178,10 @@ def stage(model: Model, *, _only: Container[str] | None = None) -> Protocol:
     return staged
 
 
+# Kafka's own actions are described without the user's variables. `_in_flight` lists messages for pictures, and
+# `_spare_lemmas` builds guesses for the lemma learner. `_on_request` builds invariants once a spec selects them,
+# and `_context` gives later properties the features. `_assumes` completes the report's "assuming that …".
+# `possible=False` keeps an optional action from being reported as never enabled.
 def _stage_protocol(model: Model, only: Container[str] | None = None) -> Protocol:
     """Run the model's functions through the generic `protocol`, and attach Kafka's helpers for reports and proofs."""
 
@@ -187,7 +191,6 @@ def _stage_protocol(model: Model, only: Container[str] | None = None) -> Protoco
         return marked(model, *roles)
 
     lemmas = marked(model, Role.LEMMA)
-    # Reductions let a search skip states. They are passed with the lemmas that their proofs may use.
     reductions = [part for part in model.parts if isinstance(part, Reduction | Structural)]
     staged = protocol(
         "kafka",
@@ -206,25 +209,18 @@ def _stage_protocol(model: Model, only: Container[str] | None = None) -> Protoco
         draws_state=model.rules["lanes"],
         _only=only,
     )
-    # `possible=False` keeps an optional action from being reported as never enabled.
     actions = (
         replace(action, possible=False) if action.name in model.optional else action for action in staged.actions
     )
-    # On demand, this builds the conditions that say where each record is stored.
     records = cache(partial(whereabouts, staged, model.record, model.rules))
     sources = zip(lemmas, staged.lemma_sources, strict=True)
     recoverable = partial(
         with_recoverability, min_insync=model.bounds.min_insync, host=staged, added=model._custom_variables
     )
-    # This invariant needs only some of the lemmas, which also hold with Kafka's known bugs.
     shortcuts = {
         "NoDivergenceBelowHighWatermark": tuple(stage for lemma, stage in sources if rules_out_divergence(lemma))
     }
-    # Let the descriptions of steps quote the epoch that a follower asked about, and the leader's response.
     described_actions = (with_lookup(action, staged, model.rules) for action in actions)
-    # Kafka's own actions are described without the user's variables. `_in_flight` lists messages for pictures, and
-    # `_spare_lemmas` builds guesses for the lemma learner. `_on_request` builds invariants once a spec selects them,
-    # and `_context` gives later properties the features. `_assumes` completes the report's "assuming that …".
     return replace(
         staged,
         actions=tuple(

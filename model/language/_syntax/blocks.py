@@ -123,7 +123,6 @@ class _Liveness:
                     live_out = live(child, live_out) or (exits.raised and isinstance(child, ast.stmt))
                 return live_out
             case ast.Name(id=name, ctx=context) if name in self._names:
-                # A read makes the name live, an assignment makes it dead, and `del` changes nothing.
                 return live_out if isinstance(context, ast.Del) else isinstance(context, ast.Load)
             case (
                 ast.Call(ast.Attribute(text, "format"), [], [ast.keyword(None, names)])
@@ -134,7 +133,6 @@ class _Liveness:
             case ast.Call(ast.Name("locals" | "vars"), []) | ast.Call(
                 ast.Name("eval" | "exec"), [_] | [_, ast.Constant(None), *_]
             ):
-                # These calls can read any local.
                 return True
             case ast.Dict(keys, values):
                 return live([*map(list, zip(keys, values, strict=True))], live_out)
@@ -155,10 +153,8 @@ class _Liveness:
                 live_in_cases = [live(child, live_out) for child in cases]
                 last_pattern = cases[-1].pattern
                 has_catch_all = isinstance(last_pattern, ast.MatchAs) and not (last_pattern.pattern or cases[-1].guard)
-                # Without a final `case _`, no case may match, and the code after the statement runs directly.
                 return live(subject, any(live_in_cases) or (live_out and not has_catch_all))
             case ast.Return() | ast.Raise() | ast.Break() | ast.Continue():
-                # What counts after a jump is its target, and not the next statement.
                 live_out = exits[(ast.Raise, ast.Return, ast.Break, ast.Continue).index(type(node))]
             case ast.For() | ast.While() | ast.With() | ast.Try() | ast.TryStar():
                 return self._is_live_before_compound(node, live_out, exits)
@@ -166,7 +162,6 @@ class _Liveness:
                 # Only the first iterable is evaluated in this scope. The rest has a scope of its own.
                 return live(node.generators[0].iter, live_out or self.is_captured(node))
             case ast.FunctionDef() | ast.AsyncFunctionDef() | ast.Lambda():
-                # A `def` assigns its own name. A read in its body counts as a read at the definition.
                 live_out = (live_out and getattr(node, "name", "") not in self._names) or self.is_captured(node)
                 return live([getattr(node, "decorator_list", None), node.args], live_out)
             case ast.alias(name, alias):
