@@ -10,7 +10,8 @@ from typed_edits import COMMITS, SMALL, action, net, project
 from tidegauge.checker._kafka.machine import stamps
 from tidegauge.checker._kafka.machine.source_diff import SourceDiff
 from tidegauge.checker.spec import load_spec
-from tidegauge.model.errors import SourceLocation, TidegaugeError
+from tidegauge.model.errors import ModelFault, SourceLocation, TidegaugeError
+from tidegauge.model.language.evaluate import apply, evaluate
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 
@@ -93,16 +94,27 @@ def test_parameters_in_a_second_module_are_refused_there():
 
 
 @pytest.mark.parametrize("value", ["own.leader_epoch", "number(own.leader_epoch)"])
-def test_a_field_that_may_be_none_is_refused_with_a_form_that_works(value):
+def test_a_field_that_may_be_none_is_a_model_error_unless_a_guard_rules_that_out(value):
     kinds = net("class Resign(Struct):\n    sender: Replica\n    term: Epoch", "Messages(resign=Resign)")
     file = project(
         "", (*kinds, *action("resign(leader: Replica)", f"state.net.resign.send(sender=leader, term={value})")), SMALL
     )
-    with pytest.raises(TidegaugeError, match=r"field term .* require\(x is not None\)"):
-        load_spec(file).protocol_source.as_written()
+
+    def resign_without_an_epoch():
+        protocol = load_spec(file).protocol_source.as_written()
+        state = tuple(
+            cell.domain.low if cell.path.names[-1] == "leader_epoch" else protocol.initial[0][cell.number]
+            for cell in protocol.cells
+        )
+        steps = [step for step in protocol.steps if step.action == "resign"]
+        assert steps
+        return [apply(protocol, step, state) for step in steps if evaluate(step.enabled, state)]
+
+    with pytest.raises(ModelFault, match="term"):
+        resign_without_an_epoch()
     guarded = "require(own.leader_epoch is not None)\n    state.net.resign"
     file.write_text(file.read_text(encoding="utf-8").replace("state.net.resign", guarded), encoding="utf-8")
-    assert "resign" in load_spec(file).protocol_source.as_written().action_named
+    assert resign_without_an_epoch() == []
 
 
 @pytest.mark.parametrize("code", ["LIMIT = 3; OTHER = 1", "def fits(own):\n    if len(own.log) >= 3: return False"])
