@@ -14,6 +14,7 @@ from tidegauge.checker._base.verdict import Stopped, Verdict
 from tidegauge.checker._core.prove.all_sizes.finite import EncodingPair
 from tidegauge.checker._core.prove.all_sizes.system import System
 from tidegauge.checker._core.restrictions.design import collect_findings
+from tidegauge.checker._core.results.account import Account
 from tidegauge.checker._core.results.outcome import InvariantOutcome, unfinished
 from tidegauge.checker._decide.command import CHECK
 from tidegauge.checker._decide.groups.bounded import BoundedCheck
@@ -176,7 +177,9 @@ def warnings_for_a_proof_at(log_size):
     bounds = spec.used_bounds() | {"log_size": log_size}
     proved = InvariantOutcome("Durability", Verdict.HOLDS, _bounds=(*bounds.items(),))
     end = conclusion(spec, OPTIONS)
-    end.main_outcome = replace(unfinished((), Stopped.SETTLED), invariants=(proved,))
+    # A real proof for all sizes also shows that the original's shortcuts are safe.
+    notes = Account(safe_shortcuts=tuple((cut.action, proved._bounds) for cut in spec._edits.list_shortcuts()))
+    end.main_outcome = replace(unfinished((), Stopped.SETTLED), invariants=(proved,), _account=notes)
     return end.run_plan(FINDINGS).build_outcome()._noted
 
 
