@@ -26,9 +26,7 @@ from tidegauge.checker._heuristics.width.program import LANES
 from tidegauge.checker._heuristics.width.tables import (
     DROPPED_COUNT,
     FIRST_ERROR_STATE,
-    RECENT_HASH_SLOTS,
     ROW_COUNT,
-    ROW_INDEX_SLOTS,
     STEP_BITS,
     STEP_MASK,
     STORED_COUNT,
@@ -94,8 +92,8 @@ def generate(tables: Any, parent_count: Any) -> Any:
                 write_word(tables.taken, step, 1)
                 state_hash = _store_successor(tables, parent, successor, end)
                 # A duplicate does not advance the end, so the next successor overwrites it.
-                end += read_word(tables.seen, state_hash & RECENT_HASH_SLOTS - 1) != state_hash
-                write_word(tables.seen, state_hash & RECENT_HASH_SLOTS - 1, state_hash)
+                end += read_word(tables.seen, state_hash & tables.seen_size - 1) != state_hash
+                write_word(tables.seen, state_hash & tables.seen_size - 1, state_hash)
     return end - read_word(tables.counts, STORED_COUNT)
 
 
@@ -209,9 +207,9 @@ def sift(tables: Any, count: Any) -> Any:
                     )
                     write_word(tables.atoms, atom >> 6, read_word(tables.atoms, atom >> 6) ^ 1 << (atom & 63))
         # Find or create the row by linear probing. A slot has the key's upper half and the row's number.
-        slot = row_key & ROW_INDEX_SLOTS - 1
+        slot = row_key & tables.slots_size - 1
         while read_word(tables.slots, slot) and (read_word(tables.slots, slot) ^ row_key) >> 32:
-            slot = slot + 1 & ROW_INDEX_SLOTS - 1
+            slot = slot + 1 & tables.slots_size - 1
         if not read_word(tables.slots, slot):
             write_word(tables.counts, ROW_COUNT, read_word(tables.counts, ROW_COUNT) + 1)
             write_word(tables.slots, slot, row_key >> 32 << 32 | read_word(tables.counts, ROW_COUNT))

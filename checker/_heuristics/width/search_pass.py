@@ -34,9 +34,7 @@ from tidegauge.checker._heuristics.width.tables import (
     DROPPED_COUNT,
     FALSE_COUNT_MASK,
     FIRST_ERROR_STATE,
-    RECENT_HASH_SLOTS,
     ROW_COUNT,
-    ROW_INDEX_SLOTS,
     STEP_BITS,
     STEP_MASK,
     STORED_COUNT,
@@ -96,6 +94,8 @@ class PassSettings:
     partition_by_count: bool = False
     # The path to the only state in `initial`, if the pass continues from a state that another has reached.
     prefix: Path | None = None
+    # The size of the rows' hash table: a power of two, and at least four times the successors of a batch.
+    hash_slots: int = 2**22
 
 
 class SearchPass:
@@ -119,7 +119,7 @@ class SearchPass:
         self._partitions = np.empty_like(self._links)
         self._depths = arrays["depths"]
         self._depths[-1] = -1  # Initial states have the parent -1, and so get the depth 0.
-        # Each loop takes one array of integers: two functions of the compiled protocol, four sizes, the addresses of
+        # Each loop takes one array of integers: two functions of the compiled protocol, six sizes, the addresses of
         # the arrays, and a last element that `_call_kernel` sets to a count or a seed.
         native = compiled_protocol.native
         addresses = {name: array.ctypes.data for name, array in arrays.items()}
@@ -128,6 +128,8 @@ class SearchPass:
             len(arrays["atoms"]),
             len(settings.lemma_program.code),
             len(settings.lemma_program.results),
+            len(arrays["seen"]),
+            len(arrays["slots"]),
         )
         tables = SharedTables(native.expand, native.violated_by_any, *sizes, **addresses)
         self._arguments = (ctypes.c_int64 * (len(tables) + 1))(*tables)
@@ -226,7 +228,9 @@ class SearchPass:
         used_bytes = (
             state_count * (self._states.strides[0] + _STATE_OVERHEAD_BYTES) + row_count * self._arrays["atoms"].nbytes
         )
-        return bool(used_bytes > MAX_BYTES or row_count > ROW_INDEX_SLOTS // 2 or self.has_too_many_partitions)
+        return bool(
+            used_bytes > MAX_BYTES or row_count > self._settings.hash_slots // 2 or self.has_too_many_partitions
+        )
 
     def _enqueue(self, count: int) -> None:
         """Add the last `count` stored states to the frontier, unless they are at the depth limit."""
@@ -279,8 +283,8 @@ def _allocate_arrays(compiled_protocol: Prepared, settings: PassSettings) -> dic
         "steps": step_slots,
         "allowed": step_slots,
         "taken": step_slots,
-        "seen": RECENT_HASH_SLOTS,
-        "slots": ROW_INDEX_SLOTS,
+        "seen": settings.hash_slots // 4,
+        "slots": settings.hash_slots,
         "last": words,
         "rows": MAX_BYTES // 8 + max_batch * len(atoms),
         "registers": settings.lemma_program.size // 8 + 8,

@@ -10,9 +10,6 @@ from __future__ import annotations
 
 from typing import Final, NamedTuple
 
-#: The sizes of the hash tables `seen` and `slots`.
-RECENT_HASH_SLOTS: Final = 2**20
-ROW_INDEX_SLOTS: Final = 2**22
 #: The indices into `counts`. `UNMET_TARGETS` is a mask of the predicates that are still sought, and `DROPPED_COUNT`
 #: counts the states that were not novel. `FIRST_ERROR_STATE` is one more than the index of the first state in which a
 #: step had a model error, or 0.
@@ -27,7 +24,7 @@ WALK_BATCH_STEPS: Final = 10_000
 
 
 class SharedTables(NamedTuple):
-    """The first argument of each native loop: two function pointers, four sizes, and the addresses of arrays."""
+    """The first argument of each native loop: two function pointers, six sizes, and the addresses of arrays."""
 
     expand: int  # computes the successors of a state
     violated_by_any: int  # tests the sought predicates in eight states
@@ -36,6 +33,8 @@ class SharedTables(NamedTuple):
     row_words: int  # the number of words in a row of atoms
     instructions: int  # the length of `code`
     lemmas: int  # the length of `results`
+    seen_size: int  # the length of `seen`, a power of two
+    slots_size: int  # the length of `slots`, likewise
 
     code: int  # the program that evaluates the lemmas
     results: int  # for each lemma, the register that gets its value

@@ -26,6 +26,7 @@ from typing import Final
 
 import numpy as np
 
+from tidegauge.checker._core.compile.tiers import optimiser_of
 from tidegauge.checker._core.trace import Trace
 from tidegauge.checker._heuristics.width.search import WidthSearch, list_used_bits, run_passes
 from tidegauge.checker._heuristics.width.search_pass import Path, SearchPass, load_width_kernels
@@ -38,7 +39,9 @@ _DISTURBANCE_RARITIES: Final = (0, 0, 8, 16)
 _ORDINARY_RARITIES: Final = (1, 1, 2, 8)
 #: The chance after each pass that all starts are dropped. Otherwise harmless starts would crowd out the new ones.
 _RESTART_PROBABILITY: Final = 0.25
-_BATCHES_PER_PASS: Final = 40
+_BATCHES_PER_PASS: Final = 20
+#: Clearing hash tables of the usual size would take much of the time of so short a pass.
+_HASH_SLOTS: Final = 2**18
 _MAX_SPLIT_BITS: Final = 8
 #: A pass adds a start for each new set of false lemmas, and for so many of the known sets.
 _FURTHER_STARTS: Final = 10
@@ -67,6 +70,12 @@ class WalkSearch(WidthSearch):
         walks.run_walks([8 if step.action in self.disturbances else 1 for step in self._protocol.steps], {})
         return walks.average_false_lemmas() < _MANY_FALSE_LEMMAS
 
+    def _record_batch(self, search_pass: SearchPass, count: int) -> None:
+        """Also have LLVM optimise the protocol's code once the search is long, since walks spend their time there."""
+        super()._record_batch(search_pass, count)
+        if optimiser := optimiser_of(self._compiled.native.loaded):
+            optimiser.count(count)
+
     def _retry_from_prefixes(self, trace: Trace) -> Iterator[Trace]:
         """Then search the trace's own steps for ever shorter runs, since a walk writes more records than it needs."""
         best_trace: Trace | None
@@ -92,7 +101,7 @@ class WalkSearch(WidthSearch):
         native_loops = load_width_kernels(self._options.kept())
         for initial in cycle(self._protocol.initial):
             # Phase 1: walk from an initial state, with newly drawn limits and weights.
-            settings = replace(self._base_settings, initial=[initial], seed=rng.randint(2**31))
+            settings = replace(self._base_settings, initial=[initial], seed=rng.randint(2**31), hash_slots=_HASH_SLOTS)
             ceiling = self.ceilings[rng.randint(len(self.ceilings))]
             rarities = {
                 action: rng.choice(_DISTURBANCE_RARITIES if action in self.disturbances else _ORDINARY_RARITIES)

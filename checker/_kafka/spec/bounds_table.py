@@ -104,12 +104,12 @@ class KafkaBounds:
         """Return the limits from which each batch of random walks draws one.
 
         Each maps cells (scalars of the state, by number) to the highest value that a walk may give them. All leave one
-        epoch for the search that follows a walk, and half of them also keep the logs short.
+        epoch for the search that follows a walk, and three in five also keep the logs short.
         """
         spare_epoch = {cell.number: cell.domain.high - 1 for cell in cells_of(protocol, "next_epoch")}
         lengths = [cell.number for cell in cells_of(protocol, "replicas.log")]
         short_logs = [spare_epoch | dict.fromkeys(lengths, length) for length in (1, 2, 3)]
-        return short_logs + [spare_epoch] * len(short_logs)
+        return [*short_logs, spare_epoch, spare_epoch]
 
     def measure_run(self, protocol: Protocol, states: Sequence[State]) -> Bounds:
         """Return how much of each bound a run uses. Crashes and losses count down, and the others up."""
