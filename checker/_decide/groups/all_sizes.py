@@ -172,6 +172,7 @@ class AllSizesCheck(Group):
 
     @property
     def is_undecided(self) -> bool:
+        """Whether some invariant has neither a proof for all sizes nor a counterexample."""
         return not self.is_refuted and any(invariant.verdict is Verdict.INCONCLUSIVE for invariant in self.verdicts)
 
     def get_interim_verdicts(self) -> list[InvariantOutcome]:

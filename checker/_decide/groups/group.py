@@ -20,7 +20,7 @@ from tidegauge.checker._core.results.outcome import InvariantOutcome
 from tidegauge.checker._decide.command import Command
 from tidegauge.checker._decide.groups.checklist import Checklist
 from tidegauge.checker._decide.groups.log import log_row
-from tidegauge.checker._decide.groups.rows import Block, EndOfStage, Plan, Row
+from tidegauge.checker._decide.groups.rows import Block, EndOfStage, Plan, Row, is_met
 from tidegauge.checker._decide.partial_results import current_results
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import Spec
@@ -140,8 +140,8 @@ class Group:
         """Yield the rows whose conditions hold. A row is tested only after the rows above it have run."""
         for entry in plan:
             if isinstance(entry, EndOfStage):
-                self.stages.finish_stage(entry.has_passed(self))
-            elif not all(condition(self) for condition in entry.when):
+                self.stages.finish_stage(is_met(entry.has_passed, self))
+            elif not all(is_met(condition, self) for condition in entry.when):
                 continue
             elif isinstance(entry, Block):
                 yield from self._select_rows(entry.plan)

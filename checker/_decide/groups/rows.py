@@ -11,13 +11,28 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import KW_ONLY, dataclass
-from typing import Any, TypeAlias
+from typing import TYPE_CHECKING, Any, TypeAlias, TypedDict, Unpack, overload
 
 from tidegauge.checker._core.evidence.verdict import Evidence
 from tidegauge.checker.spec import Spec
 
-#: A test of the running check, which has the evidence of the rows so far.
+#: A test of the running check, which has the evidence of the rows so far. It is a function of the check, or one of the
+#: check's properties, such as `BoundedCheck.is_quick`.
 Condition: TypeAlias = Callable[[Any], object]
+_Findings: TypeAlias = Iterable[Evidence] | None
+_Budget: TypeAlias = Callable[[Any], int | None]
+_Specs: TypeAlias = Callable[[Any], Iterable[Spec]]
+
+
+def is_met(condition: Condition | property, check: object) -> bool:
+    return bool(condition.__get__(check) if isinstance(condition, property) else condition(check))
+
+
+class _When(TypedDict, total=False):
+    """The columns of a row that are not passed to its method."""
+
+    when: Sequence[Condition]
+    once: bool
 
 
 @dataclass(frozen=True, eq=False)
@@ -29,17 +44,51 @@ class Row:
     """
 
     name: str
-    method: Callable[..., Iterable[Evidence] | None]
+    method: Callable[..., _Findings]
     _: KW_ONLY
     when: Sequence[Condition] = ()
     #: Returns specs at other bounds. The method runs for each spec in turn, until there is a counterexample.
-    for_specs: Callable[[Any], Iterable[Spec]] | None = None
+    for_specs: _Specs | None = None
     #: Returns a limit in states or units of work. It is never in seconds, so that no result depends on the computer.
-    budget: Callable[[Any], int | None] | None = None
+    budget: _Budget | None = None
     #: A nested plan for the method to run, usually at other bounds or on another check.
     plan: Plan = ()
     #: Whether a check skips the row if it has started the row before.
     once: bool = False
+
+    if TYPE_CHECKING:
+        # These let mypy check that a row has the columns that its method takes.
+        @overload
+        def __init__(self, name: str, method: Callable[[Any], _Findings], **when: Unpack[_When]) -> None: ...
+        @overload
+        def __init__(
+            self, name: str, method: Callable[[Any, int], _Findings], *, budget: _Budget, **when: Unpack[_When]
+        ) -> None: ...
+        @overload
+        def __init__(
+            self, name: str, method: Callable[[Any, Plan], _Findings], *, plan: Plan, **when: Unpack[_When]
+        ) -> None: ...
+        @overload
+        def __init__(
+            self,
+            name: str,
+            method: Callable[[Any, int, Plan], _Findings],
+            *,
+            budget: _Budget,
+            plan: Plan,
+            **when: Unpack[_When],
+        ) -> None: ...
+        @overload
+        def __init__(
+            self,
+            name: str,
+            method: Callable[[Any, Spec, Plan], _Findings],
+            *,
+            for_specs: _Specs,
+            plan: Plan,
+            **when: Unpack[_When],
+        ) -> None: ...
+        def __init__(self, *_arguments: Any, **_columns: Any) -> None: ...
 
 
 @dataclass(frozen=True)

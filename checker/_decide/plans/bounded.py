@@ -12,8 +12,8 @@ sampled states. Rows "with history" let lemmas read extra variables that record 
 `Group.run_plan` runs a plan from the top. A `Row` has a label for the log, and a function that it calls with the
 `budget` and any nested `plan` if all conditions under `when` hold. A `Block` shares conditions among rows, and
 `EndOfStage` only shows progress. Most imported rows have conditions of their own, which skip them if they have nothing
-to do. Under `c.is_quick`, the first counterexample ends the plan. `c.exceeds_short_bfs` means that `SHORT_BFS` ran out
-of its budget, and `c.wants_counterexample` that an invariant is open and a trace of any length would do.
+to do. Under `is_quick`, the first counterexample ends the plan. `exceeds_short_search` means that `SHORT_BFS` ran out
+of its budget, and `wants_counterexample` that an invariant is open and a trace of any length would do.
 """
 
 from __future__ import annotations
@@ -21,6 +21,7 @@ from __future__ import annotations
 from functools import partial
 from typing import Final
 
+from tidegauge.checker._decide.groups.bounded import BoundedCheck
 from tidegauge.checker._decide.groups.rows import Block, EndOfStage, Plan, Row
 from tidegauge.checker._decide.methods import (
     failed_induction,
@@ -98,16 +99,16 @@ _CHEAP_ANSWERS: Final[Plan] = [
             ),
             REPLAY_LAST_STUCK_RUN,
         ],
-        when=[c.is_quick],
+        when=[BoundedCheck.is_quick],
     ),
     # This uses only the handwritten lemmas, and gives up at the first step that breaks one.
     Row("expected proof", induction.prove_optimistically, when=[c.expects_cheap_proof, known_runs.reach_all_witnesses]),
-    Block([SAMPLE_HUGE_MODEL], when=[c.is_quick]),
+    Block([SAMPLE_HUGE_MODEL], when=[BoundedCheck.is_quick]),
     Block([SHORT_BFS], when=[c.needs_short_search]),
     Row(
         "early sampling",
         sampling.sample_unless_cached,
-        when=[c.is_quick, c.exceeds_short_bfs, unless(c.is_huge_model), c.is_worth_compiling],
+        when=[BoundedCheck.is_quick, BoundedCheck.exceeds_short_search, unless(c.is_huge_model), c.is_worth_compiling],
         budget=budgets.samples_in_proof_time,
     ),
 ]
@@ -128,10 +129,10 @@ _SEARCH_BEFORE_LEARNING: Final[Plan] = [
             TRIAL_BFS,
             AFFORDABLE_BFS,
         ],
-        when=[c.exceeds_short_bfs, c.is_undecided, unless(c.uses_inferred_lemmas)],
+        when=[BoundedCheck.exceeds_short_search, c.is_undecided, unless(c.uses_inferred_lemmas)],
     ),
     Block(
-        [Block(LONG_SAMPLING, when=[c.exceeds_short_bfs, c.wants_counterexample]), REPORT_FAILED_STEP],
+        [Block(LONG_SAMPLING, when=[BoundedCheck.exceeds_short_search, c.wants_counterexample]), REPORT_FAILED_STEP],
         when=[is_machine],
     ),
 ]
@@ -147,7 +148,7 @@ SAMPLE_AND_LEARN_BRIEFLY: Final[Plan] = [
 SAMPLE_SMALLER_BOUNDS: Final = Row(
     "smaller bounds",
     sampling.sample_smaller_bounds,
-    when=[c.exceeds_short_bfs, c.wants_counterexample],
+    when=[BoundedCheck.exceeds_short_search, c.wants_counterexample],
     budget=budgets.SINGLE_SAMPLE,
 )
 SAMPLE_AND_LEARN_AT_LENGTH: Final[Plan] = [
@@ -188,7 +189,7 @@ _AFTER_INDUCTION: Final[Plan] = [
     Row(
         "long search",
         searches.try_remainder,
-        when=[c.exceeds_short_bfs, c.is_undecided, c.is_worth_a_long_search],
+        when=[BoundedCheck.exceeds_short_search, c.is_undecided, c.is_worth_a_long_search],
         budget=budgets.affordable_bfs_states,
     ),
     *SAMPLE_AND_LEARN_AT_LENGTH,
@@ -197,7 +198,7 @@ _AFTER_INDUCTION: Final[Plan] = [
     Row(
         "what is ruled out",
         ruled_out.rule_out_smaller_bounds,
-        when=[is_machine, c.exceeds_short_bfs, c.wants_counterexample, c.has_no_depth_limit],
+        when=[is_machine, BoundedCheck.exceeds_short_search, c.wants_counterexample, c.has_no_depth_limit],
         plan=[Row("search", searches.try_remainder, budget=budgets.LAST_SEARCH)],
     ),
     LEARN_DEAD_ACTION_LEMMAS,
@@ -220,7 +221,7 @@ WITNESSES: Final = Block(
                 _REPLAY_FOR_WITNESSES,
                 Row("sampled witnesses", sampling.sample_for_witnesses, budget=budgets.MAX_SAMPLE),
             ],
-            when=[c.has_unreached_witnesses, c.exceeds_short_bfs],
+            when=[c.has_unreached_witnesses, BoundedCheck.exceeds_short_search],
         ),
     ],
     when=[c.needs_only_witnesses, c.has_unreached_witnesses],

@@ -41,10 +41,6 @@ from tidegauge.checker._decide.plans.shared_rows import (
 )
 
 
-def has_user_code(check: BoundedCheck) -> bool:
-    return check.has_user_code
-
-
 def has_certificate(check: BoundedCheck) -> bool:
     """Return whether induction has already run to its end. Its certificate may still leave invariants unproved."""
     return check.compute_once(induction.InductionAttempt).certificate is not None
@@ -52,11 +48,14 @@ def has_certificate(check: BoundedCheck) -> bool:
 
 _INDUCTION: Final = Row("induction", induction.prove_with_certificate, when=[unless(has_certificate)])
 # Replay the counterexamples of known bugs, and then run a breadth-first search (BFS) with a small budget.
-_CHEAP_BUG_SEARCH: Final[Plan] = [REPLAY_KNOWN_RUNS, Block([SHORT_BFS], when=[c.is_undecided, c.states_fit_in_search])]
+_CHEAP_BUG_SEARCH: Final[Plan] = [
+    REPLAY_KNOWN_RUNS,
+    Block([SHORT_BFS], when=[c.is_undecided, BoundedCheck.is_searchable]),
+]
 _FINAL_BFS: Final = Row(
     "last search",
     searches.run_short_search,
-    when=[c.exceeds_short_bfs, c.is_undecided],
+    when=[BoundedCheck.exceeds_short_search, c.is_undecided],
     budget=budgets.final_bfs_states,
 )
 
@@ -80,7 +79,7 @@ SHORT_ATTEMPT_TO_DIAGNOSE: Final[Plan] = [
             Row("hasty proof", induction.prove_fail_fast),
             Block([REPLAY_KNOWN_RUNS, SAMPLE_HUGE_MODEL], when=[unless(c.is_proved)]),
         ],
-        when=[c.is_huge_model, has_user_code, c.states_fit_in_search],
+        when=[c.is_huge_model, BoundedCheck.has_user_code, BoundedCheck.is_searchable],
     ),
     *SHORT_ATTEMPT,
 ]

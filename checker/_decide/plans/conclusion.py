@@ -20,6 +20,7 @@ from __future__ import annotations
 from typing import Final
 
 from tidegauge.checker._base.verdict import Stopped, Verdict
+from tidegauge.checker._decide.groups.bounded import BoundedCheck
 from tidegauge.checker._decide.groups.conclusion import Conclusion
 from tidegauge.checker._decide.groups.rows import Block, Plan, Row
 from tidegauge.checker._decide.methods.findings import (
@@ -31,7 +32,7 @@ from tidegauge.checker._decide.methods.findings import (
     unused_runs,
 )
 from tidegauge.checker._decide.plans import budgets
-from tidegauge.checker._decide.plans.conditions import exceeds_short_bfs, unless, wants_counterexample
+from tidegauge.checker._decide.plans.conditions import unless, wants_counterexample
 from tidegauge.checker._decide.plans.recovery_plans import (
     BRIEF_RECOVERY,
     RECOVERY,
@@ -234,7 +235,7 @@ FINDINGS: Final[Plan] = [
                 "blocked crash",
                 hidden_assumptions.search_for_blocked_crash,
                 when=[crash_reads_new_variable],
-                plan=[SHORT_BFS, Block(SIDE_SAMPLING, when=[exceeds_short_bfs])],
+                plan=[SHORT_BFS, Block(SIDE_SAMPLING, when=[BoundedCheck.exceeds_short_search])],
             ),
             # Warn of what the edit assumes only at those larger bounds.
             Row(

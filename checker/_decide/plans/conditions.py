@@ -13,11 +13,11 @@ must reach, and a stuck state violates `Recoverability`.
 
 from __future__ import annotations
 
-from collections.abc import Callable
-from typing import Any, Final
+from typing import Final
 
 from tidegauge.checker._decide.groups.bounded import BoundedCheck
 from tidegauge.checker._decide.groups.group import Group
+from tidegauge.checker._decide.groups.rows import Condition, is_met
 from tidegauge.checker._decide.methods import known_runs, sampling, searches
 from tidegauge.checker._decide.methods.action_coverage import ActionCoverage
 from tidegauge.checker._decide.methods.failed_induction import is_machine
@@ -36,9 +36,9 @@ MIN_SAMPLES_TO_COMPILE: Final = 20_000
 MAX_SHALLOW_STEPS: Final = 5
 
 
-def unless(condition: Callable[[Any], object]) -> Callable[[Any], bool]:
+def unless(condition: Condition) -> Condition:
     """Return the opposite condition."""
-    return lambda check: not condition(check)
+    return lambda check: not is_met(condition, check)
 
 
 # What is asked
@@ -46,11 +46,6 @@ def unless(condition: Callable[[Any], object]) -> Callable[[Any], bool]:
 
 def asks_for_search(check: BoundedCheck) -> bool:
     return check.options.method == SEARCH
-
-
-def is_quick(check: BoundedCheck) -> bool:
-    """The method is `quick`: any counterexample will do, and the first one ends the check."""
-    return check.is_quick
 
 
 def looks_for_bugs(check: BoundedCheck) -> bool:
@@ -113,16 +108,6 @@ def is_vast_model(check: BoundedCheck) -> bool:
     return check.size >= VAST_MODEL_SIZE
 
 
-def exceeds_short_bfs(check: BoundedCheck) -> bool:
-    """The short search has run, and could not see every state. That is so for a machine at its usual bounds."""
-    return check.exceeds_short_search
-
-
-def states_fit_in_search(check: BoundedCheck) -> bool:
-    """A state has few enough bits for a search to store it."""
-    return check.is_searchable
-
-
 def expects_cheap_proof(check: BoundedCheck) -> bool:
     """Every invariant is expected to hold, and a proof is cheaper than a search, as for a machine."""
     is_huge_design = is_huge_model(check) and check.has_user_code  # in which a bug is likely, and found sooner
@@ -164,11 +149,6 @@ def is_proved(check: BoundedCheck) -> bool:
 def uses_inferred_lemmas(check: BoundedCheck) -> bool:
     """The proof uses lemmas that the checker has guessed from templates or learned from sampled states."""
     return bool(check.notes.learned)
-
-
-def has_model_error(check: BoundedCheck) -> bool:
-    """Sampling has met a step without a meaning, such as one that takes a value out of its range."""
-    return check.has_model_error
 
 
 def needs_short_search(check: BoundedCheck) -> bool:

@@ -32,16 +32,6 @@ from tidegauge.checker._decide.plans.shared_rows import (
 from tidegauge.checker.spec import Spec
 
 
-def is_undecided(check: AllSizesCheck) -> bool:
-    """Some invariant has neither a proof for all sizes nor a counterexample."""
-    return check.is_undecided
-
-
-def written_lemmas_suffice(check: AllSizesCheck) -> bool:
-    """The handwritten lemmas prove the invariants at the small bounds, with no guessed or learned lemmas."""
-    return check.written_lemmas_suffice
-
-
 def has_large_constant(check: AllSizesCheck) -> bool:
     """An action compares or combines an offset or an epoch with a number above 2, as in `offset > 5`.
 
@@ -83,7 +73,7 @@ REPLAY_LAST_TRACE: Final = Row(
 GROW_WITH_FEWEST_REPLICAS: Final = Row(
     "growing bounds, fewest replicas",
     subchecks.sample_fewest_replicas,
-    when=[is_undecided],
+    when=[AllSizesCheck.is_undecided],
     once=True,
     for_specs=partial(all_sizes_proof.specs_with_cti, set_replicas=with_fewest_replicas),
     plan=BRIEF_SAMPLING,
@@ -91,7 +81,7 @@ GROW_WITH_FEWEST_REPLICAS: Final = Row(
 _GROW_WITH_ALL_REPLICAS: Final = Row(
     "growing bounds",
     subchecks.run_subcheck,
-    when=[has_spare_replicas, is_undecided],
+    when=[has_spare_replicas, AllSizesCheck.is_undecided],
     once=True,
     for_specs=all_sizes_proof.specs_with_cti,
     plan=BRIEF_SAMPLING,

@@ -30,8 +30,6 @@ from tidegauge.checker._decide.plans.larger_bounds import (
     SAMPLE_GROWING_BOUNDS,
     SAMPLE_PAST_CONSTANTS,
     has_large_constant,
-    is_undecided,
-    written_lemmas_suffice,
 )
 from tidegauge.checker._decide.plans.recovery_plans import EARLY_STUCK_SEARCH, REPLAY_LAST_STUCK_RUN
 from tidegauge.checker._decide.plans.shared_rows import COMPLETE_BFS, COVER_ACTIONS, INDUCTION
@@ -94,7 +92,7 @@ POLICY: Final[Plan] = [
         budget=budgets.POLICY_BFS,
         plan=[COVER_ACTIONS, INDUCTION, WITNESSES, Block([SEARCH_REMAINDER], when=[is_proved])],
     ),
-    EndOfStage(written_lemmas_suffice),
+    EndOfStage(AllSizesCheck.written_lemmas_suffice),
     # Only handwritten lemmas can be stated for all sizes. First publish the verdicts so far, in case the proof is
     # stopped.
     Block(
@@ -104,21 +102,21 @@ POLICY: Final[Plan] = [
             Row(
                 "proof for all sizes",
                 all_sizes_proof.prove_for_all_sizes,
-                when=[is_undecided],
+                when=[AllSizesCheck.is_undecided],
                 budget=lambda _: None,
                 plan=SAMPLE_GROWING_BOUNDS,
             ),
         ],
-        when=[written_lemmas_suffice],
+        when=[AllSizesCheck.written_lemmas_suffice],
     ),
     # There is no proof for all sizes, so look for a state that cannot recover, and then for a violated invariant.
-    Block([EARLY_STUCK_SEARCH, *SAMPLE_GROWING_BOUNDS], when=[is_undecided]),
+    Block([EARLY_STUCK_SEARCH, *SAMPLE_GROWING_BOUNDS], when=[AllSizesCheck.is_undecided]),
     # `BOUNDED` is the full plan for fixed bounds, which can learn missing lemmas from sampled states. They hold for one
     # size, so this only adds to an inconclusive result.
     Row(
         "small bounds again",
         partial(subchecks.check_small_bounds, tests_vacuity=False),  # the first check there has tested that
-        when=[unless(written_lemmas_suffice)],
+        when=[unless(AllSizesCheck.written_lemmas_suffice)],
         budget=budgets.POLICY_BFS,
         plan=BOUNDED,
     ),

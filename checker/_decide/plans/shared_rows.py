@@ -13,6 +13,7 @@ from __future__ import annotations
 
 from typing import Final
 
+from tidegauge.checker._decide.groups.bounded import BoundedCheck
 from tidegauge.checker._decide.groups.rows import Block, Plan, Row
 from tidegauge.checker._decide.methods import (
     action_coverage,
@@ -93,7 +94,7 @@ def _build_sampling_plan(budget: FixedBudget) -> Plan:
         Row(
             "search for the model error",
             searches.try_remainder,
-            when=[c.has_model_error],
+            when=[BoundedCheck.has_model_error],
             budget=budgets.MODEL_ERROR_BFS,
         ),
     ]
