@@ -2,12 +2,12 @@
 
 A CTI is a state in which all claims (lemmas and invariants) hold, with a step that makes one of them false. The state
 may be unreachable, so a CTI only suggests a bug. `rounds.py` uses a CTI to give up early, and `_decide/methods/` to
-choose bounds for a search and to explain a failed proof. Nothing here proves a claim.
+choose bounds for a search. Nothing here proves a claim.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 
 from tidegauge.checker._core.prove.induction import IN_DOMAINS, Dropped, Reason
 from tidegauge.checker._core.prove.inductive_step import DOMAINS, Problem, StepPool
@@ -20,17 +20,9 @@ from tidegauge.model.language.protocol import Predicate, Protocol, Step
 def find_cti(
     protocol: Protocol, claims: Sequence[Predicate], steps: Sequence[Step], assumed: Sequence[Predicate] = ()
 ) -> Dropped | None:
-    """Return the first counterexample to induction, if there is any."""
-    return next(find_ctis(protocol, claims, steps, assumed), None)
+    """Return the first claim that one of the steps may break, from a state in which the claims and `assumed` hold.
 
-
-def find_ctis(
-    protocol: Protocol, claims: Sequence[Predicate], steps: Sequence[Step], assumed: Sequence[Predicate] = ()
-) -> Iterator[Dropped]:
-    """Yield each claim that one of the steps may break, from a state in which the claims and `assumed` hold.
-
-    Each result is a `Dropped` record with the claim's name, the state and the step. It has no state if the solver gave
-    up. All claims stay assumed throughout, so no failure is a consequence of another.
+    The result has the claim's name, the state and the step. It has no state if the solver gave up.
     """
     # The normal form says that the unused slots of sequences hold the lowest value.
     assumptions = conjunction((normal_form(protocol.cells), *(predicate.expr for predicate in assumed)))
@@ -45,4 +37,5 @@ def find_ctis(
                 name = IN_DOMAINS if index == DOMAINS else claims[index].name
                 reason = Reason.UNKNOWN if state is None else Reason.NOT_INDUCTIVE
                 # The last field is the hypothesis that the state satisfies. `problem.known` is the `assumptions`.
-                yield Dropped(name, reason, state, step.number, (problem.known, *problem.claims))
+                return Dropped(name, reason, state, step.number, (problem.known, *problem.claims))
+    return None

@@ -42,7 +42,7 @@ def review_failed_proof(check: BoundedCheck, certificate: InductionCertificate) 
     protocol = check.full_protocol
     edits = check.edits
     dropped_lemmas = sorted(find_dropped_lemmas(check, certificate), key=lambda lemma: not is_user_defined(lemma))
-    goals = [goal for goal in check.protocol.invariants if goal.name not in certificate.names]
+    goals = [goal for goal in check.invariants_to_prove if goal.name not in certificate.names]
     with check.clock.phase("looking for false lemmas"):
         refutations = {
             run.predicate.name: run
