@@ -1,8 +1,12 @@
 """Works out the settings of a topic for `tidegauge disk`, with every possible value of a setting that is unknown.
 
-The metadata log has only the dynamic settings. Unless --config gives a controller's server.properties, the static
-values are unknown, so `examine.py` predicts elections under each possible set of `Rules`. Elections follow the active
-controller's configuration, not the brokers' (ConfigurationControlManager.getTopicConfig, read in 3.9).
+Kafka looks for a setting at the topic, then at the node, then in the cluster's defaults, and last in the node's static
+server.properties. The metadata log has only the first three. Suppose that none of them sets
+unclean.leader.election.enable, and that --config gives no controller's file. `topic_settings` then returns `Rules` for
+both false and true, and `examine.py` predicts the elections under each.
+
+Elections follow the active controller's configuration, not the brokers' (ConfigurationControlManager.getTopicConfig,
+read in 3.9).
 """
 
 from __future__ import annotations
@@ -70,8 +74,7 @@ def read_static(file: Path) -> StaticConfig:
     static = StaticConfig(
         {name: settings[name] for name in _RELEVANT_KEYS if name in settings}, is_controller, warnings
     )
-    # only to validate the values
-    topic_settings(Cluster(), "", [static], None)
+    topic_settings(Cluster(), topic="", files=[static], min_isr=None)  # raises if a value is invalid
     return static
 
 
@@ -94,6 +97,8 @@ def topic_settings(cluster: Cluster, topic: str, files: Sequence[StaticConfig], 
     defaults = cluster.node_settings(None)
 
     def resolve_at_nodes(name: str, nodes: Sequence[int], configs: Sequence[StaticConfig]) -> list[Setting | None]:
+        """Return the setting for each pair of a node and a file, or None where Kafka's default applies."""
+        # Even without any node or file there must be one pair, since the topic or the cluster may have the setting.
         dynamic = [cluster.node_settings(node) for node in nodes] or [{}]
         statics = [{**file.settings, **override} for file in configs] or [override]
         return [
@@ -101,33 +106,44 @@ def topic_settings(cluster: Cluster, topic: str, files: Sequence[StaticConfig], 
             for node, static in product(dynamic, statics)
         ]
 
-    def is_unknown(settings: Sequence[Setting | None]) -> bool:
-        return not controllers and any(setting is None or setting.level is Level.STATIC for setting in settings)
+    # Any voter may become the active controller. Without a controller's file, the brokers' files serve as a guess.
+    unclean_settings = resolve_at_nodes(UNCLEAN_ELECTION, cluster.voters, controllers or files)
+    unclean_values = _list_unclean_values(unclean_settings, has_controller_file=bool(controllers))
 
-    elr = cluster.features.get(ELR_FEATURE, 0) > 0
+    min_isr_settings = resolve_at_nodes(MIN_ISR, cluster.voters, controllers or files)
     # The controller caps every partition's min ISR at the number of replicas of partition 0.
     first_partition = cluster.changes(topic, 0)
     factor = max(len(first_partition[-1].registration.replicas), 1) if first_partition else 1
-    # Any of the `voters` may become the active controller. Without a controller's file, the brokers' are a guess.
-    settings = resolve_at_nodes(UNCLEAN_ELECTION, cluster.voters, controllers or files)
-    unclean_values = sorted((setting is not None and setting.boolean() for setting in settings), reverse=True)
-    if is_unknown(settings):
-        unclean_values += [False, True]
-    settings = resolve_at_nodes(MIN_ISR, cluster.voters, controllers or files)
     min_isr_values = [
-        configuration.effective_min_isr(setting.integer() if setting else 1, factor) for setting in settings
+        configuration.effective_min_isr(setting.integer() if setting else 1, factor) for setting in min_isr_settings
     ]
-    if elr and not override and is_unknown(settings):  # min ISR affects elections only through the ELR
+    # An unknown min ISR matters only with eligible leader replicas (ELR), since elections do not use it otherwise.
+    has_elr = cluster.features.get(ELR_FEATURE, 0) > 0
+    if has_elr and not override and not controllers and _depends_on_file(min_isr_settings):
         min_isr_values += range(1, factor + 1)
+
     policies = [
         setting.choices(_CLEANUP_POLICIES)
         for setting in resolve_at_nodes(CLEANUP_POLICY, list(cluster.brokers), files)
         if setting
     ]
     return TopicSettings(
-        tuple(dict.fromkeys(Rules(elr, *pair) for pair in product(unclean_values, min_isr_values))),
+        tuple(dict.fromkeys(Rules(has_elr, *pair) for pair in product(unclean_values, min_isr_values))),
         compacted=any("compact" in policy for policy in policies) if policies else None,
         tiered=REMOTE_STORAGE in topic_config and topic_config[REMOTE_STORAGE].boolean(),
         was_compacted=topic in cluster.once_compacted,
         uploads_disabled=_COPY_DISABLED in topic_config and topic_config[_COPY_DISABLED].boolean(),
     )
+
+
+def _list_unclean_values(settings: Sequence[Setting | None], has_controller_file: bool) -> list[bool]:
+    """Return the values that were found, with true first if the nodes disagree, and then any that are only possible."""
+    values = sorted((setting is not None and setting.boolean() for setting in settings), reverse=True)
+    if not has_controller_file and _depends_on_file(settings):
+        values += [False, True]  # the caller drops duplicates, so this only appends the missing value
+    return values
+
+
+def _depends_on_file(settings: Sequence[Setting | None]) -> bool:
+    """Return whether the metadata log leaves the value at some node to that node's server.properties."""
+    return any(setting is None or setting.level is Level.STATIC for setting in settings)

@@ -6,9 +6,14 @@ B the response, and waits for B's next request as the sign that B is done. Each 
 calls, including calls of the methods with an underscore.
 
 A held request is an `Exchange`: `forward.set()` sends it on, `deliver.set()` releases its response, and `_abandon()`
-breaks the sender's connection. A broker's `link` has the switches between it and the controller. `heartbeats_pass` lets
-its heartbeats through, `kept` makes the relay repeat the last one so that the session stays alive, and `metadata_limit`
-hides the metadata log from that offset on.
+breaks the sender's connection. All of this lasts while `relay.holding` is true, which is until `recover`.
+
+A broker's `link` controls what it and the controller hear of each other:
+
+- Its heartbeats arrive if `heartbeats_pass`. While the link is `kept`, the relay also repeats the last heartbeat (or
+  `_repeated`, if set), so that even a crashed broker keeps its session until the trace fences it.
+- It sees the metadata log below `metadata_limit`. A starting broker has no limit, until its first `deliver_metadata`.
+- `_asked_to_stop` shows that it has asked for a controlled shutdown. It gets the answer only once `_may_stop` is set.
 
 The driver does not know the model. An operation that does not apply, such as a fetch from a broker that does not lead,
 is skipped (`_note_unforced_step`), so a run can continue after Kafka has departed from the trace.
@@ -76,8 +81,8 @@ class Driver(RunningCluster):
             raise LabError("a message between the nodes cannot be decoded", why=self._relay.failure)
 
     def _get_broker_view(self, broker: int) -> Registration | None:
-        """The partition as the broker has it, if it hosts a replica."""
-        limit = self._relay.links[broker].metadata_limit or 0
+        """Return the partition as last delivered to the broker, or None if the broker is down or has no replica."""
+        limit = self._relay.links[broker].metadata_limit or 0  # without a limit, no delivery has been made
         applied_states = [
             change.registration for change in self._replay_metadata().changes(TOPIC, 0) if change.offset < limit
         ]
@@ -128,7 +133,7 @@ class Driver(RunningCluster):
         self._wait(f"{name_of(broker)} to start", lambda: link.heartbeat and not link.heartbeat.wants_fence)
 
     def restart(self, broker: int) -> None:
-        """The broker registers and recovers its log, but stays fenced."""
+        """Start a broker again. It registers and recovers its log, but stays fenced."""
         if broker in self._failed_disks:
             self._remove_failed_directory(broker, is_replaced=True)
         self._launch(broker)
@@ -156,26 +161,29 @@ class Driver(RunningCluster):
         )
 
     def deliver_metadata(self, broker: int, step: int | None = None) -> None:
-        """The broker applies the metadata log as it was after that step, or all of it. Then it gets the response to
-        its AlterPartition request, if one is held."""
+        """Do `_send_metadata`, and then release any held response to the broker's AlterPartition request."""
         self._send_metadata(broker, step)
         if response := self._isr_responses.pop(broker, None):
             response.deliver.set()
 
     def _send_metadata(self, broker: int, step: int | None = None) -> None:
+        """Let the broker apply the metadata log as it was after that step of the trace, or else all of it."""
         link = self._relay.links[broker]
         end = self._metadata().end if step is None else self.marks[step]
         link.metadata_limit = max(end, link.metadata_limit or 0)
         self._wait(f"{name_of(broker)} to apply metadata", lambda: link.heartbeat and link.heartbeat.offset >= end - 1)
 
     def _deliver_all_metadata(self) -> None:
-        """With held AlterPartition responses. A leader that has read the record logs nothing about its response, so
-        `_answer_isr_request` would wait for longer than the lag time."""
+        """Bring every running broker up to date, and release the held AlterPartition responses too.
+
+        A leader that has read an ISR change logs nothing when the response comes. If that stayed held, a later
+        `_answer_isr_request` would wait in vain for the log line, for so long that followers would count as lagging.
+        """
         for broker in filter(self._nodes._is_running, self._brokers):
             self.deliver_metadata(broker)
 
     def _begin_shutdown(self, broker: int) -> None:
-        """SIGTERM. The controller hears of it, and the broker runs on while it waits for the response."""
+        """Send SIGTERM. The broker asks the controller for a shutdown, and runs on while the response is withheld."""
         link = self._relay.links[broker]
         link.kept = False
         self._nodes._terminate(broker)
@@ -193,7 +201,7 @@ class Driver(RunningCluster):
     # Log directories
 
     def _await_directory(self, broker: int) -> None:
-        """A broker with several directories tells the controller which of them has its replica."""
+        """Wait until a broker with several directories has told the controller which of them has its replica."""
 
         def is_known() -> bool:
             partition = self.partition()
@@ -203,7 +211,10 @@ class Driver(RunningCluster):
         self._wait(f"{name_of(broker)} to report the directory of its replica", is_known)
 
     def _begin_move(self, broker: int) -> None:
-        """Returns once the future log has caught up and the controller has its directory."""
+        """Start to move the broker's replica to its other directory, and wait until the controller has accepted that.
+
+        Kafka fills a copy there (the future log). The throttle makes that copy fall behind the records written later.
+        """
         wire.throttle_moves(self._controller, broker)
         self._deliver_all_metadata()
         before = self.partition().directories
@@ -213,7 +224,7 @@ class Driver(RunningCluster):
         self._wait("the controller to accept the new directory", lambda: self.partition().directories != before)
 
     def _fail_directory(self, broker: int) -> None:
-        """The broker notices at its next checkpoint, and the controller hears of it in `fence`."""
+        """Break the replica's directory, and wait until the broker notices. The controller hears of it in `fence`."""
         link = self._relay.links[broker]
         disk = self._disk(broker)
         # Keep the session alive with the last heartbeat from before the failure.
@@ -225,7 +236,11 @@ class Driver(RunningCluster):
         self._record_intervention(
             "failed-disk", f"one of the two log directories of {name_of(broker)} was replaced by a file"
         )
-        self._wait(f"{name_of(broker)} to notice", lambda: self.epoch_end(broker, -1, 0) == wire.STORAGE_ERROR)
+        # The broker notices at its next checkpoint. Only the query's error matters, and -1 skips the epoch check.
+        self._wait(
+            f"{name_of(broker)} to notice",
+            lambda: self.epoch_end(broker, current_epoch=-1, epoch=0) == wire.STORAGE_ERROR,
+        )
 
     def _remove_failed_directory(self, broker: int, is_replaced: bool) -> None:
         self._stop(broker)
@@ -241,8 +256,11 @@ class Driver(RunningCluster):
     # Replication
 
     def fetch(self, follower: int, leader: int, answered: bool = True) -> None:
-        """Let one fetch through. Requests left over from earlier epochs fail, and do not count. Nor does a divergence
-        that removes no record: Kafka needs it to drop an empty epoch, which the model drops on following."""
+        """Let fetches through until one succeeds, and lose its response unless `answered`.
+
+        Requests left over from earlier epochs fail, and do not count. Nor does a divergence that removes no record:
+        Kafka needs that extra fetch to drop an empty epoch, which the model drops as soon as a broker follows.
+        """
         self._fetch(follower, leader, answered)
 
     def _replicate(self, leader: int, follower: int, value: str) -> None:
@@ -274,7 +292,7 @@ class Driver(RunningCluster):
 
     def _serve_fetch(self, follower: int, leader: int, diverges: bool = False, error: int = 0) -> None:
         """Let the leader handle one fetch, and hold the response until `_answer_fetch`."""
-        self._answer_fetch(follower, leader)  # one of an earlier epoch, which the follower ignores
+        self._answer_fetch(follower, leader)  # release any response of an earlier epoch, which the follower ignores
         follower_view = self._get_broker_view(follower)
         leader_view = self._get_broker_view(leader)
         views_agree = (
@@ -291,10 +309,9 @@ class Driver(RunningCluster):
             exchange = self._forward(FETCH, follower, leader)
             if exchange is None or exchange.response is None:
                 return False
-            code, divergence = wire.fetch_outcome(exchange.response, exchange.version)
-            # `divergence` is the offset to truncate to, or -1. Any other response is delivered, and the next fetch
-            # tried.
-            if code in (0, error) and (diverges or divergence < self._log_end(follower)):
+            code, truncation_offset = wire.fetch_outcome(exchange.response, exchange.version)  # -1 if the logs agree
+            # Hold a response that counts, as `fetch` defines it. Deliver any other, so that the follower tries again.
+            if code in (0, error) and (diverges or truncation_offset < self._log_end(follower)):
                 self._fetch_responses[follower, leader] = exchange
                 return True
             exchange.deliver.set()
@@ -368,7 +385,10 @@ class Driver(RunningCluster):
             self._note_unforced_step(f"{name_of(leader)} asked for no ISR change")
 
     def _prompt_expansion(self, follower: int, leader: int) -> None:
-        """Kafka asks to add a follower while it serves a fetch. Unless it has just done so, it gets another one."""
+        """Make the leader ask to add the follower to the ISR, unless it has just asked.
+
+        Kafka asks only while it serves a fetch. The trace has no fetch here, so the follower must not get the response.
+        """
         if not self.poll(lambda: self._relay.held(ALTER_PARTITION, leader, CONTROLLER), _ISR_REQUEST_SECONDS):
             self.fetch(follower, leader, answered=False)
 
@@ -417,7 +437,7 @@ class Driver(RunningCluster):
             self._late_isr_requests[changed] = exchange
 
     def _interrupt_isr_request(self, leader: int, changed: frozenset[int]) -> None:
-        """The connection breaks, and the leader sends its request again."""
+        """Break the leader's connection so that it sends its request again, and keep the first copy to arrive late."""
         self._keep_isr_request(leader, changed)
         if exchange := self._relay.held(ALTER_PARTITION, leader, CONTROLLER) or self._isr_responses.pop(leader, None):
             exchange._abandon()
@@ -440,8 +460,7 @@ class Driver(RunningCluster):
         self._consumer.poll()  # returns once its JVM has started
 
     def _consume(self, broker: int, offset: int | None = None) -> None:
-        """The consumer, which gets its metadata from this broker too, polls until it has read that offset. Without one,
-        it polls until it has a position from which it fetches."""
+        """Let the consumer poll only this broker until it has read the offset or, without one, has sent a fetch."""
         consumer = self._consumer
         relay = self._relay
         assert consumer is not None
@@ -473,9 +492,7 @@ class Driver(RunningCluster):
         return values
 
     def _finish(self) -> History:
-        """Write a last marker record for a consumer, and wait until the consumer resumes or fails. Return the run's
-        history.
-        """
+        """Write a marker record for any consumer, wait until it resumes or fails, and return the run's history."""
         if consumer := self._consumer:
             marker = self._send(self.partition().leader, MARKER)
             try:

@@ -1,8 +1,17 @@
 """Adapts a model's trace to what a real cluster can be configured to do, before `tidegauge lab` plans its steps.
 
-For example, a trace with eligible leader replicas (ELR) is replayed in the model without them if the chosen release
-lacks them. A trace that cannot be adapted is refused, and never run under other settings. In a state, `quorum` is the
-controller's view of the partition.
+A trace that cannot be adapted is refused, and never run under other settings. There are two adaptations.
+
+`without_elr` replays a trace in the model without eligible leader replicas (ELR), for a release that lacks them.
+
+`automatic_elections` deals with unclean.leader.election.enable=true. The model with ELR represents that setting by a
+separate step, `elect_by_hand`, whereas Kafka elects as soon as it can. So the controller's view (`quorum`) differs:
+
+    after step                the model                 Kafka
+    1  fence_leader(A)        no leader in epoch 1      B leads epoch 1
+    2  elect_by_hand(B)       B leads epoch 2           B leads epoch 1
+
+The states are rewritten to match Kafka's. Steps count from 1, and `states[n]` is the state after step n.
 """
 
 from __future__ import annotations
@@ -43,21 +52,24 @@ def require_configurable(rules: Variant) -> None:
 
 
 def without_elr(stored: StoredTrace, rules: Variant, version: str) -> StoredTrace:
-    """The same steps in the model without ELR. Raises `UsageError` unless they lead to the same result there."""
+    """Replay the steps in the model without ELR. Raise `UsageError` unless they lead to the same result there."""
     trace = stored.trace
     refusal = UsageError(
         f"this trace needs eligible leader replicas, which Kafka {version} does not have",
         instead="Use --kafka 4.0 or later, or a trace of releases/kafka-3.9",
     )
-    if elects_in_own_step(rules):  # without ELR, that step is an operator's
+    # Without ELR, `elect_by_hand` would mean an operator's command, and no longer the setting for unclean elections.
+    if elects_in_own_step(rules):
         raise refusal
     try:
-        spec = stored.spec.changed(features={ELR: "0"}, invariants=["LeaderInIsr"])  # one that every model has
+        # The spec may select invariants that exist only with ELR, so select one that every model has.
+        spec = stored.spec.changed(features={ELR: "0"}, invariants=["LeaderInIsr"])
         protocol = spec.full_protocol()
         steps = {step_text(protocol, step): step for step in protocol.steps}
         predicates = {condition.name: condition for condition in (*protocol.properties, *protocol.witnesses)}
         start_by_leader = {_read_leader(protocol, state): state for state in protocol.initial}
         leader = _read_leader(trace.protocol, trace.states[0])
+        # A walk is a run that leads to no particular property, so there is none to look up.
         predicate = trace.predicate if trace.is_walk else predicates[trace.predicate.name]
         replayed_trace = replay(
             protocol, predicate, start_by_leader[leader], [steps[step_text(trace.protocol, s)] for s in trace.steps]
@@ -76,9 +88,7 @@ def _read_leader(protocol: Protocol, state: State) -> str | None:
 
 
 class Elections(NamedTuple):
-    """With ELR, the model has `unclean.leader.election.enable=true` as a step of its own, `elect_by_hand`. Kafka elects
-    in the change that makes it possible. `states` and `steps` are the trace's as Kafka has them, without the leaderless
-    epochs that it skips. `early` has the successor for each step in which Kafka elects ahead of the model."""
+    """A trace as Kafka runs it. `early` has the new leader by the step that elects it: {1: "B"} in the example."""
 
     states: Sequence[ModelState]
     steps: Sequence[Step]
@@ -95,12 +105,13 @@ def automatic_elections(states: Sequence[ModelState], steps: Sequence[Step], is_
     """Move each unclean election up to the step that makes it possible, and renumber the leader epochs.
 
     Raise `UsageError` if the setting `is_enabled` and the trace postpones an election that the setting would cause.
+    A user may turn the setting off with --control. The states then still predict what would happen with it on.
     """
     fitted_states: list[Any] = copy.deepcopy(list(states))
     early = {}
     skipped_epochs = set()
     for number in range(1, len(states)):
-        quorum = fitted_states[number]["quorum"]
+        quorum = fitted_states[number]["quorum"]  # has a leader if an earlier round has already moved the election
         if quorum["leader"] is not None or not find_active_replicas(states[number]):
             continue
         next_change = next((later for later in range(number, len(states)) if states[later]["quorum"] != quorum), None)
@@ -115,11 +126,17 @@ def automatic_elections(states: Sequence[ModelState], steps: Sequence[Step], is_
         early[number] = steps[next_change - 1][1]["replica"]
         for state in fitted_states[number:next_change]:
             state["quorum"] = dict(states[next_change]["quorum"])
+    fitted_steps = _renumber_epochs(fitted_states, steps, skipped_epochs)
+    return Elections(fitted_states, fitted_steps, early)
+
+
+def _renumber_epochs(states: Sequence[Any], steps: Sequence[Step], skipped_epochs: set[int]) -> list[Step]:
+    """Close the gaps that the skipped epochs leave. Change the states in place, and return new steps."""
 
     def to_kafka_epoch(epoch: int | None) -> int | None:
         return None if epoch is None else epoch - sum(skipped_epoch < epoch for skipped_epoch in skipped_epochs)
 
-    for state in fitted_states:
+    for state in states:
         for part in (state["quorum"], *state["replicas"].values()):
             part["leader_epoch"] = to_kafka_epoch(part["leader_epoch"])
         # `unread` has, by leader epoch, the metadata records that the leader has yet to read.
@@ -133,8 +150,7 @@ def automatic_elections(states: Sequence[ModelState], steps: Sequence[Step], is_
             replica["epoch_cache"] = {
                 str(to_kafka_epoch(int(epoch))): start for epoch, start in cache.items() if start is not None
             }
-    renumbered = [
+    return [
         (name, {**arguments, "epoch": to_kafka_epoch(arguments["epoch"])} if "epoch" in arguments else arguments)
         for name, arguments in steps
     ]
-    return Elections(fitted_states, renumbered, early)

@@ -3,6 +3,9 @@
 This shows that the re-election loss needs no control over the network. In that bug, a re-elected leader acknowledges a
 record by a follower's old fetch offset, although the follower has truncated the record meanwhile. Signals cannot order
 single messages, so this is a hand-written schedule for that one trace.
+
+`with_pauses` turns the trace's plan into five phases, each a method of `Pauser`. `run.py` calls `boot` and the phases,
+with `mark` after each, and finally `recover`. The scripts in `scenarios.py`, which follow no trace, use `Pauser` too.
 """
 
 from __future__ import annotations
@@ -41,7 +44,7 @@ _FETCH_EXPIRY_SECONDS: Final = 0.9
 
 
 def _match_roles(plan: Plan) -> dict[str, str] | None:
-    """Which replica has which part, if the plan is that of the re-election loss."""
+    """Return the replicas that play a, b and c in `_STEPS`, or None if the plan is not that of the re-election loss."""
     if plan._is_scenario:
         return None
     leader = plan.start["quorum"]["leader"]
@@ -56,7 +59,7 @@ def _match_roles(plan: Plan) -> dict[str, str] | None:
 def with_pauses(plan: Plan) -> Plan:
     """Replace the plan's steps by five phases of signals, each compared with the trace's state after its last step.
 
-    Raise `UsageError` for any other trace, and with --control.
+    Raise `UsageError` for any other trace, and with --control, which reruns a trace with a protective measure.
     """
     roles = _match_roles(plan)
     if roles is None:
@@ -113,6 +116,8 @@ class Pauser(RunningCluster):
                 self._nodes.start(broker, self._nodes.ports)
         self._wait("the brokers to start", lambda: all(map(self._is_serving, self._brokers)))
 
+    # The steps of the scripts in `scenarios.py`
+
     def start(self, broker: int) -> None:
         self._nodes.start(broker, self._nodes.ports)
         self._wait(f"{name_of(broker)} to start", lambda: self._is_serving(broker) and not self._is_fenced(broker))
@@ -121,7 +126,7 @@ class Pauser(RunningCluster):
         if broker not in self._nodes._stopping:
             self._nodes._terminate(broker)
         self._wait(f"{name_of(broker)} to stop", lambda: self._nodes._has_exited(broker) and self._is_fenced(broker))
-        self._nodes.kill(broker)
+        self._nodes.kill(broker)  # forgets the exited process, which would otherwise still count as up
 
     def await_fencing(self, broker: int) -> None:
         self._wait(f"the session of {name_of(broker)} to expire", lambda: self._is_fenced(broker))
@@ -133,6 +138,8 @@ class Pauser(RunningCluster):
     def disable_elr(self) -> None:
         wire.disable_elr(self._controller)
         self._record_intervention("admin-request", f"{ELR}=0")
+
+    # The five phases of the re-election loss
 
     def write_without_c(self) -> None:
         self._pause(self._c)
@@ -159,7 +166,8 @@ class Pauser(RunningCluster):
     def resume_a(self) -> None:
         self._resume(self._a)
         self._await_leadership(self._a)
-        if self._wait("a read from the leader", lambda: self._read(self._a)).high_watermark:  # a patched one stays at 0
+        # A broker that is patched to fix the bug leaves its high watermark at 0, and so acknowledges nothing.
+        if self._wait("a read from the leader", lambda: self._read(self._a)).high_watermark:
             self._wait("a response to the producer", lambda: self._writes[_RECORD].acknowledged() is not None)
 
     def kill_a(self) -> None:
@@ -172,11 +180,14 @@ class Pauser(RunningCluster):
     def _await_leadership(self, broker: int) -> None:
         def leads() -> bool:
             # OffsetsForLeaderEpoch gives the name of an error until the broker leads the current epoch.
-            return not isinstance(self.epoch_end(broker, self.partition().leader_epoch, 0), str)
+            return not isinstance(self.epoch_end(broker, self.partition().leader_epoch, epoch=0), str)
 
         self._wait(f"{name_of(broker)} to lead", leads)
 
+    # For every run
+
     def recover(self) -> tuple[str, ...]:
+        """Bring every broker back, wait until all are in sync, and return the values that can still be read."""
         self._in_session.clear()
         for broker in list(self._nodes._stopping):
             self.stop_cleanly(broker)
@@ -184,6 +195,7 @@ class Pauser(RunningCluster):
         return self._read_back()
 
     def mark(self) -> None:
+        """End a phase, and raise `LabError` if a session has expired that should have lasted."""
         super().mark()
         self._require_working()
 

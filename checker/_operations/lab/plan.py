@@ -8,6 +8,10 @@ Nothing is started here, so `tidegauge lab run` can refuse a trace at once.
 passes each step to the function for its kind of actor. The user may add --control options, which are protective
 measures that should prevent the violation.
 
+A broker learns only the metadata that the plan gives it. `Driver._send_metadata(broker, step=3)` lets it read what the
+controller had written by step 3, or everything if no step is given. `Driver.deliver_metadata` does the same, and also
+releases any held response to the broker's request for an ISR change.
+
 The model's states are JSON, with the controller's view under "quorum" and each broker's under "replicas". A `Position`
 points at one step: `given` has its arguments, and `before` the state in which it starts.
 """
@@ -43,7 +47,7 @@ from tidegauge.model.errors import UsageError
 from tidegauge.model.kafka.releases import release
 from tidegauge.model.language.show import to_json
 
-#: It is called with the `Driver`, or with the `Pauser` if the plan has no relay.
+#: A call to make on the `Driver`. Other modules also plan calls on a `Pauser`, which uses signals and no relay.
 Operation: TypeAlias = Callable[[Any], None]
 
 _NO_OPERATION: Final = "the lab has no operation for this action"
@@ -68,17 +72,16 @@ class Move:
 
 @dataclass(frozen=True, slots=True)
 class Plan:
-    """`setup` starts the cluster and brings it to the state `start`. `_violates` names the property of a
-    counterexample, and `_notes` say where the predictions are not literally the trace's. A scenario has no trace, so
-    its states are empty, except that `start` names the replicas."""
+    """All calls of one run. `setup` starts the cluster and brings it to the state `start`, and the `moves` follow."""
 
     name: str
     settings: Settings
     start: ModelState
     setup: tuple[Operation, ...]
     moves: tuple[Move, ...]
-    _violates: str | None = field(default=None, kw_only=True)
-    _notes: tuple[str, ...] = field(default=(), kw_only=True)
+    _violates: str | None = field(default=None, kw_only=True)  # the property, if the trace is a counterexample
+    _notes: tuple[str, ...] = field(default=(), kw_only=True)  # where the predictions are not literally the trace's
+    # A scenario is a script without a trace. Its states are empty, except that `start` names the replicas.
     _is_scenario: bool = field(default=False, kw_only=True)
 
     @property
@@ -97,7 +100,8 @@ def plan_for(stored: StoredTrace, version: str, controls: Mapping[str, str]) -> 
     source = _kraft_source(stored)
     violated_property = trace.predicate.name if trace.is_counterexample and not trace.is_of_witness else None
     if violated_property and source.rules.isr_messages == "separate":
-        # Reorder the steps so that none postpones what Kafka does at once.
+        # Reorder the steps so that none postpones what Kafka does at once. This needs a counterexample, since a new
+        # order is accepted only if it violates the same property.
         trace, note = rescheduled(trace)
         if note:
             notes.append(note)
@@ -146,18 +150,17 @@ def _format_argument(value: object) -> str:
 class _Trace:
     """A trace with the facts that planning needs.
 
-    `replaced` is the replica that the first step replaces. `early_elections` has the new leader for each step in which
-    Kafka elects ahead of the model, and is None if an operator forces unclean elections. `retries` has the step at
-    which a record is sent again. `flushes` means flush.messages=1.
+    Steps count from 1, and `states[n]` is the state after step n.
     """
 
     states: Sequence[ModelState]
     steps: Sequence[fitting.Step]
     texts: Sequence[str]
-    replaced: str | None
+    replaced: str | None  # the replica that the first step replaces
+    # The new leader for each step in which Kafka elects ahead of the model. None if an operator forces such elections.
     early_elections: Mapping[int, str] | None
-    retries: Mapping[str, int]
-    flushes: bool
+    retries: Mapping[str, int]  # the step at which the producer sends a record again
+    flushes: bool  # flush.messages=1
     settings: Settings
 
 
@@ -192,13 +195,13 @@ def _plan_step_in_context(trace: _Trace, number: int) -> Iterator[Operation]:
         yield partial(Driver.prefer, broker=broker_id(trace.early_elections[number]))
     position = Position(trace.states, trace.steps, number, trace.settings.controls)
     yield from messages.plan_before_step(position)
-    # Three steps are special. The first may finish a reassignment that the setup began. A write that will be retried
-    # must be idempotent. A manual election needs no operation if Kafka elects by itself.
+    is_automatic_election = action == "elect_by_hand" and trace.early_elections is not None
+    # The first step may finish a reassignment that the setup began. A write that will be retried must be idempotent.
     if trace.replaced and number == 1:
         yield from _complete_replacement(history[0], trace.replaced)
     elif action == "write" and (value := _next_value(history[-1])) in trace.retries:
         yield partial(Driver._write_idempotently, leader=broker_id(arguments["leader"]), value=value)
-    elif action != "elect_by_hand" or trace.early_elections is None:
+    elif not is_automatic_election:
         yield from _plan_step(position, trace.settings)
     yield from messages.plan_after_step(position)
     # With the control metadata=on-time, no broker ever lags behind the controller.
@@ -210,8 +213,11 @@ def _plan_step_in_context(trace: _Trace, number: int) -> Iterator[Operation]:
 
 
 def _find_producer_retries(states: Sequence[ModelState], steps: Sequence[fitting.Step]) -> dict[str, int]:
-    """The model lets whichever leader commits a record acknowledge it. Kafka responds only at the broker that has the
-    request, while it leads. Any other acknowledgement takes a retry: this gives the step for each such record."""
+    """Return, by record, the step at which the producer must send it again to get its acknowledgement.
+
+    The model lets any leader that commits a record acknowledge it. Kafka responds only at the broker that has the
+    request, and only while that broker leads.
+    """
     # For each unacknowledged record, the broker that has its request, or None once that broker stops leading.
     waiting_at: dict[str, str | None] = {}
     retries = {}
@@ -269,9 +275,7 @@ def _first_leader(start: ModelState, replaced: str | None) -> int:
 
 
 def _is_constructible(start: ModelState, replaced: str | None, min_isr: int) -> bool:
-    """Return whether `_plan_setup` can reach this state from a new cluster. Its error message sums up the
-    conditions.
-    """
+    """Return whether `_plan_setup` can reach this state from a new cluster. Its error message lists the conditions."""
     quorum = start["quorum"]
     replicas = start["replicas"]
     if quorum["leader"] is None or quorum["leader_epoch"] or quorum.get("removed") or quorum.get("eligible"):
@@ -421,6 +425,7 @@ def _plan_replication_step(action: str, arguments: Mapping[str, Any], history: S
     state = history[-1]
     match action:
         case "follow":
+            # The follower reads all that has been written in this epoch so far, but must not learn of a later epoch.
             step = metadata.list_steps_in_epoch(arguments["epoch"], history)[-1]
             if arguments["follower"] in history[step]["quorum"].get("removed", ()):
                 raise CannotForce("a broker that learns of this epoch also deletes its replica")
@@ -460,17 +465,19 @@ def _plan_reassignment_step(position: Position) -> list[Operation]:
         if state["replicas"].keys() - {name, *quorum["removed"], *quorum["isr"]}:
             raise CannotForce("Kafka completes a plain removal only when all remaining replicas are in sync")
         return [partial(Driver.reassign, remove=broker)]
+    # Kafka completes a reassignment once the new replicas are in sync. If a later step is to cancel it, it must stay
+    # open, so the long form also adds a spare broker that never catches up.
     assign = Driver._begin_long_reassignment if maintenance.is_cancelled(position) else Driver.reassign
     return [partial(assign, add=broker), *_plan_metadata_refresh(state, quorum["leader"])]
 
 
 def _plan_metadata_refresh(state: ModelState, leader: str | None) -> list[Operation]:
-    """In the model, a leader that knows the current epoch and ISR also knows the assignment and who is fenced."""
+    """Tell a leader with the current epoch and ISR who is assigned and who is fenced, as the model's leader knows."""
     if leader is None or any(state["replicas"][leader][key] != state["quorum"][key] for key in ("leader_epoch", "isr")):
         return []
     if not metadata.has_isr_messages(state):
         return [partial(Driver.deliver_metadata, broker=broker_id(leader))]
-    # Here the model has its own steps for reading metadata, so send none unless the leader has read it all.
+    # This model has separate steps for responses and for reading metadata, and neither may happen ahead of its step.
     if metadata.is_current(state, leader):
         return [partial(Driver._send_metadata, broker=broker_id(leader))]
     return []

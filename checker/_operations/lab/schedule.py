@@ -12,6 +12,10 @@ remove or add members of the ISR (in-sync replicas). These rules were read in Ka
     - It advances the high watermark only in the events of `_ADVANCING`, and when a fetch offset changes.
     - It then also waits for an unfenced follower outside the ISR that has been caught up within the lag time.
     - It removes all lagging followers in one request.
+
+Lab also decides how far each leader has read the metadata log. A leader normally reads at once that B is fenced, but
+not that B is unfenced again. When B then fetches, lab has a choice: leave the leader behind, or let it read the log
+first, so that it asks to add B. A broker that is removed or shutting down (inactive) is treated like a fenced one.
 """
 
 from __future__ import annotations
@@ -77,7 +81,11 @@ def rescheduled(trace: Trace) -> tuple[Trace, str]:
 
 
 def _add_helper_steps(search: _Search, texts: Sequence[str]) -> Iterator[str]:
-    """The steps, with those that Kafka may need around an ISR change."""
+    """Yield the trace's steps, with extra steps that Kafka may need around an ISR change.
+
+    A fetch is either one step (`fetch_…`), or `send_fetch` followed by `receive_…`. Before a shrink, whole fetches are
+    offered. An expansion happens while the leader serves the fetch, so it needs no response.
+    """
     trace = search.trace
     for text, state in zip(texts, trace.states, strict=False):
         state_json: ModelState = to_json(trace.protocol, state)
@@ -173,13 +181,13 @@ class _Search:
             arguments = self.parse_step(expansion)[1]
             if (arguments["leader"], arguments["follower"]) not in run.fenced:
                 return [expansion]
-            # The leader still takes the follower for fenced. It asks only if lab lets it read the metadata first, which
-            # is possible if that shows it nothing else that the model has (`is_current`).
-            before = run.json_states[-2]
-            can_read_metadata = metadata.is_current(before, arguments["leader"])
+            # The leader still takes the follower for fenced, and asks only if it reads the metadata before the fetch.
+            # Lab cannot allow that if the leader would also learn of an ISR or min ISR earlier than in the model.
+            before_fetch = run.json_states[-2]
+            can_read_metadata = metadata.is_current(before_fetch, arguments["leader"])
             if (
                 can_read_metadata
-                and arguments["follower"] in fitting.find_active_replicas(before)
+                and arguments["follower"] in fitting.find_active_replicas(before_fetch)
                 and expansion in available_steps
             ):
                 optional_steps = [expansion]
@@ -209,19 +217,7 @@ class _Search:
         state = apply(protocol, self.steps[text], run.state)
         json_states = (*run.json_states, to_json(protocol, state))
         texts = (*run.texts, text)
-        # This is the leader that reads metadata now, if any, and the step up to which it reads.
-        metadata_read = metadata.find_metadata_read(
-            json_states, [self.parse_step(earlier_text) for earlier_text in texts]
-        )
-        # To ask for a follower that it took for fenced, the leader must have read the latest metadata.
-        if action == "propose_expansion" and (arguments["leader"], arguments["follower"]) in run.fenced:
-            metadata_read = arguments["leader"], len(texts)
-        fenced = run.fenced
-        # Replace that leader's view of the fenced brokers by the controller's at the step that it has read up to.
-        if metadata_read:
-            fenced = frozenset(pair for pair in fenced if pair[0] != metadata_read[0]) | _pair_with_inactive(
-                json_states[metadata_read[1]], metadata_read[0]
-            )
+        fenced = self._update_fenced(run.fenced, texts, json_states)
         # The chance to advance the high watermark lasts only until the event that gave it is over.
         advancing = run.advancing if action in _PART_OF_PREVIOUS_EVENT else None
         if action in _ADVANCING or (action in SERVED_FETCHES and _moves_offset(json_states, arguments)):
@@ -230,9 +226,23 @@ class _Search:
         is_violated = not holds_on_arrival(self.trace.predicate, run.state, state)
         return _Run(state, json_states, texts, fenced, caught_up, advancing, is_violated)
 
+    def _update_fenced(self, pairs: _Pairs, texts: Sequence[str], states: Sequence[ModelState]) -> _Pairs:
+        """Return the (leader, follower) pairs in which the leader takes the follower for fenced after these steps."""
+        steps = [self.parse_step(text) for text in texts]
+        action, arguments = steps[-1]
+        # Some steps make a leader read the metadata log. In `become_leader`, for example, it reads up to its election.
+        metadata_read = metadata.find_metadata_read(states, steps)
+        # To ask for a follower that it took for fenced, the leader must have read the whole log.
+        if action == "propose_expansion" and (arguments["leader"], arguments["follower"]) in pairs:
+            metadata_read = arguments["leader"], len(steps)
+        if not metadata_read:
+            return pairs
+        reader, last_step_read = metadata_read
+        other_pairs = frozenset((leader, follower) for leader, follower in pairs if leader != reader)
+        return other_pairs | _pair_with_inactive(states[last_step_read], reader)
+
     def _update_caught_up(self, pairs: _Pairs, step: fitting.Step, state: ModelState) -> _Pairs:
-        """Return the (leader, follower) pairs in which the leader counts the follower as recently caught up after a
-        step.
+        """Return the (leader, follower) pairs in which the follower counts as recently caught up after a step.
 
         A served fetch adds a pair. If followers can time out, it must be a fetch at the log's end. A pair ends when the
         leader asks to remove the follower or starts a new epoch, or when the follower goes down.
@@ -266,10 +276,11 @@ def _is_waiting_for_follower(run: _Run, leader: str) -> bool:
 
 
 def _is_forcible(state: ModelState, step: fitting.Step) -> bool:
-    """Whether lab can bring it about at a time of its choosing."""
+    """Return whether lab can bring the step about at a time of its choosing."""
     action, arguments = step
     if action in SHRINKS:
         return not _find_lagging_followers(state, arguments)
     if action == "leader_reads_min_insync":
+        # A leader reads the metadata log in order, so it cannot skip the partition's records to get to the setting.
         return metadata.has_read_partition(state, arguments["leader"])
     return action not in ("advance_high_watermark", "propose_expansion")
