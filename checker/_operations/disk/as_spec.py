@@ -5,10 +5,9 @@ block of offsets that no replication rule can tell apart becomes one record. Sup
 offsets below 500, where their high watermarks are, and broker 4 goes on to 730. They become the replicas A, with two
 records, and B, with one. The offsets 0, 500 and 730 become their ranks 0, 1 and 2. Epochs are renumbered likewise.
 
-The input is a `Diagnosis`, which has all that was read from the disks. Its `partition` has each broker's log, and
-`partition.ranks` lists the offsets and epochs that matter. Its `rules` are the topic's likeliest election settings. A
-`Registration` is the controller's record of the partition, with the leader, the in-sync replicas (ISR) and the eligible
-leader replicas (ELR).
+The input is a `Diagnosis`, which has all that was read from the disks. Its `spans` say who holds which records: here,
+0 to 500 on both brokers, and 500 to 730 on broker 4. They cover all that is in a log or was committed, except for
+records that some replica has deleted on purpose. A `Registration` is the controller's record of the partition.
 """
 
 from __future__ import annotations
@@ -50,17 +49,15 @@ _NO_SPEC_ADVICE: Final = "The model has no such state; run without --spec"
 def disk_spec(diagnosis: Diagnosis) -> str:
     """Return the text of the spec. Raises `UsageError` if too little is known, or the model has no such state."""
     partition = diagnosis.partition
-    rules = diagnosis.rules
+    rules = diagnosis.rules  # the topic's likeliest election settings
     if partition is None:
         raise _refusal(diagnosis, "it could not be analysed", "Run without --spec to see why")
     if rules is None:
         raise _refusal(diagnosis, "its metadata is missing", "Add the controllers' directories")
     # Take the controller's newest record. Every broker that it names must be an assigned replica.
     registration = diagnosis.history[-1].registration
-    if not {*registration.isr, *registration.elr, *registration.last_known, registration.leader} <= {
-        *registration.replicas,
-        NO_LEADER,
-    }:
+    named_brokers = {*registration.isr, *registration.elr, *registration.last_known, registration.leader}
+    if not named_brokers <= {*registration.replicas, NO_LEADER}:
         raise _refusal(diagnosis, "its metadata is inconsistent", "Add the controllers' directories")
     if missing_brokers := tuple(broker for broker in registration.replicas if broker not in partition.replicas):
         raise _refusal(
@@ -70,10 +67,8 @@ def disk_spec(diagnosis: Diagnosis) -> str:
         )
     if max(partition.ranks.epochs, default=0) > registration.leader_epoch:
         raise _refusal(diagnosis, "a log is ahead of the metadata", "Add the controllers' directories")
-    # A span is a range of records, and its `holders` are the brokers that still have them.
-    if any(not span.holders for span in diagnosis.spans) or all(
-        replica.is_absent for replica in partition.replicas.values()
-    ):
+    is_record_lost = any(not span.holders for span in diagnosis.spans)
+    if is_record_lost or all(replica.is_absent for replica in partition.replicas.values()):
         raise _refusal(diagnosis, "its records are already lost", _NO_SPEC_ADVICE)
     # The `judgements` are the findings that `disk` reports for the partition.
     if diagnosis.offline or any(judgement.kind in (HOLE, CORRUPT) for judgement in diagnosis.judgements):
@@ -102,6 +97,7 @@ def _refusal(diagnosis: Diagnosis, reason: str, instead: str) -> UsageError:
 
 def _choose_variant(rules: Rules) -> tuple[str, Variant]:
     """Return the name and the rules of the Kafka model under the topic's settings."""
+    # This is current Kafka with each exchange of messages merged into one step, which keeps the search short.
     base = restart_variant(rules.elr)
     # Translate Kafka's setting for unclean elections into the model's features.
     features, _ = split_settings({UNCLEAN_ELECTION: str(rules.unclean)}, {}, base)
@@ -112,10 +108,11 @@ def _choose_bounds(initial: Initial, rules: Rules) -> Bounds:
     """Return bounds that fit the initial state, with room for a few more records and elections."""
     # Fencing the brokers that the controller still believes alive can take one leader epoch each.
     fencing_epochs = 0 if initial.leader is None else len(initial.replicas) - len(initial.fenced)
+    record_count = len(initial.offsets)  # this property maps each distinct record in the logs to its offset
     return Bounds(
         replicas=len(initial.replicas),
         log_size=max(len(replica.log) for replica in initial.replicas) + RECORDS,
-        records=len(initial.offsets) + RECORDS,
+        records=record_count + RECORDS,
         epochs=initial.leader_epoch + 1 + fencing_epochs + EPOCHS,
         min_insync=rules.min_isr,
     )
@@ -205,6 +202,8 @@ def _choose_record_boundaries(diagnosis: Diagnosis, partition: Partition) -> tup
     longest_end = max(replica.log.end for replica in replicas)
     if min(replica.log.end for replica in replicas) < common_start:
         raise _refusal(diagnosis, "a log ends before another begins", _NO_SPEC_ADVICE)
+    # Some replica has deleted everything below `common_start`, and deleted records have no span. So a span down there
+    # has other records than that replica had, and cutting it off would hide their loss.
     if any(span.is_committed and span.start < common_start for span in diagnosis.spans):
         raise _refusal(diagnosis, "its logs diverge below a log start offset", _NO_SPEC_ADVICE)
     shared_end = _find_shared_end(partition, common_start)
@@ -225,12 +224,13 @@ def _find_shared_end(partition: Partition, common_start: int) -> int:
     """Return the offset up to which all replicas have the same records and the same epoch entries."""
     brokers = partition.replicas
     shared_end = min(partition.same_until(broker, peer) for broker in brokers for peer in brokers)
-    # Compare the epoch entries below that offset, both as stored and as a broker would load them. If any differ, no
-    # history counts as shared.
+    # The model gets the epochs of the records as a log, and the loaded epochs as an epoch cache. Merging blocks would
+    # hide a difference in either, which can change a truncation. So if any lists differ, nothing counts as shared.
     epoch_lists = [epochs for replica in brokers.values() for epochs in (replica.epochs, loaded_epochs(replica))]
     starts = (common_start, *(offset for offset in partition.ranks.offsets if offset > common_start))
     distinct_prefixes = {
-        _round_epoch_starts([entry for entry in epochs if entry[1] < shared_end], starts) for epochs in epoch_lists
+        _round_epoch_starts([(epoch, start) for epoch, start in epochs if start < shared_end], starts)
+        for epochs in epoch_lists
     }
     return shared_end if len(distinct_prefixes) == 1 else common_start
 

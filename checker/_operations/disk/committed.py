@@ -6,10 +6,6 @@ broker 1 has it, and 7 as broker 2 has it. Either leader would lose a record.
 
 `examine.py` computes the spans, and the other public functions answer an operator's questions: what a broker is
 `lacking`, whether its log `is_superseded`, what else may have been acknowledged, and which logs to back up.
-
-A `Partition` has each broker's `Replica`, and a `parting` for each two logs that differ, with the first such offset. A
-replica knows the leader epoch at an offset from its records (`epochs`), and also from a separate file (`epoch_cache`),
-which can outlive them.
 """
 
 from __future__ import annotations
@@ -34,27 +30,34 @@ class Span(NamedTuple):
 
 
 def spans_of(partition: Partition, committed_end: int) -> tuple[Span, ...]:
-    """Return the spans of all that is in a log or was committed, unless it was deleted on purpose."""
-    # For each broker, the offset below which records were deleted on purpose.
-    starts = partition.starts
-    first_offset = min(starts.values())
+    """Return the spans of all that is in a log or was committed, unless it was deleted on purpose.
+
+    Something was committed at each offset below `committed_end`, as a high watermark or an acknowledgement shows.
+    """
+    deleted_below = partition.starts  # an offset for each broker
+    first_offset = min(deleted_below.values())
     # Cut the offsets wherever anything changes, so that all offsets between two cuts can be treated alike.
-    edges = {*starts.values(), committed_end, *(divergence.offset for divergence in partition.partings.values())}
+    edges = {*deleted_below.values(), committed_end, *(divergence.offset for divergence in partition.partings.values())}
     for replica in partition.replicas.values():
         edges |= {replica.log.start, replica.log.end, replica.high_watermark or 0}
         edges.update(*replica.log.holes, (start for _, start in replica.epoch_cache))
     ranges = pairwise(sorted(edge for edge in edges if edge >= first_offset))
-    return tuple(span for start, end in ranges for span in _list_versions(partition, start, end, committed_end, starts))
+    return tuple(
+        span for start, end in ranges for span in _list_versions(partition, start, end, committed_end, deleted_below)
+    )
 
 
 def _list_versions(
-    partition: Partition, start: int, end: int, committed_end: int, starts: Mapping[int, int]
+    partition: Partition, start: int, end: int, committed_end: int, deleted_below: Mapping[int, int]
 ) -> Iterator[Span]:
-    """Yield a span for each version of one range. A version is represented by the set of brokers that have it."""
-    replicas = {broker: replica for broker, replica in partition.replicas.items() if starts[broker] <= start}
+    """Yield a span for each version of one range. A version is represented by the set of brokers that have it.
+
+    At offset 7 of the example, the versions are {1} and {2}, and each is the only candidate for one high watermark.
+    """
+    replicas = {broker: replica for broker, replica in partition.replicas.items() if deleted_below[broker] <= start}
     holders = [broker for broker, replica in replicas.items() if replica.holds(start, end)]
     # In the usual case, all brokers have the same records.
-    if len(holders) == len(starts) and not partition.partings:
+    if len(holders) == len(deleted_below) and not partition.partings:
         yield Span(start, end, frozenset(holders), end <= committed_end)
         return
     versions = {frozenset(peer for peer in holders if _agree_until(partition, broker, peer, end)) for broker in holders}
@@ -67,18 +70,19 @@ def _list_versions(
     # The caller knows that the range was committed, but no stored high watermark covers it, so it may be any version.
     if max(replica.high_watermark or 0 for replica in partition.replicas.values()) < end <= committed_end:
         candidate_sets = [versions]  # acknowledged, after the last checkpoint
-    # A sole candidate is certain if a committer still has the records or their epoch (-1 is unknown), or if no replica
-    # knows of a newer epoch there.
-    is_identified = any(
+    # Even a sole candidate can be wrong. Suppose that broker 1 committed offset 7, and then lost both the record and
+    # its epoch. Broker 2's record may be an older version that was replaced. So a candidate is sure only if a committer
+    # still knows the epoch, or if no replica has heard of a newer epoch at this offset.
+    committer_knows_epoch = any(
         replica.holds(start, end) or epoch_at(replica.epoch_cache, start) >= 0 for replica in committers
     )
     newest_epoch = max(epoch_at(replica.epoch_cache, start) for replica in replicas.values())
     for version in sorted(versions, key=sorted):
         is_committed = any(version in candidates for candidates in candidate_sets)
-        is_sure = {version} in candidate_sets and (
-            is_identified or epoch_at(replicas[min(version)].epochs, start) >= newest_epoch
-        )
-        yield Span(start, end, version, is_committed, is_committed and not is_sure)
+        is_sole_candidate = {version} in candidate_sets
+        holder = replicas[min(version)]
+        is_sure = is_sole_candidate and (committer_knows_epoch or epoch_at(holder.epochs, start) >= newest_epoch)
+        yield Span(start, end, version, is_committed, is_presumed=is_committed and not is_sure)
     # If a high watermark fits none of the surviving versions, the version that was committed is lost everywhere.
     if not all(candidate_sets):
         yield Span(start, end, frozenset(), is_committed=True)
@@ -161,8 +165,10 @@ def backup_brokers(partition: Partition, spans: Sequence[Span]) -> tuple[int, ..
     logs = {broker: replica.log for broker, replica in partition.replicas.items()}
     # Damaged means that Kafka's recovery would delete whole segments, or that a segment it skips is corrupt.
     backups = {broker for broker, log in logs.items() if log.is_cut or log.corrupt}
-    # After a loss, a possible hole or batches out of order, keep every log that has any data.
-    if any(not span.holders for span in spans) or any(log.suspect or log.disorder for log in logs.values()):
+    is_record_lost = any(not span.holders for span in spans)
+    # A gap that may be a hole, or batches out of order, make the spans unreliable. Then, and after a loss, keep every
+    # log that has any records or any damaged bytes at its end.
+    if is_record_lost or any(log.suspect or log.disorder for log in logs.values()):
         backups |= {broker for broker, log in logs.items() if log.epochs or log.tail}
     # Greedily add the broker that has the most spans that are not saved yet.
     while uncovered_spans := [span for span in spans if span.holders and not span.holders & backups]:
@@ -170,17 +176,14 @@ def backup_brokers(partition: Partition, spans: Sequence[Span]) -> tuple[int, ..
     if partition.cleanup.compacted or partition.cleanup.cleaned:  # a log that covers an offset may lack its record
         # Add one log for each distinct content that is not saved yet. A log without `epochs` has no records.
         saved_digests = {logs[broker].digest for broker in backups}
-        backups.update(
-            {
-                log.digest: owner for owner, log in logs.items() if log.epochs and log.digest not in saved_digests
-            }.values()
-        )
-    for broker, start in partition.starts.items():
+        unsaved = {log.digest: broker for broker, log in logs.items() if log.epochs and log.digest not in saved_digests}
+        backups.update(unsaved.values())
+    for broker, deleted_below in partition.starts.items():
         # The spans leave out offsets that another replica has deleted. If this broker still has records there, keep its
         # log, unless a chosen log has the same records.
-        log_start = partition.replicas[broker].start
-        end = min(start, logs[broker].end)
+        first_served = partition.replicas[broker].start
+        end = min(deleted_below, logs[broker].end)
         agreeing_replicas = (partition.replicas[peer] for peer in backups if _agree_until(partition, broker, peer, end))
-        if log_start < end and not any(replica.holds(log_start, end) for replica in agreeing_replicas):
+        if first_served < end and not any(replica.holds(first_served, end) for replica in agreeing_replicas):
             backups.add(broker)
     return tuple(sorted(backups))

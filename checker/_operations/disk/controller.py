@@ -1,8 +1,10 @@
 """Predicts whom the KRaft controller elects for every order in which a partition's stopped brokers can be started.
 
-`examine.py` calls this for `tidegauge disk`. A result such as "after starting brokers 2 and 3, broker 2 leads" is a
-`Start`. `elections.py` computes each step with the Kafka model, which names a replica by its position in the
-assignment. A `Quorum` is the controller's state of the partition, and `how` is the rule that elected a leader, if any.
+Suppose that broker 2 was the last in-sync replica, and is fenced: the controller knows that it is down. Starting broker
+1 then elects nobody, and starting broker 2 elects broker 2. Such a result is a `Start`.
+
+`examine.py` calls this for `tidegauge disk`. `elections.py` computes each step with the Kafka model, which names a
+replica by its position in the assignment. An outcome's `how` is the rule that elected a leader, or None if none did.
 """
 
 from __future__ import annotations
@@ -26,10 +28,10 @@ class Elected:
 
 @dataclass(frozen=True, slots=True)
 class Start:
-    """The outcome of starting all of `brokers`, and no fewer: one of `elected` leads, or no replica if that is empty.
+    """Who may be elected after starting all of `brokers`, and no fewer. `last` must start last, unless it is None.
 
-    `last` is the broker to start last, if that matters. `elected` has several entries if the outcome depends on which
-    stopped broker the controller fenced first.
+    The outcome can depend on which stopped broker the controller fenced first, so `elected` lists every possible
+    winner. A leader is certain unless `brokers` are all that can be started. Then some outcomes, or all, may have none.
     """
 
     brokers: tuple[int, ...]
@@ -40,18 +42,24 @@ class Start:
 def situation(
     now: Registration, unfenced: Iterable[int], clean: Mapping[int, bool], offline: Iterable[int] = ()
 ) -> Situation:
-    """Describe the partition with positions in place of broker ids, so that similar partitions share cached results."""
+    """Describe the partition with positions in place of broker ids, so that similar partitions share cached results.
+
+    `now` is the controller's latest record of the partition. See `start_orders` for the other arguments.
+    """
     position_of = {broker: position for position, broker in enumerate(now.replicas)}
 
     def positions(brokers: Iterable[int]) -> frozenset[int]:
         return frozenset([position_of[broker] for broker in brokers if broker in position_of])
 
     leader = position_of.get(now.leader, NO_LEADER)
+    # Kafka stores the last known leader in a list, and elects from that list only if it has exactly one entry.
     last_leader = position_of.get(now.last_known[0], NO_LEADER) if len(now.last_known) == 1 else NO_LEADER
     unusable = positions(offline)
+    # The leader always counts as unfenced, so that the simulation begins by fencing it, which ends its leadership.
     active = (positions(unfenced) - unusable) | positions([now.leader])
-    quorum = Quorum(leader, positions(now.isr), positions(now.elr), last_leader, active)
-    return Situation(quorum, tuple(map(clean.get, now.replicas)), unusable)
+    eligible_leaders = positions(now.elr)
+    quorum = Quorum(leader, isr=positions(now.isr), elr=eligible_leaders, last_leader=last_leader, unfenced=active)
+    return Situation(quorum, clean=tuple(map(clean.get, now.replicas)), offline=unusable)
 
 
 def start_orders(
@@ -72,9 +80,8 @@ def named_starts(replicas: tuple[int, ...], found: Situation, rules: Rules) -> t
     for (running, last_started), outcomes in _explore_start_orders(found, rules).items():
         leaders = {Elected(replicas[quorum.leader], how) for quorum, how in outcomes if how}
         sorted_leaders = tuple(sorted(leaders, key=lambda election: (election.leader, election.how.value)))
-        elected.setdefault(frozenset(replicas[position] for position in running), {})[replicas[last_started]] = (
-            sorted_leaders
-        )
+        running_brokers = frozenset(replicas[position] for position in running)
+        elected.setdefault(running_brokers, {})[replicas[last_started]] = sorted_leaders
     return tuple(
         _keep_minimal(
             start

@@ -53,21 +53,19 @@ def stakes_of(found: Diagnosis, partition: Partition) -> dict[int, Stake]:
     gaps = [judgement for judgement in found.judgements if judgement.kind is kinds.POSSIBLE_HOLE]
     surviving_spans = [span for span in found.spans if span.is_committed and span.holders]
     last_epochs = {broker: replica.highest_epoch(replica.log.end - 1) for broker, replica in partition.replicas.items()}
-    # `leading` has the result of electing each broker. `parting` is where two logs diverge, if they do. With
-    # `presumably`, a log without a stored high watermark counts as wholly committed.
-    return {
-        election.leader: Stake(
-            is_superseded(partition, election.leader, presumably=True),
-            sum(span.end - span.start for span in surviving_spans if election.leader not in span.holders),
-            any(
-                partition.parting(election.leader, peer) and last_epochs[peer] > last_epochs[election.leader]
-                for peer in last_epochs
-            ),
-            size(election.unconfirmed),
-            sum(gap.end - gap.first for gap in gaps if election.leader in gap.brokers),
+
+    def stake_of(leader: int, unconfirmed_count: int) -> Stake:
+        diverged_peers = (peer for peer in last_epochs if partition.parting(leader, peer))
+        return Stake(
+            # A peer without a stored high watermark is presumed to have committed its whole log.
+            is_superseded=is_superseded(partition, leader, presumably=True),
+            lost=sum(span.end - span.start for span in surviving_spans if leader not in span.holders),
+            is_older=any(last_epochs[peer] > last_epochs[leader] for peer in diverged_peers),
+            unconfirmed=unconfirmed_count,
+            possible_holes=sum(gap.end - gap.first for gap in gaps if leader in gap.brokers),
         )
-        for election in found.leading
-    }
+
+    return {election.leader: stake_of(election.leader, size(election.unconfirmed)) for election in found.leading}
 
 
 def brokers_with(found: Diagnosis, *wanted: kinds.Kind) -> set[int]:
@@ -80,8 +78,8 @@ def copies_for(found: Diagnosis) -> list[Copy]:
     Every replica must have been seen, and none is replaced that has a committed record which the source lacks.
     """
     partition = found.partition
-    # Propose nothing if the logs or the election settings (`rules`) are unknown, or if a replica is offline.
-    if partition is None or found.rules is None or found.offline:
+    election_settings = found.rules
+    if partition is None or election_settings is None or found.offline:
         return []
     replicas = partition.replicas
     stakes = stakes_of(found, partition)
@@ -93,17 +91,21 @@ def copies_for(found: Diagnosis) -> list[Copy]:
     if not sound_brokers or len(replicas) < len(found.history[-1].registration.replicas):
         return []
     source = min(sound_brokers, key=lambda broker: (stakes[broker], broker))
-    # A start says who leads once some brokers are up. `alternatives` has those for other values of unknown settings.
-    starts = [*found.starts, *(start for _, other_starts in found.alternatives for start in other_starts)]
-    # If information is missing, do not trust these predictions, and assume that any replica can be elected.
+    # If information is missing, do not trust the predicted elections, and assume that any replica can be elected.
     is_predicted = all(judgement.kind is not kinds.NOT_JUDGED for judgement in found.judgements)
-    electable = [election.leader for election in found.leaders(starts)] if is_predicted else replicas
+    electable = _list_possible_leaders(found) if is_predicted else replicas
     targets = {broker for broker in electable if stakes[broker] > stakes[source]} | brokers_with(found, *kinds.LASTING)
     return [
         describe_copy(found.name, replicas[source], replicas[target])
         for target in sorted(targets)
         if _can_replace(found, partition, source, target)
     ]
+
+
+def _list_possible_leaders(diagnosis: Diagnosis) -> list[int]:
+    """List who is elected after some order of restarts, under the likeliest settings or any others that may apply."""
+    under_other_settings = (restart for _, restarts in diagnosis.alternatives for restart in restarts)
+    return [election.leader for election in diagnosis.leaders([*diagnosis.starts, *under_other_settings])]
 
 
 def describe_copy(name: str, source: Replica, target: Replica) -> Copy:
@@ -119,27 +121,25 @@ def with_moves_finished(diagnosis: Diagnosis) -> tuple[Diagnosis, list[Copy]]:
     A broker that stopped during such a move starts with the half-filled destination in place of its log. So the
     destination must be overwritten too.
     """
-    # `_finished` has the copies that complete the moves, and the diagnosis after them. It is set only if an unfinished
-    # move would lose records.
+    # `_finished` is None unless such a move would lose records.
     move_copies, after_moves = diagnosis._finished or ((), diagnosis)
     copies = {copy.to_broker: copy for copy in copies_for(after_moves)}
-    # If a broker's log is itself replaced, fill its move's destination from the same source.
-    return after_moves, [
-        *copies.values(),
-        *(replace(copies.get(move.to_broker, move), target=move.target) for move in move_copies),
-    ]
+    all_copies = list(copies.values())
+    for move in move_copies:
+        # If the broker's log is itself replaced, fill the move's destination from the same source.
+        copy_from_source = copies.get(move.to_broker, move)
+        all_copies.append(replace(copy_from_source, target=move.target))
+    return after_moves, all_copies
 
 
 def _can_replace(diagnosis: Diagnosis, partition: Partition, source: int, target: int) -> bool:
-    """Whether it is safe to overwrite the target's folder with the source's.
-
-    The target must have no committed record that the source lacks. Its log start offset survives the copy, and Kafka
-    deletes what is below it, so that must not exceed what was deleted on purpose (`starts`) or the source's end. And
-    the target must have no stray (unused) folder of this partition, which would be in the way.
-    """
-    start = partition.replicas[target].log_start or 0
-    return (
-        not any(span.is_committed and target in span.holders and source not in span.holders for span in diagnosis.spans)
-        and start <= min(partition.starts[source], partition.replicas[source].log.end)
-        and target not in brokers_with(diagnosis, kinds.STRAY)
-    )
+    """Whether it is safe to overwrite the target's folder with the source's."""
+    if any(span.is_committed and target in span.holders and source not in span.holders for span in diagnosis.spans):
+        return False  # the copy would destroy a committed record
+    # The target's log start offset survives the copy, and Kafka will delete the copied records below it.
+    target_log_start = partition.replicas[target].log_start or 0
+    deleted_on_purpose_below = partition.starts[source]
+    if target_log_start > min(deleted_on_purpose_below, partition.replicas[source].log.end):
+        return False
+    # A stray (unused) folder of this partition would be in the way.
+    return target not in brokers_with(diagnosis, kinds.STRAY)

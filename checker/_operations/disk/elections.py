@@ -1,9 +1,12 @@
 """Computes the leader elections that happen while a partition's stopped brokers restart.
 
-`controller.py` and `plan.py` call this for `tidegauge disk`. It takes the steps of the KRaft controller in tidegauge's
-Kafka model, so that the election rules are not written twice. A replica is its position in the assignment, and `found`
-is the partition as it was found on disk. The controller first fences every stopped broker, in an order that the
-operator cannot control, so each question has a set of outcomes.
+A stopped broker goes through three events, each of which can cause an election. The controller *fences* it when its
+session expires, so that it cannot lead. The broker *registers* when it starts, and says whether it shut down cleanly.
+The controller then *unfences* it. Sessions expire in an order that the operator cannot control, so each question has a
+set of outcomes.
+
+`controller.py` and `plan.py` call this for `tidegauge disk`. The events are steps of tidegauge's Kafka model, so that
+the election rules are not written twice. As in the model, a replica is its position in the assignment.
 """
 
 from __future__ import annotations
@@ -54,10 +57,12 @@ class Quorum(NamedTuple):
 
 
 class Situation(NamedTuple):
-    """A stopped partition. `clean` says how each broker shut down; one with `None` is not started."""
+    """A stopped partition, as it was found on disk."""
 
     quorum: Quorum
+    # Whether each replica's broker shut down cleanly. None means that its directory was not given: it is not started.
     clean: tuple[bool | None, ...]
+    # The replicas in a failed log directory. Their brokers start, but these replicas cannot lead.
     offline: frozenset[int]
 
 
@@ -70,6 +75,7 @@ class Outcome(NamedTuple):
 
 def restart_variant(elr: bool) -> Variant:
     """Return the model's rules for a restart. Messages are `MERGED` into atomic steps, or a search takes too long."""
+    # "as-stopped" makes the model tell clean shutdowns from crashes, which decides who may stay in the ELR.
     return CURRENT.variant(elr=elr).changed(
         {**MERGED, "election_order": "assignment", **({"restart": "as-stopped"} if elr else {})}
     )
@@ -90,6 +96,7 @@ def all_fenced(found: Situation, rules: Rules) -> frozenset[Outcome]:
 
 def started(found: Situation, rules: Rules, outcomes: frozenset[Outcome], replica: int) -> frozenset[Outcome]:
     """Return the states after a broker has registered and been unfenced. A leader, once elected, stays."""
+    # An offline replica is left fenced, so that the model does not elect it.
     for event in ("register",) if replica in found.offline else ("register", "unfence"):
         outcomes = frozenset(
             outcome if outcome.how else _apply_event(found, rules, outcome.quorum, event, replica)
@@ -103,16 +110,15 @@ def elected_uncleanly(found: Situation, rules: Rules, outcome: Outcome) -> Outco
     quorum = outcome.quorum
     if quorum.leader != NO_LEADER or not quorum.unfenced:
         return outcome
-    # Kafka takes the first unfenced replica of the assignment. `False` is `clean`, which only a registration uses.
+    # Kafka takes the first unfenced replica of the assignment.
     return Outcome(
-        _take_step(_model_for(found, rules), quorum, "elect_by_hand", min(quorum.unfenced), False), How.UNCLEAN
+        _take_step(_model_for(found, rules), quorum, "elect_by_hand", min(quorum.unfenced), clean=False), How.UNCLEAN
     )
 
 
 def _apply_event(situation: Situation, rules: Rules, old_quorum: Quorum, event: str, replica: int) -> Outcome:
-    quorum = _take_step(
-        _model_for(situation, rules), old_quorum, event, replica, event == "register" and bool(situation.clean[replica])
-    )
+    is_clean = event == "register" and bool(situation.clean[replica])
+    quorum = _take_step(_model_for(situation, rules), old_quorum, event, replica, is_clean)
     if old_quorum.elr and not rules.elr:
         quorum = _with_leftover_elr(old_quorum, quorum, event, replica)
     if quorum.leader == NO_LEADER:
@@ -123,13 +129,19 @@ def _apply_event(situation: Situation, rules: Rules, old_quorum: Quorum, event: 
 
 
 def _with_leftover_elr(old_quorum: Quorum, new_quorum: Quorum, event: str, replica: int) -> Quorum:
-    """Corrects a step of the model without ELR. Switching the feature off leaves the ELR in place, and an unclean
-    restart no longer shrinks it. The next change of the partition can elect from it, and clears it in any case
-    (PartitionChangeBuilder.isValidNewLeader and maybeUpdateRecordElr, 4.3.1, read and run)."""
-    is_changed = old_quorum.leader == NO_LEADER if event == "unfence" else replica in old_quorum.isr
-    if not is_changed:
+    """Correct a step of the model, which has no ELR once that feature is switched off.
+
+    Kafka leaves the ELR in place, and an unclean restart no longer shrinks it. The next change of the partition can
+    elect from it, and clears it in any case (PartitionChangeBuilder.isValidNewLeader and maybeUpdateRecordElr, 4.3.1).
+    """
+    if event == "unfence":  # the controller revisits only the partitions that have no leader
+        changes_partition = old_quorum.leader == NO_LEADER
+        remaining_isr = old_quorum.isr
+    else:  # fencing and registering take the broker out of the ISR
+        changes_partition = replica in old_quorum.isr
+        remaining_isr = old_quorum.isr - {replica}
+    if not changes_partition:
         return new_quorum._replace(elr=old_quorum.elr)
-    remaining_isr = old_quorum.isr if event == "unfence" else old_quorum.isr - {replica}
     if not remaining_isr and (eligible := old_quorum.elr & new_quorum.unfenced):
         return new_quorum._replace(leader=min(eligible), isr=frozenset([min(eligible)]))
     return new_quorum

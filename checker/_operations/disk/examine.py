@@ -60,24 +60,28 @@ class Examiner:
             settings = self._topic_settings(topic)
             located, cleanup = self._read_replicas(name, history[-1].registration if history else None, settings)
             diagnosis = self._diagnose_replicas(name, history, located, cleanup)
-            if not (diagnosis.partition and any(move.lost for move in located._moves)):
-                return diagnosis
-            # A broker was moving the log between its disks, and will start with the incomplete `future` copy in place
-            # of the `current` log. Diagnose again as if the operator had first completed that copy, where this is
-            # advisable.
-            copies = tuple(
-                describe_copy(name, move.current, move.future) for move in located._moves if move.should_finish
-            )
-            moves = {move.future.broker: move.finished for move in located._moves}
-            replicas = [
-                moves[replica.broker].future if replica.broker in moves else replica for replica in located.replicas
-            ]
-            after_moves = replace(located, replicas=replicas, _moves=list(moves.values()))
-            return replace(diagnosis, _finished=(copies, self._diagnose_replicas(name, history, after_moves, cleanup)))
+            if diagnosis.partition and any(move.lost for move in located._moves):
+                return self._add_outcome_of_finishing_moves(diagnosis, located, cleanup)
+            return diagnosis
         except OSError as error:
             return self._give_up(name, history, f"{error.filename} cannot be read: {error.strerror}")
         except UsageError as error:
             return self._give_up(name, history, f"In the metadata log, {error.what}")
+
+    def _add_outcome_of_finishing_moves(self, diagnosis: Diagnosis, located: Located, cleanup: Cleanup) -> Diagnosis:
+        """Add a second diagnosis, as if the operator had first completed the moves between a broker's disks.
+
+        A broker that stopped during such a move starts with the half-filled `future` log, and deletes the `current`
+        log. The planner may therefore advise copying the current log over the future log, unless that is the worse log.
+        """
+        name = diagnosis.name
+        copies = tuple(describe_copy(name, move.current, move.future) for move in located._moves if move.should_finish)
+        finished_moves = {move.future.broker: move.finished for move in located._moves}
+        surviving_logs = {broker: move.future for broker, move in finished_moves.items()}
+        replicas = [surviving_logs.get(replica.broker, replica) for replica in located.replicas]
+        after_copies = replace(located, replicas=replicas, _moves=list(finished_moves.values()))
+        diagnosis_after_copies = self._diagnose_replicas(name, diagnosis.history, after_copies, cleanup)
+        return replace(diagnosis, _finished=(copies, diagnosis_after_copies))
 
     def _diagnose_replicas(
         self, name: str, history: tuple[Change, ...], located: Located, cleanup: Cleanup
@@ -159,6 +163,7 @@ class Examiner:
             if replaced_logs
             else committed.spans_of(partition, committed_end_offset)
         )
+        # `judged` does not see the replaced logs, and would wrongly report their records as being in no given log.
         acknowledged = [
             offset for offset in acknowledged if not any(replica.holds(offset, offset + 1) for replica in replaced_logs)
         ]
@@ -170,12 +175,12 @@ class Examiner:
             lost_ranges = committed.lacking(spans, broker)
             unconfirmed = committed.ranges_of(span for span in unconfirmed_spans if broker not in span.holders)
             return Leading(
-                broker,
-                lost_ranges[0][0] if lost_ranges else committed_end_offset,
-                committed_end_offset,
-                truncation_offsets[broker],
-                lost_ranges,
-                unconfirmed,
+                leader=broker,
+                keeps=lost_ranges[0][0] if lost_ranges else committed_end_offset,  # up to the first lost offset
+                committed=committed_end_offset,
+                cuts=truncation_offsets[broker],
+                lost=lost_ranges,
+                unconfirmed=unconfirmed,
             )
 
         return replace(
@@ -203,13 +208,10 @@ class Examiner:
         )
         clean = {election.leader: self._inventory.brokers[election.leader].is_clean for election in diagnosis.leading}
         clean |= dict.fromkeys(diagnosis.offline, False)
-        # An ELR can remain after the feature was turned off. Its members count as running, since they can be back
-        # before the session of the last in-sync replica has expired.
-        early_starters = (
-            registration.elr
-            if len(registration.isr) == 1 and registration.leader in unfenced and not possible_rules[0].elr
-            else ()
-        )
+        # An ELR can remain after the feature was turned off. With the ISR [1] and the ELR [2], broker 2 is elected if
+        # it is back before broker 1's session expires. To cover that case, count broker 2 as already running.
+        is_last_isr_member_unfenced = len(registration.isr) == 1 and registration.leader in unfenced
+        early_starters = registration.elr if is_last_isr_member_unfenced and not possible_rules[0].elr else ()
         stopped_state = situation(registration, (*unfenced, *early_starters), clean, diagnosis.offline)
         # `starts` says who is elected for each set of brokers that the operator may start.
         try:
@@ -257,7 +259,8 @@ class Examiner:
         # The remaining doubts are about who wins, which is irrelevant if every replica has all records.
         if not _leader_matters(diagnosis):
             return
-        if self._inventory._is_unconfirmed:
+        metadata_lacks_majority = self._inventory._is_unconfirmed
+        if metadata_lacks_majority:
             yield inconclusive("Its replicas differ, and no majority of the controllers confirms the latest metadata")
         if diagnosis.rules and diagnosis.rules.elr and self._cluster.may_be_before_4_1:
             yield inconclusive("Its replicas differ, and Kafka 4.0 with ELR can elect a fenced broker (KAFKA-19522)")
@@ -274,7 +277,12 @@ class Examiner:
 
 
 def _judge_leftover_elr(diagnosis: Diagnosis, registration: Registration) -> Judgement | None:
-    """Warn if turning ELR off affects the election. With several in-sync replicas, fencing the first clears the ELR."""
+    """Warn if the election is affected by the ELR feature having been turned off.
+
+    Kafka keeps the old ELR until the partition next changes, and elects from it if that change leaves the ISR empty.
+    With two or more in-sync replicas that cannot happen, because fencing the first clears the ELR. With one, it is
+    worth a warning only if a member of the ELR lacks records.
+    """
     if diagnosis.rules is None or diagnosis.rules.elr:
         return None
     members = tuple(sorted(registration.elr)) if len(registration.isr) <= 1 else ()
@@ -353,18 +361,17 @@ def _find_records_only_in_strays(located: Located, cleanup: Cleanup) -> Iterator
         if covered_end < log.end:
             yield Judgement(kinds.ONLY_IN_STRAY, (), (folder,), (covered_end, log.end))
         for tail in log.corrupt:
-            yield from _find_records_only_in_tail(
-                tail, max(replica.intended_start for replica in located.replicas), located.replicas
-            )
+            deleted_on_purpose_below = max(replica.intended_start for replica in located.replicas)
+            yield from _find_records_only_in_tail(tail, deleted_on_purpose_below, located.replicas)
 
 
 def _find_records_behind_damage(partition: Partition, replaced_logs: Sequence[Replica]) -> Iterator[Judgement]:
     """A power cut can lose a page and keep later ones, which Kafka cannot reach. Raises `OSError`."""
     replicas = partition.replicas.values()
-    starts = partition.starts
+    deleted_on_purpose_below = partition.starts
     for replica in (*replicas, *replaced_logs):
         for tail in filter(None, (*replica.log.corrupt, replica.log.tail)):
-            yield from _find_records_only_in_tail(tail, starts[replica.broker], replicas)
+            yield from _find_records_only_in_tail(tail, deleted_on_purpose_below[replica.broker], replicas)
 
 
 def _find_records_only_in_tail(tail: Tail, start: int, replicas: Collection[Replica]) -> Iterator[Judgement]:
@@ -384,6 +391,7 @@ def _find_records_only_in_tail(tail: Tail, start: int, replicas: Collection[Repl
 
 
 def _judge_remote_storage(located: Located, settings: TopicSettings) -> Iterator[Judgement]:
+    """Report a local log that starts later than deletion explains, so that only remote storage can have the rest."""
     if not settings.tiered or not any(replica.start > replica.intended_start for replica in located.replicas):
         return
     if settings.uploads_disabled and len({replica.start for replica in located.replicas}) > 1:
@@ -397,11 +405,8 @@ def _unclean_elections(history: Sequence[Change]) -> Iterator[tuple[Registration
     for previous_change, change in pairwise(history):
         old_registration = previous_change.registration
         registration = change.registration
-        if registration.is_recovering and registration.leader not in (
-            *old_registration.isr,
-            *old_registration.elr,
-            NO_LEADER,
-        ):
+        clean_outcomes = (*old_registration.isr, *old_registration.elr, NO_LEADER)
+        if registration.is_recovering and registration.leader not in clean_outcomes:
             yield old_registration, change
 
 

@@ -5,9 +5,9 @@ broker makes the folder its replica and deletes the current log, without compari
 (LogManager.recoverAbandonedFutureLogs, read and run in 3.9.2 and 4.3.1). So if the current log has offsets 0 to 99 and
 the copy only 0 to 59, a start loses 60 to 99, and the user is advised to finish the copy first.
 
-`inventory.py` calls `compare_move` for each such folder. It reuses the comparison of different brokers' logs:
-`compared` finds where logs diverge, and `spans_of` cuts them into ranges of records, each with the brokers that hold
-it.
+`inventory.py` calls `compare_move` for each such folder. `examine.py` then diagnoses the partition with the future log
+as the broker's replica, and uses `spans_with_deleted_logs` so that offsets 60 to 99 are not forgotten. It diagnoses the
+partition again with `Move.finished`, to see what following the advice would save.
 """
 
 from __future__ import annotations
@@ -46,28 +46,33 @@ class Move(NamedTuple):
 
     @property
     def finished(self) -> Move:
-        """The move after the advised copy, in which the old future log is the log that is given up."""
-        copied = replace(self.current, directory=self.future.directory)
-        return Move(self.future, copied, ()) if self.should_finish else self
+        """The state after the advised copy. As before, `future` is the log that survives and `current` is discarded."""
+        # The current log's records now lie in the destination directory, so none is lost. What gets discarded is the
+        # half-filled log that they overwrite.
+        surviving_log = replace(self.current, directory=self.future.directory)
+        discarded_log = self.future
+        return Move(current=discarded_log, future=surviving_log, lost=()) if self.should_finish else self
 
 
 def compare_move(current: Replica, future: Replica, cleanup: Cleanup) -> Move:
-    """Compare the two logs. The current log's high watermark also covers the records they share. Raises `OSError`."""
+    """Work out what the move loses, and whether to advise finishing it. Raises `OSError`."""
     old_log = _with_unused_broker_id(current)
-    # Treat the two logs as the replicas of a nameless partition.
-    log_pair = compared("", 0, [old_log, future], cleanup)
+    # Treat the two logs as the replicas of a nameless partition. A span is a range of records and who holds them.
+    log_pair = compared(topic="", number=0, replicas=[old_log, future], cleanup=cleanup)
     spans = spans_of(log_pair, max(current.high_watermark or 0, future.high_watermark or 0))
     lost_ranges = ranges_of(span for span in spans if span.holders == {old_log.broker})
     # A log is worse if the other has committed a later epoch since they diverged, or else if it lacks more.
     current_cost, future_cost = (
         (is_superseded(log_pair, broker), size(lacking(spans, broker))) for broker in (old_log.broker, future.broker)
     )
-    # Records that were committed in the current log (below `vouched`) stay committed in the copy, as far as the two
-    # logs agree. Raise the copy's high watermark to say so.
-    shared_committed_end = min(current.vouched, log_pair.same_until(old_log.broker, future.broker))
-    is_higher = shared_committed_end > (future.high_watermark or 0)
-    future = replace(future, high_watermark=shared_committed_end) if is_higher else future
-    return Move(current, future, lost_ranges, bool(lost_ranges) and current_cost <= future_cost)
+    future = _inherit_high_watermark(future, current, shared_end=log_pair.same_until(old_log.broker, future.broker))
+    return Move(current, future, lost_ranges, should_finish=bool(lost_ranges) and current_cost <= future_cost)
+
+
+def _inherit_high_watermark(future: Replica, current: Replica, shared_end: int) -> Replica:
+    """Raise the future log's high watermark, since records that are committed stay committed when they are copied."""
+    committed_end = min(current.vouched, shared_end)  # `vouched` is the high watermark, capped at the log's end
+    return replace(future, high_watermark=committed_end) if committed_end > (future.high_watermark or 0) else future
 
 
 def spans_with_deleted_logs(partition: Partition, deleted: Sequence[Replica], committed_end: int) -> Iterator[Span]:

@@ -109,31 +109,46 @@ def _damage_text(tail: Tail) -> str:
     return f"{_DAMAGE_TEXTS.get(tail.ending, tail.ending.value)} ({tail.size:,} bytes)"
 
 
-def _judge_missing_offsets(partition: Partition, replica: Replica, start: int, committed: int) -> Iterator[Judgement]:
-    """Find missing offsets that the checkpoints, the epoch cache or another replica say the log should have."""
+def _judge_missing_offsets(
+    partition: Partition, replica: Replica, deleted_below: int, committed: int
+) -> Iterator[Judgement]:
+    """Find offsets that the log should have and lacks. Those under `deleted_below` were removed on purpose."""
     log = replica.log
     brokers = (replica.broker,)
-    peers = [peer for peer in partition.replicas.values() if peer is not replica]
-    # Report missing offsets before the first record and between records. Those below `start` were deleted on purpose.
-    for first_offset, end in ((start, log.start), *log.holes):
-        if end > start:
-            yield Judgement(kinds.HOLE, brokers, (_segment_at(replica, first_offset),), (max(first_offset, start), end))
-    # gaps that only an unfinished compaction could explain
+    # These gaps are certain losses: before the first segment, and where compaction cannot have been at work.
+    for first_offset, end in ((deleted_below, log.start), *log.holes):
+        if end > deleted_below:
+            offsets = (max(first_offset, deleted_below), end)
+            yield Judgement(kinds.HOLE, brokers, (_segment_at(replica, first_offset),), offsets)
+    # These gaps lie between the segments of a compacted log, beyond where compaction is known to have got.
     for first_offset, end in log.suspect:
-        is_shared = peers and all((first_offset, end) in peer.log.suspect for peer in peers)
-        # The cleaner's checkpoint does not move with a replica, so the only sign of compaction may be a gap within a
-        # segment. The last such gap ends at `thinned`.
-        is_compacted = log.thinned and (is_shared or (log.thinned > end and not partition.cleanup.cleaned))
-        if end > start and not is_compacted:
+        if end > deleted_below and not _is_gap_from_compaction(partition, replica, first_offset, end):
             yield Judgement(kinds.POSSIBLE_HOLE, brokers, (_segment_at(replica, first_offset),), (first_offset, end))
     # The recovery point is the offset up to which the broker had flushed.
     if (replica.recovery_point or 0) > max(log.end, committed):
         flushed = offsets_text(log.end, replica.recovery_point or 0)
         yield inconclusive(f"Broker {replica.broker} has lost the flushed {flushed}, which may have been committed")
-    # Another replica has deleted old records that this one still has, which is only worth a remark.
-    if not partition.cleanup.tiered and replica.start < min(start, log.end):
-        text = f"Broker {replica.broker} still has {offsets_text(replica.start, min(start, log.end))}"
+    # Another replica has deleted old records that this replica still serves. With tiered storage that is not worth a
+    # remark, since the other replica has only dropped its local copy.
+    first_served = replica.start
+    if not partition.cleanup.tiered and first_served < min(deleted_below, log.end):
+        text = f"Broker {replica.broker} still has {offsets_text(first_served, min(deleted_below, log.end))}"
         yield Judgement(kinds.REMARK, brokers, detail=f"{text}, below another replica's log start offset")
+
+
+def _is_gap_from_compaction(partition: Partition, replica: Replica, start: int, end: int) -> bool:
+    """Whether compaction explains a gap between segments, although the cleaner's checkpoint does not cover it."""
+    # A crash can cut off the end of a segment, but only compaction leaves a gap within a segment.
+    last_inner_gap_end = replica.log.thinned
+    if not last_inner_gap_end:
+        return False
+    # A crash is unlikely to take exactly the same offsets from every replica.
+    peers = [peer for peer in partition.replicas.values() if peer is not replica]
+    if peers and all((start, end) in peer.log.suspect for peer in peers):
+        return True
+    # The checkpoint does not move with a replica. If there is none, a later inner gap shows how far compaction got.
+    cleaner_checkpoint = partition.cleanup.cleaned
+    return last_inner_gap_end > end and not cleaner_checkpoint
 
 
 def _judge_epoch_cache(replica: Replica) -> Iterator[Judgement]:
@@ -142,7 +157,8 @@ def _judge_epoch_cache(replica: Replica) -> Iterator[Judgement]:
     log = replica.log
     cache = replica.epoch_cache
     first_offset = max(replica.start, cache[0][1] if cache else 0)
-    # Both lists have (epoch, start offset). Test each epoch at both ends, or with gaps only where a record is certain.
+    # Both lists have (epoch, start offset). Test each epoch at both ends. If the log skips offsets for any reason, only
+    # the epoch's start is sure to have a record.
     for (epoch, start), (_, end) in pairwise((*log.epochs, (-1, log.end))):
         for offset in (start,) if log.has_gaps else (max(start, first_offset), end - 1):
             if first_offset <= offset < end and (cached_epoch := epoch_at(cache, offset)) != epoch:

@@ -7,8 +7,9 @@ offsets and epochs, so each can be replaced by its rank. Suppose that two logs e
 offsets 0, 500 and 730 become 0, 1 and 2, and each log becomes two blocks, of which the first is shared. `truncation.py`
 and `as_spec.py` pass these numbers to the model, and `pictures.py` draws the blocks.
 
-A `Replica` is one broker's copy. Its `start` is the first offset that it serves, and `intended_start` the offset below
-which records were deleted on purpose, not lost. `vouched` is its stored high watermark, capped at the log's end.
+A replica has three lists of (epoch, first offset), which can disagree after a crash. `epochs` describes its records.
+`epoch_cache` is Kafka's separate file, which can outlive them. `loaded_epochs` predicts that cache after recovery, and
+is the list by which a started broker truncates.
 """
 
 from __future__ import annotations
@@ -61,9 +62,7 @@ class Ranks:
 
 @dataclass(frozen=True, slots=True)
 class Partition:
-    """A partition's replicas by broker, and the divergence of each pair of brokers (the lower id first) that has
-    any.
-    """
+    """A partition's replicas by broker, and where each pair of logs (the lower id first) diverges, if it does."""
 
     topic: str
     number: int
@@ -74,10 +73,9 @@ class Partition:
 
     @property
     def starts(self) -> dict[int, int]:
-        """By broker, the offset below which some replica deleted its records on purpose, or moved them to remote
-        storage.
-        """
-        # With tiered storage, whatever lies below the local log is taken to be in remote storage.
+        """By broker, the offset below which a missing record is no loss, as some replica removed it on purpose."""
+        # With tiered storage, whatever lies below the local log is taken to be in remote storage. Otherwise only the
+        # deletion that the replica's checkpoints confirm (`intended_start`) counts.
         tiered = self.cleanup.tiered
         own_starts = {
             broker: replica.start if tiered else replica.intended_start for broker, replica in self.replicas.items()
@@ -100,7 +98,8 @@ class Partition:
         if broker == peer or self.same_until(broker, peer) > start:
             return start
         # The deleted records cannot be compared. But a third log that agrees with `peer` up to `start` shows what they
-        # were, so diverging from that log counts as diverging from `peer`.
+        # were, so diverging from that log counts as diverging from `peer`. A log that merely ends at `start` will do.
+        # A log that differs at `start` will not, since the difference may have begun in the deleted part.
         agreeing_brokers = (
             candidate
             for candidate in self.replicas
@@ -129,26 +128,25 @@ class Partition:
 
     @property
     def ranks(self) -> Ranks:
-        """The ranks of all epochs, and of each offset at which a log, an epoch, a high watermark or a common prefix
-        ends.
-        """
+        """The ranks of all epochs, and of each offset where a log, an epoch or a committed or common prefix ends."""
         replicas = self.replicas.values()
-        # `loaded_epochs` is the epoch cache as the broker will have it after recovery.
-        starts = [entry for replica in replicas for entry in (*replica.epochs, *loaded_epochs(replica))]
+        # `blocks` needs the epochs of the records, and `side` needs those of the loaded cache.
+        epoch_entries = [entry for replica in replicas for entry in (*replica.epochs, *loaded_epochs(replica))]
+        epoch_starts = [offset for _, offset in epoch_entries]
         ends = [offset for replica in replicas for offset in (replica.start, replica.log.end, replica.vouched)]
         watermarks = [replica.high_watermark or 0 for replica in replicas]
         divergences = [parting.offset for parting in self.partings.values()]
         holes = [offset for replica in replicas for hole in replica.log.holes for offset in hole]
-        offsets = {0, *self.starts.values(), *holes, *ends, *watermarks, *divergences, *(start for _, start in starts)}
-        return Ranks(tuple(sorted(offsets)), tuple(sorted({epoch for epoch, _ in starts})))
+        offsets = {0, *self.starts.values(), *holes, *ends, *watermarks, *divergences, *epoch_starts}
+        return Ranks(tuple(sorted(offsets)), tuple(sorted({epoch for epoch, _ in epoch_entries})))
 
     def side(self, broker: int, ranks: Ranks) -> Side:
         """Return the epoch cache, log end and high watermark that the broker will have once started, as ranks."""
         replica = self.replicas[broker]
         return Side(
-            tuple((ranks.epoch(epoch), ranks.offset(start)) for epoch, start in loaded_epochs(replica)),
-            ranks.offset(replica.log.end),
-            ranks.offset(max(replica.vouched, replica.start)),
+            epochs=tuple((ranks.epoch(epoch), ranks.offset(start)) for epoch, start in loaded_epochs(replica)),
+            log_end=ranks.offset(replica.log.end),
+            high_watermark=ranks.offset(max(replica.vouched, replica.start)),  # `vouched` is capped at the log's end
         )
 
     def blocks(self, broker: int, ranks: Ranks) -> tuple[Block, ...]:

@@ -75,12 +75,7 @@ def plan_for(partitions: Sequence[Diagnosis], brokers: Iterable[int] = (), copie
     """Return the plan once the `copies` are made, with further `brokers` last. It is empty if any order will do."""
     # A partition whose findings are only harmless remarks needs no planning.
     affected = [diagnosis for diagnosis in partitions if diagnosis.weight is not Weight.REMARK]
-    # By partition, whose log each broker will start with: its own, unless a copy replaces it.
-    log_sources = {
-        diagnosis.name: {election.leader: election.leader for election in diagnosis.leading} for diagnosis in affected
-    }
-    for copy in copies:
-        log_sources[copy.partition][copy.to_broker] = copy.from_broker
+    log_sources = _map_log_sources(affected, copies)
     all_cases = ((diagnosis.name, _build_case(diagnosis, log_sources[diagnosis.name])) for diagnosis in affected)
     cases = {name: case for name, case in all_cases if case}
     # Only the partitions whose replicas differ in cost have a say in the order.
@@ -101,16 +96,12 @@ def plan_for(partitions: Sequence[Diagnosis], brokers: Iterable[int] = (), copie
         choice = _plan_partition(case, positions)
         if choice.elect_after is not None:
             elect[case.replicas[choice.elect_after]].append(diagnosis.name)
-        logs = {election.leader: election for election in diagnosis.leading}
-        # For each broker that may end up leading, look up the result of electing the log that it starts with.
-        leaders = {broker: logs[log_source[broker]] for broker in logs if case.replicas.index(broker) in choice.leaders}
-        losses += (
-            *_list_losses(diagnosis, leaders, is_committed=True),
-            *_list_losses(diagnosis, leaders, is_committed=False),
-        )
-        bad_followers = _find_followers_to_rebuild(diagnosis, leaders, log_source)
-        elections = list(leaders.values())
-        is_rebuild_unsafe = _is_rebuild_unsafe(diagnosis, [log_source[broker] for broker in bad_followers], elections)
+        elections = _look_up_elections(diagnosis, case, choice, log_source)
+        losses += _list_losses(diagnosis, elections, is_committed=True)
+        losses += _list_losses(diagnosis, elections, is_committed=False)
+        bad_followers = _find_followers_to_rebuild(diagnosis, elections, log_source)
+        bad_logs = [log_source[broker] for broker in bad_followers]
+        is_rebuild_unsafe = _is_rebuild_unsafe(diagnosis, bad_logs, elections)
         # Advise rebuilding followers only if there will be a leader, and no doubt remains about its log.
         if NO_LEADER in choice.leaders or _stays_inconclusive(diagnosis, elections, log_source) or is_rebuild_unsafe:
             undecided.append(diagnosis.name)
@@ -128,27 +119,51 @@ def plan_for(partitions: Sequence[Diagnosis], brokers: Iterable[int] = (), copie
     )
 
 
+def _map_log_sources(partitions: Sequence[Diagnosis], copies: Sequence[Copy]) -> dict[str, dict[int, int]]:
+    """Say by partition whose log each broker will start with: its own, unless a copy replaces it."""
+    log_sources = {
+        diagnosis.name: {election.leader: election.leader for election in diagnosis.leading} for diagnosis in partitions
+    }
+    for copy in copies:
+        log_sources[copy.partition][copy.to_broker] = copy.from_broker
+    return log_sources
+
+
+def _look_up_elections(
+    diagnosis: Diagnosis, case: _Case, choice: _Choice, log_source: Mapping[int, int]
+) -> dict[int, Leading]:
+    """For each broker that may end up leading, return the result of electing the log that it starts with."""
+    elections = {election.leader: election for election in diagnosis.leading}
+    winners = (broker for broker in elections if case.replicas.index(broker) in choice.leaders)
+    return {broker: elections[log_source[broker]] for broker in winners}
+
+
 def plan_repair(partitions: Sequence[Diagnosis], brokers: Iterable[int], plan: Plan) -> Plan | None:
     """Return a plan that copies folders, if it saves more than `plan`, which copies none."""
     if not (plan.losses or plan.undecided):
         return None
     affected = [diagnosis for diagnosis in partitions if diagnosis.weight is not Weight.REMARK]
+    # This proposes two sorts of copy: of the best replica over worse replicas, and of a log that a broker was moving
+    # between its disks over the half-filled destination. It also gives the diagnosis once those moves are finished.
     repaired = list(map(with_moves_finished, affected))
     after_moves = [diagnosis for diagnosis, _ in repaired]
     copies = [copy for _, partition_copies in repaired for copy in partition_copies]
     repair = plan_for(after_moves, brokers, copies) if copies else plan
-    # Stakes omit the records that an unfinished move between disks deletes. `_finished[0]` has the copies for those.
+    # `_measure_harm` does not count the records that an unfinished move deletes, so test for those separately.
     unsafe_names = {*plan.losses_by_partition, *plan.undecided}
-    must_finish_move = any(
-        diagnosis._finished and diagnosis._finished[0] for diagnosis in affected if diagnosis.name in unsafe_names
-    )
+    must_finish_move = any(_has_move_to_finish(diagnosis) for diagnosis in affected if diagnosis.name in unsafe_names)
     return repair if must_finish_move or _measure_harm(after_moves, repair) < _measure_harm(affected, plan) else None
 
 
+def _has_move_to_finish(diagnosis: Diagnosis) -> bool:
+    if diagnosis._finished is None:
+        return False
+    move_copies, _ = diagnosis._finished
+    return bool(move_copies)
+
+
 def _measure_harm(partitions: Sequence[Diagnosis], plan: Plan) -> tuple[int, int, int]:
-    """Count the surviving committed and unconfirmed records that a plan loses at worst, and its undecided
-    partitions.
-    """
+    """Count the surviving committed and unconfirmed records that a plan may lose, and its undecided partitions."""
     log_source = {(copy.partition, copy.to_broker): copy.from_broker for copy in plan.copies}
     lost_count = unconfirmed = 0
     for diagnosis in partitions:
@@ -168,30 +183,32 @@ def _build_case(diagnosis: Diagnosis, log_source: Mapping[int, int]) -> _Case | 
         return None
     registration = diagnosis.history[-1].registration
     stakes = stakes_of(diagnosis, diagnosis.partition)
-    if not (diagnosis.rules.elr or registration.isr) and len(stakes) < len(registration.replicas):
-        # An ELR can remain after the feature is turned off. From it, an uncleanly stopped broker could be elected
-        # without records that a broker has whose directory was not given.
+    has_unseen_replica = len(stakes) < len(registration.replicas)
+    if has_unseen_replica and not registration.isr and not diagnosis.rules.elr:
+        # After the feature of eligible leader replicas (ELR) is turned off, a broker that is still listed there can be
+        # elected even after a crash. It may have lost records that only the unseen replica has. Their number is
+        # unknown, so charge it one record, which makes the plan prefer a broker that stopped cleanly.
         for broker in stakes.keys() & registration.elr:
-            stake = stakes[broker]
-            stakes[broker] = stake._replace(unconfirmed=stake.unconfirmed + (not diagnosis.clean[broker]))
+            if not diagnosis.clean[broker]:
+                stakes[broker] = stakes[broker]._replace(unconfirmed=stakes[broker].unconfirmed + 1)
     doubts = {judgement.kind for judgement in diagnosis.judgements if judgement.kind.weight is Weight.INCONCLUSIVE}
     return _Case(
         registration.replicas,
         situation(registration, diagnosis.unfenced, diagnosis.clean, diagnosis.offline),
         (diagnosis.rules, *(rules for rules, _ in diagnosis.alternatives)),
         tuple(stakes[log_source[broker]] if broker in log_source else Stake() for broker in registration.replicas),
-        doubts <= set(kinds.SETTLED_BY_ELECTION),
+        is_fully_known=doubts <= set(kinds.SETTLED_BY_ELECTION),
     )
 
 
-def _list_losses(diagnosis: Diagnosis, leaders: Mapping[int, Leading], *, is_committed: bool) -> Iterator[Loss]:
+def _list_losses(diagnosis: Diagnosis, elections: Mapping[int, Leading], *, is_committed: bool) -> Iterator[Loss]:
     """Yield each distinct loss among the possible leaders, with the brokers whose logs still have those records."""
     by_leader = {
-        broker: election.lost if is_committed else election.unconfirmed for broker, election in leaders.items()
+        broker: election.lost if is_committed else election.unconfirmed for broker, election in elections.items()
     }
     for lost_ranges in sorted(set(by_leader.values()) - {()}):
         losing_brokers = tuple(leader for leader, ranges in by_leader.items() if ranges == lost_ranges)
-        logs = {leaders[broker].leader for broker in losing_brokers}
+        logs = {elections[broker].leader for broker in losing_brokers}
         spans_in_range = (
             span for span in diagnosis.spans if any(start <= span.start < end for start, end in lost_ranges)
         )
@@ -205,40 +222,41 @@ def _list_losses(diagnosis: Diagnosis, leaders: Mapping[int, Leading], *, is_com
             if any(start < move.end and move.first < end for start, end in lost_ranges)
         )
         sources = tuple(sorted({*moving_brokers, *(broker for span in spans for broker in span.holders)}))
-        yield Loss(
-            diagnosis.name, lost_ranges, losing_brokers, len(losing_brokers) == len(by_leader), sources, is_committed
-        )
+        is_certain = len(losing_brokers) == len(by_leader)
+        yield Loss(diagnosis.name, lost_ranges, losing_brokers, is_certain, sources, is_committed)
 
 
-def _stays_inconclusive(diagnosis: Diagnosis, leaders: Sequence[Leading], log_source: Mapping[int, int]) -> bool:
+def _stays_inconclusive(diagnosis: Diagnosis, elections: Mapping[int, Leading], log_source: Mapping[int, int]) -> bool:
     """Whether the result stays inconclusive for a reason that neither the leader nor a copy settles."""
     # A finding about a single broker no longer matters once a copy replaces that broker's log.
     replaced = {(broker,) for broker, source in log_source.items() if broker != source}
-    remaining_kinds = {judgement.kind for judgement in diagnosis.judgements if judgement.brokers not in replaced} - set(
-        kinds.SETTLED_BY_ELECTION
-    )
+    remaining_kinds = {judgement.kind for judgement in diagnosis.judgements if judgement.brokers not in replaced}
+    remaining_kinds -= set(kinds.SETTLED_BY_ELECTION)
     # A log has a newer epoch than the metadata, or the partition is on no disk and no commit is known.
     is_unknown = kinds.AHEAD in remaining_kinds or (kinds.NO_FOLDER in remaining_kinds and not diagnosis.committed)
-    # damage that replication does not repair
+    # A leader may have lasting damage, such as a corrupt segment. If it is known to lose records, the plan lists that
+    # loss. If not, the partition would look safe, so it must be listed as undecided.
     damaged = brokers_with(diagnosis, *kinds.LASTING)
-    is_unsafe = any(election.unconfirmed or (election.leader in damaged and not election.lost) for election in leaders)
+    is_unsafe = any(
+        election.unconfirmed or (election.leader in damaged and not election.lost) for election in elections.values()
+    )
     return is_unknown or is_unsafe or any(kind.weight is Weight.INCONCLUSIVE for kind in remaining_kinds)
 
 
 def _find_followers_to_rebuild(
-    diagnosis: Diagnosis, leaders: Mapping[int, Leading], log_source: Mapping[int, int]
+    diagnosis: Diagnosis, elections: Mapping[int, Leading], log_source: Mapping[int, int]
 ) -> dict[int, Path]:
     """Return the folders of followers that would rejoin the ISR with a log that differs from the leader's."""
     partition = diagnosis.partition
     folders = {}
     assert partition is not None
-    for broker in partition.replicas.keys() - leaders.keys():
+    for broker in partition.replicas.keys() - elections.keys():
         source_broker = log_source[broker]
-        elections = (election for election in leaders.values() if election.leader != source_broker)
         # `cuts` has the offset to which each follower truncates, which may lie past the point of divergence.
         stays_diverged = any(
             election.cuts[source_broker] > partition.same_until(source_broker, election.leader)
-            for election in elections
+            for election in elections.values()
+            if election.leader != source_broker
         )
         if stays_diverged or source_broker in brokers_with(diagnosis, *kinds.LASTING):
             # Not the replica's present folder, since Kafka will have renamed a -future folder by then.
@@ -246,13 +264,16 @@ def _find_followers_to_rebuild(
     return folders
 
 
-def _is_rebuild_unsafe(diagnosis: Diagnosis, followers: Iterable[int], leaders: Sequence[Leading]) -> bool:
-    """Whether rebuilding these followers could delete committed records that the leader lacks. Such records may also
-    survive behind the damage in a corrupt segment."""
+def _is_rebuild_unsafe(diagnosis: Diagnosis, followers: Iterable[int], elections: Mapping[int, Leading]) -> bool:
+    """Whether rebuilding these followers could delete committed records that the leader lacks.
+
+    Only the records below the offset to which a follower truncates count, since it drops the others in any case. A
+    follower with a corrupt segment may have any record behind the damage.
+    """
     corrupt = {judgement.brokers[0] for judgement in diagnosis.judgements if judgement.kind is kinds.CORRUPT}
     return any(
         (broker in span.holders or broker in corrupt) and span.start < election.cuts[broker]
-        for broker, election, span in product(followers, leaders, diagnosis.spans)
+        for broker, election, span in product(followers, elections.values(), diagnosis.spans)
         if span.is_committed and election.leader not in span.holders
     )
 

@@ -1,7 +1,10 @@
 """The terminal report of `tidegauge disk`: a summary of the stopped cluster, and then the details of partitions.
 
-The details show a partition's logs, its metadata history, its judgements (findings), who is elected after each start of
-brokers, and what each leader loses. A weight is a severity, and `REMARK` is harmless. The HTML report reuses the texts.
+The details show a partition's logs, the controller's successive records of its leader and ISR (registrations), the
+problems found, who is elected after each start of brokers, and what each leader loses. The HTML report reuses the text.
+
+`Findings` is the result for the whole cluster, with a `Diagnosis` for each partition and a `Judgement` for each
+problem. A judgement has a kind, such as a torn tail, and each kind has a severity, its `Weight`.
 """
 
 from __future__ import annotations
@@ -88,15 +91,17 @@ def _summary_lines(section: Section, width: int) -> Iterator[Line]:
 
 
 def worth_telling(findings: Findings, everything: bool = False) -> tuple[Diagnosis, ...]:
-    """Return the partitions to show in detail: those with findings, the worst first, or else the only partition."""
+    """Return the partitions to show in detail: all that are at risk or inconclusive, then some that are healthy."""
     everything = everything or len(findings.partitions) == 1
+    unhealthy = (diagnosis for _, diagnosis in worst_first(findings))
     healthy = (diagnosis for diagnosis in findings.partitions if diagnosis.weight is Weight.REMARK)
-    notable = (
-        diagnosis
-        for diagnosis in healthy
-        if everything or any(judgement.kind is not REMARK for judgement in diagnosis.judgements)
-    )
-    return (*(diagnosis for _, diagnosis in worst_first(findings)), *notable)
+    return (*unhealthy, *(diagnosis for diagnosis in healthy if everything or _has_specific_problem(diagnosis)))
+
+
+def _has_specific_problem(diagnosis: Diagnosis) -> bool:
+    # Several kinds have the harmless `Weight.REMARK`. A torn tail or an empty replica is still worth showing, but the
+    # kind that is itself called `REMARK` is for miscellaneous notes.
+    return any(judgement.kind is not REMARK for judgement in diagnosis.judgements)
 
 
 def quiet_text(findings: Findings, shown: Sequence[Diagnosis]) -> str:
@@ -178,7 +183,8 @@ def _history_lines(diagnosis: Diagnosis, width: int) -> Iterator[Line]:
             yield full_line
         else:
             yield short_line
-            yield from wrapped(row[-1][0], width, row[-1][1], _MARGIN * 2)
+            last_text, last_style = row[-1]
+            yield from wrapped(last_text, width, last_style, _MARGIN * 2)
 
 
 def history_rows(diagnosis: Diagnosis) -> list[list[tuple[str, Style]]]:

@@ -32,6 +32,20 @@ from tidegauge.checker._operations.disk.wording import lacks_text, loss_text
 _MAX_ROWS = 8
 _MAX_NAMES = 4
 
+#: The order of causes in the report. All other causes follow, in the order of `kinds.KINDS`.
+_RANK_IN_NO_LOG = 0
+_RANK_ON_NO_DISK = 1
+_RANK_NO_COMPLETE_REPLICA = 2
+_RANK_EMPTY_LEADER = 3
+_RANK_LAGGING_LEADER = 4
+_RANK_UNCLEAN_LEADER = 5
+_FIRST_OTHER_RANK = 6
+
+#: The partition's folder is on no disk, or an acknowledged record is in no log.
+_ABSENCE_KINDS = (kinds.NO_FOLDER, kinds.NOWHERE)
+#: Damage that replication does not repair, different records in one epoch, and an epoch ahead of the controller's.
+_DAMAGE_KINDS = (*kinds.LASTING, kinds.SAME_EPOCH, kinds.AHEAD)
+
 
 class Item(NamedTuple):
     """A sentence about some partitions and `more` unnamed ones, followed by paths or commands that are not wrapped."""
@@ -71,42 +85,44 @@ def counts_text(findings: Findings) -> str:
 def cause_of(found: Diagnosis) -> Cause:
     """Return the main cause for a partition that is at risk or inconclusive.
 
-    Ranks 0 to 5 are ways to lose records. Other findings rank from 6 on, in the order of `KINDS`.
+    Causes that no choice of leader avoids are tested first. The rank only says where the report lists the cause.
     """
     worst = min(found.judgements, key=lambda judgement: kinds.KINDS.index(judgement.kind), default=None)
     # `starts` says who may be elected, depending on which brokers are started. Keep the winners that lose records.
     losing_elections = [election for election in found.leaders(found.starts) if election.loses]
     # `LASTING` is the damage that replication does not repair.
     damage = "".join(f" {judgement.text}" for judgement in found.judgements if judgement.kind in kinds.LASTING)
-    # A replica was being moved between disks. `_finished[1]` is the diagnosis as it would be after finishing that move.
-    if found._finished:
-        return _cause_with_move(found, found._finished[1], {election.leader for election in losing_elections}, damage)
+    if found._finished:  # an unfinished move between disks would lose records
+        _, after_move = found._finished
+        return _cause_with_move(found, after_move, {election.leader for election in losing_elections}, damage)
     # Some range of committed records is held by no broker. Quote the worst problem too, if it is about that absence.
     if lost_ranges := ranges_of(span for span in found.spans if span.is_committed and not span.holders):
-        explanation = f" {worst.text}" if worst and worst.kind in (kinds.NO_FOLDER, kinds.NOWHERE) else ""
-        return Cause(
-            0, "Committed records are in no given log", f"{sentence(ranges_text(lost_ranges))}{explanation}{damage}"
-        )
+        explanation = f" {worst.text}" if worst and worst.kind in _ABSENCE_KINDS else ""
+        text = f"{sentence(ranges_text(lost_ranges))}{explanation}{damage}"
+        return Cause(_RANK_IN_NO_LOG, "Committed records are in no given log", text)
     # Every committed record survives somewhere, but no single broker has them all.
     if found.leading and not found.whole:
-        return Cause(2, "No replica has all committed records", f"{sentence(_describe_record_holders(found))}{damage}")
-    # No election loses anything, or a log has a hole, which replication does not fill. Report that problem itself. A
-    # partition that is on no disk (`NO_FOLDER`) ranks among the losses.
+        text = f"{sentence(_describe_record_holders(found))}{damage}"
+        return Cause(_RANK_NO_COMPLETE_REPLICA, "No replica has all committed records", text)
+    # No election loses anything, or a log has a hole, which replication does not fill. Report that problem itself.
     if worst and (not losing_elections or worst.kind is kinds.HOLE):
-        rank = 1 if worst.kind is kinds.NO_FOLDER else 6 + kinds.KINDS.index(worst.kind)
-        return Cause(rank, worst.kind.title, worst.text)
-    # From here on, the risk is that the wrong broker is elected. Look for the most specific reason.
+        return Cause(_rank_of(worst.kind), worst.kind.title, worst.text)
+    # From here on, the risk is that the wrong broker is elected. The general reason comes last, as it always applies.
     brokers = {election.leader for election in losing_elections}
     text = sentence(lacks_text(losing_elections))
     # Such a broker is affected by eligible leader replicas (ELR) having been switched off while in use.
     for judgement in found.judgements:
         if judgement.kind is kinds.LEFTOVER_ELR and brokers.intersection(judgement.brokers):
-            return Cause(6 + kinds.KINDS.index(judgement.kind), judgement.kind.title, f"{text} {judgement.text}")
+            return Cause(_rank_of(judgement.kind), judgement.kind.title, f"{text} {judgement.text}")
     if any(judgement.kind is kinds.EMPTY and judgement.brokers[0] in brokers for judgement in found.judgements):
-        return Cause(3, "An empty replica can be elected", text)
+        return Cause(_RANK_EMPTY_LEADER, "An empty replica can be elected", text)
     if all(winner.how is How.UNCLEAN for start in found.starts for winner in start.elected if winner.leader in brokers):
-        return Cause(5, "An unclean election can pick a lagging replica", text)
-    return Cause(4, "A replica that lacks committed records can be elected", text)
+        return Cause(_RANK_UNCLEAN_LEADER, "An unclean election can pick a lagging replica", text)
+    return Cause(_RANK_LAGGING_LEADER, "A replica that lacks committed records can be elected", text)
+
+
+def _rank_of(kind: kinds.Kind) -> int:
+    return _RANK_ON_NO_DISK if kind is kinds.NO_FOLDER else _FIRST_OTHER_RANK + kinds.KINDS.index(kind)
 
 
 def _cause_with_move(diagnosis: Diagnosis, after_move: Diagnosis, losing_brokers: set[int], damage: str) -> Cause:
@@ -119,7 +135,7 @@ def _cause_with_move(diagnosis: Diagnosis, after_move: Diagnosis, losing_brokers
         move.text + (" It can then be elected." if move.brokers[0] in losing_brokers else "") for move in moves
     )
     if after_move.whole:
-        return Cause(6 + kinds.KINDS.index(kinds.FUTURE_LOG), kinds.FUTURE_LOG.title, f"{text}{damage}")
+        return Cause(_rank_of(kinds.FUTURE_LOG), kinds.FUTURE_LOG.title, f"{text}{damage}")
     worse_cause = cause_of(after_move)
     return worse_cause._replace(text=f"{worse_cause.text} {text}")
 
@@ -144,14 +160,8 @@ def worst_first(findings: Findings) -> list[tuple[Cause, Diagnosis]]:
             -max((size(election.lost) for election in diagnosis.leading), default=0),
         )
 
-    return sorted(
-        (
-            (cause_of(diagnosis), diagnosis)
-            for diagnosis in findings.partitions
-            if diagnosis.weight is not Weight.REMARK
-        ),
-        key=order,
-    )
+    affected = (diagnosis for diagnosis in findings.partitions if diagnosis.weight is not Weight.REMARK)
+    return sorted(((cause_of(diagnosis), diagnosis) for diagnosis in affected), key=order)
 
 
 def sections(findings: Findings, full: bool) -> Iterator[Section]:
@@ -215,34 +225,38 @@ def _plan_sections(findings: Findings, commands: Commands, full: bool) -> Iterat
             yield Section(title, [Item("None for the partitions above. For the others, any start order will do.")])
         return
     yield Section(title, _instruction_items(commands.steps()), is_numbered=True)
-    # List the known losses, then discarded records that may have been acknowledged, then the undecided partitions.
-    items = _group_rows([(loss.partition, sentence(loss_text(loss))) for loss in plan.losses], full)
-    undecided = set(plan.undecided)
-    items = items or [Item(f"No record known to be committed{', with these reservations:' if undecided else '.'}")]
-    items += _group_rows([(loss.partition, sentence(loss_text(loss))) for loss in plan.unconfirmed], full)
-    reasons = (
-        (diagnosis.name, _explain_undecided(diagnosis, plan))
-        for diagnosis in findings.partitions
-        if diagnosis.name in undecided
-    )
-    items += _group_rows([(name, f"Undecided. {text}") for name, text in reasons if text], full)
-    # The controller still takes some stopped brokers for alive.
-    if plan.unfenced and any(not loss.is_certain for loss in plan.losses):
-        items.append(Item("Once the brokers are fenced, disk may find a better plan."))
-    if not is_complete:
-        items.append(Item("The input is incomplete, so other losses cannot be ruled out."))
-    # Without a known loss, the first item says so, and any further item is a reservation.
-    if plan.losses:
-        weight = Weight.WORRY
-    else:
-        weight = Weight.INCONCLUSIVE if items[1:] else Weight.REMARK
-    yield Section("This plan loses", items, weight)
+    yield _losses_section(findings, plan, is_complete, full)
     if findings.repair:
         avoided_losses = (
             loss for loss in (*findings.plan.losses, *findings.plan.unconfirmed) if not _also_loses(plan, loss)
         )
         if rows := [(loss.partition, sentence(loss_text(loss))) for loss in avoided_losses]:
             yield Section("Without the copies, the best plan would also lose", _group_rows(rows, full))
+
+
+def _losses_section(findings: Findings, plan: Plan, is_complete: bool, full: bool) -> Section:
+    """List the plan's known losses, and then the reasons why it may lose more."""
+    items = _group_rows([(loss.partition, sentence(loss_text(loss))) for loss in plan.losses], full)
+    undecided = set(plan.undecided)
+    items = items or [Item(f"No record known to be committed{', with these reservations:' if undecided else '.'}")]
+    # Records above the stored high watermarks may have been acknowledged.
+    reservations = _group_rows([(loss.partition, sentence(loss_text(loss))) for loss in plan.unconfirmed], full)
+    reasons = (
+        (diagnosis.name, _explain_undecided(diagnosis, plan))
+        for diagnosis in findings.partitions
+        if diagnosis.name in undecided
+    )
+    reservations += _group_rows([(name, f"Undecided. {text}") for name, text in reasons if text], full)
+    # The controller still takes some stopped brokers for alive.
+    if plan.unfenced and any(not loss.is_certain for loss in plan.losses):
+        reservations.append(Item("Once the brokers are fenced, disk may find a better plan."))
+    if not is_complete:
+        reservations.append(Item("The input is incomplete, so other losses cannot be ruled out."))
+    if plan.losses:
+        weight = Weight.WORRY
+    else:
+        weight = Weight.INCONCLUSIVE if reservations else Weight.REMARK
+    return Section("This plan loses", items + reservations, weight)
 
 
 def _also_loses(plan: Plan, loss: Loss) -> bool:
@@ -259,9 +273,7 @@ def _explain_undecided(diagnosis: Diagnosis, plan: Plan) -> str:
     # Skip the doubts that choosing a leader removes. Of the others, quote the first, and all damage to the logs.
     unsettled = [judgement for judgement in diagnosis.judgements if judgement.kind not in kinds.SETTLED_BY_ELECTION]
     reasons = [judgement.text for judgement in unsettled if judgement.kind.weight is Weight.INCONCLUSIVE]
-    damage_texts = [
-        judgement.text for judgement in unsettled if judgement.kind in (*kinds.LASTING, kinds.SAME_EPOCH, kinds.AHEAD)
-    ]
+    damage_texts = [judgement.text for judgement in unsettled if judgement.kind in _DAMAGE_KINDS]
     # The doubt about a switched-off ELR remains, unless the plan requests an election for this partition.
     if diagnosis.name not in plan.elect_after:
         damage_texts += [judgement.text for judgement in diagnosis.judgements if judgement.kind is kinds.LEFTOVER_ELR]
