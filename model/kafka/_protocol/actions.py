@@ -1,10 +1,11 @@
-"""The actions of a variant: its next-state relation. Steps are numbered in this order, and checkpoints depend on it.
+"""Selects the actions (kinds of steps) that the Kafka model has under a spec's settings, its `features`.
 
-`features` has the spec's choice of Kafka's behaviours.
+For example, with `truncates=by-asking`, `of_follower` yields `ask_and_truncate`, a request of its own. With
+`truncates=on-fetch`, it yields `fetch_diverging` instead. Each function `of_*` covers one role or topic, and
+`_assembly` adds what it yields to the model. Keep the order: steps are numbered by it, and saved searches depend on it.
 
-A variant is one such choice. Each function `of_*` yields the actions of one role or topic, which `_assembly` adds to
-the model. With `isr_messages=separate`, an AlterPartition response and its metadata record arrive in steps of their
-own. With `merged`, the leader learns the outcome in one step.
+Where one event has several outcomes, each is an action. Thus `fence_leader` leaves no leader, and
+`fence_leader_and_elect` elects one from the ISR or from the eligible leader replicas (ELR).
 """
 
 from __future__ import annotations
@@ -34,7 +35,9 @@ _AS_ONE_STEP: Final[dict[str, Any]] = {
     "describe": text.describe_leader_learns_isr,
     "draws": text.draw_leader_learns_isr,
 }
-#: With merged messages, these actions are described differently, and a leader never asks to add a fenced follower.
+#: With `isr_messages=merged`, a leader learns the outcome of an ISR request in one step, which needs other descriptions
+#: in traces. It also never asks to add a fenced follower, so `fair_where`, which exempts that request from fairness, is
+#: not needed.
 MERGED: Final = {
     "propose_expansion": replace(isr_changes.propose_expansion, fair_where=None),
     "leader_learns_isr": replace(isr_changes.leader_learns_isr, **_AS_ONE_STEP),
@@ -50,11 +53,13 @@ def of_controller(features: Features) -> Iterator[ActionFunction]:
         if features.isr_shrink == "partition-epoch":
             yield from (controller.fence, isr_changes.controller_alters_isr)
         else:
+            # Before Kafka 3.6, a smaller ISR begins a new leader epoch, so the steps that shrink it are separate.
             yield from (controller.fence_outsider, controller.fence_member)
             yield from (isr_changes.controller_expands_isr, isr_changes.controller_shrinks_isr_in_new_epoch)
         yield from (controller.fence_leader, controller.fence_leader_and_elect)
         yield from (controller.unfence, controller.unfence_and_elect, controller.elect_preferred)
         if features.election == "longest-log-of-all":
+            # This election waits for every broker, and the last to return need not have the longest log.
             yield controller.unfence_and_elect_another
         # A spec that assumes careful operation rules out some acts of an operator, so those actions are left out.
         if features.election_by_hand == "unclean" and may_break_clauses(features):
@@ -107,7 +112,7 @@ def _following(features: Features) -> Iterator[ActionFunction]:
 
 
 def of_registration(features: Features) -> Iterator[ActionFunction]:
-    """Under KRaft. Like the crash, a restart under ZooKeeper is the action that its feature names."""
+    """Yield the actions by which a restarted broker registers with the KRaft controller."""
     if features.restart == "leaves-isr":
         yield restarts.register
         return
@@ -115,6 +120,7 @@ def of_registration(features: Features) -> Iterator[ActionFunction]:
         yield restarts.register_cleanly
     yield restarts.register_uncleanly
     if features.elects_others:
+        # An unclean restart can empty the ELR, whereupon this election rule falls back on another replica.
         yield restarts.register_uncleanly_and_elect
 
 
@@ -133,7 +139,9 @@ def of_maintenance(features: Features) -> Iterator[ActionFunction]:
 
 
 def of_messages(features: Features) -> Iterator[ActionFunction]:
+    """Yield the actions in which ISR requests and fetch requests are retried, refused or delayed."""
     if features.known_metadata == "drops-request":
+        # Reading of a change that the leader already knows has no effect, except with this bug.
         yield isr_changes.leader_replays_known_change
     if features.isr_messages == "separate":
         yield from (isr_changes.propose_shrink_of_several, isr_changes.retry_alter_partition)
@@ -148,7 +156,9 @@ def of_messages(features: Features) -> Iterator[ActionFunction]:
 
 
 def of_operations(features: Features) -> Iterator[ActionFunction]:
-    # Such an election rule may only have waited for the ELR to be empty, which a new min ISR makes it.
+    """Yield the optional actions for changes of min ISR, reassignments, shutdowns and disks."""
+    # Under these election rules, a leaderless partition may wait until its ELR is empty. A new min ISR empties the ELR
+    # but elects nobody, so the election needs a step of its own.
     waits = features.min_insync_change == "any" and (
         features.election == "longest-log" or is_user_rule(features.election)
     )
@@ -165,12 +175,14 @@ def of_operations(features: Features) -> Iterator[ActionFunction]:
     if features.failed_directory == "dropped" and may_break_clauses(features):
         yield failures.drop_directory
     if features.page_cache == "survives":
+        # The spec already has power losses. Add the crash of only the process, which keeps unflushed records.
         yield failures.crash
     if features.reassignment_ends == "with-other-changes":
         yield from (operations.complete_reassignment, operations.remove_replica_and_elect)
     if features.log_deletion == "when-read":
         yield operations.delete_log_late
     if features.offline_replicas == "unfenced":
+        # A broker whose log directory has failed goes on sending heartbeats, and reports the failure in them.
         yield from (failures.remove_offline_follower, failures.remove_offline_leader, failures.depose_offline_leader)
         yield from (failures.repeat_election, failures.unfence_offline)
         # Otherwise the action was already yielded above.
@@ -183,6 +195,8 @@ def of_operations(features: Features) -> Iterator[ActionFunction]:
 
 
 def of_later_operations(features: Selected) -> Iterator[ActionFunction]:
+    """Yield the actions that were added last, and so are numbered last. `Selected` also has flags such as `has_elr`."""
+    # The first two actions belong to proposed patches of Kafka.
     if features.min_insync_fencing == "on-rise" and features.has_elr and may_break_clauses(features):
         yield operations.trim_elr
     if features.removed_leader == "never-last-known":

@@ -8,10 +8,15 @@ The first three clauses keep a replica that is not recovering in the ISR or amon
 the controller never has to fall back on the last known leader. The others exclude further ways to elect a replica that
 has lost records.
 
-An action makes its change, and then calls the function here for the clause that it could break. The spec's option
-`features.assumption` decides what follows: "careful-operation" disables an offending step, and "watched" allows it but
-names the clause in `state.broken`. Otherwise `features.has_clauses` is false, and no clause is tested. `state.quorum`
-is the controller's view of the partition.
+An action makes its change, and then calls the function here for the clause that it could break. Such a function, like
+`few_recover`, returns nothing. Its effect on a step that breaks the clause depends on `features.assumption`:
+
+    careful-operation   the step is disabled
+    watched             the step is allowed, and `state.broken` names the first clause broken
+    none                no effect
+
+`features.has_clauses` is true in the first two modes, except while a user's code calls an action that it has imported,
+where earlier releases tested no clause. `state.quorum` is the controller's view of the partition.
 """
 
 from __future__ import annotations
@@ -91,20 +96,20 @@ def count_unclean_stop(state: State, replica: Replica) -> None:
 
 
 def few_recover(state: State) -> None:
-    """Clause 1, after an unclean stop, a new assignment or a new min ISR."""
+    """Enforce clause 1, after an unclean stop, a new assignment or a new min ISR."""
     if features.has_clauses:
         _assume(state, "unclean-stops", are_few_recovering(state))
 
 
 def isr_has_min_isr(state: State) -> None:
-    """Clause 2. Setting min ISR empties the ELR, unless a topic's own setting is repeated, which needs no step."""
+    """Enforce clauses 2 and 1 after min ISR is set. That empties the ELR, so the ISR alone must be large enough."""
     if features.has_clauses:
         _assume(state, "min-isr", state.quorum.isr.size >= _min_isr(state))
         few_recover(state)
 
 
 def enough_remain(state: State) -> None:
-    """Clause 3, after a replica is removed."""
+    """Enforce clause 3, after a replica is removed."""
     if features.has_clauses:
         _assume(state, "reassignment", has_enough(state))
 
@@ -121,12 +126,15 @@ def may_break_clauses(variant: Features) -> bool:
 
 
 def keeps_stale_elr() -> bool:
-    """If min ISR fell while ELR was off, the ELR lasts until the partition changes. An assumption excludes that."""
+    """Whether the ELR can have members although the ISR is large enough.
+
+    That happens if an operator switches ELR off and then lowers min ISR. It is modelled only if nothing is assumed.
+    """
     return features.has_elr_switch and features.assumption == "none"
 
 
 def is_already_broken(state: State) -> None:
-    """Guard a step that can occur only after ELR was switched off, which has broken clause 4 already."""
+    """Disable this step unless a clause is already broken. It is for steps that occur only after ELR was off."""
     if features.has_clauses:
         require(state.broken != "none")
 
@@ -138,10 +146,10 @@ def note_rejoined(state: State, before: Before) -> None:
     """
     was_in, was_recovering, was_down = _settled(before), before.recovering, before.down
     running = _settled(state.quorum).filter(lambda replica: state.replicas[replica].up)
-    # Stated as changes, so that a step that makes none of them does not touch the variable.
-    # A recovery ends in three ways: the broker stopped and restarted within this step (`bounced`), it entered the ISR
-    # while running, or it came up while in the ISR.
+    # A recovery ends in three ways. First, the broker stopped and restarted within this step.
     bounced = running.intersection(state.recovering.minus(was_recovering))
+    # Second, it entered the ISR while running. Third, it came up while in the ISR. Unlike a plain subtraction of
+    # `running`, this gives no update at all in a step that changes neither the ISR nor who is up.
     still = state.recovering.minus(running.minus(was_in)).minus(running.intersection(was_down))
     state.recovering = still.minus(bounced)
 

@@ -35,21 +35,31 @@ def send_alter_partition(state: State, leader: Replica, isr: SetValue | set[Any]
     """The leader asks the controller for this ISR. The step requires that it leads and has no request pending. Asking
     for its own ISR does nothing, even while a request is pending."""
     _want(features.has_proposals, *_NO_REQUESTS)
+    # The controller's steps are built first, and must know whether to expect arbitrary ISRs. So the loader sets this
+    # flag beforehand, if it finds this function among the names that the user's file uses.
     _want(features.has_custom_requests, "only a mechanism can send a request", _BY_NAME)
     run_handler(_send, state, leader, isr)
 
 
 def _send(state: State, leader: Replica, isr: SetValue) -> None:
+    """Store the leader's request. There are three cases:
+
+    - The leader already has this ISR. Nothing changes, and an earlier request stays pending.
+    - The leader has the controller's latest metadata. The request is pending, and `stands`.
+    - Its metadata is stale. The request is pending but does not stand, so the controller will not accept it.
+
+    Kafka's own actions can just disable a useless request. A user's step may have other effects, and so must go on.
+    """
     own = state.replicas[leader]
     require(presumes_leadership(state, leader))
     pending = copy_of(own.proposal.isr)
+    # The user may pass a plain Python set. Assigning it first turns it into a set of the model.
     own.proposal.isr = isr
-    # The shipped actions leave out requests that are stale or change nothing. A user's step may do more than send.
     is_change = own.proposal.isr != own.isr
     require(pending.is_empty | ~is_change)
     # If the leader asks for the ISR that it has, put the earlier request back.
     own.proposal.isr = where(is_change, own.proposal.isr, pending)
-    # A new request is valid only if the leader has the controller's latest metadata. An earlier one stays as it was.
+    # `is_sent` is the second case. The rule `may_ask` adds that the leader has no metadata left to read.
     is_sent = all_of(is_change, is_up_to_date(state, leader), may_ask(state, leader))
     own.proposal.stands = is_sent | (~pending.is_empty & own.proposal.stands)
     if features.isr_messages == "separate":

@@ -15,6 +15,13 @@ and metadata records are separate steps, these are:
     proposal.stands      a leader's pending request names the current partition epoch
     quorum.late_copies   the followers that delayed requests, which name it too, would add or remove
     state.unread         the metadata records that a leader has yet to apply; without any, it is up to date
+Where the spec has an ELR (`has_eligible_replicas`), the ISR may become empty. If the ELR does too, the controller can
+fall back on the last known leader. Two flags differ from that one only for users' code: `has_elr` is also true if an
+extension has added the variable, and `keeps_elr` is false if the user's rule elects only from the ISR.
+
+With `has_elr_switch`, an operator can set `quorum.elr_off`. Then nobody joins the ELR, the ISR keeps its last member,
+and the last known leader is neither set nor cleared. But the ELR's old members can still be elected.
+
 
 Source: ReplicationControlManager and PartitionChangeBuilder, Kafka 3.9 to 4.x; TopicDelta.localChanges (4.3.1, read);
 KIP-631, KIP-841, KIP-966. For ZooKeeper, `ControllerShrinkIsr` and `ControllerElectLeader` in KafkaReplication.tla.
@@ -85,7 +92,7 @@ def nobody_leads(state: State, replica: Replica) -> Truth:
     return state.quorum.leader == none
 
 
-# The partition. With `has_elr_switch`, an operator can turn the ELR off, which sets `quorum.elr_off`.
+# The partition
 
 
 # Set the ISR, update the ELR to match, and invalidate pending ISR requests. Elections also call this with the ISR
@@ -139,7 +146,8 @@ def enter_epoch(state: State, leader: Any, isr: Any) -> None:
     # If an operator can change min ISR, begin to track its lowest value since the start of this epoch.
     if features.min_insync_change == "any":
         state.first_min_insync[epoch] = state.quorum.min_insync
-    if features.has_elr_switch:  # a last known leader outlasts elections without ELR, but no epoch with it and a leader
+    if features.has_elr_switch:
+        # Forget the last known leader once an epoch begins with a leader and with the ELR switched on.
         quorum.last_leader = where(quorum.elr_off | quorum.leader.is_none, quorum.last_leader, none)
 
 
@@ -291,6 +299,7 @@ def elect_by_hand(state: State, replica: Replica) -> None:
     require(is_active(state, replica))
     require(~has_successor(state))
     alone = state.quorum.isr.just(replica)
+    # Clear the ISR first, or `store_isr` would move its former members into the ELR.
     state.quorum.isr = set()
     if features.has_elr:
         state.quorum.eligible = set()
@@ -331,7 +340,8 @@ def leave_leaderless(state: State, last_leader: Replica) -> None:
 @event("leaderless")
 def note_last_leader(state: State, replica: Replica) -> None:
     quorum = state.quorum
-    if features.has_elr_switch:  # one from before ELR was switched off is not replaced
+    if features.has_elr_switch:
+        # Record nothing while the ELR is off, and do not overwrite a leader that is left from before it was off.
         quorum.last_leader = where(quorum.elr_off | quorum.last_leader.is_some, quorum.last_leader, replica)
     elif features.has_last_leader:
         state.quorum.last_leader = replica
@@ -339,7 +349,10 @@ def note_last_leader(state: State, replica: Replica) -> None:
 
 
 def hand_over(state: State, successor: Successor) -> None:
-    """A leader epoch begins. The leader stays unless it has left the ISR or may be without its log directory."""
+    """Begin a leader epoch under `successor`, after a reassignment or a failed log directory has changed the ISR.
+
+    The successor must be the present leader, unless that has left the ISR or may be without its log directory.
+    """
     quorum, leader = state.quorum, state.quorum.leader
     # Who leads depends on the state, so both conditions try each replica's name. `must_stay` says that the leader is
     # still fit to lead, and `stays` that it is in the ISR and is the given successor.
@@ -355,6 +368,7 @@ def hand_over(state: State, successor: Successor) -> None:
             note_last_leader(state, leader)
         return
     with only_if(~stays):
+        # The type of `successor` includes none. Pass the same broker as a value of the type `Replica`.
         elect(state, next(name for name in state.replicas if name == successor))
     with only_if(stays):
         enter_epoch(state, successor, quorum.isr)
@@ -388,7 +402,7 @@ def from_last_known(state: State, replica: Replica) -> Truth:
     """Since Kafka 4.0: with the ISR and ELR empty, the last known leader, whatever it has lost."""
     is_last = _nobody_is_eligible(state) & (state.quorum.last_leader == replica)
     if features.has_elr_switch:
-        # Without ELR the last member stays in the ISR, yet the election sees it gone and uses what is left of the ELR.
+        # While the ELR is off, a failed last member stays in the ISR. The election ignores it, and tries the old ELR.
         is_left = state.quorum.eligible.has(replica) & ~state.quorum.isr.any(lambda member: is_active(state, member))
         is_last = where(state.quorum.elr_off, is_left, is_last)
     return from_eligible(state, replica) | (is_active(state, replica) & is_last)

@@ -7,15 +7,16 @@ checkpoint.
 
 An `@action` is one atomic step, which is possible only where its `require`s hold. `own` is one replica's state, and
 `state.quorum` is the controller's view of the partition. `state.crashes_left` and `state.losses_left` bound the crashes
-in a run, and those that lose records. The ELR (eligible leader replicas) has replicas that have left the ISR but may
-still be elected.
+in a run, and those that lose records. The controller fences a broker whose heartbeats stop, and then does not elect it.
+The ELR (eligible leader replicas) has replicas that have left the ISR but may still be elected.
 
 One source serves many versions of Kafka. `features` has the spec's settings, and `rules` the functions that they
 select, as from `CHECKPOINTS` and `RECOVERY` below. A function marked `@event` does the bookkeeping for an event, which
 a user's own action can trigger too. It ends with `hook`, which runs the handlers that extensions have attached.
 
 Source: KAFKA-10432 (recovery), KAFKA-10533 (flushing), KIP-101; UnifiedLog.append, LogLoader.recoverLog,
-ReplicaManager.checkpointHighWatermarks, Partition.createLog (4.3.1, read).
+ReplicaManager.checkpointHighWatermarks, Partition.createLog (4.3.1, read). In such notes, "read" means that the model
+follows Kafka's source, and "run" that the behaviour was also reproduced with Kafka's code.
 """
 
 from __future__ import annotations
@@ -282,9 +283,13 @@ def promote_future_log(state: State, replica: Replica, kept: Offset) -> None:
     truncate_log(own, kept)
 
 
-# With offline_replicas=unfenced, a broker with a failed directory keeps sending heartbeats. The controller takes it out
-# of the ISR without fencing it, and may unfence it, add it to the ISR and elect it. After a restart on another
-# directory it can join the ISR, but is not elected until it has reported that one. The model does not keep the reports.
+# With offline_replicas=unfenced, the controller's view of a failed directory is modelled too. Say that A's fails:
+#
+# 1. For this partition A is down, and is in `lost_directories`. But it still sends heartbeats, and so is not fenced.
+# 2. A heartbeat reports the failure, and the controller takes A out of the ISR (`remove_offline_*`).
+#
+# The other actions are races around that report. The model does not store which directories a broker has reported, so
+# from step 1 on, any election may either choose A or pass over it.
 # Source: ReplicationControlManager.processBrokerHeartbeat, LeaderAcceptor (4.3.1, run).
 
 
@@ -300,14 +305,17 @@ def remove_offline_leader(state: State, replica: Replica, successor: Successor) 
     """The leader reports its failed directory, and the same change elects its successor, if there is one."""
     require(successor != replica, state.quorum.leader == replica)
     _report(state, replica)
-    if features.has_elr_switch:  # without ELR the last member stays, unless one that is left in the ELR succeeds it
+    if features.has_elr_switch:
+        # While an operator has the ELR switched off, `_report` does not remove the ISR's last member. It must go after
+        # all if the successor comes from what is left of the ELR.
         is_eligible = state.quorum.eligible.any(lambda candidate: successor == candidate)
         state.quorum.isr = where(is_eligible, state.quorum.isr.without(replica), state.quorum.isr)
     hand_over(state, successor)
 
 
 def _report(state: State, replica: Replica) -> None:
-    # The controller hears that an ISR member's directory has failed, and removes it from the ISR.
+    # The controller hears that an ISR member's directory has failed, and removes it. Without an ELR, `store_isr` keeps
+    # the last member.
     quorum = state.quorum
     require(quorum.lost_directories.has(replica), ~state.replicas[replica].up, quorum.isr.has(replica))
     store_isr(state, quorum.isr.without(replica))
@@ -326,6 +334,8 @@ def depose_offline_leader(state: State, replica: Replica) -> None:
 def repeat_election(state: State) -> None:
     """One heartbeat of a leader both begins its shutdown and reports its directory. Each makes the same change."""
     quorum = state.quorum
+    # This step is the second change. The first has already replaced that leader, and the state does not say who it was.
+    # So any broker that is down with a failed directory will do.
     require(quorum.lost_directories.any(lambda replica: ~state.replicas[replica].up))
     # The second change begins another leader epoch, with the same leader and ISR.
     enter_epoch(state, quorum.leader, quorum.isr)
@@ -335,8 +345,10 @@ def repeat_election(state: State) -> None:
 def keep_offline_leader(state: State, replica: Replica) -> None:
     """The last ISR member of a partition that went offline without ELR sends a heartbeat after ELR is enabled. That
     elects it and reports its failed directory, in two changes that do not see each other: it leads an empty ISR."""
-    # If the spec tracks the rules for operators, require that one is broken. Only a run that has switched ELR off gets
-    # here, and that breaks a rule.
+    # 1. While the ELR is off, A is fenced, and stays in the ISR as its last member.
+    # 2. An operator switches the ELR on. A's next heartbeat elects A, which is an earlier step of the model.
+    # 3. In this step, that heartbeat's report removes A from the ISR, unaware that A now leads.
+    # Step 1 broke a rule for operators. If the spec tracks those, this guard disables the step unless one is broken.
     assumption.is_already_broken(state)
     require(state.quorum.leader == replica, state.quorum.isr.is_just(replica), ~state.quorum.elr_off)
     _report(state, replica)

@@ -1,15 +1,29 @@
-"""The features of the replication protocol. The first choice of each is what the published model of KIP-320 does.
+"""Declares the settings (features) by which a spec selects one version of Kafka's replication protocol.
 
-A feature is a setting that a spec chooses, such as `crash=power`. The arguments of `Feature` are its name, its choices
-with the default first, its description, the prerequisites of every choice but the default, and those of single choices.
-Any one prerequisite in a tuple is enough, and "a with b" requires both. `CACHES` stands for a way of truncating that
-uses epoch caches, `CRASHING` for either kind of crash, and `SEPARATE` for `isr_messages=separate`.
+For example, this declaration lets a spec say `flush=background`, but only together with `crash=power`:
 
-With a `RuleKind`, a spec may name a user's function in place of a choice, and `OWN` stands for any such function. Its
-arguments are the shipped functions by choice, the choice that serves as a template, the function's parameters, and its
-kind of result if that is not a condition. `rule_feature` is a short form whose choices are the keys of such a table.
+    Feature(
+        "flush",                                       the name
+        ("never", "background", "before-it-counts"),   the choices, with the default first
+        "when records are flushed to disk",            the description for users
+        ("crash=power",),                              what every choice but the default needs
+    )
 
-There are three lists because three modules of `_assembly` install them.
+Any one entry of the last tuple is enough, and "a with b" requires both. A dict after it (`choice_needs`) has what
+single choices need. The defaults give the published model of KIP-320, which is simpler than real brokers.
+
+Some choices select a function, and then a spec may name its own function instead (`OWN`). The last argument says how:
+
+    RuleKind(
+        COMMITMENT_WAITS_FOR,   the shipped function of each choice
+        "maximal-isr",          the choice from which a user's starter file is made
+        ("state", "leader"),    the parameters; with `bundle=`, the functions of a dataclass that the user supplies
+        MEMBERS,                the result, here a set of replicas; by default a condition
+    )
+
+`rule_feature(name, description, needs, functions, parameters, result)` is a short form of both.
+
+The three lists are installed at different times, so that newer steps do not renumber those in saved searches.
 """
 
 from __future__ import annotations
@@ -66,17 +80,22 @@ REPLICATION: Final = (
     Feature("truncation", POLICIES, "the truncation policy: a shipped one, or a Python file"),
     Feature(
         "truncates",
+        # The first two compare whole logs: as the follower adopts an epoch, or later. The others (`CACHES`) use epoch
+        # caches: by an OffsetsForLeaderEpoch request, or as part of a fetch.
         ("at-adoption", "lazily", "by-asking", "on-fetch"),
         "when a follower truncates, and how it finds the offset",
     ),
     Feature(
         "synchrony",
+        # The first three inspect the follower: it must have the same leader epoch, the same leader, or a last record of
+        # the same epoch. With "position" the leader goes by the last fetch offset, as real brokers do.
         ("leader-epoch", "leader", "record-epoch", "position"),
         "how a leader decides that a follower is caught up",
         custom=RuleKind(SYNCHRONY, "position", ("state", "follower", "leader", "offset")),
     ),
     Feature(
         "truncation_fencing",
+        # With the deliberate bug "not-older", a leader also answers a follower that is in an older epoch.
         ("leader-epoch", "none", "not-older"),
         "how OffsetsForLeaderEpoch requests are fenced by leader epoch",
         custom=RuleKind(TRUNCATION_FENCING, "leader-epoch", ("state", "leader", "epoch")),
@@ -90,6 +109,7 @@ REPLICATION: Final = (
     ),
     Feature(
         "isr_expansion",
+        # In order: the high watermark has reached the leader's epoch; nothing; the follower's fetch has reached it.
         ("leader-epoch-start", "high-watermark", "fetched-epoch-start"),
         "what it takes to join the ISR besides reaching the high watermark",
         choice_needs={"fetched-epoch-start": ("synchrony=position",)},
@@ -189,6 +209,7 @@ REPLICATION: Final = (
         ("partition-epoch", "leader-epoch"),
         "which epoch is bumped when the ISR shrinks under the same leader",
         KRAFT,
+        # The actions for a controlled shutdown have no form in which a follower's departure begins a leader epoch.
         {"leader-epoch": ("shutdown=none",)},
     ),
     Feature("election_order", ("any", "assignment"), "whether any candidate is elected, or the first assigned", KRAFT),
@@ -210,6 +231,7 @@ REPLICATION: Final = (
     ),
     Feature(
         "restart",
+        # "as-stopped" tells a clean shutdown from a crash. With the last two, the broker stays in the ISR.
         ("leaves-isr", "leaves-isr-and-elr", "as-stopped", "new-epoch", "unnoticed"),
         "how the controller handles a restarted broker",
         CRASHING,
@@ -230,6 +252,7 @@ REPLICATION: Final = (
     ),
     Feature(
         "admission",
+        # A broker's life lasts until it restarts.
         ("this-life", "any-life"),
         "whether fetches from a stale broker epoch count toward the ISR (KIP-903)",
         CRASHING,
@@ -275,6 +298,8 @@ MESSAGES_AND_OPERATIONS: Final = (
     ),
     Feature(
         "known_metadata",
+        # A leader may read in the metadata log of a change that a response has already told it of. With
+        # "drops-request", that makes it forget a newer AlterPartition request.
         ("keeps-request", "drops-request"),
         "what a record of the leader's own partition epoch does to its pending request",
         SEPARATE,
@@ -317,6 +342,7 @@ MESSAGES_AND_OPERATIONS: Final = (
     ),
     Feature(
         "min_insync_fencing",
+        # "none" is Kafka. The two fixes begin a partition epoch at every change of the value, or only at a rise.
         ("partition-epoch", "none", "on-rise"),
         "whether a leader reads a new min.insync.replicas before any later ISR",
         ("min_insync_change=any",),
@@ -335,6 +361,7 @@ MESSAGES_AND_OPERATIONS: Final = (
     ),
     Feature(
         "clean_stops",
+        # "any" adds two cases: a leader shuts down without a successor, or a broker without the controller's consent.
         ("with-handover", "any"),
         "whether the last leader can shut down too, and a broker that the controller does not hear",
         ("controller=kraft with shutdown=controlled",),
@@ -366,6 +393,7 @@ MESSAGES_AND_OPERATIONS: Final = (
     ),
     Feature(
         "offline_replicas",
+        # With "unfenced", a broker whose log directory has failed goes on sending heartbeats, so it may seem alive.
         ("fenced", "unfenced"),
         "whether a broker that has crashed or lost its log directory can be unfenced and elected, or passed over",
         ("failed_directory=replaced with isr_messages=separate", "failed_directory=dropped with isr_messages=separate"),

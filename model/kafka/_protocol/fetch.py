@@ -1,5 +1,4 @@
-"""Models how a follower copies its leader's log: the fetch request, the leader serving it, the response, and its
-effect.
+"""Models how a follower copies its leader's log: the request, the leader's work, the response and its effect.
 
 Say that leader A has the log [m0, m1] and follower B has [m0]. B fetches from offset 1. A notes that offset in
 `positions[B]`, and returns m1 and its high watermark, which B applies. If the logs diverge, B truncates instead. B is
@@ -14,8 +13,11 @@ which actions the model has:
     send_*, receive_*                two steps, between which the response waits in `answers[leader]`
 
 `own` is the follower's state and `source` the leader's. A false `require` disables the whole action, so helpers such as
-`fetches` and `is_in_range` are guards and return nothing. `rules` has the parts that a spec can replace, such as each
-`@rule` and the `truncation_policy`, which finds where two logs diverge. `hook` runs extensions' handlers of an event.
+`fetches` and `is_in_range` are guards and return nothing. A spec can replace the functions in `rules`, such as each
+`@rule`. An `@event` does Kafka's own work for an event, and then calls `hook` to run extensions' handlers.
+
+With retention (`has_retention`, short for `retention != "none"`), a log has a start below which nothing is served.
+`checks_log_start` is the same flag, but is off in actions that users import, where earlier releases made no such check.
 
 Source: Partition.readRecords, ReplicaFetcherThread.processPartitionData (4.3.1, read and run);
 AbstractFetcherThread.processFetchRequest (3.9.2 to 4.3.1, read, and before KAFKA-18991).
@@ -146,7 +148,11 @@ def forget_unverified_offset(state: State, follower: Replica, leader: Replica) -
 
 
 def accepts_response(state: State, follower: Replica, leader: Replica) -> None:
-    """A response that the follower drops is a lost one, followed by `restart_log`."""
+    """Disable a fetch whose response a follower with that fix would drop: its first in an epoch, at the log start.
+
+    No run is missed, since the model can lose the response (`fetch_unanswered`) and then have the follower empty
+    its log.
+    """
     require(~(state.replicas[follower].truncating & ends_at_log_start(state, follower, leader)))
 
 
@@ -213,8 +219,8 @@ def adopt_log_start(
     advance_start: Callable[[ReplicaState, Number], None],
     _log_start: Number | None = None,
 ) -> None:
-    # A response also has the leader's log start, up to which the follower deletes. Only a delayed response passes
-    # `_log_start`.
+    # The follower deletes up to the leader's log start. Only a delayed response passes its own `_log_start`. The first
+    # four parameters are those of any handler of "fetch_response", which is why one is unused.
     bound_high_watermark(state.replicas[follower])
     advance_start(state.replicas[follower], state.replicas[leader].log_start if _log_start is None else _log_start)
 
@@ -225,7 +231,7 @@ def bound_high_watermark(own: ReplicaState) -> None:
 
 
 def raise_log_start(own: ReplicaState, offset: Number) -> None:
-    # The epoch cache, which has each epoch's first offset, loses its entries for the deleted records.
+    # Retention installs this as the rule `advance_start`. The epoch cache loses its entries for the deleted records.
     own.epoch_cache = where(offset > own.log_start, trimmed(own.epoch_cache, offset), own.epoch_cache)
     own.log_start = maximum(own.log_start, offset)
 
@@ -347,6 +353,7 @@ def is_awaited(state: State, follower: Replica, leader: Replica) -> Truth:
 def send_fetch(state: State, follower: Replica, leader: Replica) -> None:
     """The leader finds that the logs agree, records the fetch offset, and sends its response."""
     if features.checks_log_start and features.fetch_at_log_start == "not-counted":
+        # This guard reads `truncating`, which is cleared below, so it cannot wait until the response arrives.
         accepts_response(state, follower, leader)
     # The leader does the same as when its response is lost. The rest of this action puts the response in flight.
     fetch_unanswered(state, follower, leader)
@@ -405,7 +412,8 @@ def receive_one_of_several(state: State, follower: Replica, leader: Replica) -> 
     own = state.replicas[follower]
     offset, answer, log = own.log.length + 1, copy_of(own.answers[leader]), copy_of(own.fetched_log)
     require(follower != leader, log.has(offset))
-    # Receiving a record clears the response, so it is put back with the next record in it.
+    # Run `receive_record`, with whatever extensions have added to it. That clears the response, so put it back with the
+    # next record in it.
     rules._receive_record(state, follower, leader)
     fields = {name: getattr(answer, name) for name in answer._domain.fields}
     own.answers[leader] = record(

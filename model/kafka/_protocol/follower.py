@@ -9,9 +9,9 @@ Say that B has the log [m0, m1], and A is elected with [m0]. B reads the control
     adopt_leader, truncate    B does the same in two steps.
 
 `own` is one broker's state. `features` has the spec's switches, some of which turn on a deliberate bug (a mutation).
-`rules` has the decisions that a user can replace, such as `truncation_policy`, which computes the offset. `hook` runs
-the code that extensions attach to an event. The functions build formulas for all states at once, so `require` states a
-precondition, and `where(c, a, b)` stands for `a if c else b`.
+`rules` has the decisions that a user can replace, such as `truncation_policy`, which computes the offset.
+`@rule("asks")` makes a function replaceable under the name "asks". `hook` runs the code that extensions attach to an
+event. The functions build formulas, so `require` states a precondition, and `where(c, a, b)` is `a if c else b`.
 """
 
 from __future__ import annotations
@@ -48,7 +48,8 @@ def follow(state: State, follower: Replica, leader: Replica, epoch: Epoch) -> No
     _receives_request(state, follower, leader, epoch)
     require(is_up(state, follower), accepts_epoch(state, follower, epoch))
     own = state.replicas[follower]
-    # In this variant the epoch cache survives if no record is removed, so save it for the end of the step.
+    # Say that this broker led epoch 1 and wrote nothing. The truncation below would drop that epoch from its cache. In
+    # this variant the entry survives until the first fetch, so save the cache and restore it at the end.
     if features.empty_epoch == "kept":
         cache, log_end = copy_of(own.epoch_cache), own.log.length
     # A follower with no epoch to ask the leader about decides alone, now. Any other keeps its log until it has asked.
@@ -99,7 +100,9 @@ def start_following(state: State, follower: Replica) -> None:
     if features.fetched_epoch == "not-when-idle":
         own.idle = False
     if features.min_insync_fencing == "none":
-        # It may read a lower value, and be elected before its log has the value that follows.
+        # `own.min_insync` is the lowest min ISR that the broker might use if it were elected, and `first_min_insync`
+        # the lowest since an epoch began. If an operator set 1 and then 2, this follower may have applied only the 1
+        # when it is elected, and would then commit alone.
         own.min_insync = minimum(own.min_insync, state.first_min_insync[own.leader_epoch])
     # Forget the records of a fetch response that was still on its way.
     if features.response_records == "several":
@@ -175,8 +178,12 @@ TRUNCATION_FENCING: Final[dict[str, TruncationFencing]] = {
 
 
 def leaving_entries(action: ActionFunction) -> ActionFunction:
-    """The action of a follower with KAFKA-10706, which 2.6.1 and 2.7.0 fixed: a truncation that removes no record
-    leaves the epoch cache alone. If an entry at the log end conflicts with the leader's, the follower asks forever."""
+    """Return the action with the bug KAFKA-10706: a truncation that removes no record leaves the epoch cache alone.
+
+    `empty_epoch=kept` restores the cache only in `follow`, so a later truncation still cleans it. This wraps those
+    truncations too. If an entry at the log end conflicts with the leader's, the follower therefore asks forever. Kafka
+    2.6.1 and 2.7.0 fixed that.
+    """
 
     @functools.wraps(action.function)
     def act(state: State, follower: Replica, *others: Any, **mechanisms: Any) -> None:

@@ -6,8 +6,11 @@ forms, guarantees to consumers, and the invariants of earlier published models.
 
 Beside the brokers (`state.replicas`) and the controller's view (`state.quorum`), the state remembers what clients saw.
 `state.acknowledged[record]` is the offset that the producer was told, and `state.visible[offset]` is the record first
-committed there. Either may be none, so `cases` gives an entry's value together with the condition that it is set.
-`keeps` says that a replica has a record at an offset, or that retention or compaction deleted it on purpose.
+committed there. `keeps` says that a replica has a record at an offset, or that it was deleted on purpose.
+
+An entry of these maps may be none. So `cases(entry, candidates)` yields the values to test, each with the condition
+that the entry has it. The candidates are a map's keys: `state.visible` supplies all offsets, and `state.acknowledged`
+all records.
 
 An invariant also holds if nothing ever happens. So some run must reach each `@reachable` condition (a witness).
 Likewise, `exercised_by` lists the situations in which an invariant could fail, so that a report can say when the bounds
@@ -100,7 +103,7 @@ def _do_not_diverge(state: State, one: Replica, other: Replica) -> Truth:
     same_epoch, ends = left.leader_epoch == right.leader_epoch, (left.high_watermark, right.high_watermark)
     # Compare only replicas that are in the same epoch, and have no truncation left to do.
     settled = left.leader_epoch.is_some & same_epoch & ~left.truncating & ~right.truncating
-    # `listed` and `numbered` are `map` and `enumerate` for logs whose size may be unknown.
+    # This is `enumerate(map(…))` for a log of unknown size. It makes the same test at each offset as `agreement`.
     agree = numbered(listed(partial(agree_at, state, one, other), left.log.offsets))
     return all_of(implies(settled, implies((offset < ends[0]) & (offset < ends[1]), each)) for offset, each in agree)
 
@@ -108,6 +111,7 @@ def _do_not_diverge(state: State, one: Replica, other: Replica) -> Truth:
 # What consumers see, and what an epoch says of a record
 
 
+# `clients/reads.py` adds this invariant, and supplies the offset up to which consumers may read (`readable`).
 @invariant
 def only_committed_is_read(
     state: State, *, readable: Callable[[ReplicaState], Number], serves: Serves = serves_reads
@@ -178,6 +182,8 @@ def no_epoch_ahead_of_replica(state: State) -> Truth:
     )
 
 
+# This is a question, and no guarantee. After an outage, `tidegauge disk` builds an initial state from real brokers'
+# files. The operator then hopes for a violation, since its trace shows how to get a leader that has every record.
 @invariant
 def loss_is_certain(state: State) -> Truth:
     """Every leader lacks an acknowledged record. For a given initial state, a counterexample is a recovery without
@@ -260,8 +266,9 @@ PUBLISHED: Final = (leader_in_isr, weak_isr, strong_isr)
 
 
 def invariants(features: Features) -> Iterator[PredicateFunction]:
-    """Yield the invariants and witnesses that can be stated with these features. `Durability` and `Agreement` come
-    on request.
+    """Yield the invariants and witnesses that can be stated with these features.
+
+    `Durability` and `Agreement` are not among them, since they are added only if a spec selects them.
     """
     yield from (*PUBLISHED, record_below_high_watermark, second_election, epochs_used_up)
     # These need a model that tracks epochs in logs, and what clients have seen.

@@ -4,13 +4,20 @@ Say that A leads with the ISR {A, B}, and B lags. In `propose_shrink`, A asks fo
 controller stores that, and the partition gets a new version, its partition epoch. A then hears of it twice, in either
 order: by the response (`leader_learns_isr`), and by the metadata log (`leader_replays_partition`).
 
-That is the setting `features.isr_messages == "separate"`, where a request can also be retried and its first copy arrive
-late. With "merged", the leader just copies the controller's ISR in one step. A refusal for a stale epoch has no step,
-because the leader then just waits for the metadata.
+That is the setting `isr_messages=separate` (or `has_isr_responses`), where a request can also be retried and its first
+copy arrive late. The controller's state is `state.quorum`, and A's is `own`, which changes like this:
 
-`state.quorum` is the controller's view, and `own` is one broker's. `own.proposal` is its request, with an empty ISR if
-there is none. The flag `stands` says that the epochs in the request are still current. `own.positions` has the
-followers' fetch offsets. Four tests of a leader each add to the one before:
+                             proposal.isr   proposal.stands   isr_response   unread metadata records
+    A asks                   {A}            true              pending        none
+    the controller accepts   {A}            false             accepted       {A}
+    A hears of it            empty          false             pending        none
+
+A request `stands` while its epochs are current. `store_isr` clears that flag in every request, even in the accepted
+one, and logs the metadata record. With `isr_messages=merged` the last two columns do not exist: once its request cannot
+be accepted any more, A just copies the controller's ISR. A refusal for a stale epoch needs no step, since the leader
+then only waits for the metadata.
+
+Four tests of a leader each add to the one before:
 
     presumes_leadership   it believes that it leads
     is_true_leader        the controller agrees, and has the same leader epoch
@@ -129,7 +136,7 @@ def may_ask(state: State, leader: Replica) -> Truth | bool:
     """Under KRaft, the model leaves out requests with a stale partition epoch, which only block their leader."""
     if features.isr_messages == "separate":
         if features.min_insync_change == "any" and features.min_insync_fencing != "none":
-            # A proposed fix: the change has its own partition epoch, so a leader must have read it.
+            # With a proposed fix, a new min ISR begins a partition epoch, so a current leader must have read it.
             has_read: Truth = state.replicas[leader].min_insync == state.quorum.min_insync
             return is_current(state, leader) & has_read
         return is_current(state, leader)
@@ -241,6 +248,7 @@ def controller_shrinks_isr_in_new_epoch(state: State, leader: Replica) -> None:
     # The request removes somebody.
     require(~state.quorum.isr.minus(own.proposal.isr).is_empty)
     accept_request(state, leader)
+    # No response is stored. The leader learns the new ISR when it starts this leader epoch.
     enter_epoch(state, leader, state.quorum.isr)
 
 
@@ -310,6 +318,7 @@ def leader_learns_isr(state: State, leader: Replica) -> None:
         with as_step_of("leader_replays_partition", state, leader):
             _adopt_isr(state, leader, own.proposal.isr)
             if features.known_metadata == "drops-request":
+                # With this bug, a metadata record ends a pending request even if it tells the leader nothing new.
                 # The metadata record of this change is still to come, in `leader_replays_known_change`.
                 own.known_record = True
     else:
@@ -331,6 +340,7 @@ def leader_gives_up_request(state: State, leader: Replica) -> None:
 @action(describe=messages.describe_replay_record, draws=messages.draw_replay_record, fair="weak")
 def leader_replays_partition(state: State, leader: Replica) -> None:
     """The leader reads a change of its leader epoch in the metadata log. That ends a pending request."""
+    # The leader applies a change of the partition that was made within its own leader epoch.
     own = state.replicas[leader]
     if features.isr_messages == "separate":
         # With the proposed fix for changes of min ISR, each metadata record also carries that setting.
@@ -364,14 +374,15 @@ def leader_replays_known_change(state: State, leader: Replica) -> None:
 
 
 def _adopt_isr(state: State, leader: Replica, isr: SetValue) -> None:
-    """The leader is past its oldest unread record. A follower that leaves the ISR must fetch again to join."""
+    """Adopt the ISR, and consume the oldest unread record. A follower that leaves the ISR must fetch again to join."""
     own = state.replicas[leader]
     left = own.isr.minus(isr)
     own.positions = own.positions.mapped(lambda follower, offset: where(left.has(follower), none, offset))
     own.isr = isr
-    # `learned` is the replaceable rule for the followers' offsets after an ISR change. Skip it if it would forget those
-    # of all followers outside the ISR.
-    if rules.positions.learned is not forget_outsiders:  # which would drop an offset that a late copy can make count
+    # Run the rule that updates the followers' fetch offsets (`positions`), unless it is `forget_outsiders`. That would
+    # erase the offset of every follower outside the ISR. But a late copy of a request may still add such a follower,
+    # and Kafka then counts its offset.
+    if rules.positions.learned is not forget_outsiders:
         rules.positions.learned(own)
     # Remove the oldest record by moving the others up.
     records = unread(state, leader)

@@ -8,9 +8,15 @@ Each delay is a pair of actions. `delay_fetch` stores a request in the follower'
 delivers it. The two `further` actions do the same with extra slots, for specs that allow three delayed requests.
 `stall_fetch` and `record_stalled_fetch` put the delay inside the leader, after it has validated the request.
 
-A stored request is marked `restarted` if the follower has restarted since, and `superseded` once the leader knows the
-new broker epoch. `features` has the spec's choice of Kafka's behaviours, and `state.quorum` is the controller's view. A
-false `require` disables the step, and `where(c, a, b)` is `a if c else b`.
+B's restart marks its stored requests `restarted`. When the leader later asks to add B to the ISR, it knows B's new
+broker epoch. That erases those requests or, with Kafka's bug (`stale_broker_epoch=accepted-if-fenced`), marks them
+`superseded`. If a request passes the usual checks of a fetch, its offset is recorded as follows:
+
+    unmarked     always
+    restarted    while the leader may still wait for B (`_matters`)
+    superseded   while B is fenced (`_skips_broker_epoch`)
+
+`state.quorum` is the controller's view. A false `require` disables the step, and `where(c, a, b)` is `a if c else b`.
 
 Source: Partition.fetchRecords and updateFollowerFetchState, Replica.updateFetchStateOrThrow,
 KRaftMetadataCache.getAliveBrokerEpoch (4.3.1, read).
@@ -90,9 +96,7 @@ def further_fetch_arrives(state: State, follower: Replica, leader: Replica, slot
 
 
 def _arrive(state: State, follower: Replica, leader: Replica, fetch: Any) -> None:
-    """Have the leader record the offset of a stored request, and free its slot. The step is disabled if a check
-    fails.
-    """
+    """Have the leader check a stored request, record its offset, and free its slot."""
     source = state.replicas[leader]
     if features.checks_log_start:
         _require_in_range(fetch, source)
@@ -118,8 +122,8 @@ def _require_in_range(fetch: Any, leader: ReplicaState) -> None:
 
 
 def _is_accepted(state: State, follower: Replica, leader: Replica, fetch: Any) -> Any:
-    """The model leaves out a fetch that does not matter, unless a custom handler would see it."""
-    # An empty `all_of` is true.
+    """Whether the request may arrive. Normally it does so only if its offset will be recorded."""
+    # A user's handler of "fetch_offset" must see even a request that does not matter. An empty `all_of` is true.
     is_accepted = all_of() if is_handled("fetch_offset") else _matters(state, follower, leader, fetch)
     # A request with a broker epoch that the leader knows to be old gets through only if that check is skipped.
     if features.stale_broker_epoch == "accepted-if-fenced":
@@ -128,21 +132,26 @@ def _is_accepted(state: State, follower: Replica, leader: Replica, fetch: Any) -
 
 
 def _matters(state: State, follower: Replica, leader: Replica, fetch: Any) -> Any:
-    """An offset of an earlier broker epoch matters only while the leader counts the follower in its ISR."""
+    """Whether the offset can have an effect.
+
+    An offset from before a restart cannot take a follower into the ISR (KIP-903). It can only advance the high
+    watermark, for which the leader must already be waiting for that follower.
+    """
     return ~fetch.restarted | may_wait_for(state, leader, follower)
 
 
 def _skips_broker_epoch(state: State, follower: Replica, leader: Replica) -> Truth:
-    """The bug pre-crash-fetch: Kafka checks no broker epoch of a follower that its metadata cache shows as fenced. The
-    model takes the controller's fenced brokers for the cache's. A deposed leader has seen only what was fenced during
-    its epoch, when the fetch could have arrived as well."""
+    """Whether Kafka's bug applies: a leader checks no broker epoch of a follower that its metadata shows as fenced."""
+    # The controller's fenced brokers stand in for that metadata. A deposed leader has not seen who was fenced after its
+    # epoch, so the epoch must be current. No run is missed, as the fetch could have arrived while it still was.
     return state.quorum.fenced.has(follower) & (state.replicas[leader].leader_epoch == state.quorum.leader_epoch)
 
 
 def _record_late(state: State, follower: Replica, leader: Replica, fetch: Any) -> None:
     source, counted = state.replicas[leader], fetch.offset
-    if features.fetch_at_log_start == "not-counted":  # the patch for trimmed-epoch
-        # The leader has deleted the record before this offset, so it cannot verify the follower's log.
+    if features.fetch_at_log_start == "not-counted":
+        # With this proposed fix, a leader does not count an offset if it has deleted the record before it, since it
+        # then cannot verify the follower's log.
         counted = where(fetch.last_epoch.is_some & (fetch.offset == source.log_start), none, counted)
     if is_handled("fetch_offset"):
         # `_is_accepted` has let every fetch through for the handler's sake, so the filter applies here.
