@@ -1,10 +1,25 @@
-"""One consumer that detects truncation by leader epochs (KIP-320), and may fetch from followers (KIP-392).
+"""Models one consumer that detects truncation by leader epochs (KIP-320), and may fetch from followers (KIP-392).
+
+Say that the consumer has read offsets 0 and 1 in epoch 0, and then B is elected with only offset 0. The consumer asks B
+where epoch 0 ends, and moves its position back from 2 to 1. Its `phase` changes like this:
+
+    fetching   -> validating   it learns of a new leader epoch      consumer_refreshes
+    validating -> fetching     the leader gives a usable answer     consumer_validates_position
+    either     -> resetting    no usable answer, or out of range    the same, or consumer_out_of_range
+    resetting  -> fetching     it takes a new position              consumer_resets
+
+With auto.offset.reset=none, a truncation or a reset ends in the phase `failed` instead.
+
+The functions build formulas over the state, in which `none` compares as -1. `all_of` is "and", and with one argument
+only converts it to a formula. `state.quorum` is the controller's view, `state.requests[epoch]` has the leader that it
+announced, and `own` is one replica's state.
+
+The model fills in keyword-only parameters by name. `install` provides the consumer's, and other modules the rest:
+`readable` (the offset up to which a replica serves reads), `lists_offsets` (whether a leader reports its latest offset
+yet), `caught_up` (whether a follower has fetched up to an offset), `is_stored` and the bound `log_size`.
 
 A request and its response are one step: Kafka discards a response if the position has changed since. A request that
 fails with FENCED_LEADER_EPOCH, UNKNOWN_LEADER_EPOCH or NOT_LEADER_OR_FOLLOWER changes nothing, so it is no step.
-
-`state.quorum` is the controller's view of the partition. A variable `own` is the state of one replica. `features` has
-the spec's choice of Kafka's behaviours.
 
 Source (4.3.1): SubscriptionState (run by `conform`); Metadata, FetchCollector, OffsetFetcherUtils, ConsumerUtils,
 Partition, ReplicaManager.findPreferredReadReplica (read).
@@ -183,6 +198,7 @@ def _optional(epoch: Number | int) -> Any:
 
 
 def _forget_from(position: Position, start: Offset | int) -> None:
+    # Forget what was read from `start` on. `in_turn` lets the loop work for a log of unknown size.
     for offset in in_turn(position.read):
         entry = position.read[offset]
         entry.id, entry.epoch = (where(offset < start, value, none) for value in (entry.id, entry.epoch))
@@ -206,7 +222,8 @@ def _is_its_leader(state: State, leader: Replica) -> Truth:
     return all_of(state.consumer.leader == leader, presumes_leadership(state, leader), _serves(state, leader))
 
 
-# Actions
+# Actions. Each is possible where its `require`s hold. A `fair` action cannot stay possible forever without running.
+# `fair_where` limits that duty: current metadata must arrive in the end, whereas stale metadata only may.
 
 
 def _is_current(state: State, epoch: Epoch) -> Truth:
@@ -323,7 +340,7 @@ def start_consumer(state: State, *, consumer_is_fenced: bool) -> None:
         state.committed_position.offset = 0
 
 
-# Properties
+# Properties. If no run reaches the `@situation` that exercises an invariant, the report advises raising that `bound`.
 
 
 @situation(bound="epochs")
@@ -391,6 +408,7 @@ def consumer_catches_up(state: State) -> Claim:
         )
         for leader in state.replicas
     )
+    # `undisturbed` limits the claim to runs in which failures stop.
     return eventually_always(is_done | (consumer.phase == "failed"), undisturbed=True)
 
 

@@ -5,10 +5,14 @@ read it. If enough replicas are in sync, `state.acknowledged[0]` also becomes 2.
 which are called the ledger.
 
 Each acks setting is a `Producer`, with three functions that the leader calls: `admits` before a write, `appended` after
-it, and `committed` when the high watermark passes the record. By default, commit and response are one step. If the spec
-sets `acknowledges`, the request waits in the leader's map `waiting` until `acknowledge_by_offset` answers it.
+it, and `committed` when the high watermark passes the record. The setting `acknowledges` says when the leader responds:
 
-The code builds formulas, so it writes `where(condition, a, b)` for if-then-else. `own` is one replica's state.
+    with-commit   in the step that commits the record
+    by-offset     later, as in Kafka: the request stays in `waiting`, and fails if the broker becomes a follower
+    whoever-led   a deliberate bug: the request survives that, so another record at its offset can satisfy it
+
+The code builds formulas, so it writes `where(condition, a, b)` for if-then-else. `own` is one replica's state. The
+model fills in keyword-only parameters by name, from the spec's bounds and rules.
 
 Source: KIP-679 (acks), min.insync.replicas; KAFKA-15583 (the high watermark frozen below it). For delayed responses:
 DelayedProduce, Partition.checkEnoughReplicasReachOffset, ReplicaManager.applyLocalFollowersDelta (4.3.1, read).
@@ -55,7 +59,7 @@ def acknowledge(state: State, record: Number | int, offset: Number | int, when: 
 
 
 def see(state: State, record: Number, offset: Number, _enough: Truth) -> None:
-    """Consumers may read it; who saw something else there before, saw it first."""
+    """Note that consumers may read the record at this offset, unless another record was committed there first."""
     state.visible[offset] = where(state.visible[offset] == none, record, state.visible[offset])
 
 
@@ -73,6 +77,7 @@ def acknowledge_by_offset(state: State, leader: Replica, *, commitment: Commitme
     """The high watermark has passed the offsets of delayed produce requests. They are acknowledged, or fail if the ISR
     has become too small."""
     own = state.replicas[leader]
+    # Success needs min ISR members among the replicas that the high watermark waits for.
     enough = may_acknowledge(state, leader, commitment.waits_for(state, leader), min_insync)
 
     def is_passed(offset: Number) -> Truth:
@@ -119,10 +124,11 @@ _ACKS: Final = Feature(
     "acks",
     tuple(PRODUCERS),
     "the producers' acks setting; with `unobserved`, acknowledgements are not tracked",
+    # A spec may also name its own `Producer` with these three functions. "all" is the template for that.
     custom=RuleKind(PRODUCERS, "all", ("admits", "appended", "committed"), bundle=Producer),
 )
-# These are the spec's switches, each with its default first. Delayed responses need acks=all, and a kind of truncation
-# that uses leader epoch caches (`CACHES`).
+# A `Feature` has a name, its choices with the default first, a description, what the other choices need, and what
+# single choices need. `CACHES` selects the models of real brokers. Only their followers call `deposed` (see `install`).
 FEATURES: Final = (
     _ACKS,
     Feature(
@@ -175,4 +181,5 @@ def install(model: Model) -> None:
     model.on("forget", wait_no_more)
     # This keeps the action, and inserts the new one directly after it.
     model.replace("advance_high_watermark", model.get("advance_high_watermark"), acknowledge_by_offset)
+    # The lemma is false with `whoever-led`. That does no harm, since a lemma is used only where it is proved.
     model.add(producers_wait_for_their_record)

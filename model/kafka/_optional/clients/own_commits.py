@@ -93,7 +93,7 @@ def _recording(action: ActionFunction) -> ActionFunction:
 
     @functools.wraps(action.function)
     def record_commits(state: State, *parameters: Any, **keywords: Any) -> Any:
-        """A custom rule for acknowledging may count its calls, so it hears of each offset once."""
+        """Run the action, note which offsets it reports itself, and report the rest."""
         before = [(replica, _before(state, replica)) for replica in state.replicas]
         producer, calls = rules.producer, list[tuple[Truth, Number]]()
 
@@ -101,13 +101,15 @@ def _recording(action: ActionFunction) -> ActionFunction:
             calls.append((current_path_condition(), offset))
             producer.committed(state, record, offset, enough)
 
-        # Run the action with a spy on `committed`, which notes each offset with the condition of its call.
+        # A user's `committed` may count its calls, so no offset may be reported twice. Hence the spy. An action gets
+        # the rule either from the global `rules` or as its keyword parameter `producer`, so replace it in both.
         watched = {"producer": replace(producer, committed=committed)}
         with with_rules(**watched):
             result = action.function(state, *parameters, **(keywords | watched if "producer" in keywords else keywords))
-        # `run_handler` calls a function as part of this step, and lets it overwrite the step's assignments.
+        # Only if a user's line has assigned a high watermark, report for each replica whose value has changed.
         for replica, old in before if _is_moved() else ():
             if not is_same(old.high_watermark, state.replicas[replica].high_watermark):
+                # `run_handler` calls the function as part of this step, and lets it overwrite the step's assignments.
                 run_handler(_commit_from, state, replica, old, calls)
         return result
 
@@ -146,28 +148,30 @@ def _commit_from(state: State, leader: Replica, old: _Before, calls: list[tuple[
         with only_if(is_due(offset)):
             committed(state, log[offset].id, offset, enough)
 
-    # These are two built-in rules: `see` updates `visible`, and the other updates `acknowledged` too.
+    # Case 1: the rule is the user's, and must be called once for each offset that is due.
     if committed not in (see, see_and_acknowledge):
-        # Any other rule must be called for each offset. That is easy if the log's size is known, or if the step just
-        # adds 1. Otherwise `run_turns` tries to express the whole loop as one formula, which works only if no call
-        # reads what an earlier one assigned.
         offsets: Any = log.offsets
         if not (draft := symbolic_draft()):
+            # The log's size is known, so a plain loop will do.
             for offset in offsets:
                 commit(offset)
         elif is_same(own.high_watermark, old.high_watermark + 1):
+            # The size is unknown, but the step passes just one offset.
             commit(old.high_watermark)
         elif not run_turns(draft, offsets.over, commit):
-            # As a last resort, report one offset, and oblige the proof to show that there is never a second.
+            # `run_turns` could not state the loop over the unknown range (`over`) as one formula, as when a call reads
+            # what an earlier call assigned. So report one offset, and make the proof show that there is no second.
             is_single = all_of(~is_due(index) | (index == old.high_watermark) for index in offsets)
             draft.check(term_of(is_single), Presumed("commits several offsets"))
             commit(old.high_watermark)
         return
-    # The effect of those two rules is known, so apply it to all offsets at once. An offset keeps its first record.
+    # Case 2: the rule is built in, so apply its known effect to all offsets at once. It only stores a record and an
+    # offset, so a repetition is harmless and `is_passed` will do. `see` keeps the first record at each offset.
     state.visible = state.visible.mapped(
         lambda index, seen: where(is_passed(index) & (seen == none), log[index].id, seen)
     )
     if committed is see_and_acknowledge:
+        # As in that rule, a record's latest acknowledgement replaces any earlier one.
         state.acknowledged = state.acknowledged.mapped(
             lambda record, old_offset: first(
                 ((enough & is_passed(index) & (log[index].id == record), index) for index in log.offsets),

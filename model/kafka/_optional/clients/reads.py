@@ -46,7 +46,7 @@ def latest_offset_never_back(state: State, *, lists_offsets: Callable[[ReplicaSt
 
 
 def has_truncated(own: ReplicaState) -> Truth:
-    """Stands in for `serves_reads` where a truncating follower exposes only records that were checked before."""
+    """Whether the replica knows a leader epoch, and has finished truncating its log for it."""
     return serves_reads(own) & ~own.truncating
 
 
@@ -83,10 +83,13 @@ def install(model: Model) -> None:
     features = model.features
 
     def serves(own: ReplicaState) -> Truth:
-        # In Kafka, a replica serves reads as soon as it knows a leader epoch (`serves_reads`). Leaving out followers
-        # that are still truncating changes no result if their high watermark cannot rise meanwhile, and keeps saved
-        # searches resumable. So do that if stale fetch responses are dropped, reads end at the high watermark, and the
-        # user has supplied neither a start state nor updates of their own.
+        # In Kafka, a replica serves reads as soon as it knows a leader epoch (`serves_reads`). Older saved searches
+        # used `has_truncated` instead, and a search resumes only if its formulas are exactly the same. So keep that
+        # form wherever it gives the same verdict.
+        #
+        # It does if a truncating follower shows only records that the invariants tested in an earlier state. `is_plain`
+        # rules out three ways to show others: a stale response raises its high watermark, reads go beyond that, or the
+        # run begins in the user's own state. A user's assignments are a fourth way.
         is_plain = features.answer_fencing != "none" and features.reads == "high-watermark" and model.initial is None
         return has_truncated(own) if is_plain and not model.has_custom_updates else serves_reads(own)
 

@@ -6,14 +6,18 @@ may append it as m1, and committing both violates `no_duplicate_message`.
 
 There is no network. A message that has been sent may arrive at any replica that considers itself leader, at any time
 and any number of times, with its latest sequence number. That covers lost requests, lost responses and retriable
-errors. A message is a batch of one record, or of two with `batched.py`.
+errors.
+
+A message is a batch of one record, unless the spec allows batches of two. Then `state.batched_records` marks each
+record as alone (0), FIRST or SECOND, and only a batch's last record carries the message.
 
 `state.messages` is the producer's view of each message, and `state.produced_records` has the message and numbers with
 which each record was written. What a broker (`own`) remembers of the producer is computed from its log. With retention,
 it also has a flag for each offset, `has_producer_state`, since it may forget deleted records.
 
 `install` adds all this to the model. Where Kafka's behaviour can differ, the spec (`features`) picks one of the
-functions under "Rules", and actions receive it as a keyword parameter such as `first_sequence`.
+functions under "Rules", and actions receive it as a keyword parameter such as `first_sequence`. Of these,
+`producer_state` (or `state_start`) returns the offset from which a broker remembers batches.
 
 Source (4.3.1, read): ProducerAppendInfo, ProducerStateEntry, ProducerStateManager.truncateAndReload,
 UnifiedLog.analyzeAndValidateProducerState; TransactionManager.canRetry and handleFailedBatch.
@@ -124,7 +128,9 @@ def check_replicated(
     broker = state.replicas[replica]
     is_known = any_of(is_remembered for is_remembered, _ in _remembered(state, broker, offset, producer_state))
     batch = _batch_at(state, broker, offset)
-    if features.batches != "one-record":  # a batch is checked once, with its last record
+    if features.batches != "one-record":
+        # Check a batch of two only once. Its first record, which has no message, always passes. For the second,
+        # subtract 1 to get the log end before the batch.
         is_known, offset = is_known | batch.message.is_none, offset - count(is_inside_batch(state, replica, offset))
     require(any_of(presumes_leadership(state, replica), is_known, follower_sequence(batch.sequence, offset)))
 
@@ -211,6 +217,7 @@ def write(
 
 def _keeps_its_size(state: State, message: MessageId, last_half: int) -> Truth | bool:
     """A retry has as many records as every earlier append of the message."""
+    # The record that carries the message is marked 0 in a batch of one, and SECOND in a batch of two.
     produced = state.produced_records
     return features.batches == "one-record" or all_of(
         implies(produced[record_id].message == message, state.batched_records[record_id] == last_half)
@@ -303,6 +310,7 @@ def _holds_pending(state: State, where_also: Callable[[ReplicaState, int], Truth
     )
 
 
+# If no run gets here, the invariants below are untested, and the report advises raising the bound `records`.
 @situation(bound="records")
 def message_is_retried(state: State, *, records: int) -> Truth:
     """A leader has an unacknowledged message, and the bounds leave room to append its retry."""
@@ -389,7 +397,8 @@ def from_first_record(_own: ReplicaState) -> int:
 
 FIRST_SEQUENCES: Final = {"any": any_sequence, "zero-in-empty-log": zero_in_empty_log, "zero": zero_only}
 EPOCH_BUMPS: Final = {"at-once": at_once, "after-earlier-batches": after_earlier_batches}
-# These are the settings that a spec must have for a feature below to apply.
+# A feature lists its choices with the default first, and the settings that the other choices need, such as these two.
+# `RuleKind` and `rule_feature` also let a spec name its own function, with the given parameters.
 _ON: Final = ("retries=idempotent",)
 _WITH_RETENTION: Final = ("retries=idempotent with retention=delete",)
 _RULES: Final = (
@@ -429,6 +438,7 @@ FEATURES: Final = (
         ("none", "idempotent"),
         "whether records come from an idempotent producer that retries",
         ("synchrony=position with acks=all",),
+        # This choice needs these settings as well.
         {"idempotent": ("compaction=none with tiering=none",)},
     ),
     Feature("max_in_flight", ("5", "1"), "the producer's max.in.flight.requests.per.connection", _ON),
@@ -458,6 +468,7 @@ def install(model: Model) -> None:
     model.provide(append_record=model.get("write").function, max_in_flight=int(features.max_in_flight))
     model.replace("write", write)
     model.add(produce_succeeds, produce_is_out_of_order, produce_is_rejected, producer_bumps_epoch)
+    # Do not warn if this action is never enabled.
     model.optional.add("produce_is_out_of_order")
     model.add(no_duplicate_message, no_reordered_message, no_sequence_error, retry_after_failover)
     # Each of these functions runs as part of every step that has the named event.
@@ -470,4 +481,5 @@ def install(model: Model) -> None:
         model.replica_variables(has_producer_state=(by_offset, "The batches in its producer state."))
         model.on("append", remember)
         model.on("truncate", truncate_state)
+        # "forget" is the loss of a broker's memory, as in a crash.
         model.on("forget", reload_state)

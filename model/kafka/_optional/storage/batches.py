@@ -133,6 +133,7 @@ def fetch_both_halves(
     # code may listen for these events and must not see half a batch, so `Unfinished` holds the events back.
     with Unfinished() as fetch:
         run_handler(single.fetch, state, follower, leader, _is_part=True)
+    # `rest` is a function so that it can read the leader's state as the first fetch and its handlers have left it.
     response = rest()
     own.log.append(response.entries[0].record)
     own.high_watermark = maximum(own.high_watermark, minimum(response.high_watermark, own.log.length))
@@ -172,7 +173,10 @@ class Batch(NamedTuple):
     high_watermark: Number
 
 
-# Replace the follower's log by the batch alone. The old log ends where the batch's second record belongs.
+# Replace the follower's log by the batch alone. Say that the batch has offsets 4 and 5, and the follower's empty log
+# starts and ends at 5, which is `second`. Afterwards its log ends at 6 and starts at 4, or at the leader's log start if
+# that is higher. `batch` is a function because a delayed response builds it in the follower's log, which must wait
+# until the ordinary fetch has run.
 def restart_with(
     state: State,
     follower: Replica,
@@ -184,12 +188,13 @@ def restart_with(
 ) -> None:
     own = state.replicas[follower]
     second = own.log.length
-    # The ordinary fetch supplies the guards and the leader's part. Its append is undone, as the log is replaced.
+    # The ordinary fetch supplies the guards and the leader's part. The record that it appends is overwritten below, so
+    # cancel that event before users' handlers hear of it.
     with Unfinished() as fetch:
         run_handler(single.fetch, state, follower, leader, _is_part=True)
     fetch.cancel("append")
     source = batch()
-    # Copy the log up to the batch's end, note the batch's epoch, and hide the earlier entries below the log start.
+    # In the example: copy offsets 0 to 5, note the batch's epoch at 4, and hide 0 to 3 below the log start.
     begin_at(own, source.log, second + 1)
     epoch_cache.appended(own, source.log[second].epoch, second - 1)
     advance_start(own, maximum(second - 1, source.log_start))
@@ -220,7 +225,8 @@ def fetches_one(state: State, follower: Replica, leader: Replica, *, _is_part: b
 
 # A power loss keeps the first `kept` entries of a log, and must not cut between the halves of a stored batch.
 def loses_whole_batches(state: State, replica: Replica, kept: Offset, *, is_stored: IsStored) -> None:
-    if kept > 0:  # the log start may lie inside a batch
+    # A cut at 0 splits nothing. Nor does a cut after a first half that retention has already deleted.
+    if kept > 0:
         require(~(is_inside_batch(state, replica, kept) & is_stored(state, replica, kept - 1)))
 
 
@@ -251,6 +257,8 @@ def offsets_increase(state: State) -> Truth:
     )
 
 
+# Only records that have been written are marked as halves. To show that the order of two writes does not matter, the
+# checker swaps their record numbers, and must know that unused numbers have no marks.
 @lemma
 def batched_records_were_written(state: State) -> Truth:
     """Lets two writes exchange their record numbers."""
@@ -265,7 +273,8 @@ def batch_committed(state: State) -> Truth:
     )
 
 
-# `late` lets a search skip these steps in an old leader epoch, since they could have been taken before it ended.
+# `late(actions)(condition)` lets a search skip the actions where the condition holds. Here the broker is in an old
+# leader epoch, so it could have taken the step before that epoch ended.
 batches_in_old_epoch: Final = late(write_batch, commit_batch, commit_gap)(leads_old_epoch.function)
 fetches_in_old_epoch: Final = follows_old_epoch.function
 
@@ -282,7 +291,7 @@ _RESTART: Final = rule_feature(
     "whether a follower restarts its log for a batch that spans its log end (KAFKA-6975)",
     ("batches=up-to-two with retention=delete",),
     {"if-empty": if_log_is_empty, "never": lambda *_: False},
-    "state follower",
+    "state follower",  # the parameters of a user's own function
 )
 FEATURES: Final = (
     Feature("batches", ("one-record", "up-to-two"), "how many records a batch can have", WITH_LEDGER),
@@ -316,6 +325,7 @@ def install(model: Model) -> None:
         model.provide(batch_restart=model.chosen(_RESTART))
         model.before("delete_records", deletes_whole_batches)
     model.add(write_batch, commit_batch, commit_gap, offsets_increase, batch_committed)
+    # A `structural` lemma serves only to prove that skipping steps is sound.
     model.add(batches_in_old_epoch, *structural(batched_records_were_written))
     if model.features.fetch_answers != "may-be-late":  # otherwise `delayed.py` has the fetches
         model.before(fetch, fetches_one)

@@ -10,7 +10,11 @@ entry has only a record's number, and `state.keyed_records` has its key and whet
 `state.visible[offset]` is the record first committed at an offset, and `own` is the state of one replica.
 
 `install` connects all this to the model. It also supplies the keyword-only parameters of the actions, such as
-`tombstone_removal`, which a spec chooses from the functions under "Rules".
+`tombstone_removal`, which a spec chooses from the functions under "Rules". `@takes` keeps users' older calls
+working: it accepts the named keywords, and makes them override those rules during the call.
+
+An action is built once for each value of its parameters, so a plain `if` can test `end` or `offset`. Whatever reads the
+state is a formula, and needs `where`, `&` or `all_of`. With one argument, `all_of` only converts it to a formula.
 
 Source (4.3.1, read): LogCleanerManager.cleanableOffsets; Cleaner.shouldRetainRecord and checkBatchRetention.
 """
@@ -165,6 +169,7 @@ def serve_after_asking(state: State, follower: Replica, leader: Replica) -> None
 
 # This version is for followers that learn from the fetch itself whether to truncate.
 def serve_if_matching(state: State, follower: Replica, leader: Replica) -> None:
+    # A fetch whose response is lost is exactly the leader's side: it compares the logs and records the offset.
     run_handler(fetch_unanswered.function, state, follower, leader)
     state.replicas[follower].truncating = False
 
@@ -263,6 +268,8 @@ def _value(state: State, log: list[Number], key: int) -> Any:
     return first(cases, otherwise=-1)
 
 
+# To show that the order of two writes does not matter, the checker swaps their record numbers. For that, unused numbers
+# must have nothing attached. So this lemma says that only a written record is a tombstone or has a key above 0.
 @lemma
 def keyed_records_were_written(state: State) -> Truth:
     """Lets two writes exchange their record numbers."""
@@ -272,6 +279,7 @@ def keyed_records_were_written(state: State) -> Truth:
     )
 
 
+# For the same purpose: every expired record is among the deleted records, which are known to have been written.
 @lemma
 def _expired_records_are_deleted(state: State) -> Truth:
     """Lets two writes exchange their record numbers."""
@@ -287,7 +295,6 @@ def tombstone_removed(state: State) -> Truth:
     )
 
 
-# These two only make a search faster.
 # `late` lets a search skip these steps in an old leader epoch, since they could have been taken before it ended.
 writes_in_old_epoch: Final = late(write_keyed)(leads_old_epoch.function)
 skips_gap_in_old_epoch: Final = late(fetch_compacted)(follows_old_epoch.function)
@@ -322,6 +329,9 @@ _REMOVALS: Final = {
 # For each choice of the setting `compaction`, this has the number of keys. The settings in `_RULES` need one of them.
 _KEYS: Final = {"one-key": 1, "two-keys": 2}
 _NEEDS: Final = tuple(f"compaction={choice}" for choice in _KEYS)
+# Each setting selects a function, by default the first, or a user's own function with the given parameters:
+#     rule_feature(name, description, needs, functions, parameters, result if that is not a condition)
+#     RuleKind(functions, the template for a user's function, parameters)
 _RULES: Final = (
     rule_feature(
         "cleaning_limit", "how far the cleaner may compact (KAFKA-13194)", _NEEDS, LIMITS, "state replica", OFFSET

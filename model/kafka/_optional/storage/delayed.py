@@ -73,7 +73,8 @@ def receive_batch(state: State, follower: Replica, leader: Replica, *, single: S
     """The follower appends the batch of two records in the response."""
     broker, answer = state.replicas[follower], state.replicas[follower].answers[leader]
     require(follower != leader, answer.other_record != none, ~_overlaps(state, answer))
-    # The ordinary action receives the first record, and `rest` is the response that remains after that.
+    # The ordinary action receives the first record, and clears the response. So first save the second record as an
+    # `Entry(offset, record, epoch for the cache)`, which `fetch_both_halves` appends afterwards.
     second = Entry(broker.log.length + 1, record(id=answer.other_record, epoch=answer.epoch), answer.epoch)
     rest = Response(answer.high_watermark, [second])
     fetch_both_halves(state, follower, leader, single, lambda: rest)
@@ -101,8 +102,11 @@ def restart_at_received_batch(
     require(follower != leader, second > 0, answer.other_record != none, _overlaps(state, answer))
     require(batch_restart(state, follower))
 
-    # `restart_with` calls this after it has run the ordinary receipt, which clears the response. So the response's
-    # fields were read above.
+    # For the batch at 4 and 5, `restart_with` does three things:
+    # 1. It runs the ordinary receipt, for its guards. That clears the response, whose fields were thus read above.
+    # 2. It calls `batch` for a log with the two records at 4 and 5. A log is a list indexed by offset, so the
+    #    follower's old entries serve as padding at 0 to 3.
+    # 3. It moves the log start past that padding, which is how the model discards records.
     def batch() -> Batch:
         broker.log.truncate(second - 1)
         for entry in records:
@@ -148,4 +152,5 @@ def install(model: Model) -> None:
         # `late` only speeds up searches. They may skip these steps while the follower's leader epoch is out of date,
         # since the steps could have been taken earlier in the run.
         model.add(*receiving, late(*receiving)(follows_old_epoch.function), batch_in_flight)
+        # Many specs have no overlapping batch, so do not warn if this action is never enabled.
         model.optional.add("reject_batch")

@@ -6,7 +6,8 @@ The replaceable function `is_stored` now says False for that entry, and m0 joins
 records that the invariants excuse.
 
 The features for retention, compaction and batches call `allow_deletion` to set this up. A step that deletes calls
-`note_deleted`. The checks of consumers use `accounts_for` and `skips_only_deleted`.
+`note_deleted`. The checks of consumers use `accounts_for` and `skips_only_deleted`. The three features also share their
+prerequisites and `record_fetch` through this file.
 
 `own` is always the state of one replica, and `features` has the spec's settings. Two variables record history:
 `state.acknowledged[record]` is the offset at which a record was acknowledged, or none, and `state.visible[offset]` is
@@ -56,7 +57,8 @@ def record_fetch(model: Model) -> Any:
     return model.get("fetch_record_if_matching" if model.features.truncates == "on-fetch" else "fetch_record")
 
 
-# The invariants call this as `_may_lack`, to ask whether a replica is excused for not having a committed record.
+# Whether a replica is excused for not having a committed record. This is the default of the rule `_may_lack`.
+# Compaction replaces it by a stricter test, which needs the other parameters.
 def _is_deleted(state: State, _replica: Replica, _offset: Number | int, record: Number) -> Truth:
     return all_of(state.deleted_records.has(record))
 
@@ -94,11 +96,14 @@ def skips_only_deleted(state: State, leader: Replica, position: Number) -> Truth
 
 
 def _with_deletion(stated: PredicateFunction) -> PredicateFunction:
-    # Return the invariant in a form that excuses deleted records. A stored checkpoint is identified by the exact shape
-    # of its formulas, so `REGROUPED` supplies an equivalent formula in that shape for some invariants.
+    """Return the invariant under the same name, in a form whose tests of logs ask `is_stored` and `_may_lack`."""
+    # The second argument is the formula to use. It is normally the invariant's own. But a saved search resumes only if
+    # its formulas are exactly the same, so `REGROUPED` has the older, equivalent form of some invariants. The third
+    # argument serves as `_may_lack` if the caller supplies none.
     return excusing_deleted(stated, REGROUPED.get(stated.function.__name__, stated), _is_deleted)
 
 
+# These names are for users' code, which can import them. A model gets its invariants from `allow_deletion` instead.
 no_acknowledged_loss = _with_deletion(core.no_acknowledged_loss)
 no_divergence_below_high_watermark = _with_deletion(core.no_divergence_below_high_watermark)
 only_committed_is_read = _with_deletion(core.only_committed_is_read)
@@ -111,6 +116,8 @@ _READ_LOGS: Final = """NoAcknowledgedLoss NoDivergenceBelowHighWatermark OnlyCom
     StrongIsr QuietReplicasAgree LossIsCertain"""
 
 
+# Only records that have been written are deleted. To show that the order of two writes does not matter, the checker
+# swaps their record numbers, and must know that no unused number is in the set.
 @lemma
 def deleted_records_were_written(state: State) -> Truth:
     """Lets two writes exchange their record numbers."""

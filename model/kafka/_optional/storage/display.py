@@ -1,7 +1,13 @@
 """Describes retention, batches, compaction and tiered storage in a printed trace.
 
-`describe_*` returns a sentence for a step, given the states before and after it, and `draw_*` the arrows and notes of a
-sequence diagram. Other functions annotate the lanes (one row for each replica) in the picture of a state.
+For example, the step `delete_records(A, 1)` is printed as "A, at high watermark 2, deletes m0: its log now starts at
+1.", and A's row in the picture of the state then shows "del" at offset 0. There are three kinds of function:
+
+    describe_*(before, after, …)   the sentence for a step, from the states around it and the action's arguments
+    draw_*(before, after, …)       the step's arrows and notes in a sequence diagram
+    draw_*(state, broker, lane)    a replica's row (lane) in the picture of a state, with a feature's details added
+
+A `Snapshot` is a state with plain values, whose maps have text keys. Each section names the variables that it reads.
 """
 
 from __future__ import annotations
@@ -40,12 +46,16 @@ _ABSENT: Final = {"del": "deleted", "tier": "in remote storage only", "gap": "co
 
 
 def without_records(lane: Lane, offsets: Collection[int], text: str) -> Lane:
+    """Show `text` in place of the records at these offsets. A lane has one cell for each offset of the log."""
     meaning = _ABSENT.get(text, "")
     cells = (
         CellText(text, cell.colour, meaning=meaning) if offset in offsets else cell
         for offset, cell in enumerate(lane.cells or ())
     )
     return replace(lane, cells=tuple(cells))
+
+
+# Retention. Deleted records stay in a replica's `log`, below its `log_start`.
 
 
 def describe_delete_records(before: Snapshot, after: Snapshot, replica: str, offset: int) -> str:
@@ -79,6 +89,9 @@ def draw_log_start(state: Snapshot, broker: Snapshot, lane: Lane) -> Lane:
     return without_records(replace(lane, marks=marks), range(broker.log_start), "del")
 
 
+# Batches. `batched_records` marks each record as alone (0), or as the FIRST or SECOND half of a batch.
+
+
 def _last_two(after: Snapshot, replica: str) -> str:
     log = after.replicas[replica].log
     return f"the batch of {log[-2].id} and {log[-1].id} at offset {len(log) - 2}"
@@ -110,6 +123,8 @@ def draw_fetch_batch(before: Snapshot, after: Snapshot, follower: str, leader: s
 
 
 def _received_batch(before: Snapshot, follower: str, leader: str) -> str:
+    # The response in flight has the `record` at the fetch offset, which may be either half, and the batch's
+    # `other_record`. Sorting by their marks puts the first half first.
     answer = before.replicas[follower].answers[leader]
     return " and ".join(sorted((answer.record, answer.other_record), key=before.batched_records.get))
 
@@ -134,11 +149,12 @@ def draw_receive_batch(before: Snapshot, after: Snapshot, follower: str, leader:
 
 def draw_batches(state: Snapshot, broker: Snapshot, lane: Lane) -> Lane:
     halves = [state.batched_records[record.id] for record in broker.log]
-    # A record is 0 if alone, else FIRST or SECOND. A batch is drawn in parentheses, and a first half alone as a gap.
+    # These are indexed by the mark, so that a batch is drawn in parentheses.
     forms = ("{}", "({}", "{})")
     cells = (
         replace(cell, text=forms[half].format(cell.text)) for cell, half in zip(lane.cells or (), halves, strict=True)
     )
+    # A truncation inside a batch removes both records in Kafka. The model keeps the first half, to stand for the gap.
     torn = [
         offset
         for offset, (half, following) in enumerate(pairwise([*halves, 0]))
@@ -147,13 +163,16 @@ def draw_batches(state: Snapshot, broker: Snapshot, lane: Lane) -> Lane:
     return without_records(replace(lane, cells=tuple(cells)), torn, "gap")
 
 
+# Compaction. `keyed_records` has each record's key and whether it is a tombstone. At each offset, a replica's
+# `compacted` is 0 if the record is intact, and otherwise EMPTY_BATCH or GAP.
+
+
 def describe_write_keyed(before: Snapshot, after: Snapshot, leader: str, key: int, tombstone: bool) -> str:
     return f"{describe_write(before, after, leader)} It is a {'tombstone' if tombstone else 'value'} for key {key}."
 
 
 def describe_clean(before: Snapshot, after: Snapshot, replica: str, end: int, expiring: bool) -> str:
     old, new = before.replicas[replica], after.replicas[replica]
-    # A snapshot's maps have text keys. `compacted` is 0 where the record is intact.
     gone = [
         record.id
         for offset, record in enumerate(old.log)
@@ -181,6 +200,7 @@ def draw_fetch_compacted(
 
 def draw_compaction(state: Snapshot, broker: Snapshot, lane: Lane) -> Lane:
     contents = [state.keyed_records[record.id] for record in broker.log]
+    # Add the key to each record's note, as in "e0 k1=null". A cell without a note already shows "del" or the like.
     cells = (
         replace(cell, note=f"{cell.note} k{content.key}{'=null' if content.tombstone else ''}") if cell.note else cell
         for cell, content in zip(lane.cells or (), contents, strict=True)
@@ -193,11 +213,14 @@ def draw_compaction(state: Snapshot, broker: Snapshot, lane: Lane) -> Lane:
     return lane
 
 
+# Tiered storage. `remote_epochs[epoch]` has the `log` that the epoch's leader copied, and `ends`, which maps each
+# segment's first offset to its end. A replica has the records below its `local_start` only remotely.
+
 REMOTE: Final = "Remote"
 
 
 def _named(state: Snapshot, epoch: int, first: int) -> str:
-    # Each epoch has the log that its leader copied, and `ends` maps a segment's first offset to its end.
+    """Return the text for a remote segment, such as "[m0, m1] at offset 0"."""
     copied = state.remote_epochs[str(epoch)]
     return f"[{', '.join(record.id for record in copied.log[first : copied.ends[str(first)]])}] at offset {first}"
 
@@ -217,6 +240,7 @@ def describe_delete_local(before: Snapshot, after: Snapshot, replica: str, offse
 
 
 def describe_expire_segment(before: Snapshot, after: Snapshot, leader: str, epoch: int, first: int) -> str:
+    # Two actions share this sentence. If the segment still has an end, it exists, and only the log start has moved.
     verb = "expires" if after.remote_epochs[str(epoch)].ends[str(first)] else "deletes"
     start = after.replicas[leader].log_start
     return f"{leader} {verb} the remote segment {_named(before, epoch, first)}; its log starts at {start}."

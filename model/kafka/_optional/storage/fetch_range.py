@@ -10,12 +10,15 @@ and is served. In Kafka, two comparisons would change:
     Partition.readRecords: `fetchOffset <= initialLogStartOffset`, where the fetch has a last fetched epoch
     AbstractFetcherThread.fetchOffsetAndTruncate: `leaderStartOffset >= replicaEndOffset`
 
-`not-counted` models a patch whose leader admits a follower to the ISR only once that reports the leader's log start.
-The model's leader instead forgets the offset of such a fetch (see `_protocol/fetch.py`), which is at most the high
-watermark and so serves only to join. A patched follower drops the first response of a leader epoch and restarts, if its
-records end at the leader's log start. The model allows more: a later restart, and other followers joining at once.
+With `not-counted`, the leader answers, but the fetch from 5 must not take the follower into the ISR:
 
-`install` attaches the functions here to the model's fetch actions, where a failed `require` disables the step.
+- Kafka's patched leader admits a follower only once that reports the log start 5 too. The model's leader just forgets
+  the offset. Everything below 5 is committed, so joining the ISR is all that the offset could be used for.
+- Kafka's patched follower drops its first response in the leader epoch, and restarts its log. The model allows more:
+  the restart may come later, and followers whose logs end elsewhere may join at once.
+
+`install` attaches the functions here to the model's fetch actions. Those that return nothing are guards, whose
+`require` disables the step. The forgetting is in `_protocol/fetch.py`.
 
 Source: these methods and LeaderEpochFileCache.endOffsetFor (4.3.1, read).
 """
@@ -48,6 +51,7 @@ def is_unverifiable(state: State, follower: Replica, leader: Replica) -> Truth:
 
 
 def is_verifiable(state: State, follower: Replica, leader: Replica) -> None:
+    """Disable a fetch that the fix `out-of-range` refuses."""
     require(~is_unverifiable(state, follower, leader))
 
 
@@ -58,6 +62,7 @@ def has_only_deleted(state: State, follower: Replica, leader: Replica) -> Truth:
 
 
 def will_count(state: State, follower: Replica, leader: Replica) -> None:
+    """Disable a fetch whose offset the fix `not-counted` would forget."""
     require(~ends_at_log_start(state, follower, leader))
 
 
@@ -75,6 +80,7 @@ def install(model: Model) -> None:
     features = model.features
     if features.retention == "none":
         return
+    # The first fix: the leader refuses the fetch.
     is_fixed = features.fetch_at_log_start == "out-of-range"
     if is_fixed:
         # `_is_out_of_range` is the condition on which a follower restarts its log. `on` and `before` add a guard to an
@@ -84,15 +90,16 @@ def install(model: Model) -> None:
         # A fetch that finds a divergence gets the guard too. Its action has another name if responses can be delayed.
         is_late = features.fetch_answers == "may-be-late"
         model.before("send_diverging_fetch" if is_late else "fetch_diverging", is_verifiable)
+    # The second fix: the leader serves the fetch, but does not count it.
     if features.fetch_at_log_start == "not-counted":
         model.provide(_is_out_of_range=has_only_deleted)
-        if features.fetch_answers != "may-be-late":  # ahead of the guards of batches and compaction, as released
-            # These fetches include their response, so disable them where the patched follower would drop it.
+        if features.fetch_answers != "may-be-late":
+            # These fetches include their response, so disable them where the patched follower would drop it. With late
+            # responses, `send_fetch` has this guard built in. Attaching it here keeps the released order of guards.
             model.before("fetch_record_if_matching", accepts_response)
             model.before("fetch_nothing_if_matching", accepts_response)
         if features.fetch_recording == "after-check":
-            # In `stall_fetch`, a thread validates a fetch and records its offset later. Exclude offsets that must not
-            # count.
+            # In `stall_fetch`, a thread validates a fetch and records its offset later.
             model.before("stall_fetch", will_count)
     if features.fetch_at_log_start != "served":
         # The lemmas for proofs with retention are added only with a fix.

@@ -81,6 +81,7 @@ def delete_records(
 
 
 def _is_below_start(state: State, follower: Replica, leader: Replica) -> Truth:
+    """The default test for OFFSET_OUT_OF_RANGE. The fixes in `fetch_range.py` also cover a fetch at the log start."""
     start: Number = state.replicas[leader].log_start
     return state.replicas[follower].log.length < start
 
@@ -97,7 +98,8 @@ def restart_log(
     _is_out_of_range: Callable[[State, Replica, Replica], Truth] = _is_below_start,
 ) -> None:
     """OFFSET_OUT_OF_RANGE: the leader's log starts after the follower's ends, so the follower restarts there."""
-    # Require that a fetch reaches the leader and passes its epoch check, which `@takes` lets a caller override.
+    # Require that a fetch reaches the leader and passes its epoch check. `@takes` adds the keyword `fetch_fencing`, by
+    # which a user's call can replace that check.
     fetches(state, follower, leader)
     own, source = state.replicas[follower], state.replicas[leader]
     require(_is_out_of_range(state, follower, leader))
@@ -123,24 +125,28 @@ def fetch_during_deletion(
 ) -> None:
     """The leader's log start moves after it has read a follower's records, and before it completes the response."""
     at_read = state.replicas[leader].log_start
-    # Users' handlers of the fetch wait for `finish`, when the follower has its new log start.
+    # Run the ordinary fetch within this step. `Unfinished` holds back users' handlers of it until `finish`, when the
+    # follower has its new log start.
     with Unfinished() as fetch:
         run_handler(fetch_one, state, follower, leader)
+    # Run `delete_records` too. `_is_part` lifts the guard that a spec with batches adds to it.
     _delete(state, leader, offset, _is_part=True)
     advance_start(state.replicas[follower], response_log_start(state, leader, at_read))
     fetch.finish()
 
 
 def expire(state: State, own: ReplicaState, end: Number) -> None:
-    """Only committed records may expire. With compaction, `expired_records` tells these deletions from its own."""
+    """Note the committed records from the log start up to `end` as deleted on purpose. The log does not change.
+
+    With compaction, they also go into `expired_records`, so that invariants can tell which feature removed a record.
+    """
     log, deleted = own.log, state.deleted_records
 
     def expires(offset: Number | int) -> Truth:
         return all_of(own.log_start <= offset, offset < minimum(end, own.high_watermark))
 
-    # Both branches add the expiring records to `deleted_records`. The first, for a log of unknown size, uses one
-    # formula. The second goes offset by offset.
-    if is_symbolic(end) and not features.has_expired_records:  # a proof for all sizes takes no loop that builds a set
+    # A proof for all sizes cannot build a set in a loop, so it gets one formula. The loop below adds the same records.
+    if is_symbolic(end) and not features.has_expired_records:
         records = full_set(deleted._domain.element)
         gone = records.filter(
             lambda record: any_of(expires(index) & log.has(index) & (log[index].id == record) for index in log.offsets)
@@ -155,7 +161,11 @@ def expire(state: State, own: ReplicaState, end: Number) -> None:
 
 
 def begin_at(own: ReplicaState, history: Any, end: Number) -> None:
-    """Empty the log, and let it end at `end`. The caller hides the entries of `history` that fill the offsets below."""
+    """Replace the log by the first `end` entries of the log `history`, so that the next record gets the offset `end`.
+
+    Those entries are padding, which the caller hides by raising the log start.
+    """
+    # Truncating also resets what depends on the old log, such as the high watermark and the epoch cache.
     truncate_log(own, 0)
     own.log = history
     own.log.truncate(end)
@@ -174,6 +184,8 @@ def is_done_truncating(state: State, follower: Replica, *_: Any) -> None:
 
 
 def from_log_start(usual: IsStored) -> IsStored:
+    """Narrow the test `is_stored`, so that it fails below the log start."""
+
     def is_from_log_start(state: State, replica: Replica, offset: Number | int) -> Truth:
         is_kept: Truth = state.replicas[replica].log_start <= offset
         return usual(state, replica, offset) & is_kept
@@ -210,7 +222,8 @@ def log_starts_skip_only_deleted(state: State) -> Truth:
     )
 
 
-# `late` lets a search skip this step in an old leader epoch, since it could have been taken before that ended.
+# `late(action)(condition)` lets a search skip the action where the condition holds. Here the follower is in an old
+# leader epoch, so it could have taken the step before that epoch ended.
 restarts_in_old_epoch: Final = late(restart_log)(follows_old_epoch.function)
 
 

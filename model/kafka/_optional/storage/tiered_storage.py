@@ -5,14 +5,18 @@ Say that the leader of epoch 1 has offsets 0 to 2. `copy_segment` uploads 0 and 
 follower can no longer fetch those records, and must `rebuild_from_tier`. Finally retention removes the segment, by
 `expire_segment` and `delete_segment`. The model keeps deleted records in `log`, and only moves the two starts.
 
+The store is `state.remote_epochs`. Its entry for epoch 1 has that leader's `log` up to offset 2, and `ends[0] == 2`.
+Where no segment begins, `ends` has `none`, which compares as -1. So `maximum(end, 0)` turns an end into a plain offset.
+
 Segments of different leaders may overlap and, after an unclean election, disagree. A segment is in a replica's lineage
 if its epochs fit that replica's epoch cache, which has each epoch's first offset. Remote metadata is always current,
 and only the current leader deletes remote segments.
 
 `install` adds all this to the model, which passes in the keyword-only parameters by name. Each of `_RULES` is such a
 parameter, for which a spec chooses Kafka's behaviour with or without a bug. Two more are shared with retention:
-`advance_start` raises a log start, and `is_stored` says whether an offset can be read. `@takes` lets a caller override
-a rule. `own` is one replica's state, and a loop over `state.visible` runs over all offsets.
+`advance_start` raises a log start, and `is_stored` says whether an offset can be read. `@takes` adds a keyword by which
+a user's call can replace a rule that the function's helpers use. `own` is one replica's state, and a loop over
+`state.visible` runs over all offsets.
 
 Source (4.3.1, read): RemoteLogManager, TierStateMachine.buildRemoteLogAuxState, UnifiedLog.truncateTo,
 ReplicaManager.handleOffsetOutOfRangeError.
@@ -161,12 +165,12 @@ def rebuild_from_tier(state: State, follower: Replica, leader: Replica, epoch: E
     # The follower's next offset is one that the leader has only remotely.
     require(source.log_start <= broker.log.length, broker.log.length < source.local_start)
     require(segment.has(source.local_start - 1, epoch_at(source.epoch_cache, source.local_start - 1)))
-    # The end is not none here. `maximum` only removes that value from its range.
     end = maximum(segment.end, 0)
     # The local log is now empty and begins at `end`. The segment's records fill the offsets below that.
     begin_at(broker, segment.log, end)
     broker.epoch_cache = trimmed(of_log(broker.epoch_cache, broker.log), source.log_start)
     broker.log_start, broker.local_start, broker.high_watermark = source.log_start, end, end
+    # Tell users' handlers of "append" about each offset of the new log.
     announce_restart(state, follower)
 
 
@@ -185,17 +189,19 @@ def is_local(state: State, follower: Replica, leader: Replica) -> None:
 
 
 def only_at_leader(state: State, replica: Replica, offset: Offset) -> None:
-    """Local retention no longer moves the log start, which leaves DeleteRecords."""
+    """Allow `delete_records` only at a leader. With tiering it means DeleteRecords, as retention is `delete_local`."""
     require(presumes_leadership(state, replica))
 
 
 def note_expiry(state: State, leader: Replica, *_: Any) -> None:
-    """A later leader may not have heard of this log start."""
+    """Remember the highest log start that any leader has set, so that `log_is_readable` excuses what is below it."""
+    # The invariant cannot use the current leader's own start, since that leader may have missed the deletion.
     state.expired_below = maximum(state.expired_below, state.replicas[leader].log_start)
 
 
 def truncate_tiered(own: ReplicaState) -> None:
     """A truncation below the first local segment restarts the log there."""
+    # A full truncation leaves no local record, and clears the epoch cache.
     is_full = own.log.length < own.local_start
     own.log_start = where(is_full, own.log.length, own.log_start)
     own.epoch_cache = own.epoch_cache.mapped(lambda _, start: where(is_full, none, start))
@@ -381,7 +387,8 @@ _RULES: Final = (
         "epochs end cache log_end",
     ),
 )
-# Tiering needs retention, and is modelled only without compaction, larger batches and delayed fetch responses.
+# Tiering needs retention. It is modelled only without compaction and larger batches, and with one of the settings in
+# `UNDELAYED`, under which no fetch response is late.
 FEATURES: Final = (
     Feature(
         "tiering",
@@ -410,6 +417,7 @@ def install(model: Model) -> None:
     model.wrap("is_stored", in_either_tier)
     model.add(copy_segment, delete_local, expire_segment, delete_segment, rebuild_from_tier)
     model.add(local_start_in_range, log_is_readable, log_start_is_current, segments_can_expire, record_only_remote)
+    # A `structural` lemma serves only to prove that a search's shortcuts are sound.
     model.add(*structural(tiered_offsets_are_in_log))
     # These handlers run as part of the step of the named action or event, so a `require` in one restricts that step.
     model.before(rebuild_from_tier, does_not_diverge if model.features.truncates == "on-fetch" else is_done_truncating)
