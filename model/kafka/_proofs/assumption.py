@@ -1,12 +1,17 @@
-"""The assumption on unclean stops. No protocol keeps a record whose every copy is destroyed, so `Durability` needs one.
+"""Lets a spec assume that fewer than min ISR brokers have crashed and not yet rejoined the ISR.
 
-It is a guard in `failures.limit_unclean_stops`, and so allows less than Kafka does. Every verdict that depends on it
-names it. `_protocol/assumption.py` extends it to operations. Here are the features and lemmas of both.
+No protocol keeps a record whose every copy is destroyed. With min ISR 2, a record may be only on A and B. So once A has
+crashed, the assumption forbids B to crash until A is back in the ISR. Meanwhile A is in `state.recovering`. Every
+verdict that depends on this says so. A spec has three ways to switch it on:
 
-A variable `own` is the state of one replica. `features` has the spec's choice of Kafka's behaviours.
+    unclean_stops=below-min-isr    Only crashes are limited. The first two lemmas apply.
+    assumption=careful-operation   Operators are limited too: they force no unclean election, for example, and leave
+                                   enough replicas when they reassign or change min ISR. The last two lemmas apply.
+    assumption=watched             Nothing is limited, but `state.broken` names the first of those `CLAUSES` to fail.
 
-`Durability` says that no acknowledged record is lost. A lemma is a helper invariant, which is proved before it is used.
-Careful operation is the extended assumption: its `CLAUSES` also limit reassignments and changes of min ISR.
+The actions in `_protocol/` enforce the limits. This file adds the settings, the variables and the helper invariants
+(lemmas). Each pair of lemmas shows that the ISR or the eligible leader replicas (ELR) include a broker that is not
+recovering. The second pair uses the current min ISR, and leaves out replicas that a reassignment has removed.
 """
 
 from __future__ import annotations
@@ -33,6 +38,7 @@ from tidegauge.model.language._internal.sizeless import key_count
 #: The features that switch it on.
 ASSUMED: Final = {"unclean_stops": "below-min-isr"}
 
+# Each has a name, its choices with the default first, a description, and the settings that the other choices need.
 FEATURES: Final = (
     Feature(
         "unclean_stops",
@@ -67,6 +73,7 @@ def stopped_brokers_are_recovering(state: State, *, min_insync: int) -> Truth:
 
     def is_counted(replica: Replica) -> Truth:
         own = state.replicas[replica]
+        # Only with `restart=as-stopped` does a broker have the flag `clean`, for being down after a clean shutdown.
         return any_of(own.up, state.recovering.has(replica), own.clean if features.restart == "as-stopped" else False)
 
     return all_of(state.recovering.size < min_insync, all_of(is_counted(replica) for replica in state.replicas))
@@ -85,6 +92,7 @@ def few_brokers_are_recovering(state: State) -> Truth:
 
     def is_counted(replica: Replica) -> Truth:
         own = state.replicas[replica]
+        # This is the same test as above, except that it also uses a flag `clean` that a user's extension has added.
         return any_of(own.up, state.recovering.has(replica), own.clean if features.has_clean_mark else False)
 
     return all_of(are_few_recovering(state), all_of(is_counted(replica) for replica in state.replicas))

@@ -10,13 +10,11 @@ To read them, follow leader A as it drops C from the ISR {A, B, C}:
     2. The controller, `state.quorum`, accepts. A's `isr_response` goes from "pending" to "accepted".
     3. The controller also logs a metadata record with {A, B}, which A has yet to read.
 
-`records_of` lists the unread records of an epoch, and `unread` those of a leader's epoch, oldest first. Unused slots
-have an empty ISR. If A's connection breaks after step 1, the request may still arrive, and `quorum.late_copies` then
-has C, the follower that it would change. `state.requests[epoch]` has the leader and ISR with which an epoch began.
+A's `unread` records, which are the `records_of` its epoch, are kept oldest first in slots. An unused slot has an empty
+ISR. Until A has read them all, it `is_true_leader` but not `is_current`, and can make no valid request.
 
-A broker `is_true_leader` if the controller agrees that it leads in its epoch, and `is_current` if it also has the
-controller's ISR and nothing left to read. `each_broker` pairs each replica with a helper that answers questions about
-it.
+If A's connection breaks after step 1, the request may still arrive. `quorum.late_copies` then has C, the follower that
+it would change.
 """
 
 from __future__ import annotations
@@ -50,6 +48,8 @@ def _is_within(part: SetValue, superset: SetValue) -> Truth:
 def unread_isrs_shrink(state: State) -> Truth:
     """Each unread record of an epoch has its leader in the ISR, and a smaller ISR than the record before it."""
 
+    # Only a leader's request adds a member, and it is valid only if nothing is unread. So the oldest record may have a
+    # larger ISR than the leader's, but each later record comes from a removal.
     def shrinks(epoch: Epoch) -> Truth:
         isrs = [record.isr for record in records_of(state, epoch)]
         return all_of(
@@ -57,6 +57,7 @@ def unread_isrs_shrink(state: State) -> Truth:
             *(later.is_empty | _is_within(later, earlier) & (later != earlier) for earlier, later in pairwise(isrs)),
         )
 
+    # The lemma also says that some epoch has begun, which is always so under KRaft.
     return state.quorum.leader_epoch.is_some & all_of(shrinks(epoch) for epoch in state.requests)
 
 
@@ -124,6 +125,7 @@ def unstarted_epochs_only_shrink(state: State, *, rules: Rules) -> Truth:
     quorum = state.quorum
 
     def only_shrinks(epoch: Epoch) -> Truth:
+        # `first` is the ISR with which the epoch was announced.
         first, oldest = state.requests[epoch].isr, records_of(state, epoch)[0].isr
         is_unchanged = implies(oldest.is_empty, first == quorum.isr) & quorum.late_copies.is_empty
         return _is_within(oldest, first) & implies(quorum.leader_epoch == epoch, is_unchanged)
@@ -167,9 +169,11 @@ def requests_know_min_insync(state: State) -> Truth:
         return all_of(
             implies(is_true_leader(state, leader), broker.min_insync <= quorum.min_insync),
             implies(is_asking, broker.min_insync == quorum.min_insync),
+            # An accepted request was made with the current value, and its record has no higher one.
             implies(broker.isr_response == "accepted", broker.min_insync >= unread(state, leader)[0].min_insync),
         )
 
+    # The leader will take its next value from an unread record or from `first`, so those must not be too high either.
     return all_of(
         *(knows(leader) for leader in state.replicas),
         *(
@@ -183,8 +187,9 @@ def requests_know_min_insync(state: State) -> Truth:
 @lemma
 def committing_leaders_leave_nobody_out(state: State, *, rules: Rules) -> Truth:
     """Nobody is eligible while the current leader has read every record and may commit, by whatever value it uses."""
-    # `has_enough` says that the leader's ISR is large enough to commit. `electable` is the controller's ISR with the
-    # eligible leader replicas.
+    # `has_enough` says that the leader's ISR reaches the min ISR that this leader knows. `electable` is the
+    # controller's ISR plus the eligible leader replicas. A current leader has that same ISR, so none of the latter may
+    # be outside it.
     return all_of(
         implies(is_current(state, replica) & broker.has_enough, _is_within(electable(state), broker.own.isr))
         for replica, broker in each_broker(state, rules)
@@ -265,26 +270,32 @@ _OF_LEADERS = (
 
 
 def install(model: Model) -> None:
+    """Add the lemmas and reductions for the kinds of delay that the spec has.
+
+    A lemma that is added plainly serves the safety proof, and a `structural` lemma serves the proofs of the reductions.
+    A lemma that both need is added twice.
+    """
     if model.features.isr_messages == "separate":
         _install_isr_messages(model)
     if model.features.fetch_requests == "may-be-late":
         model.add(*_late_in_old_epochs("delay_fetch", "late_fetch_arrives"))
         if model.features.late_fetches == "three":
+            # A follower has two more slots for delayed fetches, with actions of their own.
             model.add(*_late_in_old_epochs("delay_further_fetch", "further_fetch_arrives"))
         model.add(*structural(late_fetches_are_past), old_late_fetches)
     if model.features.fetch_recording == "after-check":
+        # A leader's thread may stall between checking a fetch and recording its offset.
         model.add(*_late_in_old_epochs("stall_fetch", "record_stalled_fetch"))
     operations.install(model)
 
 
 def _install_isr_messages(model: Model) -> None:
     structure = (unread_isrs_shrink, last_record_has_the_isr, valid_requests_are_current, responses_answer_requests)
-    # These lemmas of other modules are offered to the proofs of the reductions too. The last is left out if an operator
-    # can switch eligible leader replicas off.
+    # The reductions also need these lemmas of other modules. The last is false if an operator can switch eligible
+    # leader replicas off. `rules[SELECTED]` is `model.features` with such derived flags added.
     borrowed = [leader_is_in_its_isr, isr_is_active]
     borrowed += [] if model.rules[SELECTED].has_elr_switch else [leaderless_isr_is_minimal]
     model.add(*structure, unstarted_epochs_only_shrink, leaders_expect_every_member)
-    # The proofs of the reductions may assume the `structural` lemmas, once these are proved.
     model.add(*structural(*structure, unstarted_epochs_only_shrink, *borrowed))
     if model.features.min_insync_change != "none":
         model.add(requests_know_min_insync, committing_leaders_leave_nobody_out)

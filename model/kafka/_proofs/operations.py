@@ -10,9 +10,8 @@ The checker proves each of these reductions before it uses it, and each `@lemma`
 need. `install` adds the ones that fit the spec's `features`.
 
 A follower's `answers[leader]` is the fetch response on its way from that leader. Its `fetched_from` is the fetch
-offset, or none without a response. `state.visible[offset]` is the record first committed at an offset, and
-`state.requests[epoch]` the controller's announcement of an epoch. To save is to flush the log or to checkpoint the high
-watermark.
+offset, or none without a response. `state.visible[offset]` is the record first committed at an offset. A broker adopts
+an epoch when it applies the controller's announcement, `state.requests[epoch]`.
 """
 
 from __future__ import annotations
@@ -109,7 +108,7 @@ def old_fetch_responses(state: State, replica: Replica) -> None:
         reset(state.replicas[replica], "fetched_log")
 
 
-# Flushes and checkpoints
+# Saves: a broker flushes its log, or checkpoints its high watermark
 
 
 @lemma
@@ -127,6 +126,8 @@ def only_followers_truncate(state: State) -> Truth:
 
 def saves_in_old_epoch(state: State, replica: Replica) -> Truth:
     """The broker is in an old epoch, or could adopt one. One that restarted in this epoch could not save earlier."""
+    # A save is skipped only if it could have come before the election. Being behind is not enough for that: a broker
+    # that has restarted since the election has no epoch yet, but may have been down until then.
     broker, current_epoch = state.replicas[replica], state.quorum.leader_epoch
     could_adopt = (
         state.requests[epoch].leader.is_some & (epoch < current_epoch) & may_adopt(broker, epoch)
@@ -136,6 +137,7 @@ def saves_in_old_epoch(state: State, replica: Replica) -> Truth:
     return is_behind(state, replica) & any_of(broker.leader_epoch.is_some, broker.truncating, *could_adopt)
 
 
+# Clears which old epoch a broker is in, since the broker takes no step there and must first adopt the current epoch.
 @normaliser(late_steps="skipped")
 def old_views_and_saves(state: State, replica: Replica) -> None:
     """As `old_views`, but `truncating`, which is dead otherwise, records that it is too late to save."""
@@ -151,7 +153,8 @@ def old_views_and_saves(state: State, replica: Replica) -> None:
     broker.truncating = is_too_late
 
 
-# Reassignment. A removed replica may adopt the epoch of its removal only once that is over, so late steps are taken.
+# Reassignment. A replica that is removed in epoch 2 can adopt epoch 2 only once epoch 3 has begun. That step cannot be
+# moved earlier, so these searches take late steps.
 
 
 @lemma
@@ -162,6 +165,9 @@ def removals_are_past(state: State) -> Truth:
     return all_of(implies(state.quorum.leader_epoch < epoch, removals[epoch].is_empty) for epoch in removals)
 
 
+# Clears the unread metadata records (ISR changes) of an old epoch. Only its leader would read them, so that is safe if
+# no broker leads the epoch or may start to. The first test asks the brokers themselves, because another normaliser may
+# have cleared the announcement.
 @normaliser(late_steps="taken")
 def unreadable_records(state: State, epoch: Epoch) -> None:
     """An old epoch that nobody leads, or will. Unlike `obsolete_records`, this holds once its request is forgotten."""
@@ -204,7 +210,8 @@ def _late(model: Model, condition: Any, *names: str) -> Iterator[Late]:
 
 
 def install(model: Model) -> None:
-    variant = model.features  # before those of custom mechanisms are added
+    """Arrange for the reductions that fit the spec to be added, once all extensions are installed."""
+    variant = model.features  # without the features that users' extensions add later
 
     def revise() -> None:
         added: list[Late | Normaliser] = [*_late(model, follows_old_epoch.function, "receive_one_of_several")]
@@ -218,12 +225,12 @@ def install(model: Model) -> None:
         if variant.reassignment != "none" and variant.isr_messages == "separate":
             added.append(unreadable_records)
             replaced.append("obsolete_records")
-        # A search must resume with the reductions that it began with. A `Revision` lists these changes separately, so
-        # that an older checkpoint can do without them.
+        # Each case above has a lemma, so a spec without lemmas has nothing to add. A search must resume with the
+        # reductions that it began with, so a `Revision` lists these changes apart from the older reductions. Its first
+        # argument only gives it a name.
         if lemmas := structural(*_lemmas(variant)):
             model.parts += [*lemmas, Revision(revise, tuple(added), tuple(replaced), tuple(map(name_of, lemmas)))]
 
-    # Bounds are symbolic only in a proof for all sizes. A `deferred` function runs once all extensions are installed,
-    # and so sees the final actions.
-    if not is_symbolic(model.bounds.epochs):  # reductions are for searches
+    # Bounds are symbolic only in a proof for all sizes, which has no use for reductions.
+    if not is_symbolic(model.bounds.epochs):
         model.deferred.append(revise)

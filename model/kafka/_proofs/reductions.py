@@ -104,7 +104,8 @@ def record_order(state: State, record: RecordId, *, _records: Numbers = RECORDS)
 @renaming
 def first_commit(state: State, offset: Offset, record: RecordId) -> None:
     """If two leaders commit different records at one offset, the ledger keeps whichever came first."""
-    # The ledger is `state.visible`, which has the record first committed at each offset.
+    # The ledger is `state.visible`. Swapping two commits can change which record it has, so any record is allowed here.
+    # A renaming is never applied in a search. It only says how the results of the two orders may differ.
     require(offset < len(list(state.visible)))
     require(state.visible[offset].is_some)
     state.visible[offset] = record
@@ -123,6 +124,8 @@ def old_requests(state: State, epoch: Epoch) -> None:
 @normaliser(late_steps="skipped")
 def registrations(state: State, replica: Replica) -> None:
     """The current epoch is never older than a registration."""
+    # `registration` is the leader epoch in which the broker restarted. It serves to refuse older epochs, and this
+    # search adopts none of those anyway.
     _forget(state.replicas[replica], "registration")
 
 
@@ -228,6 +231,8 @@ def may_adopt(own: ReplicaState, epoch: Epoch) -> Truth:
 @normaliser
 def passed_epoch_start(state: State, leader: Replica) -> None:
     """Once the high watermark has reached the epoch start, it is the stricter condition."""
+    # `epoch_start` is the leader's log end at its election. To join the ISR, a follower must reach both that and the
+    # high watermark, so the lower of the two has no effect.
     broker = state.replicas[leader]
     require(broker.epoch_start <= broker.high_watermark)
     reset(broker, "epoch_start")
@@ -238,6 +243,7 @@ def passed_positions(state: State, leader: Replica, follower: Replica) -> None:
     """A follower's offset that is too low both to commit a record and to join the ISR."""
     broker = state.replicas[leader]
     position = broker.positions[follower]
+    # A commit needs an offset above the high watermark. Joining needs at least that and the epoch start.
     require(leader != follower, position <= broker.high_watermark)
     require((position < broker.high_watermark) | (position < broker.epoch_start))
     broker.positions[follower] = none
@@ -247,6 +253,8 @@ def passed_positions(state: State, leader: Replica, follower: Replica) -> None:
 def outdated_proposals(state: State, leader: Replica) -> None:
     """An AlterPartition request that can no longer be applied matters only for the replicas that it adds."""
     broker = state.replicas[leader]
+    # The request exists, but its epochs are no longer current (`stands`). The leader still waits for the union of both
+    # ISRs, so store that union in its place.
     require(~broker.proposal.stands, ~broker.proposal.isr.is_empty)
     adds_nobody = broker.proposal.isr.minus(broker.isr).is_empty
     # A pending request also keeps the leader from making another. So it is cleared only if the leader is out of date
@@ -278,7 +286,7 @@ def crash_count(state: State, *, crashes: int) -> None:
 
 
 def reductions(variant: Features, actions: Iterable[ActionFunction]) -> Iterator[Reduction | PredicateFunction]:
-    """Those worth trying on a variant, normalisers in the order in which they apply."""
+    """Yield the reductions worth trying, and the lemmas for their proofs. Normalisers apply in this order."""
     present = {action.function.__name__: signature(action.function).parameters for action in actions}
     # Apply each condition only to the actions that exist and have the parameter that it reads, such as `leader`.
     for condition in (adopts_old_epoch, leads_old_epoch, follows_old_epoch):
@@ -319,9 +327,9 @@ def reductions(variant: Features, actions: Iterable[ActionFunction]) -> Iterator
 def _explained(model: Model) -> Iterator[Leaf]:
     """Yield the scalar parts of the variables that were declared with a description, which `_meanings` has.
 
-    Only these are recognised as epochs or records by their types. Older extensions could give no description, and their
-    variables are still recognised by name alone, since a saved search resumes only with the reductions that it began
-    with.
+    If such a variable has the type of an epoch or a record, it is renumbered whatever its name. Doing that for an older
+    extension would change its reductions, and its saved searches could not resume. Older extensions could give no
+    description, so the description serves to tell them apart.
     """
     for leaf in leaves(Record(**model.state())):
         names = [part.name for part in leaf.path.parts if isinstance(part, Field)]
@@ -340,6 +348,7 @@ def install(model: Model) -> None:
             _records=RECORDS._including_domain(model.record, cells),
         )
         candidates = reductions(features, [part for part in model.parts if isinstance(part, ActionFunction)])
+        # Leave out the lemmas, which `lemmas.install` has already added.
         model.parts[:0] = [part for part in candidates if isinstance(part, Reduction)]
 
     if not is_symbolic(model.bounds.epochs):  # reductions are for searches

@@ -67,6 +67,7 @@ def rules_of(variant: Features, bounds: Bounds, policy: Policy, initial: Initial
 
 def rules_out_divergence(each: PredicateFunction) -> bool:
     """Whether the lemma helps to show that logs agree. Such lemmas survive Kafka's known bugs, unlike most others."""
+    # These three belong to that argument too, but are defined in other modules.
     of_mechanisms = ("LeaderIsUnfenced", "LeadersRegisterFirst", "ResponsesAreAwaited")
     return (
         each.function.__module__ in (epochs.__name__, logs.__name__, empty_epochs.__name__)
@@ -79,17 +80,23 @@ def install(model: Model) -> None:
     # `structural` marks the lemmas that the proofs of state-space reductions may assume.
     model.add(*structural(*structure.lemmas_for(features)))
     if features.offline_replicas == "unfenced":
+        # An election may then be a step of its own, so a partition can be leaderless although it has a candidate.
         model.add(NameOnly(led_if_possible.function, Role.LEMMA))
-    if not features.uses_epoch_caches:  # the published models lack the variables that the argument is about
+    # The simple models that were published with the KIPs have no epoch caches or fetch offsets to argue about.
+    if not features.uses_epoch_caches:
         return
     model.provide(rules=rules_of(features, model.bounds, model._rule("truncation_policy"), model.initial))
     if features.controller == "kraft":
         model.add(structure.leader_is_unfenced)
-    # Each "step" is a module with one part of the argument. All of its lemmas are added below.
+    # Each "step" is a module with one part of the argument. All of its lemmas are added below. `empty_epochs` is for
+    # former leaders that keep the cache entry of an epoch in which they wrote nothing.
     steps = [epochs, logs, *([empty_epochs] if features.empty_epoch == "kept" else []), fetches, elections]
     # The lemmas on commits read the history of acknowledgements, which other variants lack.
     if features.acks != "unobserved":
         steps += [commits, late_fetches] if features.fetch_requests == "may-be-late" else [commits]
+        # `known_commits` says that later leaders have whatever is below a broker's high watermark. That is needed if a
+        # restart restores an old high watermark, or if a follower that has deleted those records may fetch unchecked,
+        # as under the fixes for retention.
         if features.checkpoint == "periodic" or features.fetch_at_log_start != "served":
             steps.append(known_commits)
         elif is_user_policy(features.truncation):
@@ -97,16 +104,21 @@ def install(model: Model) -> None:
             model.deferred.append(lambda: known_commits.add_for_policy(model))
     for step in steps:
         model.add(*(member for member in vars(step).values() if isinstance(member, PredicateFunction)))
-    # Extend the lemmas that are added only if a spec selects `Durability`. These apply if no crash loses a record that
-    # a leader has counted, and the controller tracks eligible leader replicas.
+    # `Durability` says that some replica has each commit, even if none is electable any more. These lemmas show that
+    # where crashes lose nothing (`durable`, from `rules_of`). They are added only if a spec selects that invariant.
     if model._rule("rules").durable and features.has_eligible_replicas and "Durability" in model._on_request:
         model._on_request["Durability"].append(keepers.some_replica_keeps_each_commit)
         if features.has_last_leader and features.reassignment != "none":
             model._on_request["Durability"].append(keepers.leader_or_last_leader)
-    if late_fetches in steps and features.isr_messages == "merged":  # else it speaks of possible successors only
-        # `replace` without a replacement removes a lemma. This one is about every follower that a leader counts.
+    if late_fetches in steps and features.isr_messages == "merged":
+        # Remove the lemma that each counted follower still has the record: it may have truncated before its
+        # delayed fetch arrived. With separate ISR messages the lemma stays, as it then covers only followers that
+        # may lead later.
         model.replace(commits.counted_followers_keep_records)
     if features.reassignment != "none" and features.fetch_requests == "may-be-late":
+        # A removed replica's delayed fetch must not count for records that it has deleted.
         model.add(removals.removed_replicas_fetch_no_more)
     if features.log_deletion == "when-read":
+        # A replica may be assigned again before it reads of its removal and deletes its log. It must not
+        # lead meanwhile.
         model.add(removals.unread_removals_keep_replicas_out)

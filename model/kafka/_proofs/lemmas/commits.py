@@ -1,14 +1,17 @@
-"""Step 5 of the safety proof: whatever a leader commits, even a deposed one, is on every replica that may lead later.
+"""The last part of Kafka's safety proof: whatever a leader commits is on every replica that may lead later.
 
 Suppose that A leads epoch 0, and the controller elects B for epoch 1 without A's knowledge. A may still commit a
 record. That is safe because A waits for B: either B fetched the record before it moved on, or the commit never happens.
 The helper invariants (lemmas) here spell this out, first for records that are already committed, then for those that a
 leader can still commit (`committable`), and last for leaders that have yet to hear of their election (`could_commit`).
 
+Having a record is not enough, since a leader without it could make B truncate. So B *keeps* a record if there is an
+epoch, here 1, such that B and every possible leader from that epoch on have the record, and can act in no older epoch.
+The oldest epoch in which a broker may still act is its `floor`.
+
 `state.visible[offset]` is the record first committed at an offset, and the keys of `state.requests` are all epochs.
-`everyone` pairs each replica's name with a `Broker`, which answers questions about it. Its `own` has its variables, and
-its `floor` is the oldest epoch in which it may still act. Its `log` includes records that are on their way to it,
-whereas `stored` has only those that a leader may count. Of two brokers, `ahead` is the leader and `behind` the other.
+`everyone` pairs each replica's name with a `Broker`, whose `log` includes records that are on their way to it, whereas
+`stored` has only those that a leader may count. Of two brokers, `ahead` is the leader and `behind` the other.
 
 The lemmas are also proved for unknown numbers of replicas and offsets. So they use `for_each` and `listed` in place of
 `map`, and `numbered` in place of `enumerate`.
@@ -68,12 +71,13 @@ def candidates_keep_commits(state: State, *, rules: Rules) -> Truth:
 def _with_keeping(
     state: State, everyone: list[tuple[Replica, Broker]], offset: Offset | int
 ) -> list[tuple[Replica, Broker, Truth]]:
-    """Each broker with what `keepers_of` says of it, for any number of replicas."""
-    # `everyone` is a real list only if the number of replicas is known. Otherwise `keeps` below states the condition
-    # for one arbitrary broker.
+    """Return each broker with the condition that it keeps the record committed at this offset."""
+    # `everyone` is a real list only if the number of replicas is known.
     if isinstance(everyone, list):
         return [(*pair, keeps) for pair, keeps in zip(everyone, keepers_of(state, everyone, offset), strict=True)]
 
+    # Otherwise state the condition for one arbitrary broker. It needs no `past_leaders_had`, since a proof for any
+    # number of replicas has no history of epochs.
     def keeps(broker: Broker) -> Truth:
         return state.visible[offset].is_none | any_of(
             has_commit(state, broker, offset, epoch) & leaders_have_commit(state, everyone, offset, epoch)
@@ -84,11 +88,11 @@ def _with_keeping(
 
 
 def keepers_of(state: State, everyone: list[tuple[Replica, Broker]], offset: Offset | int) -> list[Truth]:
-    """For each broker, that it cannot lose what is committed at this offset: it has the record and has reached some
-    epoch, and so has every possible leader of that epoch or a later one."""
+    """Return, for each broker, that it keeps the record committed at this offset, or that there is no such record."""
     committed = state.visible[offset]
-    # If any epoch will do, some broker's floor does. With unknown bounds (`is_symbolic`), trying only the floors spares
-    # z3 a quantifier. With fixed bounds, the SAT solver is faster if it tries every epoch as a constant.
+    # An epoch that works can be raised to the lowest floor of the brokers concerned, which only leaves fewer leaders to
+    # test. So with unknown bounds, try only the floors, which spares z3 a quantifier. With fixed bounds, the SAT solver
+    # is faster if it tries every epoch as a constant.
     epochs: Iterable[Epoch] = [broker.floor for _, broker in everyone] if is_symbolic(committed) else state.requests
     ways = [settled_commits(state, everyone, offset, epoch) for epoch in epochs]
     return [
@@ -99,11 +103,9 @@ def keepers_of(state: State, everyone: list[tuple[Replica, Broker]], offset: Off
 def settled_commits(
     state: State, everyone: list[tuple[Replica, Broker]], offset: Offset | int, epoch: Epoch
 ) -> tuple[dict[Broker, Truth], Truth]:
-    """Return both halves of the condition of `keepers_of` for one epoch: `has_commit` for each broker, and whether
-    all leaders of this or a later epoch have the record.
-    """
+    """Return both halves of keeping, for one epoch: which brokers have the record, and whether all leaders do."""
     has = {broker: has_commit(state, broker, offset, epoch) for _, broker in everyone}
-    # `past_leaders_had` reads only the shared history of epochs, so any broker can answer it.
+    # If the proof records a history, past leaders must have had the record too. Any broker can answer that.
     _, anyone = everyone[0]
     return has, _leaders_have(has.__getitem__, everyone, epoch) & anyone.past_leaders_had(epoch, offset)
 
@@ -121,6 +123,7 @@ def leaders_have_commit(
 
 
 def _leaders_have(has: Callable[[Broker], Truth], everyone: list[tuple[Replica, Broker]], epoch: Epoch) -> Truth:
+    # The epoch may be a floor, which is -1 for a broker that knows no epoch yet.
     return all_of(epoch >= 0, (implies(broker._may_lead_after(epoch - 1), has(broker)) for _, broker in everyone))
 
 
@@ -214,7 +217,7 @@ def could_commit(state: State, everyone: list[tuple[Replica, Broker]], epoch: Ep
 
 
 def committing_view(state: State, epoch: Epoch, rules: Rules) -> View:
-    # This says whether the epoch's leader can commit once it starts, and whom it will then wait for.
+    """Return a pair: whether the epoch's leader can commit once it starts, and the `members` that it will wait for."""
     return first_view(state, epoch, lambda isr: isr.size >= rules.smallest_isr, rules)
 
 

@@ -59,6 +59,7 @@ def leaderless_isr_is_minimal(state: State) -> Truth:
     """Without a leader, KRaft's ISR is empty, or keeps one member where there are no eligible leader replicas, unless
     the controller has passed over members whose directories have failed."""
     quorum = state.quorum
+    # With an ELR, the last member leaves the ISR like any other. Without one, it stays so that it can be elected again.
     is_minimal = quorum.isr.size == (0 if features.has_eligible_replicas else 1)
     # Here a broker stays unfenced when its log directory fails, so the ISR may consist of any number of such brokers.
     if features.offline_replicas == "unfenced":
@@ -90,6 +91,7 @@ def eligible_replicas_fill_a_gap(state: State, *, min_insync: int) -> Truth:
     quorum = state.quorum
     # If an operator can change min.insync.replicas, use its current value.
     wanted = quorum.min_insync if features.min_insync_change == "any" else min_insync
+    # With min ISR 1, the ISR is too small only when it is empty, so only its last member becomes eligible.
     return implies(is_enough(state, quorum.isr, min_insync), quorum.eligible.is_empty) & implies(
         wanted == 1, quorum.eligible.size <= 1
     )
@@ -99,6 +101,8 @@ def eligible_replicas_fill_a_gap(state: State, *, min_insync: int) -> Truth:
 def only_restarts_cost_candidates(state: State, *, crashes: int, min_insync: int) -> Truth:
     """The ISR and the eligible replicas fall short of min.insync.replicas by at most one for each unclean restart,
     but a reassignment may leave just one of them."""
+    # Take min ISR 2 and the ISR {A, B}. If A is fenced, it moves to the ELR, and there are still two candidates. If A
+    # restarts after a crash, it may have lost records, and leaves the ELR. That makes one candidate and one restart.
     replicas = [state.replicas[replica] for replica in state.replicas]
     # Count the brokers that are down after a crash. If the model marks clean shutdowns, those do not count.
     crashed = count(~own.up & ~own.clean if features.restart == "as-stopped" else ~own.up for own in replicas)
@@ -119,8 +123,8 @@ def valid_proposals_are_current(state: State, *, rules: Rules) -> Truth:
 
 
 def of_controller(features: Selected) -> Iterator[PredicateFunction]:
-    # An operator can switch the ELR off and on in this configuration, so only two lemmas apply.
-    if features.has_elr_switch:  # which leaves a stale ISR, ELR and last known leader
+    # Switching the ELR off and on leaves a stale ISR, ELR and last known leader, so only two lemmas apply.
+    if features.has_elr_switch:
         yield from (isr_is_active, valid_proposals_are_current)
         return
     if features.controller == "kraft":
@@ -134,6 +138,8 @@ def of_controller(features: Selected) -> Iterator[PredicateFunction]:
         yield last_leader_needs_no_leader
     if features.has_eligible_replicas:
         yield from (eligible_replicas_fill_a_gap, no_replica_is_in_isr_and_elr)
+        # Counting candidates shows that no election has to look beyond the ELR. The rule "eligible" never does so
+        # anyway. A change of min ISR empties the ELR without any restart, which makes the count false.
         if features.crash != "none" and features.election != "eligible" and features.min_insync_change == "none":
             yield only_restarts_cost_candidates
     if features.isr_change == "in-flight":
@@ -243,7 +249,9 @@ def recovered_is_in_log(state: State) -> Truth:
 @lemma
 def unflushed_restarts_cost_one_candidate(state: State, *, crashes: int, min_insync: int) -> Truth:
     """A running broker with recovered records has restarted, and that restart cost no candidate but itself."""
-    # Take the crashes so far, less those whose brokers are still down.
+    # This sharpens `only_restarts_cost_candidates`. With min ISR 2, if A's restart was the only one, some candidate
+    # other than A remains, even once A has rejoined. That matters because a power loss can still take A's records.
+    # Unlike that lemma, this one takes every broker that is down for crashed, and needs known bounds for `min`.
     restarts = crashes - state.crashes_left - count(~state.replicas[name].up for name in state.replicas)
     wanted = min(min_insync, len(list(state.replicas)))
     return all_of(

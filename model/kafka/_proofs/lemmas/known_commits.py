@@ -68,7 +68,8 @@ def _leaders_have(state: State, rules: Rules, ends: Callable[[Broker], Iterable[
     everyone = each_broker(state, rules)
 
     def is_known(offset: Number) -> Truth:
-        # For each epoch: whether everyone who may lead it or a later one has the record committed at this offset.
+        # For each epoch: whether everyone who may lead it or a later one has the record committed at this offset. That
+        # is the second result of `settled_commits`. `listed` is `map` for an unknown number of epochs.
         coverage = listed(lambda since: (since, settled_commits(state, everyone, offset, since)[1]), state.requests)
         return all_of(
             implies(
@@ -82,12 +83,14 @@ def _leaders_have(state: State, rules: Rules, ends: Callable[[Broker], Iterable[
 
 
 def spare(model: Model) -> list[PredicateFunction]:
-    """Return lemmas for the learner to try: the lemma above, and the same claim about each offset variable that the
-    user has added, in case that variable also marks committed records.
+    """Return spare lemmas, which the learner tries on a user's design and keeps if it can prove them.
+
+    Say that the user has added an offset `safe_end` to each broker. It may mark committed records as a high watermark
+    does, so guess the lemma above for that variable too.
     """
 
-    # The learner tests guessed lemmas on a user's design, and keeps those that it can prove. This function returns the
-    # user's variables in `holder` that have the domain, with or without none.
+    # Return the variables in `holder`, a part of the state, that the user added and whose type is `domain` or its
+    # optional form. `_domain.fields` has each variable's type, and `_custom_variables` paths like "replicas.safe_end".
     def custom(holder: Any, prefix: str, domain: Scalar) -> list[Any]:
         fields = holder._domain.fields.items()
         names = [name for name, field in fields if getattr(field, "without_none", None) is domain]
@@ -117,8 +120,11 @@ def spare(model: Model) -> list[PredicateFunction]:
 
 
 def add_for_policy(model: Model) -> None:
-    """The lemma slows a proof for all sizes by half, so a policy gets it only if it reads the high watermark although
-    the leader has answered. A wrong guess costs time or a proof, since no lemma is trusted."""
+    """Add the lemma if the user's truncation algorithm (policy) combines a leader's answer with the high watermark.
+
+    An example is a policy that cuts at `max(answer.end_offset, high_watermark)`. Other policies do without the lemma,
+    since it slows a proof for all sizes by half. A wrong decision can cost time or a proof, but cannot fake one.
+    """
     policy, reads = model._rule("truncation_policy"), []
 
     def probe(state: Any) -> bool:
@@ -126,16 +132,18 @@ def add_for_policy(model: Model) -> None:
         answer = EpochEnd(state.epoch, state.offset)
         # Pass two different values as the high watermark, and see whether the resulting expressions differ.
         cuts = (policy.cut(state.cache, state.end, watermark, answer).offset for watermark in (state.mark, state.end))
-        reads.append(not is_same(*(state.end + cut for cut in cuts)))  # a cut may be a plain int
+        # `is_same` compares expressions. A cut may be a plain int, so add a variable to both to make them expressions.
+        reads.append(not is_same(*(state.end + cut for cut in cuts)))
         return True
 
-    # The policy, a user's algorithm for truncation, needs symbolic arguments. Building a dummy protocol supplies them.
+    # Symbolic values exist only while a protocol is built. So build a dummy protocol with `probe` as its invariant.
+    # That calls `probe`, which leaves its finding in `reads`.
     small = Range(0, 2)
     variables: dict[str, Any] = {
         "cache": Map(small, Option(small)),
         **dict.fromkeys(("epoch", "offset", "end", "mark"), small),
     }
-    with suppress(ModelError):  # staging the model reports it better
+    with suppress(ModelError):  # an error in the policy is reported when the real model is built
         protocol("probe", variables=variables, initial=lambda _: None, actions=[], invariants=[invariant(probe)])
     if any(reads) and leaders_have_known_commits.name not in map(name_of, model.parts):
         model.add(leaders_have_known_commits)

@@ -9,7 +9,8 @@ has yet to learn of its election. That broker's log may still change, but it can
 that some log has today. So the lemmas try each broker's log (`source`) in its place.
 
 Each function builds a formula about one state. `ahead` is the leader and `behind` the follower. `state.requests` ranges
-over the epochs, and `state.visible[offset]` is the record first committed there. A `Broker` offers:
+over the epochs, and `state.visible[offset]` is the record first committed there. `listed` and `numbered` are `map` and
+`enumerate` for unknown sizes. A `Broker` has a replica's variables in `own`, and offers:
 
     floor               the oldest epoch in which it may still act
     stored              the records of its log that a leader may count as replicated
@@ -59,6 +60,8 @@ def late_fetches_trail_their_broker(state: State, *, rules: Rules) -> Truth:
 @lemma
 def late_fetches_name_written_records(state: State, *, rules: Rules) -> Truth:
     """The last record before a delayed fetch is in each log that gets as far in that epoch, and at its leader."""
+    # Take a fetch from offset 5 with last epoch 1. Record 4 was then written in epoch 1. So the leader of epoch 1 has
+    # it, as does any log with a record of epoch 1 at 4 or beyond. And that leader cannot still be waiting to start.
     everyone = each_broker(state, rules)
     return all_of(
         implies(
@@ -99,7 +102,7 @@ def responses_come_from_leaders(state: State, *, rules: Rules) -> Truth:
 
 
 def _still_holds(behind: Broker, fetch: LateFetch) -> Truth:
-    """The fetch can still be accepted, and its sender has neither left that epoch nor lost records since."""
+    """The fetch can still be accepted, and its sender has neither left that epoch nor lost records (is `intact`)."""
     # A fetch from before the sender's restart matters only if the sender could still become leader.
     is_relevant = ~fetch.restarted | behind.may_succeed(fetch.epoch)
     return all_of(behind.may_arrive(fetch), behind.floor == fetch.epoch, behind.intact, is_relevant)
@@ -109,6 +112,8 @@ def _still_holds(behind: Broker, fetch: LateFetch) -> Truth:
 def late_fetches_describe_followers(state: State, *, rules: Rules) -> Truth:
     """If a leader would accept a delayed fetch, the follower's log still matches the leader's up to that fetch
     offset."""
+    # This rules out a fetch from 5 by a follower that stores only four records. The follower's whole log must match,
+    # since whatever it has appended after sending the fetch came from this same leader.
     return all_of(
         implies(
             all_of(_still_holds(behind, fetch), ahead.leads, ahead.epoch == fetch.epoch, ahead.can_serve(fetch)),
@@ -163,6 +168,8 @@ def _could_commit(
 @lemma
 def successors_get_early_commits(state: State, *, rules: Rules) -> Truth:
     """A leader that can commit a record once it starts will wait for each possible successor, or that has it."""
+    # This rules out that A starts epoch 1 late and commits a record on early fetches, while B may lead epoch 2 without
+    # that record.
     everyone = each_broker(state, rules)
 
     def get_them(epoch: Epoch) -> Truth:
@@ -195,11 +202,13 @@ def successors_get_early_commits(state: State, *, rules: Rules) -> Truth:
 @lemma
 def early_commits_never_conflict(state: State, *, rules: Rules) -> Truth:
     """A leader that can commit at an offset once it starts will have the record already committed there, if any."""
+    # This rules out that A starts its epoch late, and commits m1 on early fetches where m0 is already committed.
     everyone = each_broker(state, rules)
     views = listed(lambda epoch: (epoch, committing_view(state, epoch, rules)), state.requests)
 
     def agrees(offset: int) -> Truth:
-        # A keeper has the record committed at this offset, and no possible leader would make it truncate that.
+        # A keeper has the record committed at this offset and cannot be made to truncate it, so only other leaders need
+        # the test. If nothing is committed here, every broker counts as a keeper, and nothing is claimed.
         keepers = list(zip(everyone, keepers_of(state, everyone, offset), strict=True))
         return all_of(
             implies(

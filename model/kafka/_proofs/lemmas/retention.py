@@ -4,9 +4,10 @@ Suppose that epoch 0 has the offsets 0 and 1, and retention moves the log start 
 epoch 0 starts at 1, so the usual lemma that it has each epoch's first offset is false. `install` replaces such lemmas,
 and adds some about log starts. Most others stay true, since the model keeps deleted entries in the log.
 
-A follower that has deleted all its records fetches without an epoch, so the leader cannot test it for divergence. That
-is safe because those records were committed. So with retention, the lemmas on matching logs (step 2 of the proof) rest
-on those about commits (step 5).
+A leader whose log starts at 1 cannot check a fetch from 1 for divergence. That is a bug in Kafka, so these lemmas are
+installed only with a fix: the leader refuses such a fetch (`out-of-range`), or serves it but ignores its offset
+(`not-counted`). A follower that has deleted all its own records is not checked either, since it names no epoch. That is
+safe because those records were committed.
 
 `state.visible[offset]` is the record first committed at an offset. A `Broker` wraps one replica: `own` has its
 variables, and `responses` lists the fetch response on its way to it. That list is empty unless responses can be late.
@@ -38,8 +39,9 @@ def _is_indexed(broker: Broker, epoch: Epoch) -> Truth:
     scanned = first(((here & (own.log_start <= index), index) for index, here in numbered(has)), otherwise=none)
     # The epoch's leader has the entry even before it writes. Retention moves the entry up to the log start.
     expected = where(broker.leads & (broker.epoch == epoch), maximum(own.epoch_start, own.log_start), scanned)
-    # An epoch with no record left may still have an entry at the log's end, in two cases. Either the whole log has
-    # expired and its last record was of this epoch, or the broker may have led the epoch without writing.
+    # An epoch with no record left may still have an entry at the log's end (`may_stay`), in two cases:
+    # - The whole log has expired, and its last record was of this epoch. In the example, the log start moves on to 2.
+    # - The broker may have led the epoch without writing.
     was_last = any_of(here & (own.log_start == index + 1) for index, here in numbered(has))
     may_stay = all_of(~broker.leads, was_last, own.log_start == log.length) | broker.may_keep_empty(epoch)
     start = own.epoch_cache[epoch]
@@ -94,8 +96,9 @@ def divergence_spares_known_commits(state: State, *, rules: Rules) -> Truth:
 @lemma
 def records_follow_leftover_epochs(state: State, *, rules: Rules) -> Truth:
     """A fetch from the log start that names an epoch without records is served, but only with records of later ones."""
-    # `has_leftover` says that a follower's cache has the epoch at the log's end, without a record. A response has a
-    # record if `record >= 0`, and the keys of `state.requests` are all epochs.
+    # Say that B led epoch 1 without writing, and still has it in its cache (`has_leftover`). A leader would normally
+    # make B drop it before serving a record, except at the log start. So the formula need not mention the log start:
+    # any record on its way to B must be of epoch 2 or later.
     return all_of(
         implies(broker.has_leftover(epoch) & (response.record >= 0), response.epoch > epoch)
         for replica, broker in each_broker(state, rules)
@@ -107,12 +110,18 @@ def records_follow_leftover_epochs(state: State, *, rules: Rules) -> Truth:
 def install(model: Model) -> None:
     # `replace` takes the name of a lemma of the main proof. With no replacement, it removes that lemma.
     model.replace("EpochCacheIndexesTheLog", epoch_cache_indexes_what_is_left)
-    model.replace("TruncatedFollowersAgree")  # step 5 implies what is needed of it
+    # This lemma says that followers of one epoch have matching logs, which rests on the check for divergence. It
+    # is needed only below their high watermarks, where the lemmas on commits already say that both have the
+    # committed record.
+    model.replace("TruncatedFollowersAgree")
     model.add(log_starts_cover_deletions, commits_were_produced)
     if model.features.fetch_answers == "may-be-late":
+        # A follower adopts the log start in a late response, which must not take it past its committed records.
         model.add(responses_start_below_commits)
     if model.features.fetch_at_log_start == "not-counted":
+        # This fix still answers a fetch at the log start, from a trimmed cache. That answer must not cut off commits.
         model.add(divergence_spares_known_commits)
-        # In this configuration, a former leader keeps the cache entry of an epoch in which it wrote nothing.
+        # Here a former leader keeps the cache entry of an epoch in which it wrote nothing. The usual lemma says that
+        # its first fetch removes the entry, which is false if that fetch is served at the log start.
         if model.features.empty_epoch == "kept":
             model.replace("LeftoverEpochsAreTruncated", records_follow_leftover_epochs)
