@@ -56,11 +56,12 @@ def command(
         if terminal:
             _run_in_terminal(explorer, walk)
         else:
-            _serve(explorer, walk, port or 0, not no_browser)
+            _serve(explorer, walk, port or 0, opens_browser=not no_browser)
     return ExitCode.PASSED
 
 
 def _open_explorer(subject: str, model: ModelChoice, known: Known) -> tuple[Explorer, Walk]:
+    """Open a spec in its initial state, or a trace or a project's last counterexample in its last state."""
     # An empty `ModelChoice` changes no bound, feature or invariant.
     has_flags = model != ModelChoice({}, {}, ())
     if not is_trace_name(subject):
@@ -76,17 +77,25 @@ def _open_explorer(subject: str, model: ModelChoice, known: Known) -> tuple[Expl
         return Explorer(spec, spec.protocol(), (Path(DEFAULT_FOLDER), counterexamples_folder())), Walk()
     if has_flags:
         raise click.UsageError("the bounds and rules of a TRACE cannot be changed")
-    path = trace_path(subject)
+    return _open_trace(trace_path(subject), known)
+
+
+def _open_trace(path: Path, known: Known) -> tuple[Explorer, Walk]:
     trace_file = load(path, known)
     if trace_file.warning:
         warn(trace_file.warning)
-    # A loaded trace has every property of its protocol, also those that its spec does not claim.
-    origin_spec = known.spec or (load_spec(file) if (file := shipped_specs().get(trace_file.spec.name)) else None)
-    target = () if trace_file.trace.is_walk else (trace_file.trace.predicate.name,)
+    trace = trace_file.trace
+    # Loading rebuilds a spec from the trace's JSON, with every property selected. Only the spec that produced the trace
+    # (passed by the user, or shipped under that name) says which properties matter. The explorer lists those first.
+    rebuilt_spec = trace_file.spec
+    origin_spec = known.spec or (load_spec(file) if (file := shipped_specs().get(rebuilt_spec.name)) else None)
+    target = () if trace.is_walk else (trace.predicate.name,)  # a saved walk leads to no property
     featured_properties = (*target, *(origin_spec.invariants if origin_spec else ()))
-    spec = trace_file.trace._spec or trace_file.spec  # it knows its bases, whose rules give the cause
-    explorer = Explorer(spec, trace_file.trace.protocol, (path.parent, counterexamples_folder()), featured_properties)
-    return explorer, explorer.walk_of(trace_file.trace)
+    # The trace's copy of the rebuilt spec also knows which spec files it extends. The explorer needs those to explain a
+    # violation, by comparing the trace's rules with theirs.
+    spec_with_files = trace._spec or rebuilt_spec
+    explorer = Explorer(spec_with_files, trace.protocol, (path.parent, counterexamples_folder()), featured_properties)
+    return explorer, explorer.walk_of(trace)
 
 
 def _run_in_terminal(explorer: Explorer, walk: Walk) -> None:

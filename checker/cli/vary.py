@@ -28,7 +28,7 @@ MOST_ROWS: Final = 256
 
 
 def variations(_context: click.Context, _option: click.Parameter, texts: Sequence[str]) -> dict[str, tuple[str, ...]]:
-    """`truncation=none,kip-279` and the like, as the values for each name."""
+    """Parse arguments such as `truncation=none,kip-279`, and return the values for each name."""
     values_by_name: dict[str, tuple[str, ...]] = {}
     for text in texts:
         name, _, values_text = text.partition("=")
@@ -45,7 +45,7 @@ def variations(_context: click.Context, _option: click.Parameter, texts: Sequenc
 def varied_specs(
     names: tuple[str, ...], vary: Mapping[str, Sequence[str]], model: ModelChoice, options: Options
 ) -> list[Spec]:
-    """Each named spec at each combination. Raises `UsageError` before any search if one of them is impossible."""
+    """Return each named spec at each combination. Raise `UsageError` before any search if one is impossible."""
     if not names:
         raise UsageError("--vary needs a spec", instead="Name one, such as policies/truncation")
     for name in vary:
@@ -55,20 +55,17 @@ def varied_specs(
     # Load the specs unchanged, since the flags may be valid only together with a varied value.
     bases = chosen_specs(names, ModelChoice({}, {}, ()), options)
     with options.clock(SILENT).phase(LOADING):
-        specs = iter(
-            all_changed(
-                [(base, _add_combination(model, combination)) for base in bases for combination in combinations]
-            )
-        )
+        requests = [(base, _add_combination(model, combination)) for base in bases for combination in combinations]
+        changed_specs = all_changed(requests)  # applies each request's flags to its spec
+    labelled_combinations = list(_label_combinations(combinations)) * len(bases)
     return [
-        _build_row_spec(next(specs), combination, label)
-        for _ in bases
-        for combination, label in _label_combinations(combinations)
+        _build_row_spec(spec, combination, label)
+        for spec, (combination, label) in zip(changed_specs, labelled_combinations, strict=True)
     ]
 
 
 def _add_combination(model: ModelChoice, combination: Mapping[str, str]) -> ModelChoice:
-    """Bounds are parsed by their own options, so that they take the same values here."""
+    """Return the flags with these values added. `replicas=3` is parsed by `--replicas`, so both accept the same."""
     context = click.get_current_context()
     options_by_name = {option.name: option for option in context.command.params}
     bounds = {
@@ -81,7 +78,7 @@ def _add_combination(model: ModelChoice, combination: Mapping[str, str]) -> Mode
 
 
 def _label_combinations(combinations: Sequence[Mapping[str, str]]) -> Iterator[tuple[Mapping[str, str], str]]:
-    """Labels become part of file names, so they are plain and distinct."""
+    """Yield each combination with a label such as `replicas=2`, which is distinct and safe in a file name."""
     raw_labels = [
         ",".join(f"{name}={PurePath(value).name}" for name, value in combination.items())
         for combination in combinations
@@ -93,7 +90,12 @@ def _label_combinations(combinations: Sequence[Mapping[str, str]]) -> Iterator[t
 
 
 def _build_row_spec(spec: Spec, combination: Mapping[str, str], label: str) -> Spec:
-    """All rows use the full bounds, also the one that happens to be the spec as written."""
+    """Return the spec under its row's name, and without its smaller `[quick]` bounds.
+
+    `compare` checks an unchanged spec at those bounds to save time. A row whose values happen to be the spec's own
+    would then have smaller bounds than the other rows.
+    """
+    # A `[sweep]` table lists several values for a bound. Warn that a row is checked at only one value.
     if spec.sweep:
         warn(one_size(spec))
     return replace(spec, name=f"{spec.name}/{label}", quick_source=None, varied=combination)

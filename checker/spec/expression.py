@@ -7,8 +7,12 @@ trace may carry a query, so the text is untrusted. It may use only listed syntax
 limited.
 
 There are two dialects. The plain dialect is ordinary Python. The older, explicit dialect writes `&`, `~` and
-`all_of(…)`, and treats None as a number. A text that is valid in both is read as explicit, so that queries written for
-earlier releases keep their meaning.
+`all_of(…)`, and treats None as a number. `_QueryCompiler.stage` chooses by the first rule that applies:
+
+1. A text with syntax or built-ins that only the plain dialect has, such as `and` or `sum`, is plain.
+2. A text that is evaluated in a single state, as by the explorer's command `eval`, is tried as plain first.
+3. Any other text is tried as explicit first, so that queries written for earlier releases keep their meaning. If it
+   looks like ordinary Python and would mean something else as such, the user gets a warning.
 """
 
 from __future__ import annotations
@@ -109,8 +113,9 @@ def condition(
     """Return the text as a formula over the protocol's state, or raise `UsageError` with the column of the mistake.
 
     `scope` has further names that the text may use, and `label` names the text's origin in errors, such as `--never`.
-    With `_run`, the text is read as plain Python. `_run` gets a function that computes the text's value, and must
-    return the condition.
+
+    Only callers that evaluate the text in a single state pass `_run`. It gets a function that computes the text's
+    value, and returns the condition. It can thus excuse `log[0]` for raising in other states, where the log is empty.
     """
     return _QueryCompiler(text, {**scope, **VOCABULARY}, protocol, label).stage(_run)
 
@@ -130,48 +135,47 @@ class _QueryCompiler:
         self.file = f"{label} {cut(self.text, LONGEST_SHOWN)!r}"
 
     def stage(self, wrapper: Callable[..., Any] | None) -> Formula:
-        """Choose the dialect and stage the text. Warn if it looks like Python, but means something else as it is
-        read.
-        """
+        """Choose the dialect by the module's three rules, and stage the text. `wrapper` is `condition`'s `_run`."""
         with warnings.catch_warnings(action="ignore"):
             nodes = list(ast.walk(self._parse()))
         free_names = _find_free_names(nodes)
-        # Syntax such as `and`, or a Python built-in such as `sum`, settles it. None selects the plain dialect.
         if any(map(_is_plain_only, nodes)) or (free_names & BUILT_IN_NAMES.keys()).difference(self.scope):
-            return self._stage_in_dialect(None, wrapper)
+            return self._stage_plain(wrapper)
         language_names = (free_names & VOCABULARY.keys()) | (
             {getattr(node, "attr", "") for node in nodes} - self._field_names
         )
-        is_explicit = bool(language_names & _EXPLICIT_ONLY_NAMES) or any(isinstance(node, ast.Invert) for node in nodes)
+        has_tilde = any(isinstance(node, ast.Invert) for node in nodes)
+        looks_explicit = bool(language_names & _EXPLICIT_ONLY_NAMES) or has_tilde
         if wrapper:
-            return self._stage_for_one_state(wrapper, may_be_explicit=is_explicit and self.label == "eval")
+            # In the explorer, a user may copy an expression from Kafka's model, which is in the explicit dialect.
+            is_from_explorer = self.label == "eval"
+            return self._stage_for_one_state(wrapper, may_be_explicit=looks_explicit and is_from_explorer)
         cautions: list[Caution] = []
         try:
             formula = self._stage_in_dialect(cautions)
         except UsageError as error:
-            # Try the plain dialect. If that fails too, report the error of the dialect that the user seems to have
-            # meant.
-            # `USE_PLAIN` is the advice in an error that plain Python would avoid.
-            if not is_explicit or "len" in language_names or USE_PLAIN in error.instead:
-                return self._stage_in_dialect(None)
+            # Try the plain dialect. If that fails too, report the error of the dialect that the user seems to mean.
+            # `len(log)` suggests plain Python, since the explicit dialect needs `log.length`. So does an error whose
+            # advice is to use plain Python.
+            seems_plain = not looks_explicit or "len" in language_names or USE_PLAIN in error.instead
+            if seems_plain:
+                return self._stage_plain()
             with suppress(UsageError):
-                return self._stage_in_dialect(None)
+                return self._stage_plain()
             raise
-        if not (is_explicit or cautions or self._dialects_agree(formula)):
+        if not (looks_explicit or cautions or self._dialects_agree(formula)):
             cautions.append(Caution(SourceLocation(self.file, 0), _DIALECT_WARNING))
         warn(cautions)
         return formula
 
     def _stage_for_one_state(self, wrapper: Callable[..., Any], may_be_explicit: bool) -> Formula:
-        """Stage the text as plain Python. The explorer's `eval` falls back on the explicit dialect, which Kafka's
-        model uses.
-        """
+        """Stage the text as plain Python. If that fails and it `may_be_explicit`, try that dialect, with a warning."""
         try:
-            return self._stage_in_dialect(None, wrapper)
+            return self._stage_plain(wrapper)
         except UsageError:
             if may_be_explicit:
                 with suppress(UsageError):
-                    formula = self._stage_in_dialect([], wrapper)
+                    formula = self._stage_in_dialect(cautions=[], wrapper=wrapper)
                     warn([Caution(SourceLocation(self.file, 0), _DIALECT_WARNING)])
                     return formula
             raise
@@ -179,14 +183,15 @@ class _QueryCompiler:
     def _dialects_agree(self, explicit: Formula) -> bool:
         """Return whether the text is also valid plain Python, and no state tells its two meanings apart."""
         with suppress(UsageError):
-            plain = self._stage_in_dialect(None)
+            plain = self._stage_plain()
             return plain.expr is explicit.expr or not may_be_satisfied((Truth(plain) != Truth(explicit)).expr)
         return False
 
+    def _stage_plain(self, wrapper: Callable[..., Any] | None = None) -> Formula:
+        return self._stage_in_dialect(cautions=None, wrapper=wrapper)
+
     def _stage_in_dialect(self, cautions: list[Caution] | None, wrapper: Callable[..., Any] | None = None) -> Formula:
-        """Stage the text as plain Python if `cautions` is None, and else in the explicit dialect, collecting
-        warnings there.
-        """
+        """Stage the text as explicit, adding its warnings to `cautions`, or as plain Python if that is None."""
         try:
             # Python's own warnings are about things that are refused here or are harmless.
             with warnings.catch_warnings(action="ignore"):
@@ -222,9 +227,7 @@ class _QueryCompiler:
     # From text to a function of the state
 
     def _compile(self, cautions: list[Caution] | None) -> Callable[[Any], Any]:
-        """Validate the text, add the hooks that limit its work, and compile it to a function of the state without
-        builtins.
-        """
+        """Validate the text, limit its work, and compile it to a function of the state that has no builtins."""
         tree = self._parse()
         module = ast.parse(f"def condition({STATE}): return 0")
         module.body[0].body[0].value = tree  # type: ignore[attr-defined]  # it is a function that returns
@@ -266,9 +269,7 @@ class _QueryCompiler:
             self._refuse(1, "this cannot be parsed as Python")
 
     def _column(self, node: ast.AST) -> int:
-        """Return the column (from 1) of a node, or of the part that is likeliest to be wrong, such as an
-        attribute's name.
-        """
+        """Return the column (from 1) of the node's part that is likeliest to be wrong, such as an attribute's name."""
         match node:
             case ast.Attribute(attr=name, end_col_offset=int(end)):
                 offset = end - len(name.encode())
@@ -287,9 +288,7 @@ class _QueryCompiler:
     # What is refused
 
     def _require_allowed(self, node: ast.AST, free_names: Collection[str], *, is_plain: bool) -> None:
-        """Refuse any name, attribute or syntax that is not explicitly allowed, and suggest what the user may have
-        meant.
-        """
+        """Refuse any name, attribute or syntax that is not listed as allowed, and suggest a replacement."""
         match node:
             # The rewriting of plain Python reserves such names for its own helpers.
             case ast.Name(id=name) | ast.arg(arg=name) if is_plain and name.startswith("__"):
@@ -300,7 +299,8 @@ class _QueryCompiler:
                     self._refuse_node(node, f"{name} is a temporal operator, but a query is a state predicate", instead)
                 is_variable = name in self.protocol.variables
                 suggestions = [STATE, "True", "False", *self.scope, *BUILT_IN_NAMES]
-                if self.file == f"--reach {name!r}":  # The user may have misspelled an action.
+                # `--reach` also takes an action, so a text that is only this name may be a misspelt action.
+                if self.file == f"--reach {name!r}":
                     suggestions += self.protocol.action_named
                 instead = f"Write {STATE}.{name}" if is_variable else nearest(name, suggestions)
                 self._refuse_node(node, f"there is no {name!r} here", instead)

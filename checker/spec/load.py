@@ -106,7 +106,10 @@ def load_spec(spec: str | Path) -> Spec:
 
 
 def _load_and_validate(spec: str | Path, is_trusted: bool) -> Spec:
-    """Load one spec. If it `is_trusted`, its names are presumed to exist, which saves building the protocol."""
+    """Load one spec. If it `is_trusted`, skip every check that would have to build its protocol.
+
+    Building fails if the bounds are too large, which is why such errors are reported at the line of `[bounds]`.
+    """
     document = load_document(spec)
     root_table = Table(document, (), dict(document.data))
     root_table.want_only(KEYS)
@@ -124,24 +127,16 @@ def _load_and_validate(spec: str | Path, is_trusted: bool) -> Spec:
     with blaming(document.place("bounds")):
         vocabulary = _vocabulary_from_spec(root_table) if is_trusted else bare_spec.vocabulary()
     vocabulary = vocabulary._with_optional_properties
-    _refuse_misplaced_names(root_table, vocabulary)
-    if testgen := root_table.table(TESTGEN):
-        # A key such as `deadlock` lands in this table if it is added at the end of the file, and would go unchecked.
-        testgen.want_only(("eager", "same_call", "never_refused"))
-    if RESTRICTS in root_table.values and not is_trusted:
-        _validate_restricts(root_table, source, vocabulary)
-    if not is_trusted:
-        _validate_assumptions(root_table, source)
-    if STRICTNESS in root_table.values:
-        _require_known_strictness(root_table, source)
+    _validate_declarations(root_table, source, vocabulary, is_trusted=is_trusted)
     invariants = _selected_properties(root_table, vocabulary)
     quick_table = root_table.table("quick")
     full_spec = replace(
         bare_spec,
         title=root_table.text("title"),
-        source=root_table.text("source", ""),
+        source=root_table.text("source", ""),  # a citation, unrelated to the protocol's source
         notes=root_table.text("notes", "", lines=True),
         section=reading_order().get(document.name, ""),
+        # Flags may change the protocol later, so keep the file's version. `validated` tries out any custom code.
         written_source=source if is_trusted else source.validated(),
         quick_source=None if quick_table is None else source.with_bounds_table(quick_table),
         invariants=invariants,
@@ -159,6 +154,20 @@ def _load_and_validate(spec: str | Path, is_trusted: bool) -> Spec:
     violated = [name for name, expected in full_spec.expect.items() if expected.steps is not None]
     provable = [name for name in invariants if name not in (*violated, *vocabulary.progress)]
     return _with_method(root_table, replace(full_spec, proof=proof_request(root_table, source, provable)))
+
+
+def _validate_declarations(root_table: Table, source: ProtocolSource, vocabulary: Vocabulary, is_trusted: bool) -> None:
+    """Check for misplaced names, and check the keys that have no field in `Spec` and are read only later."""
+    _refuse_misplaced_names(root_table, vocabulary)
+    if testgen := root_table.table(TESTGEN):
+        # A key such as `deadlock` lands in this table if it is added at the end of the file, and would go unchecked.
+        testgen.want_only(("eager", "same_call", "never_refused"))
+    if not is_trusted:
+        if RESTRICTS in root_table.values:
+            _validate_restricts(root_table, source, vocabulary)
+        _validate_assumptions(root_table, source)
+    if STRICTNESS in root_table.values:
+        _require_known_strictness(root_table, source)
 
 
 def _validate_restricts(root_table: Table, source: ProtocolSource, vocabulary: Vocabulary) -> None:
@@ -197,12 +206,18 @@ def _drop_unfitting_assumptions(document: Document, source: ProtocolSource) -> D
         variables = edits.fault_model().broker_variables()
         if DURABLE not in inherited or set(document.data[DURABLE]) <= set(variables):
             return document
-        # A copy with neither this variable nor this lemma is taken for the flush example of release 0.7.0. That had no
-        # lists, so the copy inherits none, and keeps its exit code.
-        if "replicas.on_disk" in variables or any("beliefs_are_true" in source_text(file) for file in source.code):
+        if not _is_old_flush_example(source, variables):
             durable = [name for name in document.data[DURABLE] if name in variables]
             return replace(document, data={**document.data, DURABLE: durable})
     return replace(document, data={key: value for key, value in document.data.items() if key not in inherited})
+
+
+def _is_old_flush_example(source: ProtocolSource, variables: list[str]) -> bool:
+    """Guess whether the user copied the flush example of release 0.7.0, which lacks this variable and this lemma.
+
+    That example's spec had neither list. The copy must inherit none, or upgrading tidegauge could change its exit code.
+    """
+    return not ("replicas.on_disk" in variables or any("beliefs_are_true" in source_text(file) for file in source.code))
 
 
 def _validate_assumptions(root_table: Table, source: ProtocolSource) -> None:
@@ -234,10 +249,8 @@ def _require_known_strictness(top: Table, source: ProtocolSource) -> None:
 
 
 def _read_never_enabled(root_table: Table, vocabulary: Vocabulary) -> tuple[str, ...]:
-    """Read the actions that may never run. A list inherited from a shipped spec may name actions that are now
-    replaced.
-    """
-    # If a user's spec inherits the list from a shipped spec, drop unknown names instead of refusing them.
+    """Read the actions that are allowed never to run."""
+    # A list that a user inherits from a shipped spec may name actions that the user has replaced. Drop those names.
     if (
         root_table.document.base
         and root_table.document._is_shipped("never_enabled")
@@ -315,6 +328,7 @@ def _selected_properties(root_table: Table, vocabulary: Vocabulary) -> tuple[str
     no_deadlock = [NO_DEADLOCK] if root_table.flag(DEADLOCK) else []
     listed_progress = root_table.values.get(PROGRESS)
     if isinstance(listed_progress, list):
+        # If a custom protocol lists Kafka's `Recoverability`, explain that before it is refused as an unknown name.
         with blaming(root_table.place(PROGRESS)):
             require_recoverable(listed_progress, vocabulary)
     progress = root_table.names(PROGRESS, vocabulary.progress, "liveness property", [])
@@ -377,13 +391,12 @@ def _load_all(names: Iterable[str], is_trusted: bool) -> tuple[Spec, ...]:
     return tuple(_load_and_validate(name, is_trusted) for name in names)
 
 
-# From a trace
+# From a trace. In this part, `document` is the trace's JSON.
 
 
 @dataclass(frozen=True, slots=True)
 class Known:
-    """The spec or the files of code that the user passed together with a trace, since a trace never loads code by
-    itself.
+    """The spec or files of code that the user passed with a trace, since a trace never loads code by itself.
 
     `policy` is a file with a rule for log truncation, and `protocol` is `FILE:NAME`. Single files take precedence over
     the files of the spec.
@@ -426,16 +439,11 @@ def spec_for_trace(document: Mapping[str, Any], known: Known = NOTHING_KNOWN) ->
     queries = queries_of(document)
     bare_spec = Spec(name, initialised_source, properties, queries=queries, document=root_table.document)
     if spec is not None:
-        # A remark in the notes on larger bounds is true only at the spec's own bounds.
-        notes = spec.notes if spec.all_bounds() == bare_spec.all_bounds() else spec._general_notes
-        # The notes describe the spec's own rules, and so do not apply to other features.
-        notes = notes if spec.all_features() == bare_spec.all_features() else ""
-        notes = OLDER_RULES if _predates_features(bare_spec, spec, document) else notes
+        notes = _notes_for_trace(bare_spec, spec, document)
         bare_spec = replace(bare_spec, title=_title_for_trace(spec, document), source=spec.source, notes=notes)
-        # The spec's title and citation do not describe custom code that only the trace has.
-        bare_spec = (
-            replace(bare_spec, title=f"A variant of {name}", source="") if source.code and not spec.code else bare_spec
-        )
+        # The spec's title and citation (`Spec.source`) do not describe custom code that only the trace has.
+        if source.code and not spec.code:
+            bare_spec = replace(bare_spec, title=f"A variant of {name}", source="")
     vocabulary = bare_spec.vocabulary()
     # Select all ordinary properties, and one that is built only on request if the trace is about it.
     optional_properties = [name for name in (*vocabulary._on_request, NO_DEADLOCK) if name == document.get("invariant")]
@@ -451,11 +459,27 @@ def _title_for_trace(spec: Spec, document: Mapping[str, Any]) -> str:
     return f"{spec.title} (but this trace has {', '.join(differences)})" if differences else spec.title
 
 
+def _notes_for_trace(trace_spec: Spec, spec: Spec, document: Mapping[str, Any]) -> str:
+    """Return as much of the spec's notes as is true of the trace's bounds and rules."""
+    has_same_bounds = spec.all_bounds() == trace_spec.all_bounds()
+    has_same_features = spec.all_features() == trace_spec.all_features()
+    if _predates_features(trace_spec, spec, document):
+        return OLDER_RULES
+    if not has_same_features:
+        return ""
+    return spec.notes if has_same_bounds else spec._general_notes
+
+
 def _predates_features(trace_spec: Spec, spec: Spec, document: Mapping[str, Any]) -> bool:
-    """Whether the spec has gained features since the trace was stored. A newer trace without them would name them."""
-    # `_before_messages` returns the same object if the spec uses no feature that is newer than release 0.2.0.
-    has_gained = spec._before_messages() is not spec and trace_spec._before_messages() is trace_spec
+    """Return whether the trace dates from release 0.2.0 or before, and its spec has gained features since."""
+    has_gained = _uses_features_after_0_2(spec) and not _uses_features_after_0_2(trace_spec)
+    # A newer trace in which the user has switched those features off would list them, such as this one.
     return has_gained and "isr_messages" not in document.get(FEATURES, ())
+
+
+def _uses_features_after_0_2(spec: Spec) -> bool:
+    spec_as_in_0_2 = spec._before_messages()
+    return spec_as_in_0_2 is not spec
 
 
 def _require_same_variant(document: Mapping[str, Any], spec: Spec) -> None:

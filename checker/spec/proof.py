@@ -1,8 +1,14 @@
 """Reads a spec's `[certify]` table, which asks for an inductive proof of its invariants.
 
 `tidegauge certify` tries this proof by default, and `tidegauge gate` (the CI check) requires it. The proof is either at
-fixed bounds, or for all sizes, which leaves bounds such as the log size arbitrary. `all_sizes = true` asks only for the
-second kind, and a list of invariants there asks for both kinds.
+fixed bounds, or for all sizes, which leaves bounds such as the log size arbitrary. For example:
+
+    [certify]
+    bounds = { log_size = 4 }     # prove every invariant at these bounds,
+    all_sizes = ["Durability"]    # and this one for all sizes too,
+    fixed = ["crashes"]           # but only for the spec's number of crashes
+
+Without `all_sizes` there is only the bounded proof, and with `all_sizes = true` only the proof for all sizes.
 """
 
 from __future__ import annotations
@@ -16,13 +22,13 @@ from tidegauge.checker.spec.table import Table, shown
 from tidegauge.checker.spec.toml_file import CERTIFY, INVARIANTS
 
 ALL_SIZES: Final = "all_sizes"
-#: The value of `method` in a spec that leaves its bounds to the checker.
+#: With this value of the spec's top-level key `method`, `tidegauge check` also aims at a verdict for all sizes.
 SIZELESS: Final = "all-sizes"
 _FIXED: Final = "fixed"
 #: A proof for all sizes always leaves the `SIZES` arbitrary, and the `COUNTS` of faults unless they are 0 or fixed.
 SIZES: Final = ("log_size", "records", "epochs")
 COUNTS: Final = ("crashes", "losses")
-#: A proof for any cluster leaves these bounds arbitrary too.
+#: Some proofs of `tidegauge check` leave even these bounds arbitrary.
 CLUSTER: Final = ("replicas", "min_insync")
 
 
@@ -42,8 +48,7 @@ class ProofRequest:
 
 
 def proof_request(top: Table, source: ProtocolSource, provable: Sequence[str]) -> ProofRequest | None:
-    """Read `[certify]` from the spec's top-level table, or return None if it is absent. Raise `SpecError` for a
-    mistake.
+    """Read `[certify]` from the spec's top-level table, if it is there. Raise `SpecError` for a mistake.
 
     `provable` are the spec's invariants that are not expected to be violated.
     """
@@ -58,18 +63,21 @@ def proof_request(top: Table, source: ProtocolSource, provable: Sequence[str]) -
     bounds = table.table("bounds")
     request = ProofRequest(source if bounds is None else source.with_bounds_table(bounds), tuple(names))
     all_sizes = table.values.get(ALL_SIZES, False)
-    fixed_bounds = table.names(_FIXED, COUNTS, "count", [])
-    if fixed_bounds and not all_sizes:
+    kept = table.names(_FIXED, COUNTS, "count", [])
+    if kept and not all_sizes:
         raise table.error(f"{_FIXED} is for a proof for all sizes", _FIXED, instead=f"Add {ALL_SIZES}, or remove it")
     if isinstance(all_sizes, list):
-        return replace(request, all_sizes=table.names(ALL_SIZES, provable, "provable invariant"), kept=fixed_bounds)
+        return replace(request, all_sizes=table.names(ALL_SIZES, provable, "provable invariant"), kept=kept)
     if not isinstance(all_sizes, bool):
         raise table.error(f"{ALL_SIZES} is {shown(all_sizes)}", ALL_SIZES, instead="Give true, or a list of invariants")
-    # With `all_sizes = true` there is no bounded proof, so a bound in this table can only mean "keep this value". That
-    # is allowed for a count of faults, but not for a size.
+    if not all_sizes:
+        return request
+    # Above, `bounds` served the bounded proof. With `all_sizes = true` there is none, so a bound can only mean "keep
+    # this value". That is allowed for a count of faults, but not for a size.
     if bounds is not None:
-        fixed_bounds += tuple(bounds.values)
-    for name in (name for name in SIZES if all_sizes and name in fixed_bounds):
-        instead = f"Remove it, or list invariants in {ALL_SIZES} to ask for both proofs"
-        raise table.error(f"a proof for all sizes takes no number for {name}", "bounds", name, instead=instead)
-    return replace(request, all_sizes=request.invariants, kept=fixed_bounds, is_bounded=False) if all_sizes else request
+        kept += tuple(bounds.values)
+    for name in SIZES:
+        if name in kept:
+            instead = f"Remove it, or list invariants in {ALL_SIZES} to ask for both proofs"
+            raise table.error(f"a proof for all sizes takes no number for {name}", "bounds", name, instead=instead)
+    return replace(request, all_sizes=request.invariants, kept=kept, is_bounded=False)

@@ -12,6 +12,7 @@ from typing import TypeAlias
 
 from tidegauge.model.language.protocol import Protocol, State
 
+#: For example, {"log_size": 3, "epochs": 4, "crashes": 2}. A bound that is left out keeps the spec's value.
 Bounds: TypeAlias = Mapping[str, int]
 
 
@@ -39,7 +40,8 @@ class BoundsTable(Interface):
     #: The constant to assume if the user's code cannot be analysed symbolically.
     DEFAULT_LARGEST_CONSTANT: int
 
-    def fewest_replicas(self, spec_bounds: Bounds) -> Bounds: ...
+    def fewest_replicas(self, spec_bounds: Bounds) -> Bounds:
+        """Return {"replicas": n}: enough for a leader, a follower and the min ISR, but no more than the spec has."""
 
     def at_least(self, size: int) -> Bounds:
         """Return the small bounds, each raised to this size."""
@@ -51,7 +53,11 @@ class BoundsTable(Interface):
         """Return bounds for the random walks, which use the first at which the design can be built."""
 
     def list_walk_ceilings(self, protocol: Protocol) -> Sequence[Mapping[int, int]]:
-        """Return the limits from which a batch of walks draws one: the highest values of some counters, by cell."""
+        """Return sets of tighter limits, of which each batch of random walks picks one.
+
+        A state is a tuple of integers, and a set maps indices in it to their highest allowed values. Kafka's sets limit
+        the epoch counter, to leave an epoch for the search that follows a walk. Some also keep the logs short.
+        """
 
     def measure_run(self, protocol: Protocol, states: Sequence[State]) -> Bounds:
         """Return the least bounds that have room for these states."""
@@ -66,6 +72,4 @@ class BoundsTable(Interface):
         """Return the bounds at which to prove that Kafka can recover from faults under a user's truncation rule."""
 
     def for_stuck_states(self, largest_constant: int) -> Bounds:
-        """Return longer logs and more crashes at which to look for a stuck state, or nothing if the constant is
-        small.
-        """
+        """Return larger bounds at which to look for a state that cannot recover, or {} if `SMALL` is large enough."""

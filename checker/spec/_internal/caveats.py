@@ -24,7 +24,8 @@ class CaveatPlacement(enum.Enum):
 class CaveatKind(enum.StrEnum):
     """The value is the kind's name in JSON. `notice` is the kind of notice that the CI check gives for it, if any.
 
-    Each member is written as the arguments of `__new__`: its name, then optionally its placement and its notice.
+    Each member is written as the arguments of `__new__`: its name, then optionally its placement and its notice. Users
+    see both strings, whereas the member's own name is only for the code, so the three need not agree.
     """
 
     shown: CaveatPlacement
@@ -38,7 +39,7 @@ class CaveatKind(enum.StrEnum):
         return kind
 
     # These follow from the spec and its code.
-    ASSUMES = "assumes"
+    ASSUMES = "assumes"  # The model has only the runs that meet an assumption about faults or operators.
     IN_FLIGHT = "messages in flight"  # The number of messages between two nodes is limited.
     FIXES = "fixes"  # The model includes fixes that Kafka has not released.
     # The model may merge several of Kafka's steps into one atomic step, which can hide a bug.
@@ -46,37 +47,36 @@ class CaveatKind(enum.StrEnum):
     MERGED = "merged"  # one group of merged steps
     WEAKENED = "weakened"  # Steps are merged although the spec's name suggests otherwise.
     SKIPS = "skips"  # An invariant leaves out cases that a stronger invariant covers.
-    # Steps are merged although nobody asked for that.
-    FALLBACK = (
-        "merged steps",
-        CaveatPlacement.WARNING,
-        "merged steps",
-    )
+    # The checker has merged steps by itself, since separate ones would bypass the user's code or make states too large.
+    FALLBACK = "merged steps", CaveatPlacement.WARNING, "merged steps"
+    # The user's code has a wrong name for a parameter, or for a choice of a feature.
     MISNAMED = "wrong name", CaveatPlacement.WARNING, "wrong name"
+    # Building the model gave a warning that a line of the user's code can be read in two ways.
     AMBIGUOUS = "ambiguous code", CaveatPlacement.ON_REQUEST, "ambiguous code"
+    # For example: "The custom crash rule is not limited by losses = 0."
     UNLIMITED = "bound ignored", CaveatPlacement.WARNING, "bound ignored"
+    # A trace or checkpoint from before tidegauge 0.5.0 is reopened with the model that it had then.
     OLDER_RULES = "older rules", CaveatPlacement.WARNING
-    # Custom code is compared with the built-in model, to find behaviour that it rules out.
+    # An error or a time limit prevented the comparison that finds which of Kafka's behaviour the user's code rules out.
     NOT_COMPARED = "not compared", CaveatPlacement.ON_REQUEST, "custom code not compared"
     RESTRICTED = "restricted"  # If this action never runs, custom code may be the reason.
-    # This caveat's `name` is the key of the spec under which to declare the assumption.
+    # For example, a new variable survives crashes, but the spec does not list it under `durable`. `name` is that key.
     UNDECLARED = "undeclared assumption", CaveatPlacement.WARNING, "undeclared assumption"
 
     # These are found during the check.
     SIZES = "sizes"  # what is known beyond the checked bounds
     # An invariant is violated with another number of replicas or min ISR.
     OTHER_CLUSTER = "other cluster", CaveatPlacement.ASIDE, "other cluster"
+    # For example: "At some larger size, the edit may block or weaken write."
     LARGER_BOUNDS = "restricted at larger bounds", CaveatPlacement.ASIDE
-    # The shipped model forgets a request where it cannot be in flight, and that is not proved for the user's edit.
-    # The caveat has the name under which `restricts` declares it.
-    UNPROVED_SHORTCUT = (
-        "unproved shortcut",
-        CaveatPlacement.ASIDE,
-        "unproved shortcut",
-    )
+    # The shipped model erases an ISR request once the controller is sure to refuse it. After the user's edit, that is
+    # no longer proved. To accept the risk, the user lists the caveat's `name` under the spec's key `restricts`.
+    UNPROVED_SHORTCUT = "unproved shortcut", CaveatPlacement.ASIDE, "unproved shortcut"
+    # It is neither proved nor refuted that the partition recovers if the user's new messages can be lost.
     LOSSES_OPEN = "open with lost messages", CaveatPlacement.ASIDE
-    STALL = "stuck state", CaveatPlacement.ASIDE
-    UNUSED_RUN = "unused run", CaveatPlacement.ASIDE, "code not used"  # about a counterexample that the spec lists
+    STALL = "stuck state", CaveatPlacement.ASIDE  # The partition can reach a state from which it never recovers.
+    # The spec lists the steps of an expected counterexample, and the check has not used them.
+    UNUSED_RUN = "unused run", CaveatPlacement.ASIDE, "code not used"
     UNEXERCISED = "not exercised", CaveatPlacement.HEADLINE  # The bounds are too small to reach a case that matters.
     IDLE = "never enabled", CaveatPlacement.HEADLINE  # An action is proved never to run.
     UNSEEN = "not seen", CaveatPlacement.HEADLINE  # No search has seen an action run.

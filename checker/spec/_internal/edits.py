@@ -24,7 +24,8 @@ from tidegauge.model.language.protocol import Protocol, State, Step
 class ChangedAssumption(NamedTuple):
     """A way in which an action may change the assumptions. It really does so if any state satisfies `states`.
 
-    `description` completes the sentence "This lets the action …".
+    For example, a commit no longer sets `acknowledged`, so that no loss counts. `description` completes the sentence
+    "This lets the action …".
     """
 
     action: str
@@ -33,8 +34,8 @@ class ChangedAssumption(NamedTuple):
     place: SourceLocation
     states: Expr
     is_remote: bool = False  # The action uses a variable of another node.
-    # It does so like the original's steps that model a request and its response as one. A spec declares this with
-    # `ACTION:merged-request`.
+    # It does so because it handles a request and its response in one step, as the original's fetch reads the leader's
+    # log directly. A spec accepts that by listing `ACTION:merged-request` under its key `restricts`.
     is_merged: bool = False
 
 
@@ -53,7 +54,7 @@ class Shortcut(NamedTuple):
     breaches: Sequence[tuple[Step, Expr]]
     #: The rule as a Python function of the states before and after a step, for a proof for all sizes.
     rule: PredicateFunction
-    #: A step need not keep the rule if it satisfies this from every state, reachable or not.
+    #: Excuses a step that always satisfies it. For example, a step that outdates every request may also forget one.
     exemption: PredicateFunction
     #: The names of the lemmas to try first.
     lemmas: Sequence[str]
@@ -116,7 +117,7 @@ class Assumptions(Interface):
 
 
 class Edits(Interface):
-    """A user's copy, compared with its original. A proof may add history variables, which record past leader epochs."""
+    """A user's copy, compared with its original. In the examples, the user has added `offset > 5` to an action."""
 
     #: Identifies the original among the shipped machines, for cache keys.
     original_name: str
@@ -127,51 +128,7 @@ class Edits(Interface):
     #: Runs that lose a record if the leader commits without replica C. Any number of replicas can play B or C.
     lagging_replica_runs: Sequence[tuple[str, ...]]
 
-    def instantiations_file(self, any_cluster: bool, has_history: bool = False) -> Path:
-        """Return the file with the quantifier instances of the original's proof for all sizes, which are tried
-        first.
-        """
-
-    def in_any_cluster(self) -> ProtocolSource | None:
-        """Return the copy with the number of replicas and min ISR left symbolic too, if its original supports that."""
-
-    def with_auxiliaries(self, auxiliaries: Aids) -> ProtocolSource:
-        """Return the copy with auxiliary lemmas and history variables. Nothing but a proof may use the result."""
-
-    def reads_history(self) -> bool:
-        """Return whether the copy's lemmas or definitions read history variables, and so are usable only with them."""
-
-    def can_use_history(self) -> bool:
-        """Return whether the original has history variables, and the copy has new messages or variables to relate
-        to them.
-        """
-
-    def without_steps_of(self, actions: Collection[str]) -> ProtocolSource:
-        """Return the copy without the steps of these actions, except for crashes, so that it is quicker to build."""
-
-    def changed_assumption(self, fixed: Collection[str]) -> str:
-        """Return a message if the copy has the original's assumption on crashes at these bounds, but not in any
-        cluster.
-
-        The bounds in `fixed` keep their values.
-        """
-
-    def crash_line(self) -> SourceLocation:
-        """Return the line at which the copy edits the original's crash."""
-
-    def unchanged_actions(self) -> Collection[str]:
-        """Return the actions that have the same steps at these bounds as an original whose encoding the tests
-        verify.
-        """
-
-    def as_written(self) -> Protocol:
-        """Return the copy without Kafka's properties and lemmas, which is quicker to build."""
-
-    def with_action_at(self, location: SourceLocation) -> Protocol:
-        """Return `as_written` with the steps of only the action whose function contains this line, if there is one."""
-
-    def variables(self) -> Collection[str]:
-        """Return the variables that a `ChangedAssumption` can name."""
+    # What the user has changed
 
     def actions(self) -> Collection[str]:
         """Return the actions that run an edited line, even if that makes no difference at these bounds."""
@@ -179,40 +136,89 @@ class Edits(Interface):
     def new_actions(self) -> Collection[str]: ...
 
     def largest_number(self) -> int:
-        """Return the largest constant in the edited lines, the new bounds and the new domains."""
+        """Return the largest number in the edit, here 5. The checker needs bounds above it to see the edit's effect."""
 
-    def fault_model(self) -> Assumptions: ...
+    # Parts of the copy, which are quicker to build than the whole
 
-    def with_lossy_messages(self, kinds: Collection[str]) -> ProtocolSource:
-        """Return the copy on a network that loses these kinds of message."""
+    def as_written(self) -> Protocol:
+        """Return the user's file alone, without Kafka's properties and lemmas, which the checker normally adds."""
 
-    def with_one_more_per_pair(self) -> ProtocolSource:
-        """Return the copy with each `per_pair` limit raised by one. An extra bound records that in its stored
-        traces.
+    def with_action_at(self, location: SourceLocation) -> Protocol:
+        """Return `as_written` with the steps of only the action whose function contains this line, if there is one."""
+
+    def without_steps_of(self, actions: Collection[str]) -> ProtocolSource:
+        """Return the copy without these actions' steps. Crashes stay, since `fault_model` is read from their steps."""
+
+    # Reusing and extending the original's proofs. A proof may add history variables, which record the past.
+
+    def instantiations_file(self, any_cluster: bool, has_history: bool = False) -> Path:
+        """Return the file with the quantifier instances that proved the original. The copy's proof tries them first."""
+
+    def unchanged_actions(self) -> Collection[str]:
+        """Return the actions that have exactly the original's steps at these bounds.
+
+        A proof for all sizes must check its translation of each action, which our tests have done for the original's.
         """
 
+    def in_any_cluster(self) -> ProtocolSource | None:
+        """Return the copy with the number of replicas and min ISR left symbolic too, if its original supports that."""
+
     def lemma_templates(self) -> list[LemmaTemplate]:
-        """Return the templates from which lemmas about the edit may be guessed."""
+        """Return the templates from which to guess lemmas about the edit, such as about a new kind of message."""
 
     def terms_in(self, lemma: str) -> list[str]:
-        """Return the definitions that a built-in lemma uses and that the copy may replace with its own."""
+        """Return the definitions in a built-in lemma, such as `electable`, that the copy may replace with its own."""
 
-    def plain_history(self) -> Expr:
-        """Return the condition that the history variables only repeat the copy's own variables."""
+    def with_auxiliaries(self, auxiliaries: Aids) -> ProtocolSource:
+        """Return the copy with auxiliary lemmas and history variables. Nothing but a proof may use the result."""
+
+    def reads_history(self) -> bool:
+        """Return whether the user's lemmas or definitions mention history variables, so that a proof must add those."""
+
+    def can_use_history(self) -> bool:
+        """Return whether history variables exist for this original, and the edit adds state to relate to them."""
 
     def history(self, state: State, /) -> Mapping[str, str]:
-        """Return what a report should call each history variable in a state."""
+        """Return what a report calls each history variable, as in {"visible": "first committed"}."""
+
+    def plain_history(self) -> Expr:
+        """Return the condition that the history `visible` says no more than the copy's own variable `acknowledged`.
+
+        The report of a failed proof prefers such a state as its example, since it then need not show the history.
+        """
+
+    # Noticing changed assumptions
 
     def assumption_changes(self) -> Iterator[ChangedAssumption]:
-        """Yield the ways in which a step of the copy may change the assumptions."""
+        """Yield the ways in which a step of the copy may change the assumptions, at these bounds."""
+
+    def variables(self) -> Collection[str]:
+        """Return the variables that a `ChangedAssumption` can name, to validate a spec's `restricts`."""
+
+    def affects_assumptions(self, variable: str) -> bool:
+        """Return whether a verdict's meaning rests on this variable, as it does on `acknowledged`."""
+
+    def changed_assumption(self, fixed: Collection[str]) -> str:
+        """Return a warning if the copy allows the original's crashes in this cluster, but perhaps not in others.
+
+        Otherwise return "". The bounds in `fixed` keep their values in those other clusters.
+        """
 
     def list_shortcuts(self) -> Iterator[Shortcut]:
         """Yield the original's shortcuts that an edit of another action could make unsafe."""
 
-    def affects_assumptions(self, variable: str) -> bool:
-        """Return whether writing this variable differently may change the assumptions, as for the counter of a
-        bound.
-        """
+    def fault_model(self) -> Assumptions: ...
+
+    def with_lossy_messages(self, kinds: Collection[str]) -> ProtocolSource:
+        """Return the copy on a network that loses these kinds of message, to see whether it relies on their arrival."""
+
+    def with_one_more_per_pair(self) -> ProtocolSource:
+        """Return the copy with room for one more message between two nodes, to see whether the limit hides a bug."""
+
+    # Blaming an edited line
+
+    def crash_line(self) -> SourceLocation:
+        """Return the line to blame if the copy rules out a crash."""
 
     def responsible_edit(self, action: str, location: SourceLocation | None) -> SourceLocation:
         """Return the edited line that is behind a difference that shows at this location."""
@@ -225,9 +231,10 @@ class Edits(Interface):
     def quote(
         self, lines: Mapping[SourceLocation, Sequence[tuple[str, str]]], quoted: set[object], is_disabled: bool = False
     ) -> tuple[list[str], list[str]]:
-        """Return the places and the diff of the edits in the functions that run these lines, with each line's values.
+        """Return the places (`mine.py:7-9`) and the diff of the edits in the functions that one step runs.
 
-        Statements in `quoted` are left out, and the others are added to that set with the lines of their edits.
+        `lines` has the lines that the step runs, each with the values that it reads. Lines that it skips are marked, or
+        left out if the step `is_disabled`. Pass the same set `quoted` for all steps, so that no edit is shown twice.
         """
 
     def find_deviations(self, steps: Sequence[Step], states: Sequence[State]) -> Iterator[Deviation]:

@@ -1,14 +1,12 @@
 """Words the small print of a verdict, so that all reports say the same about what `holds` covers.
 
-For example, a proof may hold only "for all sizes (3 replicas, min ISR 2)", which `scope_text` writes, and only under an
-assumption, which `assuming` states. `caveats_of` collects the qualifications that follow from the spec alone.
-`spec_warnings` has just those where the checked model is not the one that the user asked for.
+The first part lists the caveats that follow from the spec alone, such as "The rules have an unreleased fix for Kafka's
+re-election bug." The facts come from `traits_of(spec.protocol_source)`, which knows the spec's kind of protocol. Some
+need the model to be built. That happens under `sized_for_proofs`, which allows states too large to search, and an error
+there only leaves the sentence out.
 
-This module does not inspect Kafka's model itself. It asks `traits_of(spec.protocol_source)`, an object that answers
-such questions for the spec's kind of protocol. Some answers need the model to be built. That happens under
-`sized_for_proofs`, which allows states too large to search, and an error there only leaves the sentence out.
-
-`SIZES` names the bounds on log size, records and epochs, and `CLUSTER` the number of replicas and min ISR.
+The second part words the scope of a verdict, such as "for all sizes (3 replicas, min ISR 2)". The third has the
+warnings that the checked model is not the one that the user asked for, and the last helps messages to refer to a spec.
 """
 
 from __future__ import annotations
@@ -31,6 +29,8 @@ from tidegauge.model.language.protocol import Predicate, Protocol
 
 #: A name whose plural ends in a plain s.
 _PLAIN_NOUN = re.compile(r"[a-z]+(?<!ed|ng|.[hsxyz])")
+#: Release 0.5.0 corrected two things: a commit by the user's code now acknowledges the record, and the model of a
+#: careful operator has a further step. Older traces and checkpoints are reopened without those corrections.
 _PRE_0_5_WARNING = (
     "This is from before 0.5.0, and keeps the rules that it had then. They do not acknowledge a commit by custom "
     "code, or lack a step of careful operation. That can hide a loss, so check it again."
@@ -40,14 +40,15 @@ _PRE_0_5_WARNING = (
 def caveats_of(spec: Spec) -> list[Caveat]:
     """List what qualifies any verdict about the spec. This may have to build the spec's protocol."""
     texts = {CaveatKind.ASSUMES: assumption_of(spec), CaveatKind.FIXES: fixes_text(spec)}
-    # The model may treat several of Kafka's steps as one, or have less of Kafka's behaviour than its name suggests.
+    # The model may merge Kafka's steps, such as "fetch requests and their arrival", and so miss a bug that needs a
+    # delay there. `MERGES` names them all in one sentence. `WEAKENED` warns if the spec's name suggests separate steps.
     texts |= {CaveatKind.MERGES: merges_text(spec), CaveatKind.WEAKENED: weakened_text(spec)}
     # `_edits` is set only for a user's copy of the one-file Kafka model. Such a copy may limit how many messages are in
     # flight between each sender and receiver.
     edits = spec._edits
     with suppress(TidegaugeError), sized_for_proofs():
         texts[CaveatKind.IN_FLIGHT] = in_flight_text(edits.fault_model().per_pair()) if edits else ""
-    # `MERGES` above is one sentence on all merged steps, and `MERGED` lists them one by one.
+    # `MERGED` has the same steps as `MERGES`, with one caveat for each.
     merge_caveats = (Caveat(CaveatKind.MERGED, steps) for steps in traits_of(spec.protocol_source).merged_steps())
     skip_caveats = (Caveat(CaveatKind.SKIPS, text, name) for name, text in skipped(spec, spec.invariants).items())
     return [
@@ -95,24 +96,27 @@ def fixes_text(spec: Spec) -> str:
 def skipped(spec: Spec, holding: Iterable[str]) -> dict[str, str]:
     """Return, for each of these invariants that has a stronger version, a phrase about the cases that it skips.
 
-    The phrase is true only of the built-in invariants, so it is left out if the user's code defines either name.
+    For example, NoAcknowledgedLoss "skips states without a working leader; Durability does not". That is true only of
+    the built-in invariants, so it is left out if the user's code defines either name.
     """
     traits = traits_of(spec.protocol_source)
-    # Each entry of `stronger_invariants` is a pair: the cases that are skipped, and the stronger invariant's name.
-    names = [name for name in holding if name in traits.stronger_invariants]
-    # The spec involves a user's code, so find out which properties are defined in tidegauge's files (`is_ours`).
-    if names and (spec.code or not traits.is_shipped):
-        protocol = _try_build_protocol(spec)
-        builtin_names = (
-            {predicate.name for predicate in protocol.properties if predicate.place and predicate.place.is_ours}
-            if protocol
-            else set()
-        )
-        if protocol:
-            # These are built in too, but are added only when a spec selects them.
-            builtin_names.update(protocol._unrequested)
-        names = [name for name in names if {name, traits.stronger_invariants[name][1]} <= builtin_names]
-    return {name: "skips {}; {} does not".format(*traits.stronger_invariants[name]) for name in names}
+    entries = {name: traits.stronger_invariants[name] for name in holding if name in traits.stronger_invariants}
+    # Only a user's files or a custom protocol can redefine a name, so other specs need not be built.
+    if entries and (spec.code or not traits.is_shipped):
+        builtin_names = _find_builtin_properties(spec)
+        entries = {
+            name: (cases, stronger) for name, (cases, stronger) in entries.items() if {name, stronger} <= builtin_names
+        }
+    return {name: "skips {}; {} does not".format(*entry) for name, entry in entries.items()}
+
+
+def _find_builtin_properties(spec: Spec) -> set[str]:
+    """Return the properties that tidegauge's own files define, including optional ones that are not selected."""
+    protocol = _try_build_protocol(spec)
+    if not protocol:
+        return set()
+    names = {predicate.name for predicate in protocol.properties if predicate.place and predicate.place.is_ours}
+    return names.union(protocol._unrequested)
 
 
 def gloss(spec: Spec, predicate: Predicate) -> str:
@@ -124,8 +128,12 @@ def gloss(spec: Spec, predicate: Predicate) -> str:
 def _try_build_protocol(spec: Spec) -> Protocol | None:
     """Return the spec's protocol at finite bounds, even if it is too large to search, or None if it has an error."""
     with suppress(TidegaugeError), sized_for_proofs():
-        return spec.window().full_protocol()
+        finite_spec = spec.window()
+        return finite_spec.full_protocol()
     return None
+
+
+# The scope of a verdict. A bound without a limit has a word in place of its number.
 
 
 def sizes_text(spec: Spec, lifted: Collection[str]) -> str:
@@ -135,9 +143,7 @@ def sizes_text(spec: Spec, lifted: Collection[str]) -> str:
 
 
 def is_for_all_sizes(bounds: Collection[tuple[str, int | str]]) -> bool:
-    """Return whether the log size, records and epochs are all unlimited. Such a bound has a word in place of a
-    number.
-    """
+    """Return whether the log size, records and epochs are all unlimited."""
     return bool(bounds) and not any(name in SIZES and isinstance(value, int) for name, value in bounds)
 
 
@@ -169,6 +175,9 @@ def scope_text(bounds: Collection[tuple[str, int | str]]) -> str:
     return f"within bounds ({in_words(dict(bounds))})" if bounds else ""
 
 
+# Warnings that the model is not the one that the user asked for
+
+
 def spec_warnings(spec: Spec) -> list[str]:
     """Say how the model that is checked differs from the one that the user asked for."""
     return [*map(str, _model_warnings(spec))]
@@ -192,6 +201,9 @@ def _model_warnings(spec: Spec) -> Iterator[Caveat]:
     # This flag is set when work that an earlier release stored is reopened with that release's rules.
     if getattr(spec.protocol_source, "_as_in_0_4", False):
         yield Caveat(CaveatKind.OLDER_RULES, _PRE_0_5_WARNING)
+
+
+# Referring to a spec in a message
 
 
 def line_in_own_file(spec: Spec, key: str) -> SourceLocation | None:

@@ -3,6 +3,13 @@
 The text is first staged (run on symbolic values, which gives a formula over all states), so that it means the same as a
 query on the command line. Unlike a query, it may raise in other states: `log[0]` is fine if this state's log is not
 empty. If staging fails, as for a list of unknown length, it is repeated with this state's concrete values.
+
+`spec._compile_condition` does the staging. It hands our callback a function that computes the text's value, and turns
+any `ModelError` into a `UsageError` with the column. Meanwhile, `drafts[-1]` has the symbolic state and the errors.
+
+The callback may run more than once, each time with a new draft. In particular, `replicas[leader]` finds no entry if
+there is no leader. After such a read, staging makes a second pass (`shows_gaps`) with a placeholder, a gap, for the
+missing entry, and refuses a result that depends on the gap.
 """
 
 from __future__ import annotations
@@ -34,17 +41,16 @@ def stage_for_state(
     Raise `UsageError`, with the column, for an error in the text or if Python would raise in this state.
     """
 
-    def compute_and_check(is_concrete: bool, compute: Callable[[], Any]) -> Any:
+    def compute_and_check(compute: Callable[[], Any], *, is_concrete: bool) -> Any:
         """Compute the text's value during staging, and raise only the errors that occur in this state."""
-        # The draft is the symbolic state that is being staged. Its cells are the state's scalar variables.
         draft = drafts[-1]
         if is_concrete:
-            # Until now, each cell is an expression that reads a variable, and its `value` is that variable's index.
+            # Replace each scalar variable (cell) by its value in this state. `cell.value` is the variable's index.
             draft.cells[:] = [constant(state[cell.value], cell.sort) for cell in draft.cells]
         condition = to_condition(compute())
         # Staging has recorded each exception that Python could raise, with the condition under which it occurs.
-        # Take them off the list, or staging would report those of other states too. A draft that `shows_gaps` is an
-        # extra pass with unknowns in place of missing entries, so its conditions cannot be evaluated.
+        # Take them off the list, or staging would report those of other states too. The first pass has already
+        # tested them when the second runs, whose conditions may contain gaps and so cannot be evaluated.
         while draft._raises:
             possible_error: Any = draft._raises.pop(0)
             if not draft.shows_gaps and evaluate(possible_error.occurs, state):
@@ -54,16 +60,17 @@ def stage_for_state(
         return condition
 
     with suppress(UsageError):
-        return spec._compile_condition(text, label, partial(compute_and_check, False))
-    return spec._compile_condition(text, label, partial(compute_and_check, True))
+        return spec._compile_condition(text, label, partial(compute_and_check, is_concrete=False))
+    return spec._compile_condition(text, label, partial(compute_and_check, is_concrete=True))
 
 
 def format_value_in(state: State, value: object) -> str:
     """Format a symbolic value as a trace would show it in this state. Call this while staging is still under way."""
 
     def evaluate_scalar(expr: Expr) -> int:
-        # Refuse a value that may be missing, such as an entry beyond the end of a list.
-        want_no_gap(drafts[-1], [expr], {})
+        # Staging looks for gaps only in the final condition, so test the printed value here. If it may have one in any
+        # state, this raises, and `stage_for_state` tries again with the concrete values.
+        want_no_gap(drafts[-1], [expr], known={})
         return evaluate(expr, state)
 
     match value:

@@ -1,8 +1,11 @@
 """Prepares a spec for a proof for all sizes, in which bounds such as the log size are unknowns and not numbers.
 
-`_decide` asks here which bounds may become unknown, and for the protocol in that symbolic form, which the TLA+ export
-reads too. The bounds in `SIZES` limit logs, records and epochs. The bounds in `COUNTS` limit crashes and lossy crashes,
-and a user may fix them on purpose, as in "safe with at most one crash".
+The bounds on logs, records and epochs (`SIZES`) always become unknowns. A user may fix the counts of crashes and lossy
+crashes (`COUNTS`), as in "safe with at most one crash". For a spec with `crashes = 1`, `fixed_fault_counts` returns
+{"crashes"}. Callers pass such a set on, as `kept` to `lifted_bounds` and as `fixed` to `symbolic_form`.
+
+The proof also needs the ordinary protocol at concrete bounds, to select its lemmas and to check that the symbolic form
+means the same there. `protocol_for_induction` and `induction_protocol_at` build that.
 
 The work depends on the kind of protocol, so it is left to the object that `traits_of` returns. A symbolic `Form` has
 the protocol's variables and Python functions, with the invariants and lemmas in `functions`.
@@ -23,9 +26,7 @@ from tidegauge.model.language.protocol import Protocol
 
 
 def fixed_fault_counts(spec: Spec) -> set[str]:
-    """Return the fault counts that keep their values, because the user states them or a `[certify]` table fixes
-    them.
-    """
+    """Return the fault counts that the user has fixed, under `[bounds]` or in a `[certify]` table."""
     document = spec.document
     # `lines` has every key of the spec, including inherited ones. A count from a shipped spec is not the user's.
     stated_counts = (name for name in COUNTS if ("bounds", name) in document.lines)
@@ -35,6 +36,7 @@ def fixed_fault_counts(spec: Spec) -> set[str]:
 def lifted_bounds(spec: Spec, kept: Collection[str]) -> tuple[str, ...]:
     """Return the bounds that become unknowns. A fault count stays a number if it is 0 or is listed in `kept`."""
     used_bounds = spec.used_bounds()
+    # An explicit request, such as `--crashes unbounded`, takes precedence over the number in the spec's file.
     symbolic_counts = (
         name for name in COUNTS if name in spec.unbounded or (used_bounds.get(name) and name not in kept)
     )
@@ -42,7 +44,7 @@ def lifted_bounds(spec: Spec, kept: Collection[str]) -> tuple[str, ...]:
 
 
 def protocol_for_induction(spec: Spec, actions: Collection[str] | None = None) -> Protocol:
-    """Build the protocol with what induction needs. To save time, it may have the steps of only these `actions`."""
+    """Build the ordinary protocol. To save time, it may have only its invariants, its lemmas and these `actions`."""
     return replace(spec, protocol_source=traits_of(spec.protocol_source).for_induction(actions)).full_protocol()
 
 

@@ -57,8 +57,8 @@ class Traits:
     invariant_summaries: ClassVar[Mapping[str, str]] = {}
     #: The features that release 0.2.0 lacks.
     later_features: ClassVar[Collection[str]] = ()
-    #: The model's own counters and records, which no real node could change. Each has the kind of change by a user's
-    #: line that would remove behaviour: `raised`, `lowered`, `cleared` or `assigned`.
+    #: Variables that only the model has, each with the change by which custom code could hide runs, so that the checker
+    #: can warn of it. With {"crashes_left": "lowered"}, it notices a user's action that uses up the allowed crashes.
     bookkeeping: ClassVar[Mapping[str, str]] = {}
     #: How `tidegauge show` prints a function.
     printer: ClassVar[type[Printer]] = Printer
@@ -75,23 +75,26 @@ class Traits:
     def split_settings(
         self, settings: Mapping[str, str], bounds: Mapping[str, int]
     ) -> tuple[dict[str, str], dict[str, int]]:
-        """Return the settings and the bounds, after moving each setting that really gives a bound to the bounds."""
+        """Return both, after moving each setting that is really a bound, like min.insync.replicas, to the bounds."""
         return dict(settings), dict(bounds)
 
     def with_explicit_bounds(self, _bounds: Collection[str]) -> ProtocolSource:
-        """Mark these bounds as requested by the user, even where they have their defaults. May raise `UsageError`."""
+        """Note that the user gave these bounds. Raise `UsageError` if one would be ignored, as `losses=0` can be."""
         return self.source
 
     def fit_features(
         self, _stated: Collection[str] = (), change: SourceChange = lambda source: source
     ) -> ProtocolSource:
-        """Apply a change, and choose the features that the user did not state to suit the custom code and the
-        bounds.
-        """
+        """Apply a change, and decide anew which features fall back to merged steps. The `_stated` ones never do."""
         return change(self.source)
 
+    # Choosing bounds
+
     def stretched_bounds(self) -> dict[str, str]:
-        """Return the bounds that `--stretch` raises, each with a bound that must rise too if the two are equal."""
+        """Return the bounds that `--stretch` raises, each with any bound that must rise too if the two are equal.
+
+        Kafka has {"epochs": "", "records": "log_size", …}, since a further record must also fit into a log.
+        """
         return dict.fromkeys(self.source.used_bounds(), "")
 
     def smaller_bounds(self) -> list[dict[str, int]]:
@@ -106,6 +109,15 @@ class Traits:
         """Return whether custom code replaces the rule for crashes, which may take a bound of 0 for no limit."""
         return False
 
+    def epochs_per_broker(self) -> int:
+        """Return how many outdated epochs a broker can remember. A proof for unbounded epochs needs room for them.
+
+        A Kafka broker has the epoch that it last heard of and that of its registration, but under KRaft never both.
+        """
+        return 2
+
+    # Explaining a counterexample, by replaying it under rules that prevent it
+
     def known_fixes(self, _actions: Collection[str]) -> Iterable[OtherRules]:
         """Return corrected rules for each known bug of the protocol that a trace of these actions can show."""
         return ()
@@ -117,13 +129,17 @@ class Traits:
     def describe_mistake(
         self, _safe: Protocol, _step: Step, _old: State, _new: State | None, _actual: Snapshot, /
     ) -> tuple[str, str]:
-        """Say what a step that leads to `_actual` does wrong, and what the safe protocol does. Either may be empty."""
+        """Say what a step does wrong ("keeps m0, which B should truncate"), and what the `_safe` protocol does.
+
+        In the counterexample the step leads to `_actual`. In `_safe` it leads from `_old` to `_new`, which is None if
+        the step is refused there. Either text may be empty.
+        """
         return "", ""
 
     # Building the protocol
 
     def excerpt(self, _invariant: str, _steps: Collection[str], /) -> Protocol | None:
-        """Return the protocol with only this invariant and these steps, if the rest cannot affect them."""
+        """Build only this invariant and these steps, for a quick replay. Return None if the rest may affect them."""
         return None
 
     def vocabulary_with(self, requested: tuple[str, ...]) -> Vocabulary:
@@ -131,9 +147,7 @@ class Traits:
         return vocabulary_of(self.source.protocol()._including(requested))
 
     def for_induction(self, _actions: Collection[str] | None, /) -> ProtocolSource:
-        """Return a source with the same invariants, lemmas and steps of these actions (or of all), and perhaps no
-        more.
-        """
+        """Return a source that may save time by building only invariants, lemmas and these actions (None for all)."""
         return self.source
 
     def symbolic_form(
@@ -149,8 +163,13 @@ class Traits:
         """Raise `UsageError` or `ModelError` unless the method `all-sizes` can check the protocol."""
         raise UsageError("a custom protocol has no proof for all sizes", instead='Write method = "auto"')
 
+    # What the user has supplied
+
     def restricted_actions(self) -> list[str]:
-        """Return the built-in actions that are allowed never to run, but for which custom code could be the reason."""
+        """Return the built-in actions that are normally excused if they never run, but that custom code may block.
+
+        If the user has added a guard to such an action, for example, the report must say that it never runs.
+        """
         return []
 
     def without_code(self, _document: Document) -> ProtocolSource | None:
@@ -168,10 +187,6 @@ class Traits:
     def has_initial(self) -> bool:
         """Whether the spec gives the initial state."""
         return False
-
-    def epochs_per_broker(self) -> int:
-        """Return how many epochs a broker may hold at a time in variables that dead-variable reduction resets."""
-        return 2
 
     # What a report says
 
@@ -204,9 +219,7 @@ class Traits:
         return {}
 
     def custom_definitions(self) -> Iterable[tuple[str, str, SourceLocation, bool]]:
-        """List the user's choices, functions and files, each with a warning for if it is unused, and whether it is
-        used.
-        """
+        """List (name, warning if unused, line, is used) for each choice, function and file of the custom code."""
         return ()
 
     def handlers(self) -> dict[tuple[str, SourceLocation], bool]:
@@ -218,18 +231,22 @@ class Traits:
         return {}
 
     def merged_steps(self) -> list[str]:
-        """Return the real system's steps that the rules merge, although that can hide a violation."""
+        """Return the real system's steps that the rules merge, as in ["fetch requests and their arrival"]."""
         return []
 
     def merged_features(self) -> dict[str, str]:
-        """Return the choices of features that merge such steps."""
+        """Return the choices of features that merge such steps, as in {"isr_messages": "merged"}."""
         return {}
 
     def lacks_messages(self, _written: ProtocolSource | None) -> bool:
-        """Return whether messages are switched off that the named version of Kafka, or the spec's file, has."""
+        """Return whether steps are merged that the user would expect to be separate, so that `holds` needs a warning.
+
+        That is so after a fallback, or if a flag merges steps that are separate in the spec's file (`_written`) or in
+        the version of Kafka that it names.
+        """
         return bool(self.fallback())
 
-    # Reopening what earlier releases stored
+    # A trace or checkpoint from an earlier release of tidegauge fits only the model that it was made with.
 
     def before_messages(self) -> ProtocolSource:
         """Return the source without the `later_features`."""
@@ -244,7 +261,7 @@ class Traits:
         return self.source.name
 
     def narrowed_features(self, _chosen: Collection[str]) -> dict[str, str]:
-        """Return what release 0.3.0 changed, besides the chosen features, to fit its limit on the size of a state."""
+        """Return the merged choices to which 0.3.0 fell back for a state of over 512 bits, except `_chosen` ones."""
         return {}
 
     def default_features(self) -> dict[str, str]:

@@ -1,8 +1,12 @@
 """Collects the source code that `tidegauge show` prints for each action and property of a protocol.
 
 Which helpers an action uses depends on the spec. So `Listing` runs each action again on symbolic values (it stages the
-action), traces the calls, and has a `Printer` turn each function into text. Kafka's printer also removes dead branches
-and inlines some helpers. A function is identified by a key of its file, line and name.
+action), traces the calls, and has a `Printer` turn each function into text. If `write` calls `append`, then
+`Listing.functions["write"]` has the texts of both, in that order. A function's key is its file, line and name.
+
+The `Printer` here copies the source as it is. Kafka's subclass, in `_kafka/printer.py`, also removes dead branches and
+inlines helpers. Only that subclass has `final_calls`, and fills in a function's `callees`, `types` and `is_needless`.
+If it names a callee that tracing never saw, it must first add that function to `Listing.called`.
 """
 
 from __future__ import annotations
@@ -80,9 +84,7 @@ class Printer:
 
     @classmethod
     def expand_call(cls, function: Any) -> CallSequence:
-        """Return the functions that a call runs. A subclass may unwrap an action that has handlers before or after
-        it.
-        """
+        """Return the functions that a call runs. Kafka's printer includes the handlers before and after an action."""
         return [(function, None)]
 
     def print_function(self) -> PrintedFunction:
@@ -105,30 +107,16 @@ class Listing:
         self._stagers = stagers
         self._printer = printer
         self.called: dict[FunctionKey, CalledFunction] = {}
-        keys_by_part = self._keys_by_part = {name: self._trace_part(stage) for name, stage in stagers.items()}
-        observed = set(self.called)
-        self.has_custom_code = not all(SourceLocation(file, 0).is_ours for file, _, _ in observed)
+        self._keys_by_part = {name: self._trace_part(stage) for name, stage in stagers.items()}
+        traced_keys = set(self.called)
+        self.has_custom_code = not all(SourceLocation(file, 0).is_ours for file, _, _ in traced_keys)
         self.name_counts: Counter[str] = Counter()
-        # Print everything twice, because a printer must know which names are ambiguous, and the first round counts
-        # them.
-        for _ in range(2):
-            self._printed: dict[FunctionKey, PrintedFunction | None] = {}
-            functions_by_part = {
-                name: list(self._with_callees(keys, set(observed))) for name, keys in keys_by_part.items()
-            }
-            all_functions = dict.fromkeys(
-                function for functions in functions_by_part.values() for function in functions
-            )
-            self.name_counts = Counter(function.name for function in all_functions if not function.is_needless)
-        bodies = "\n".join(
-            line for function in all_functions if not function.is_needless for line in function.lines[1:]
-        )
-        # A needless function is still shown if the printed code calls it.
-        shown_functions = {
-            function
-            for function in all_functions
-            if not function.is_needless or re.search(rf"\b{function.name}\(", bodies)
-        }
+        self._printed: dict[FunctionKey, PrintedFunction | None] = {}
+        # A printer must know which names several functions share, so the first round serves to fill `name_counts`.
+        self._print_all(traced_keys)
+        functions_by_part = self._print_all(traced_keys)
+        all_functions = _list_distinct(functions_by_part)
+        shown_functions = _select_shown(all_functions)
         self.functions = {
             name: [function for function in functions if function in shown_functions or function.name == name]
             for name, functions in functions_by_part.items()
@@ -137,10 +125,15 @@ class Listing:
             dict.fromkeys(type_definition for function in all_functions for type_definition in function.types)
         )
 
+    def _print_all(self, traced_keys: set[FunctionKey]) -> dict[str, list[PrintedFunction]]:
+        """Print the functions of each action and property afresh, and count their names."""
+        self._printed = {}
+        printed = {name: list(self._with_callees(keys, set(traced_keys))) for name, keys in self._keys_by_part.items()}
+        self.name_counts = Counter(function.name for function in _list_distinct(printed) if not function.is_needless)
+        return printed
+
     def calls_of(self, action: str, arguments: Sequence[str]) -> list[str]:
-        """Return the calls that make up a step, as source lines, or no lines if the step is only the action's
-        function.
-        """
+        """Return the calls that make up a step as source lines, or none if it only calls the action's function."""
         # This is a `partial`, whose last argument is the action.
         stager: Any = self._stagers[action]
         call_sequence = self._printer.expand_call(stager.args[-1].function)
@@ -168,18 +161,16 @@ class Listing:
         return self._printed[key]
 
     def _trace_part(self, stage: Callable[[], object]) -> list[FunctionKey]:
-        """Stage one action or property, and return its functions, except those that are printed inside another
-        function.
-        """
+        """Stage one action or property, and return its functions, except those that are defined inside another."""
         traced = trace_calls(stage, self._printer.rewrites)
         definitions = {key: find_definition(key) for key in traced if not self._printer.is_plumbing(key)}
         nodes = {key: node for key, node in definitions.items() if node}
         nested_nodes = {child for node in nodes.values() for child in ast.walk(node) if child is not node}
         keys = [key for key, node in nodes.items() if node not in nested_nodes]
         for key in keys:
-            self.called.setdefault(key, CalledFunction(traced[key].code, traced[key].module)).contexts.extend(
-                traced[key].contexts
-            )
+            called = self.called.setdefault(key, CalledFunction(traced[key].code, traced[key].module))
+            # A context has the values that one call saw. A printer needs them all to tell that a branch is dead.
+            called.contexts.extend(traced[key].contexts)
         return keys
 
     def _with_callees(self, keys: Iterable[FunctionKey], listed_keys: set[FunctionKey]) -> Iterator[PrintedFunction]:
@@ -192,6 +183,18 @@ class Listing:
             missing = [key for key in dict.fromkeys(function.callees) if key not in listed_keys]
             listed_keys.update(missing)
             yield from self._with_callees(missing, listed_keys)
+
+
+def _list_distinct(functions_by_part: Mapping[str, Sequence[PrintedFunction]]) -> list[PrintedFunction]:
+    return list(dict.fromkeys(function for functions in functions_by_part.values() for function in functions))
+
+
+def _select_shown(functions: Sequence[PrintedFunction]) -> set[PrintedFunction]:
+    """Leave out the needless functions, unless the text of a needed function still calls them."""
+    bodies = "\n".join(line for function in functions if not function.is_needless for line in function.lines[1:])
+    return {
+        function for function in functions if not function.is_needless or re.search(rf"\b{function.name}\(", bodies)
+    }
 
 
 def find_definition(key: FunctionKey) -> Definition | None:
@@ -211,9 +214,7 @@ def _wrapping_decorators(node: Definition) -> Iterator[ast.expr]:
 
 @lru_cache(maxsize=64)
 def index_source(file: str, text: str) -> tuple[list[str], dict[tuple[str, int], Definition]]:
-    """Return a file's lines, and its functions by name and first line. As in a code object, decorators count as the
-    start.
-    """
+    """Return a file's lines, and its functions by name and first line. Decorators count, as in a code object."""
     definitions: dict[tuple[str, int], Definition] = {}
     for node in ast.walk(ast.parse(text, file)):
         if isinstance(node, ast.FunctionDef):
