@@ -103,17 +103,20 @@ def in_kafka(term: str, state: Any, *arguments: Any) -> Any:
     if len(arguments) != len(_TERMS[term]):
         instead = f'Write in_kafka("{term}", state, {", ".join(_TERMS[term])})'
         raise ModelError(f"{term} has other parameters", where=place, instead=instead)
-    # An empty `_Terms` hides the user's definitions. In Kafka, a replica is electable if it is in the ISR, in an ISR
-    # request that may still be accepted, or eligible. A leader can commit if its ISR has min ISR members, and waits for
-    # those in its ISR or proposed for it. The `starts_` terms ask the same of the ISR with which an epoch was
-    # announced. `counts`, that a record is safe from truncation, is always true.
+    # An empty `_Terms` hides the user's definitions.
     rules = _replace(_rules_for("in_kafka"), terms=_Terms())
     forms: dict[str, Callable[..., Any]] = {
+        # The replica is in the ISR, in an ISR request that may still be accepted, or an eligible leader replica.
         "electable": lambda replica: _Broker(state, replica, rules).is_candidate,
+        # The leader's ISR has min ISR members.
         "can_commit": lambda leader: _Broker(state, leader, rules).is_able,
+        # The follower is in the leader's ISR, or proposed for it.
         "waits_for": lambda leader, follower: _Broker(state, leader, rules).maximal_isr.has(follower),
+        # These two ask the same of the ISR with which the controller announced the epoch.
         "starts_able_to_commit": lambda epoch: _committing_view(state, epoch, rules).is_enough,
         "starts_waiting_for": lambda epoch, follower: _committing_view(state, epoch, rules).members.has(follower),
+        # The replica's record is safe from a crash or a message in flight that could truncate it. Kafka's proof needs
+        # no such condition, so this is always true. The term exists for designs that do need it.
         "counts": lambda _replica, _offset: all_of(),
     }
     return forms[term](*arguments)
@@ -121,19 +124,22 @@ def in_kafka(term: str, state: Any, *arguments: Any) -> Any:
 
 def first_committed(state: Any, offset: Any) -> Any:
     """The id of the record that a high watermark first passed at this offset, or -1 if none has."""
-    # The call only refuses a use outside a lemma. Below, `+ 0` turns None into -1.
+    # The call only refuses a use outside a lemma.
     _rules_for("first_committed")
+    # Unlike `visible[offset]`, a scan of all keys also allows an offset that is out of range. `+ 0` turns None into -1.
     return maximum(where(at == offset, state.visible[at] + 0, -1) for at in state.visible)
 
 
 def floor(state: Any, replica: Any) -> Any:
     """The oldest epoch in which a broker may still act. One that is down will register in the current one or later."""
     own = state.replicas[replica]
+    # `registration` is the controller's epoch when the broker last registered. It accepts no older epoch (KIP-380).
     return where(own.up, maximum(own.leader_epoch, own.registration), state.quorum.leader_epoch) + 0  # None is -1
 
 
 def may_lead(state: Any, replica: Any, epoch: Any) -> Any:
     """Whether a broker leads this epoch, or may still start to."""
+    # Unlike `requests[epoch]`, a scan of all keys also allows an epoch that is None or out of range.
     is_named = any_of((at == epoch) & (state.requests[at].leader == replica) for at in state.requests)
     return all_of(is_named, state.replicas[replica].up, floor(state, replica) <= epoch)
 
@@ -157,17 +163,20 @@ def watermarks_cover_acknowledged_records(state: Any) -> Truth:
 def acknowledged_records_have_one_offset(state: Any) -> Truth:
     """A record that is acknowledged or in a log was written, and has one offset. Acknowledged ones differ in that."""
     known, logs = state.acknowledged, [state.replicas[each].log for each in state.replicas]
-    # In order: an acknowledged record was written; no two were acknowledged at one offset; a log has such a record only
-    # at that offset; a record in a log was written; and a record has the same offset wherever it occurs.
     return all_of(
+        # An acknowledged record was written.
         (implies(known[record].is_some, record < state.next_record) for record in known),
+        # No two records were acknowledged at the same offset.
         (implies(known[one].is_some & (known[one] == known[other]), one == other) for one in known for other in known),
+        # A log has an acknowledged record only at the offset at which it was acknowledged.
         (
             implies(log.has(at) & known[log[at].id].is_some, known[log[at].id] == at)
             for log in logs
             for at in log.offsets
         ),
+        # A record in a log was written.
         (implies(log.has(at), log[at].id < state.next_record) for log in logs for at in log.offsets),
+        # A record has the same offset in every log, and occurs only once in each.
         (
             implies(one.has(here) & other.has(there) & (one[here].id == other[there].id), here == there)
             for one, other in combinations_with_replacement(logs, 2)

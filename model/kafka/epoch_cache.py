@@ -1,8 +1,14 @@
 """The leader epoch cache: for each epoch that the log knows, the offset at which it starts.
 
-Kafka keeps it as a short ascending list, in memory and in the file `leader-epoch-checkpoint`. Here it is a map from
-every epoch to a start offset or none: the same content, without an order to keep. Offsets and epochs that are undefined
-are -1, as on the wire, which is also how `none` compares: below everything.
+A follower finds where to truncate by asking its leader where an epoch ends. With the cache {1: 0, 3: 5}, a leader that
+is asked about epoch 2 answers "epoch 1, which ends at offset 5".
+
+Kafka keeps the cache as an ascending list. Here it is a map from every epoch to a start offset or `none`. Undefined
+offsets and epochs are -1, as on the wire, and `none` too compares as below everything.
+
+The values are formulas over all states, on which Python cannot branch. So `where(c, a, b)` stands for `a if c else b`,
+and `first` takes the value of the first (condition, value) pair that holds. `cache.mapped(f)` is a new cache with the
+entries `f(epoch, start)`.
 
 Source: LeaderEpochFileCache (assign, truncateFromEnd, endOffsetFor); releases as in KAFKA-6857, KIP-279, KAFKA-7415.
 """
@@ -38,6 +44,7 @@ NOT_KNOWN: Final = EpochEnd(UNDEFINED, UNDEFINED)
 
 def either(condition: Truth | bool, then: EpochEnd, otherwise: EpochEnd) -> EpochEnd:
     """`where` for answers."""
+    # This is `then if condition else otherwise`, field by field.
     return EpochEnd(
         where(condition, then.epoch, otherwise.epoch), where(condition, then.end_offset, otherwise.end_offset)
     )
@@ -52,6 +59,7 @@ def is_empty(cache: MapValue) -> Truth:
 
 def latest(cache: MapValue) -> Number:
     """The largest epoch with an entry, or UNDEFINED."""
+    # Epochs count from 0, so the number of keys is above them all.
     return floor(cache, key_count(cache))
 
 
@@ -94,6 +102,12 @@ def end_offset_for_kip_101_first_form(cache: MapValue, log_end: Number | int, ep
 
 
 def _answer(cache: MapValue, log_end: Number | int, epoch: Number | int, older: EpochEnd) -> EpochEnd:
+    # The cases are built from the last to the first. With the cache {1: 0, 3: 5}, they are:
+    #   UNDEFINED                          NOT_KNOWN
+    #   3, the newest epoch                (3, log_end)
+    #   4, newer than the cache            NOT_KNOWN
+    #   0, older than the cache            `older`, in which releases differ
+    #   1 or 2, inside the cache           (1, 5)
     newest, below = latest(cache), floor(cache, epoch)
     inside = EpochEnd(below, next_start(cache, epoch))
     answered = either(below == UNDEFINED, older, inside)
@@ -106,6 +120,7 @@ def compare_fetch(answer: EpochEnd, last_epoch: Number | int, fetch_offset: Numb
     knows is older than the fetch's last, or ends before the fetch offset."""
     known = (answer.epoch != UNDEFINED) & (answer.end_offset != UNDEFINED)
     apart = (answer.epoch < last_epoch) | (answer.end_offset < fetch_offset)
+    # A fetch that names no last epoch is always served. `as_truth` makes `~` a logical "not" even for a Python bool.
     asked = last_epoch != UNDEFINED
     return any_of(~as_truth(asked), known & ~apart), all_of(asked, known, apart)
 
@@ -116,6 +131,7 @@ def compare_fetch(answer: EpochEnd, last_epoch: Number | int, fetch_offset: Numb
 def assigned(cache: Any, epoch: Number | int, offset: Number | int) -> Any:
     """An epoch starts at an offset: what contradicts that is dropped (`assign`). Nothing changes if it is known."""
     newest = latest(cache)
+    # Nothing changes if this is already the newest epoch, and starts no later. `first` means `cache.get(epoch, 0)`.
     is_known = all_of(
         newest == epoch, first(((known == epoch, cache[known]) for known in cache), otherwise=0) <= offset
     )
@@ -130,6 +146,7 @@ def assigned(cache: Any, epoch: Number | int, offset: Number | int) -> Any:
 def assigned_if_newer(cache: MapValue, epoch: Number | int, offset: Number | int) -> Any:
     """Before KAFKA-7415: accepted only if the epoch is above the latest and the offset not below its start."""
     newest = latest(cache)
+    # This is `cache[newest]`, or UNDEFINED for an empty cache, which so accepts any offset.
     start_of_newest = first(((known == newest, cache[known]) for known in cache), otherwise=UNDEFINED)
     accepted = all_of(epoch > newest, offset >= start_of_newest)
     return where(accepted, cache.mapped(lambda known, start: where(known == epoch, offset, start)), cache)

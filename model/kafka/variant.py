@@ -6,8 +6,11 @@ For example, `named_variant("brokers/kip-320").changed({"truncation": "none"})` 
 their logs.
 
 `SHIPPED_FEATURES` describes each switch. Its first choice is the default, and a choice may require certain choices of
-other switches. `feature._unmet(chosen)` returns a requirement that is not met, and `feature.check` raises an error for
-it. Creating a variant runs these checks.
+other switches. Creating a variant raises an error if such a requirement is unmet.
+
+But a newer switch must not break a caller who has never heard of it. For example, "kraft/kafka-4-messages" has
+`isr_messages="separate"`, which needs KRaft. If a caller chooses ZooKeeper, that switch silently returns to its
+default. This happens in two places: in `changed`, and in `__post_init__` for callers of `dataclasses.replace`.
 """
 
 from __future__ import annotations
@@ -48,8 +51,8 @@ class Variant(Features):
     def __post_init__(self) -> None:
         chosen = {name: getattr(self, name) for name in SHIPPED_FEATURES}
         for name, feature in SHIPPED_FEATURES.items():
-            # `Inherited` marks a choice that a named variant gained after tidegauge 0.2.0. The caller did not ask for
-            # it, so in a conflict it falls back to the default, and is no error.
+            # Here there is no telling which choices the caller has passed. So those that may give way, which come from
+            # the table `MESSAGES`, are marked by being strings of the subclass `Inherited`.
             if isinstance(chosen[name], Inherited) and feature._unmet(chosen):
                 chosen[name] = feature.choices[0]
                 object.__setattr__(self, name, chosen[name])
@@ -57,7 +60,8 @@ class Variant(Features):
             feature.check(chosen)
         # Refuse a truncation rule that reads what followers cannot see in this variant: whole logs, or epoch caches.
         want_usable(self.truncation, self.truncates, self.uses_epoch_caches)
-        # Followers truncate by epoch caches exactly in those variants in which leaders track their fetch offsets.
+        # `uses_epoch_caches` follows from `truncates`, and `has_positions` (leaders track fetch offsets) from
+        # `synchrony`. The model has either both or neither.
         if self.uses_epoch_caches != self.has_positions:
             what = f"synchrony={self.synchrony} cannot be combined with truncates={self.truncates}"
             instead = "synchrony=position and truncates=by-asking or on-fetch require each other"
@@ -75,23 +79,24 @@ class Variant(Features):
             if name not in SHIPPED_FEATURES:
                 raise UsageError(f"there is no feature {name!r}", key=name, instead=nearest(name, SHIPPED_FEATURES))
         chosen = {name: getattr(self, name) for name in SHIPPED_FEATURES} | features
-        # If the changes rule out one of the newer features (`HIDEABLE`), reset it, unless the caller has set it too.
+        # Here the caller's choices are known, so any other of the newer features (`HIDEABLE`) may give way to them.
         for name, feature in SHIPPED_FEATURES.items():
             if name in HIDEABLE and name not in features and feature._unmet(chosen):
                 chosen[name] = feature.choices[0]
         return dataclasses.replace(self, **chosen)
 
 
-# What the published models from before KIP-320 share.
+# What the published models from before KIP-320 share. A follower counts as caught up if it names the right leader, in
+# whatever epoch. Truncation checks no epoch either, and reaching the high watermark is enough to join the ISR.
 _UNFENCED: Final = {"synchrony": "leader", "truncation_fencing": "none", "isr_expansion": "high-watermark"}
 
 #: Brokers as they are: epoch caches, positions learned from fetches, acknowledged records, and all of KIP-320.
 _BROKERS: Final = {
-    "start": "epoch-0-led",
-    "truncation": "kip-279",
-    "truncates": "by-asking",
-    "synchrony": "position",
-    "isr_expansion": "fetched-epoch-start",
+    "start": "epoch-0-led",  # the initial state already has a leader
+    "truncation": "kip-279",  # where a follower cuts its log
+    "truncates": "by-asking",  # when it does so: after an OffsetsForLeaderEpoch request, rather than on a fetch
+    "synchrony": "position",  # a leader judges a follower by its last fetch offset
+    "isr_expansion": "fetched-epoch-start",  # to join the ISR, a follower must reach the start of the leader's epoch
     "acks": "all",
 }
 _BEFORE_320: Final = {**_BROKERS, "truncation_fencing": "none", "fetch_fencing": "none"}

@@ -1,15 +1,15 @@
 """A replica that considers itself leader: it starts its epoch, appends records, and advances the high watermark.
 
-For example, A takes `become_leader` with the ISR {A, B}, and `write` appends a record at offset 0. B fetches it, but A
-learns that only from B's next fetch, which sets A's `positions[B]` to 1. Now `advance_high_watermark` can commit it.
+For example, the controller (`state.quorum`) announces the leader A and the ISR {A, B} in `state.requests[epoch]`. A
+takes `become_leader`, and `write` appends a record at offset 0. B fetches it, but A learns that only from B's next
+fetch, which sets A's `positions[B]` to 1. Now `advance_high_watermark` can commit the record.
 
-The file covers many versions of Kafka. `features` has the spec's switches, and a variable exists only if a switch needs
-it. Similar functions, such as the four `by_…`, are alternatives, and `rules` and `chosen` hold those that the spec
-selects. Users can replace a function marked `@rule`, and `hook` runs their handlers for an event.
+To change the ISR, A sends an AlterPartition request, its `proposal`. With `isr_messages == "separate"`, the response
+and the metadata record of that change arrive in steps of their own, so A may lag several ISRs behind the controller.
 
-`state.quorum` is the controller's view, and `state.requests[epoch]` has the leader and ISR that it announced for an
-epoch. `own` is one replica's state, whose `proposal` is its pending AlterPartition request. A step is possible only if
-each `require` holds. `where` is an if-then-else, and `reset` clears a field.
+The file covers many versions of Kafka. A variable exists only if the spec's `features` need it, so most tests of a
+feature only ask whether there is a variable to update. Similar functions, such as the four `by_…`, are alternatives,
+and `rules` and `chosen` hold those that the spec selects. Users can replace a `@rule`, and `hook` runs their handlers.
 
 Source: Partition.makeLeader, makeFollower, Replica.resetReplicaState (4.3.1, read and run);
 Partition.maybeIncrementLeaderHW (4.3.1, read).
@@ -105,12 +105,16 @@ def become_leader(state: State, leader: Replica, epoch: Epoch) -> None:
 @rule("brokers.accepts")
 def accepts_epoch(state: State, replica: Replica, epoch: Epoch) -> Truth | bool:
     """KIP-380: a broker takes no leader epoch from before its registration. The current one is sent again."""
+    # `registration` is the controller's leader epoch at the time when the broker registered.
     accepts = epoch >= state.replicas[replica].registration if features.has_broker_epochs else True
     if features.reassignment != "none":
+        # A reassignment puts a replica in both `removed` and `deleting`. The broker goes on as before until it reads
+        # that news, deletes its log and leaves `deleting`. From then on it accepts no epoch while it is `removed`.
         is_removed = state.quorum.removed.has(replica)
         accepts = accepts & (~is_removed | state.quorum.deleting.has(replica))  # until it reads of its removal
         if features.reassignment_cancels == "any-time" or features.has_late_fetches:
-            # It reads of its removal before the current epoch. Otherwise it could fetch before it is added again.
+            # Even before that, a removed broker cannot reach the current epoch, since the removal comes first in the
+            # metadata. Otherwise it could fetch in that epoch before it is assigned again.
             accepts = ~(is_removed & (state.quorum.leader_epoch == epoch)) & accepts
     return accepts
 
@@ -138,15 +142,17 @@ def start_leading(state: State, leader: Replica) -> None:
     if features.isr_messages == "separate":
         _forget_response(own)
     if features.min_insync_change == "any":
-        # This is the lowest min.insync.replicas since the epoch began.
+        # Operators may change min.insync.replicas. The leader may use the lowest value since its epoch began.
         value = state.first_min_insync[own.leader_epoch]
-        # In Kafka, a batch of metadata updates the log's configuration after the partition.
+        # Kafka as released ("none") applies a batch of metadata to the partition first, and to its configuration later.
+        # So if one batch raises the value from 1 to 2 and elects A, then A starts to lead with its old value of 1.
         own.min_insync = minimum(own.min_insync, value) if features.min_insync_fencing == "none" else value
     # Drop the copy of its former leader's log, which stood for a fetch response with several records.
     if features.response_records == "several":
         reset(own, "fetched_log")
     if features.outsider_offsets == "kept":
-        # A follower may have rejoined the ISR under a leader of whom this one has not heard.
+        # Suppose that B left A's ISR, and rejoined under a leader of whom A never heard. Once A is elected again, it
+        # counts B's old fetch offset. `last_offsets` has that offset, since `positions` drops those outside the ISR.
         own.positions = own.last_offsets.mapped(lambda follower, offset: where(own.isr.has(follower), offset, none))
     hook("become_leader", state, leader)
 
@@ -173,6 +179,7 @@ def forget_followers(own: ReplicaState) -> None:
 def forget_request(own: ReplicaState) -> None:
     """Its AlterPartition request is answered, or is of an earlier epoch and will be refused."""
     if features.has_proposals:
+        # An empty ISR means that there is no request. A request `stands` while the epochs in it are current.
         own.proposal.isr = set()
         own.proposal.stands = False
 
@@ -209,8 +216,11 @@ def forget_outsiders(leader: ReplicaState) -> None:
 
 
 def keeps_stale_offset(state: State, leader: Replica, follower: Replica) -> Truth:
-    """Whether an offset from the follower's earlier broker epoch is kept. Kafka keeps all of them, but they cannot take
-    a follower into the ISR (KIP-903), so the model drops those that could serve for nothing else."""
+    """Whether the leader keeps the fetch offset that a follower reported before it restarted.
+
+    Kafka always keeps it. It cannot take the follower into the ISR (KIP-903), but may count towards a commit. So the
+    model drops it only if the leader is the controller's, and has the follower in no ISR that it may still use.
+    """
     if features.isr_messages == "separate":
         return ~is_true_leader(state, leader) | may_wait_for(state, leader, follower)
     # An empty `any_of` is false.
@@ -274,7 +284,9 @@ def is_enough_for(state: State, leader: Replica, isr: SetValue, min_insync: int)
     """The ISR has min.insync.replicas members, as far as the leader knows."""
     wanted = state.replicas[leader].min_insync if features.min_insync_change == "any" else min_insync
     if features.has_removals:
-        # Partition.effectiveMinIsr. A deposed leader goes by the full assignment, unlike Kafka's.
+        # If a reassignment leaves fewer replicas than min ISR, `is_enough` accepts an ISR with all of them, as does
+        # Partition.effectiveMinIsr. The model stores only the controller's assignment, so only the controller's leader
+        # gets that exception. In Kafka, a deposed leader can get it too.
         return (isr.size >= wanted) | (is_true_leader(state, leader) & is_enough(state, isr, min_insync))
     return isr.size >= wanted
 

@@ -1,14 +1,13 @@
-"""Once failures stop, the partition recovers: invariants of quiescent states, and properties of runs.
+"""States that the partition recovers once failures stop.
 
-In a quiescent state no fair action (fetch, election, restart) would change anything. The runs in question eventually
-have no more crashes, writes or preferred elections. An exhausted bound must not look like a protocol bug, so nothing is
-required where no leader can be elected, for lack of candidates or leader epochs.
+Suppose that a follower never completes its truncation. If it just waits, the model reaches a quiescent state, in which
+no fair action (fetch, election, restart) would change anything. The invariants `quiet_…` catch that. If it retries for
+ever, the `@progress` properties catch it. With `undisturbed=True`, they judge only the runs that eventually have no
+more crashes, writes or preferred elections.
 
-A variable `own` is the state of one replica.
-
-`quiet()` is true in quiescent states. `@progress` marks a liveness property, which `undisturbed=True` limits to the
-runs described above. The model supplies keyword parameters by name: `brokers.works` says that a broker is up,
-`succession.follows` that the election rule allows a replica, and `epochs` is the bound on leader epochs.
+An exhausted bound must not look like a protocol bug. So nothing is required where no leader can be elected: the
+election rule (`succession.follows`) allows no replica, or all `epochs` are used up. The model supplies such keyword
+parameters by name.
 """
 
 from __future__ import annotations
@@ -40,7 +39,8 @@ from tidegauge.model.language.marks import PredicateFunction
 from tidegauge.model.language.runs import Claim
 
 _UNELECTABLE: Final = "states in which the election rule has no candidate, or no epoch is left"
-#: What each liveness property skips, and the property that does not.
+#: For reports. A pass of one of these properties says nothing about the cases that its text names, so the user is
+#: pointed to the stronger property beside the text.
 EXEMPT: Final = {
     "TruncationEnds": ("states without a working leader", RECOVERABILITY),
     "ReplicasRejoin": (f"fenced brokers, and {_UNELECTABLE}", RECOVERABILITY),
@@ -53,6 +53,8 @@ def quiet_replicas_agree(state: State, *, brokers: Brokers) -> Truth:
     """In a quiescent state, every live replica has the leader's log and high watermark."""
 
     def has_caught_up(state: State, follower: Replica, leader: Replica) -> Truth:
+        # `excuses_deleted` marks the version of this invariant for logs with retention or compaction. It omits the
+        # test that the leader is up, which is implied: a broker that goes down forgets that it was the leader.
         leads = is_true_leader(state, leader) if features.excuses_deleted else _leads(state, leader, brokers)
         return implies(leads & takes_part(state, follower, brokers), are_equal(state, follower, leader))
 
@@ -92,6 +94,7 @@ def no_epoch_left(state: State, *, epochs: int) -> Truth:
 
 
 def _leads(state: State, replica: Replica, brokers: Brokers) -> Truth:
+    # The replica and the controller agree that it leads the current epoch, and its broker is up.
     return is_true_leader(state, replica) & brokers.works(state, replica)
 
 
@@ -121,8 +124,11 @@ def _waits(state: State, replica: Replica, epochs: int) -> Truth:
 
 
 def quiet_invariants(variant: Features) -> tuple[PredicateFunction, ...]:
-    """Those that can be stated of a variant. In the published models a follower hears of a high watermark only with a
-    record, so that it may lag behind for ever; and where answers may be late, followers never stop fetching."""
+    """Return the invariants of quiescent states that apply to a variant.
+
+    The variants without epoch caches follow the published TLA+ models of Kafka. There a follower learns the high
+    watermark only with a record, and so may lag for ever. If fetch responses may be late, fetching never stops.
+    """
     if not variant.uses_epoch_caches or variant.fetch_answers == "may-be-late":
         return ()
     return (quiet_replicas_agree, quiet_means_answered, quiet_means_led)
@@ -155,6 +161,7 @@ def _all_in_sync(state: State, brokers: Brokers) -> Truth:
 
 
 def _shows_all(state: State, leader: Replica) -> Truth:
+    # `acknowledged[record]` is the offset at which the record was acknowledged, if any. Consumers can read below `end`.
     end = state.replicas[leader].high_watermark
     return all_of(
         implies(state.acknowledged[record].is_some, state.acknowledged[record] < end) for record in state.acknowledged
@@ -162,7 +169,7 @@ def _shows_all(state: State, leader: Replica) -> Truth:
 
 
 def liveness_properties(variant: Features) -> tuple[PredicateFunction, ...]:
-    """Those that can be stated of a variant."""
+    """Return the properties of runs that apply to a variant. Without epoch caches, it has no variable `truncating`."""
     if not variant.uses_epoch_caches:
         return ()
     on_records = (acknowledged_is_readable,) if variant.acks != "unobserved" else ()

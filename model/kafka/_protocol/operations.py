@@ -5,12 +5,13 @@ To replace broker C by D, `assign_replica(D)` moves D from the set `removed` to 
 removal with an ISR change or an election, so those cases have their own actions. The target of a reassignment is not
 stored: any replica may be the one to go.
 
-Those sets are in `state.quorum`, the controller's state, as is `eligible`, the ELR (replicas outside the ISR that may
-still be elected). `own` is one broker's state, and `features` has the spec's choice of Kafka's behaviours. A step is
-possible only if each `require` holds, and `where` is an if-then-else. Users can replace a function marked `@rule`.
+Those sets are in `state.quorum`, the controller's state. So are the candidates for an election once the ISR is empty:
+the eligible leader replicas (ELR) in `eligible`, and the last known leader in `last_leader`.
 
-If a spec assumes careful operators, the calls into `assumption` disable careless steps, such as leaving too few
-replicas.
+Some operations can lose records in Kafka as released. The spec's `features` choose between that behaviour and a
+proposed patch. A spec may also assume careful operators. Each call into `assumption` then disables the careless cases:
+`few_recover` demands that fewer than min ISR replicas are recovering from an unclean stop, and `enough_remain` that a
+removal leaves enough replicas.
 
 Source: KIP-455, KIP-570; PartitionReassignmentReplicas.maybeCompleteReassignment before and after KAFKA-19975 (4.2.1
 and 4.3.1, read); PartitionReassignmentRevert, PartitionChangeBuilder.build, TopicDelta.localChanges (4.3.1, read and
@@ -145,7 +146,8 @@ def complete_reassignment(state: State, added: Replica, replica: Replica, succes
     require(~quorum.isr.has(added))
     require(_is_asked_for(state, added))
     require(admits(state, quorum.isr.including(added)))
-    isr = quorum.isr.including(added).without(replica)  # never with both, so it may stay too small to clear the ELR
+    # The ISR goes from {A, C} straight to {A, D}. With min ISR 3, passing through {A, C, D} would empty the ELR.
+    isr = quorum.isr.including(added).without(replica)
     require(_is_complete(state, isr, replica))
     _unassign(state, isr, replica)
     quorum.adding = set()
@@ -167,6 +169,8 @@ def remove_replica_and_elect(state: State, replica: Replica, successor: Successo
     assumption.enough_remain(state)
 
 
+# Kafka can make a removed leader the last known leader, and later elect it with an empty log. That bug is called
+# removed-last-leader. This function and the next action model the patch for it.
 def _hand_over(state: State, removed: Replica, successor: Successor, is_cancelled: Truth | bool) -> None:
     hand_over(state, successor)
     if features.removed_leader == "never-last-known":  # the patch for removed-last-leader
@@ -184,16 +188,18 @@ def replace_last_leader(state: State, replica: Replica) -> None:
 
 
 def _is_asked_for(state: State, added: Replica) -> Truth:
-    """A request to add it is valid, or a late copy of one. A refused request may have been sent again."""
+    """Whether a valid AlterPartition request that adds this follower to the ISR may reach the controller now."""
     asked = [is_valid(state, leader) & state.replicas[leader].proposal.isr.has(added) for leader in state.replicas]
     if features.isr_messages == "separate":
+        # Either a leader still awaits its response, or a delayed copy of a request is in flight. `late_copies` has the
+        # followers that such copies would add or remove.
         is_pending = (state.replicas[leader].isr_response == "pending" for leader in state.replicas)
         return any_of(state.quorum.late_copies.has(added), *map(all_of, zip(asked, is_pending, strict=True)))
     return any_of(asked)
 
 
 def _is_complete(state: State, isr: SetValue, replica: Replica) -> Truth:
-    """For the ISR that would remain without the replica."""
+    """Whether a reassignment can end by removing the replica, which would leave `isr` as the ISR."""
     is_in_sync = _has_all_others(state, isr, replica)
     if features.reassignment_completes == "added-in-sync":
         is_in_sync = is_in_sync | _has_all_added(state, isr)
@@ -256,17 +262,25 @@ def delete_log_late(state: State, replica: Replica, epoch: Epoch) -> None:
     write_checkpoint(own)
 
 
-# min.insync.replicas. The controller uses a new value at once, and brokers read it later. `own.min_insync` is the
-# lowest value that a leader may still use. A lower value only allows more commits, so the current leader is taken to
-# know of a reduction at once. A deposed one reads of its successor first.
+# min.insync.replicas
+#
+# The controller uses a new value at once, and brokers read it later. Suppose that it rises from 1 to 2, and B then
+# leaves the ISR {A, B}. The controller puts B in the ELR, trusting that A cannot commit alone. But A may still use 1.
+# That bug is called raised-min-isr, and `features.min_insync_fencing` says how it is treated:
+#
+#   "none"              As released, a leader may learn of a later ISR before it reads the new value.
+#   "partition-epoch"   Every setting starts a partition epoch, so the leader reads the value before any later ISR.
+#   "on-rise"           The proposed patch does so only for a rise, and lets an offline partition keep its candidates.
+#
 # Source: ConfigurationControlManager.createClearElrRecordsAsNeeded, PartitionChangeBuilder.maybePopulateTargetElr,
-# BrokerMetadataPublisher.onMetadataUpdate, Partition.maybeIncrementLeaderHW (4.3.1, read; the loss was run).
+# BrokerMetadataPublisher.onMetadataUpdate, Partition.maybeIncrementLeaderHW (4.3.1, read; the loss was reproduced).
 
 
 @action(describe=text.describe_set_min_insync, draws=text.draw_set_min_insync)
 def set_min_insync(state: State, value: MinInsync) -> None:
     """The controller forgets the ELR and the last known leader. The same value stands for a topic's first setting or
     a repeated cluster default."""
+    # `value` may equal the current value, since Kafka clears the ELR for some settings that change nothing.
     quorum, epoch, is_rise = state.quorum, state.quorum.leader_epoch, state.quorum.min_insync < value
     quorum.min_insync = value
     if features.has_elr:
@@ -276,7 +290,9 @@ def set_min_insync(state: State, value: MinInsync) -> None:
     if features.has_elr and features.min_insync_fencing == "on-rise":
         require((value > 1) | (quorum.eligible.size <= 1))  # the next leader commits alone: `trim_elr` comes first
     require(epoch != none)  # always, under KRaft
-    # A reduction also applies to the start of the epoch and to the records that its leader has yet to apply.
+    # A lower value only allows more commits, so the worst case is that the current leader uses it at once. Lower it
+    # wherever that leader may get it from: the start of its epoch, its unread metadata records, and its own state.
+    # A deposed leader is left alone, since it would read of its successor before it reads this value.
     state.first_min_insync[epoch] = minimum(state.first_min_insync[epoch], value)
     for slot in state.unread[epoch]:
         state.unread[epoch][slot].min_insync = minimum(state.unread[epoch][slot].min_insync, value)
@@ -288,18 +304,19 @@ def set_min_insync(state: State, value: MinInsync) -> None:
             own = state.replicas[replica]
             own.min_insync = where(presumes_leadership(state, replica), own.min_insync, minimum(own.min_insync, value))
     else:
-        # With a fix, a new partition epoch outdates earlier ISR requests, either always or only if the value rises.
+        # A new partition epoch makes the controller refuse the ISR requests that were sent before it.
         new_partition_epoch(state, when=features.min_insync_fencing == "partition-epoch" or is_rise)
     assumption.isr_has_min_isr(state)
 
 
 def _unless_spared(state: State, cleared: Any, kept: Any) -> Any:
-    """With the patch for raised-min-isr, a partition that is offline keeps its candidates."""
+    """Return `cleared`, but `kept` while ELR is off or, with the patch "on-rise", while the ISR is empty."""
     if features.min_insync_fencing == "on-rise":
         cleared = where(state.quorum.isr.is_empty, kept, cleared)
     return where(state.quorum.elr_off, kept, cleared) if features.has_elr_switch else cleared
 
 
+# This action belongs to the patch "on-rise".
 @action(describe=text.describe_trim_elr)
 def trim_elr(state: State, kept: Replica) -> None:
     """With that patch, an offline partition keeps one eligible replica when min.insync.replicas becomes 1."""
@@ -318,7 +335,7 @@ def leader_reads_min_insync(state: State, leader: Replica) -> None:
 
 
 # The feature level of ELR. Source: PartitionChangeBuilder.maybePopulateTargetElr, maybeUpdateRecordElr and
-# maybeUpdateLastKnownLeader, ReplicationControlManager.handleBrokerShutdown (4.3.1, read; the loss was run).
+# maybeUpdateLastKnownLeader, ReplicationControlManager.handleBrokerShutdown (4.3.1, read; the loss was reproduced).
 
 
 @action(describe=text.describe_switch_elr, draws=text.draw_switch_elr)
@@ -331,6 +348,7 @@ def switch_elr(state: State) -> None:
 @action(describe=text.describe_drop_elr)
 def drop_elr(state: State) -> None:
     """Kafka empties an ELR that is off or stale with the partition's next change. The model may do so at any time."""
+    # An ELR is stale if the ISR has min ISR members, which happens if min ISR was lowered while ELR was off.
     is_stale = is_enough(state, state.quorum.isr, chosen.min_insync) if keeps_stale_elr() else False
     require(any_of(state.quorum.elr_off, is_stale), ~state.quorum.eligible.is_empty)
     state.quorum.eligible = set()

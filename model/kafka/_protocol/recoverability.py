@@ -5,14 +5,17 @@ partition is stuck, and this property fails with "B never rejoins the ISR". The 
 the first, every broker restarts. In the second, stopped brokers stay down, and the others must recover if they number
 min ISR and include an ISR member.
 
-`with_recoverability` only states the property. For that, `_Partition` answers three questions: what "recovered" means
-(`milestones`), which steps may be used to get there (`counts`), and where the finite model has merely run out of epochs
-or records (`at_bound`, `room`).
+`with_recoverability` only states the property. For that, `_Partition` answers three questions, in this order:
 
-A step is an action with fixed arguments, such as `write(leader=A)`. Its precondition `enabled` and its `updates` are
-formulas. Formulas are simplified as they are built, so `is not ex.FALSE` reads "may happen". A step is fair if the
-model promises that it eventually runs. Its twin is the same step in unedited Kafka, and it is custom if it lacks a twin
-or differs from it.
+1. What does "recovered" mean? `milestones` lists the conditions, such as that B is in the ISR.
+2. Which steps may lead there? `counts` admits a fetch or an election, but no crash. In doubtful cases (`abandons`,
+   `unclear`), no proof may use the step, and yet the state is not reported as stuck.
+3. Has the finite model merely run out of epochs or records? `at_bound` and `room` keep that from looking like a bug.
+
+The answers come from the formulas of each step, such as `write(leader=A)`: its precondition `enabled` and its
+`updates`. Formulas are simplified as they are built, so `is not ex.FALSE` reads "may happen". To see what the user has
+changed, a step is compared with its twin, which is the same step in unedited Kafka. A custom step differs from its
+twin, or has none.
 
 Verdicts rely on this file. It reads only variables and the formulas of steps, and calls none of the rules of the user's
 design, so a design cannot excuse its own stall. It serves any protocol that has Kafka's variables.
@@ -50,9 +53,9 @@ _CAVEATS: Final = {
     "advance_high_watermark": "With a broker down, Kafka may need one more write before it commits a record.",
     "elect_when_possible": "It assumes that elect_when_possible runs, for which Kafka may need its periodic rebalance.",
 }
-#: By an action of theirs, the features that the definition does not cover.
+#: The features that the property does not cover, with the reason. Each is recognised by an action that it adds.
 _UNCOVERED: Final = {"produce_succeeds": ("retries", "Its producer may stop writing for reasons of its own")}
-#: With one of these, a follower's failure takes a leader epoch too.
+#: Kafka's actions in which the controller removes a follower from the ISR, and starts a leader epoch to do so.
 _SHRINKING: Final = {"controller_shrinks_isr", "fence_member"}
 
 
@@ -83,10 +86,10 @@ class _Partition:
         self.parties = twins.participants if twins else lambda _: ()
         self.added = added  # the paths of the user's variables
         self.custom_steps = [step for step in protocol.steps if twins and twins.is_custom(step)]
-        # Find the steps by which a client writes, one of which a recovered leader must accept. A fair action that the
-        # user has added runs without a client, so it is taken only if there is no other.
+        # Find the steps by which a client writes, one of which a recovered leader must accept. A fair action is one
+        # that must eventually run, even without a client. So a user's fair write is taken only if there is no other.
         writes = [step for step in protocol.steps if self.may_write(step) and not actions[step.action]._is_fault]
-        client_writes = [*filter(self.is_clients, writes)]  # beside a client's action, a fair one is the design's own
+        client_writes = [*filter(self.is_clients, writes)]
         self.writes = [
             step for step in client_writes if step.action in self.kafka_actions or not actions[step.action].fairness
         ] or client_writes
@@ -98,7 +101,9 @@ class _Partition:
         self.shrinking = [
             step for step in protocol.steps if self.has_own_epoch(step) and self.shrinks(step) is not ex.FALSE
         ]
-        # Where a shrink starts an epoch, its leader stays the leader, so no step may drop its records meanwhile.
+        # A recovery must not get rid of a leader's uncommitted records, so decide who counts as the leader for that.
+        # If an ISR shrink starts epoch 2 while the leader A is still in epoch 1, `self.leads(A)` is false for a while.
+        # A user's step could drop A's records in that gap. So if the design has such a gap, ignore the epochs.
         changes_logs = any(
             self.departs(step, broker.log.length) for step in self.custom_steps for broker in self.replicas.values()
         )
@@ -199,7 +204,8 @@ class _Partition:
         for offset in next(iter(self.replicas.values())).log.offsets:
             yield from self.of_followers("catches up with the leader", partial(has_copied, offset))
         yield from self.of_followers("rejoins the ISR", lambda name, *_: self.quorum.isr.has(name))
-        if self.has("replicas.positions"):  # implied by the commit, whose plans it shortens
+        # The commit of the whole log implies this milestone. It only splits the way there into shorter parts.
+        if self.has("replicas.positions"):
             yield from self.of_followers("confirms the uncommitted records", has_reported)
 
     def accepts_write(self) -> Truth:
@@ -237,7 +243,7 @@ class _Partition:
             )
             yield f"{name} never {what}", implies(self.takes_part(name), holds)
 
-    # Benign steps
+    # The steps that a recovery may use
 
     def counts(self, step: Step, restarts: bool) -> Expr:
         """Return the condition under which the step is benign, which means that a recovery may use it.
@@ -269,8 +275,11 @@ class _Partition:
         return ex.conjunction((step.fair_where, ex.negate(ex.disjunction(harms))))
 
     def abandons(self, step: Step) -> Expr:
-        """The step deposes a leader that has records to commit. That may be a cure, or the fate of every write,
-        so it is treated like a bound: no proof uses it, and no state that allows it is stuck."""
+        """Return the condition that the step deposes a leader that has records to commit.
+
+        Deposing a leader that cannot commit may be just what recovery needs. But a design that does so after every
+        write never commits anything. So no proof uses such a step, and no state that allows it is reported as stuck.
+        """
         ends = (
             ex.conjunction((is_serving.expr, is_behind.expr, _changes(step, is_serving)))
             for is_serving, is_behind in self.serving
@@ -281,7 +290,7 @@ class _Partition:
         return ex.FALSE if is_kafkas else ex.disjunction(ends)
 
     def keeps_leader(self, step: Step) -> bool:
-        """Whether its twin is a reassignment or an ISR shrink of Kafka's, which starts an epoch and costs no write."""
+        """Whether the step's twin starts an epoch under the same leader, for a reassignment or an ISR shrink."""
         reassigns = step.action == "controller_alters_isr" and self.has("quorum.removed")
         return (reassigns or step.action in _SHRINKING) and self.twin(step) is not None
 
@@ -297,7 +306,7 @@ class _Partition:
         return (step.action in self.user_actions or bool(self.twin(step))) and self.departs(step, self.state.next_epoch)
 
     def shrinks(self, step: Step, *members: Replica) -> Expr:
-        """One of these, by default any replica, leaves the ISR in a new epoch of the same leader."""
+        """Return the condition that one of `members` (by default, any) leaves the ISR in a new epoch of its leader."""
         isr = (self.quorum.isr.has(replica) for replica in members or self.replicas)
         leaves = ex.disjunction(ex.conjunction((is_member.expr, _changes(step, is_member))) for is_member in isr)
         return ex.conjunction(
@@ -327,7 +336,10 @@ class _Partition:
         return {step.number for step in self.custom_steps if any(broker.takes(step) for broker in self.brokers)}
 
     def presumed(self) -> Iterator[tuple[str, str]]:
-        """The actions that count as the controller's only because the design names no actors, each with a caveat."""
+        """Yield a caveat for each action with a new guard that shows no sign of running on a broker.
+
+        Such an action is presumed to be the controller's, so a recovery may use it while brokers are down.
+        """
         steps = (
             step
             for step in self.custom_steps
@@ -376,14 +388,16 @@ class _Partition:
     def at_bound(self, step: Step, twin: Step | None = None) -> Expr:
         """Return the condition that the step is disabled only because the model has run out of epochs or records.
 
-        With `twin`, only preconditions that Kafka's step has too are put down to that.
+        With `twin`, a condition that the user has added to Kafka's guard must still hold, even if it reads a counter.
         """
+        # Map each counter to the condition that it has no room for this step.
         used_up = {self.state.next_epoch.expr: _runs_out(step, self.state.next_epoch)}
         if self.may_write(step):
             sizes = self.state.next_record, *(broker.log.length for broker in self.replicas.values())
             used_up |= {size.expr: _runs_out(step, size) for size in sizes}
-        # Waive each conjunct of the guard that reads an exhausted counter. For example, `is_candidate and next_epoch <
-        # 3` is at its bound where `is_candidate` holds and `next_epoch` is 3.
+        # Relax each conjunct of the guard to "it holds, or a counter that it reads is used up". So `is_candidate and
+        # next_epoch < 3` is at its bound where `is_candidate` holds and `next_epoch` is 3. `bounds` has the
+        # subexpressions of each conjunct, among which the counters are looked up.
         parts = step.enabled.args if step.enabled.op is ex.Op.AND else (step.enabled,)
         bounds = {part: ex.walk([part]) for part in parts if not twin or part in ex.walk([twin.enabled])}
         relaxed_guard = ex.conjunction(
@@ -411,7 +425,8 @@ class _Partition:
         # Where Kafka's controller shrinks the ISR, each stopped follower in the ISR takes an epoch too.
         if actions.keys() & self.kafka_actions.keys() & _SHRINKING:
             needed += self.quorum.isr.filter(lambda member: ~self.runs(member) & (self.quorum.leader != member)).size
-        # A shrink counts only while it is due, or else the state after it would lack room again.
+        # The user's fair shrinks take one epoch for each follower that one of them is ready to remove in this state.
+        # A fixed allowance would not do: a shrink would spend an epoch, and the next state would need as many again.
         if due := [
             (step, ex.disjunction((step.enabled, self.at_bound(step)))) for step in fair if step in self.shrinking
         ]:
@@ -482,7 +497,8 @@ def with_recoverability(
     staged = list[Recovery]()
     matched = twins() if twins else None  # this stages a protocol, which cannot be done inside a property
 
-    # Only a property is given a symbolic state. So `adding` stages (symbolically runs) this dummy, for its side effect.
+    # `_Partition` needs a symbolic state, which the language gives only to a property. So `adding` runs this dummy
+    # property, which passes the result out through the list `staged`. If it runs twice, it reuses the first result.
     @reachable
     def recoverability(state: Any) -> Truth:
         staged.append(staged[0] if staged else _Partition(protocol, state, min_insync, host, added, matched).recovery())

@@ -1,17 +1,17 @@
 """Models how brokers shut down cleanly, restart, and register with the controller again.
 
 A restarted broker may have lost records, so what matters is whether it can still be elected. For example, under KRaft a
-follower B takes the steps `begin_shutdown` (it leaves the ISR), `stop` (it goes down and is fenced) and
-`register_cleanly`. If B was in the ELR, the eligible leader replicas of KIP-966, it stays there. After a crash,
-`register_uncleanly` removes it. The `restart_*` actions are the alternatives under ZooKeeper, and a spec picks one from
-`RESTARTS`. Every kind of restart goes through `come_up`.
+follower B takes the steps `begin_shutdown` (it leaves the ISR), `stop` (it writes a clean shutdown file, `clean`, and
+is fenced) and `register_cleanly`. If the controller (`state.quorum`) had B among the `eligible` leader replicas, the
+ELR of KIP-966, then B stays there. After a crash, `register_uncleanly` removes it. Under ZooKeeper, a spec picks one
+action from `RESTARTS` instead. Every kind of restart goes through `come_up`.
 
 Kafka gives each registration a new broker epoch, by which it recognises stale requests. The model stores no such
-number. A restart instead clears or marks whatever carried the old one.
+number. A restart instead clears or marks whatever carried the old one. Which of those variables exist depends on the
+spec's `features`.
 
-`state.quorum` is the controller's view, with the ELR as `eligible`. `own` is one broker's state, and `own.clean` its
-clean shutdown file. `features` has the spec's choice of Kafka's behaviours. A false `require` disables the step,
-`where(c, a, b)` is `a if c else b`, `in_turn` makes a loop work at unknown sizes, and `hook` runs extensions' handlers.
+Users' extensions can replace a `@rule`, run an `@event` from their own actions, and add handlers, which `hook` and
+`announce` call. A loop over `in_turn(keys)` is a loop over the keys that also works in proofs for all sizes.
 
 Source: KAFKA-1120, KIP-380 (broker epochs), KIP-841, KIP-903, KIP-966; ReplicationControlManager, Kafka 3.9 to 4.x;
 BrokerServer.shutdown, LogLoader.load (4.3.1, read).
@@ -77,6 +77,7 @@ def begin_shutdown_and_elect(state: State, replica: Replica, successor: Replica)
     elect(state, successor)
 
 
+# This action and `stop_unannounced` exist only with the feature clean_stops=any.
 @action(describe=operations.describe_last_leader_shutdown, draws=text.draw_begin_shutdown)
 def begin_shutdown_of_last_leader(state: State, replica: Replica) -> None:
     """A leader without a successor begins a controlled shutdown, and the partition has no leader."""
@@ -95,6 +96,7 @@ def _shut_down(state: State, replica: Replica) -> None:
 @action(describe=text.describe_stop, draws=text.draw_stop, fair="weak")
 def stop(state: State, replica: Replica) -> None:
     """The broker stops, having written everything to disk. The KRaft controller then fences it."""
+    # This saves the high watermark. A step is atomic, so a false `require` also cancels the lines above it.
     write_checkpoint(state.replicas[replica])
     require(state.quorum.shutting_down.has(replica))
     go_down(state, replica)
@@ -117,7 +119,7 @@ def stop_unannounced(state: State, replica: Replica) -> None:
 
 @event("stop")
 def finish_stop(state: State, replica: Replica) -> None:
-    # Only this variant tells clean restarts from unclean ones, and so needs the file.
+    # Only with "as-stopped" does the controller tell clean restarts from unclean ones, so only then is there a file.
     if features.restart == "as-stopped":
         state.replicas[replica].clean = True
     # In this variant, the epoch cache may end with an epoch in which the broker wrote nothing.
@@ -132,7 +134,8 @@ def finish_stop(state: State, replica: Replica) -> None:
 @action(describe=text.describe_register, draws=text.draw_register, fair="weak")
 def register_uncleanly(state: State, replica: Replica) -> None:
     """KIP-966: without the file of a clean shutdown the broker may have lost records, and is no longer eligible."""
-    # The registration leaves the partition as it is if the ELR is switched off, or the broker is not in it.
+    # The registration leaves the partition as it is if the ELR is switched off, or the broker is not in it. The model
+    # has these two cases only in variants in which an operator can switch the ELR off.
     is_unchanged = any_of(
         state.quorum.elr_off if features.has_elr_switch else False,
         ~state.quorum.eligible.has(replica) if features.has_idle_registrations else False,
@@ -153,6 +156,7 @@ def register_uncleanly_and_elect(state: State, replica: Replica, successor: Repl
 
 def _register_uncleanly(state: State, replica: Replica) -> None:
     require(state.quorum.fenced.has(replica))
+    # The variable `clean` exists with restart="as-stopped", or if a user's extension declares it.
     if features.has_clean_mark:
         require(~state.replicas[replica].clean)
     store_isr(state, state.quorum.isr.without(replica))
@@ -189,7 +193,7 @@ def outdate_progress_of(state: State, replica: Replica) -> None:
     """KIP-903: once a replica registers or is assigned again, no earlier offset or request takes it into the ISR."""
     if features.has_kip_903:
         if features.isr_messages == "separate":
-            # A delayed copy of an AlterPartition request can no longer add this replica.
+            # AlterPartition requests can be delayed in this variant. No such request may add this replica any more.
             state.quorum.late_copies.remove(replica)
         # Each leader forgets the replica's fetch offset, which it keeps in `positions`.
         for leader in in_turn(state.replicas):
@@ -224,6 +228,8 @@ def finish_restart(state: State, replica: Replica) -> None:
         for leader in in_turn(state.replicas):
             stalled = state.replicas[leader].stalled_fetches
             stalled[replica] = where(keeps_stale_offset(state, leader, replica), stalled[replica], none)
+    # In this variant, an operator may drop a failed log directory or replace its disk. Dropping it is another action,
+    # which clears the flag. So if the flag is still set at a restart, the disk was replaced.
     if features.failed_directory == "dropped":
         own.failed_directory = False  # the disk was replaced
     hook("restart", state, replica)

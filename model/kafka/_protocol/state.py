@@ -4,8 +4,9 @@ A partition has a controller (`quorum`), its replicas, and the metadata on its w
 (`requests`, and `unread` for changes within a leader epoch). There are no queues: a message is a variable of its sender
 or receiver.
 
-A variant is a spec's choice of `features`, and has only the variables that these need. Each keyword below declares a
-variable with its domain and its description. An entry of `model.domains` is a type for the parameters of actions.
+A variant is a spec's choice of `features`, and has only the variables that these need. The functions `declare_…` run
+while a model is assembled, and are passed its features. Each keyword there gives a variable's domain and description.
+The functions `forget_…` run later, inside actions, where the global `features` gives the same choices.
 """
 
 from __future__ import annotations
@@ -82,6 +83,7 @@ def declare_replicas(model: Model, features: Selected) -> None:
     if features.fetched_epoch == "not-when-idle":
         declare(idle=(Bool(), "The last response was empty, so the next fetch has no last fetched epoch."))
     if features.fetch_answers == "may-be-late":
+        # A response carries one log record. If that is half of a batch of two, `other_record` is the other half.
         response = Record(
             fetched_from=Option(offset),
             high_watermark=offset,
@@ -110,15 +112,20 @@ def declare_messages(model: Model, features: Selected) -> None:
     declare, replicas = model.replica_variables, Set(model.replica)
     if features.isr_messages == "separate":
         settings = {"min_insync": Range(1, model.bounds.min_insync)} if features.min_insync_change == "any" else {}
-        # Each further record has a smaller ISR, so one slot for each replica is enough.
+        # Here a record is a metadata record, which tells a leader of a new ISR. Each further unread record has a
+        # smaller ISR, so one slot for each replica is enough.
         records = Map(model.epoch, Map(Range(0, model.bounds.replicas - 1), Record(isr=replicas, **settings)))
         model.domains["ReplicaSet"] = replicas
         model.variables(unread=(records, "The records of each epoch that its leader has yet to apply."))
+        # If a leader asks to add B and stops waiting for the response, the request may still reach the controller.
+        # B is then in `late_copies`, until a new partition epoch makes the request invalid.
         model.controller_variables(
             late_copies=(replicas, "The followers that valid late requests would add or remove.")
         )
         declare(isr_response=(RESPONSE, "The AlterPartition response that is on its way to the leader."))
     if features.known_metadata == "drops-request":
+        # A leader hears of an ISR change twice: in the response, and in a metadata record. This flag is set between
+        # the two, because in this variant the metadata record makes the leader forget any newer request.
         declare(
             known_record=(Bool(), "The leader has the last accepted change from the response, and has yet to read it.")
         )
@@ -151,8 +158,12 @@ def declare_operations(model: Model, features: Selected) -> None:
     if features.failed_directory == "dropped":
         declare(failed_directory=(Bool(), "The broker is down, and its log directory has failed."))
     if features.counts_recovered:
+        # In this variant, only flushed records count towards a commit. But after a process crash, a broker finds its
+        # unflushed records in the page cache, and takes them for flushed.
         declare(recovered=(offset, "The log below this offset counts without a flush."))
     if features.reassignment_ends == "with-other-changes" or features.offline_replicas == "unfenced":
+        # These variants have actions that remove a leader and elect the next in one step. This is the type of their
+        # parameter `successor`, which is none if nobody can be elected.
         model.domains["Successor"] = Option(model.replica)
     if features.log_deletion == "when-read":
         meaning = "The replicas whose removal began each leader epoch."
@@ -172,6 +183,7 @@ def declare_operations(model: Model, features: Selected) -> None:
 
 def forget_answers(own: ReplicaState) -> None:
     """The replica waits for no fetch response."""
+    # `in_turn` gives the map's keys, in a way that also works in proofs for all sizes.
     for leader in in_turn(own.answers):
         forget_answer(own.answers[leader])
 

@@ -39,26 +39,26 @@ class Broker:
     """
 
     def __init__(self, protocol: Protocol, name: str, added: Collection[str]) -> None:
-        # A cell's path is like ("replicas", "A", "log", ...). `added` has the paths of the user's variables, which are
-        # local to the broker even if they are named like one of Kafka's messages.
+        # First sort the broker's own cells by their field: a path such as ("replicas", "B", "log", ...) gives "log".
         fields = {cell: cell.path.names[2] for cell in protocol.cells if cell.path.names[:2] == ("replicas", name)}
         self.up, self.leader = (next(cell for cell in fields if fields[cell] == field) for field in ("up", "leader"))
         self._protocol = protocol
         self._name = name
         nets = networks(protocol.variables)
-        fields = {
-            cell: "" if f"replicas.{field}" in added else field for cell, field in fields.items()
-        }  # whatever its name
+        # `added` has the paths of the user's variables. Blank their names, so that a new variable is local to the
+        # broker even if it is named like one of Kafka's messages.
+        fields = {cell: "" if f"replicas.{field}" in added else field for cell, field in fields.items()}
         self._local_cells = {cell.number for cell in fields if fields[cell] not in ("up", *_SENT, *_AWAITED)}
         self._broker_names = {cell.path.names[1] for cell in protocol.cells if cell.path.names[0] == "replicas"}
         self._request_cells = {cell.number for cell in fields if fields[cell] in _SENT}
-        self._copies: dict[str, list[Expr]] = {SENDER: [], RECEIVER: []}  # of each message from or to the broker
+        # For each message in a user's network, the number of copies in flight from this broker, and to it.
+        self._copies: dict[str, list[Expr]] = {SENDER: [], RECEIVER: []}
         self._payloads: list[tuple[Expr, Expr]] = []  # each cell of a message from the broker, with its copies
-        self._entries = set[int]()  # the broker's entries in the user's global variables
-        self._foreign_cells = set[int]()  # cells held elsewhere that may be about the broker
+        self._entries = set[int]()  # such as `held[B]`, in a global variable of the user's
+        self._foreign_cells = set[int]()  # such as `replicas[A].heard[B]`, or a message that another broker sent
         self._if_present = {self.up.number: ex.TRUE}  # the values that make the broker up and unfenced
-        self._controller_cells = set[int]()  # what the controller notes about the broker
-        # Sort the cells that concern the broker in other ways: messages, the user's variables, and its fencing.
+        self._controller_cells = set[int]()  # such as `quorum.heard[B]`
+        # Then fill those collections from all cells. `notes` is the set for a cell that others keep about the broker.
         for number, (variable, *rest) in enumerate(cell.path.names for cell in protocol.cells):
             is_added = any(path in added for path in (variable, *(f"{variable}.{part}" for part in rest[:2])))
             notes = self._controller_cells if variable == "quorum" else self._foreign_cells
@@ -129,24 +129,31 @@ class Broker:
         user has declared for the step. `is_taken` says whether `takes` is true for some broker.
         """
         is_up_after = next((update.value for update in step.updates if update.cell == self.up.number), self.up.read())
+        # By default, the broker acts if the step uses its variables, or sends or receives its messages.
         uses = self._build_use_condition(step, self._local_cells | self._entries, self._request_cells)
         # A step that names the broker, and uses what others store about it, may be hearing from the broker. That counts
         # only if the guard would also hold with the broker up and unfenced. Otherwise the step reacts to its absence.
         if (is_named := self._is_named(step)) is not ex.FALSE:
+            # A step that no broker takes is presumed to be the controller's, which may use its own notes about B while
+            # B is down. So those notes count only in a step that runs on a broker.
             noted = self._foreign_cells | self._controller_cells if is_taken else self._foreign_cells
             is_noted = ex.disjunction(self._list_cell_accesses(step, noted, ()))
             is_heard = ex.conjunction((is_named, substitute_cells(step.enabled, self._if_present), is_noted))
             uses = ex.disjunction((uses, is_heard))
-        if parties:  # it names its actor, so only a use of the broker's own variables needs judging
+        # Declared participants replace those guesses. The broker acts if it is one, or if its own variables are used.
+        if parties:
             uses = ex.disjunction(
                 (ex.truth(self._name in parties), *self._list_cell_accesses(step, self._local_cells, ()))
             )
+        # In an edited step, judge only the cells that the edit adds. But if the edit has relaxed the guard, judge all
+        # cells in the states where Kafka's step could not run.
         if twin:
             twin_cells = {cell for expr in twin.expressions() for cell in ex.cells_read(expr)} | {
                 update.cell for update in twin.updates
             }
             # Most of the original's guards rely on a crash to reset `leader`, in place of reading `up`.
             as_crashed = substitute_cells(twin.enabled, {self.leader.number: _lowest(self.leader)})
+            # A guard that is the step's own needs no test, since it holds wherever the step runs.
             twin_runs = ex.conjunction(guard for guard in (twin.enabled, as_crashed) if guard is not step.enabled)
             uses = ex.choose(
                 twin_runs,
@@ -183,9 +190,7 @@ class Broker:
         return accesses
 
     def _build_use_condition(self, step: Step, local_cells: Collection[int], request_cells: Collection[int]) -> Expr:
-        """Return the condition under which the step accesses these cells, or sends or receives a message as this
-        broker.
-        """
+        """Return the condition that the step accesses these cells, or sends or receives a message as this broker."""
         accesses = self._list_cell_accesses(step, local_cells, request_cells)
         # `after[x]` is the formula for the value that `x` has after the step.
         after = substitute_in_all(

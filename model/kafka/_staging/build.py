@@ -4,9 +4,10 @@ The input is a variant (a choice for each feature, such as `controller="kraft"`)
 plugin files of the user's, called mechanisms. The result is a `Protocol`, with formulas for each step, such as
 `write(leader=A)`. There are two phases:
 
-`assemble` fills a `Model`, which is a registry of variables and Python functions. Its list `parts` has the actions,
-properties and lemmas. Its dict `rules` has the bounds, the replaceable functions and, under `SELECTED`, the features.
-`stage` then runs the functions on symbolic values, which gives the formulas.
+1. `assemble` fills a `Model`, a registry of variables and Python functions. `model.parts` has the actions, properties
+   and lemmas. `model.rules` has what those may ask for by name: bounds, replaceable functions and the features.
+   The generic language calls that dict `mechanisms`, although it is not the plugins.
+2. `stage` runs the functions on symbolic values, which gives the formulas.
 
 `fitting` runs both phases, and retries with a simpler variant if the user's code needs that. `staged_once` is the
 cached route for models without such code, and `excerpt` builds only the steps that its caller names.
@@ -86,7 +87,8 @@ def fitting(
         staged = stage(assembled())
         # Fail this attempt if a delayed message would bypass the user's code, so that a simpler variant is tried.
         require_no_bypass(rules, keep, assembled, staged)
-        if mechanisms or any(map(is_user_rule, asdict(rules).values())):  # a policy sees only its own broker
+        # A user's truncation policy does not count as such code here, since it can use only its own broker's state.
+        if mechanisms or any(map(is_user_rule, asdict(rules).values())):
             # Recoverability is built only if a spec selects it. It must tell the user's steps from Kafka's, so give its
             # builder a way to find each step's unedited counterpart.
             recoverable = partial(
@@ -135,11 +137,13 @@ def assemble(
         module.install(model)
     # Every variable that is declared after this point is a user's.
     model.rules[SHIPPED_VARIABLES] = model.state()
-    # `wiring` collects warnings, such as for parameters in the wrong order or comparisons with a misspelt choice.
+    # `wiring` collects warnings about the user's code.
     wiring = model.rules[SELECTED].wiring = model._wiring
+    # Warn if a function of a user's truncation policy lists its parameters in another order than they are `passed`.
     for name, passed in FUNCTIONS.items():
         wiring.check_order(getattr(model.rules.get("truncation_policy"), name, None), "the model", passed)
-    if user_mechanisms:  # whose features may hide shipped ones
+    if user_mechanisms:
+        # A plugin's feature replaces a shipped feature of the same name.
         all_features = {
             **SHIPPED_FEATURES,
             **{feature.name: feature for mechanism in user_mechanisms for feature in mechanism.features},
@@ -178,10 +182,8 @@ def stage(model: Model, *, _only: Container[str] | None = None) -> Protocol:
     return staged
 
 
-# Kafka's own actions are described without the user's variables. `_in_flight` lists messages for pictures, and
-# `_spare_lemmas` builds guesses for the lemma learner. `_on_request` builds invariants once a spec selects them,
-# and `_context` gives later properties the features. `_assumes` completes the report's "assuming that …".
-# `possible=False` keeps an optional action from being reported as never enabled.
+# A reduction shrinks a search once it is proved. Lemmas are listed among the `reductions` for that proof to use.
+# `with_lookup` lets a trace say which epoch a truncating follower asked about, and the answer. No variable has those.
 def _stage_protocol(model: Model, only: Container[str] | None = None) -> Protocol:
     """Run the model's functions through the generic `protocol`, and attach Kafka's helpers for reports and proofs."""
 
@@ -209,11 +211,11 @@ def _stage_protocol(model: Model, only: Container[str] | None = None) -> Protoco
         draws_state=model.rules["lanes"],
         _only=only,
     )
-    actions = (
+    actions = (  # `possible=False` keeps an optional action from being reported as never enabled
         replace(action, possible=False) if action.name in model.optional else action for action in staged.actions
     )
     records = cache(partial(whereabouts, staged, model.record, model.rules))
-    sources = zip(lemmas, staged.lemma_sources, strict=True)
+    sources = zip(lemmas, staged.lemma_sources, strict=True)  # pairs each lemma with the function that stages it
     recoverable = partial(
         with_recoverability, min_insync=model.bounds.min_insync, host=staged, added=model._custom_variables
     )
@@ -223,24 +225,24 @@ def _stage_protocol(model: Model, only: Container[str] | None = None) -> Protoco
     described_actions = (with_lookup(action, staged, model.rules) for action in actions)
     return replace(
         staged,
-        actions=tuple(
+        actions=tuple(  # Kafka's own actions are described without the user's variables
             action
             if action.place and not action.place.is_ours
             else hide_custom_variables(model._custom_variables, action)
             for action in described_actions
         ),
-        _records=records,
-        _in_flight=partial(in_flight, custom=model._custom_variables),
+        _records=records,  # tells explanations of a trace which replicas have each record
+        _in_flight=partial(in_flight, custom=model._custom_variables),  # lists a state's messages, for pictures
         _shown_as=_SHOWN_AS,
-        _shortcuts=shortcuts,
-        _spare_lemmas=partial(_stage_lemmas, staged, spare(model), model.rules),
-        _on_request={
+        _shortcuts=shortcuts,  # for an invariant, a subset of the lemmas that usually proves it faster
+        _spare_lemmas=partial(_stage_lemmas, staged, spare(model), model.rules),  # guesses for the lemma learner
+        _on_request={  # these properties are built only once a spec selects them
             name: partial(adding, marked=functions, mechanisms=model.rules)
             for name, functions in model._on_request.items()
         }
         | {RECOVERABILITY: recoverable},
-        _assumes=model._assumes,
-        _context={SELECTED: model.rules[SELECTED]},
+        _assumes=model._assumes,  # completes the report's "assuming that …"
+        _context={SELECTED: model.rules[SELECTED]},  # gives the features to properties that are added later
     )
 
 
@@ -253,7 +255,7 @@ def _stage_lemmas(
 
 @lru_cache(maxsize=MOST_KEPT)
 def excerpt(variant: Variant, bounds: Bounds, invariants: tuple[str, ...], steps: frozenset[str]) -> Protocol:
-    """Only these invariants and steps of a shipped variant. A counterexample in it is real; nothing else follows."""
+    """Build only these invariants and steps of a shipped variant. A violation there is real, but a pass is no proof."""
     model = assemble(variant, bounds)
     for finish in model.deferred:
         finish()

@@ -8,9 +8,7 @@ So the model is built with `fetch_requests = "arrive"` instead. The user is told
 texts: what the code does, and what to use instead. `first_fitting` catches the error and retries with fewer kinds of
 message, and `fallback_text` words the warning.
 
-A `Variant` has a choice for each setting (feature), and `keep` names the settings that must not change. A `Model` has
-the Python functions of the actions and their callbacks. `staged` is its translation into steps, each with a list of
-assignments.
+Throughout, `keep` names the settings (features) that the user has insisted on, which never fall back.
 """
 
 from __future__ import annotations
@@ -62,8 +60,8 @@ def first_fitting(
 ) -> tuple[Result, Fallback]:
     """Try variants with ever fewer messages, and return the first result with the reasons for the fallback.
 
-    If all fail, an error that has a line is taken for the user's mistake, and not for a conflict with messages. It is
-    raised, or its variant is passed to `otherwise`.
+    If every attempt fails, the messages are not to blame, and an error is raised. The loader of specs wants to go on,
+    since staging will report that error later. It passes `otherwise`, which makes a result of the failed variant.
     """
     errors: dict[Variant, TidegaugeError] = {}
     for rules in _list_coarser_variants(variant, keep):
@@ -79,8 +77,8 @@ def first_fitting(
         }
         remaining = optional_messages(rules, keep)
         return outcome, tuple((name, _reason(error)) for name, error in blamed.items() if name not in remaining)
-    # Every attempt has failed. Take the first whose error has a source line. Without one, `otherwise` gets the original
-    # variant, or else the last error is raised.
+    # Every attempt has failed. Prefer the first error with a source line, which points at the user's mistake. If there
+    # is none, `otherwise` gets the original variant, or the error of the last variant tried (still `rules`) is raised.
     rules = next(
         (tried_variant for tried_variant, error in errors.items() if error.where), variant if otherwise else rules
     )
@@ -96,8 +94,10 @@ def _reason(error: TidegaugeError) -> str:
 
 
 def ruled_out(wanted: Mapping[str, str], rules: Variant) -> Iterator[tuple[str, str]]:
-    """The `Fallback` of the `wanted` messages that other features of the rules have switched off. Only the KRaft
-    controller has these messages, so to choose another is to ask for a model without them."""
+    """Yield each setting whose messages are `wanted` but conflict with the variant's other settings, with the reason.
+
+    Only KRaft has these messages. A user who chooses another controller does not expect them, and gets no warning.
+    """
     for name in MERGED if rules.controller == "kraft" else ():
         feature = SHIPPED_FEATURES[name]
         # The first choice is the one without messages. `_unmet` lists the settings of which the wanted choice needs
@@ -155,7 +155,10 @@ def require_no_bypass(
 
 
 def misses_late_fetches(model: Model) -> Iterator[tuple[str, str]]:
-    """A late fetch runs no handler of an ordinary one, which could read the follower as it is by then."""
+    """Yield the ways in which the user's code extends ordinary fetches, all of which a late fetch would skip.
+
+    A late fetch cannot run such code, which might read the follower's present state instead of what it had sent.
+    """
     yield from (("handles the hook fetch", _SEE_FETCHES) for handler in model._hooks["fetch"] if _is_custom(handler))
     yield from ((cause, _SEE_FETCHES) for cause in extensions_of(model, _FETCHES))
 
@@ -168,24 +171,25 @@ def misses_isr_messages(model: Model, staged: Protocol) -> Iterator[tuple[str, s
     """
     actions = (part for part in model.parts if isinstance(part, ActionFunction))
     shipped = {name_of(part) for part in actions if not _is_custom(part.function)}
-    # If a shrink takes a leader epoch, the model has no `controller_alters_isr`, so only the requests are tested.
+    # If a shrink takes a leader epoch, the model has no `controller_alters_isr`, so test only the two `propose_*`.
     changes = _ISR_CHANGES if model.features.isr_shrink != "leader-epoch" else _ISR_CHANGES[:2]
-    # Look for replaced actions. A new `propose_*` is fine if the user's code calls `send_alter_partition`.
+    # An action that is not among the shipped ones has been replaced. The user's own `propose_shrink` is fine if the
+    # user's code calls `send_alter_partition`, which sets `has_custom_requests`.
     for name in (name for name in changes if name not in shipped):
         if not (name.startswith("propose") and model.rules[SELECTED].has_custom_requests):
             yield f"replaces {name}", "send_alter_partition" if name.startswith("propose") else ""
-    # Look for changes at the controller: to its actions, to its test that a request is still valid (`stands`), and to
-    # its test of whether it listens to a leader at all (`hears`).
+    # A further check at the controller, such as a handler of `controller_alters_isr`, would miss a late copy. So would
+    # a change to its tests that a request is still valid (`stands`), and that it listens to the leader (`hears`).
     yield from ((cause, _ADMIT) for cause in extensions_of(model, ["controller_alters_isr", "controller_expands_isr"]))
     for name, call in (("membership.stands", _ADMIT), ("membership.hears", "")):
         if _is_custom(model._rule(name)):
             yield f"changes {name}", call
-    # Look for lines outside tidegauge that assign the ISR of the controller (`quorum`) or of a broker, or a broker's
-    # pending request (`proposal`).
+    # Look for a user's line such as `state.quorum.isr = …`, or one that assigns a broker's ISR or its pending request
+    # (`proposal`). `place` is the line of an assignment, and `is_ours` means that it is in tidegauge.
     for step in staged.steps:
         for update in (update for update in step.updates if update.place and not update.place.is_ours):
             match staged.cells[update.cell].path.names:
-                # Release 0.3.0 kept the messages in this case, and what it stored must get the same model.
+                # To read a file that tidegauge 0.3.0 stored, build its model, which allowed assignments to a broker.
                 case ("replicas", *_) if AS_IN_0_3.get():
                     pass
                 case ("quorum", "isr", *_) | ("replicas", _, "isr" | "proposal", *_):
@@ -195,7 +199,7 @@ def misses_isr_messages(model: Model, staged: Protocol) -> Iterator[tuple[str, s
 
 
 def _skips_partition_epoch(staged: Protocol, step: Step) -> bool:
-    """Custom code may also assign the ISR through a shipped function, such as `store_isr`."""
+    """Whether the step changes the controller's ISR without a new partition epoch, even through a shipped function."""
     assigned = {staged.cells[update.cell].path.names[:2] for update in step.updates}
     # A new partition epoch invalidates the late copies of requests, so it shows as an assignment to them.
     return ("quorum", "isr") in assigned and ("quorum", "late_copies") not in assigned
@@ -210,6 +214,6 @@ def extensions_of(model: Model, actions: Collection[str]) -> list[str]:
 
 
 def _is_custom(function: object) -> bool:
-    """By its file: a custom wrapper may have copied the name and module of a shipped function."""
+    """Whether the function is in a user's file. Its name and module would not tell, since a wrapper may copy those."""
     place = definition(function)
     return place is not None and not place.is_ours

@@ -24,14 +24,15 @@ from tidegauge.model.kafka.registry import SHIPPED_FEATURES
 from tidegauge.model.kafka.variant import Variant
 from tidegauge.model.language.marks import ActionFunction
 
-# The features that accept a user's rule. In each entry, `rules` has the built-in rules by name, `example` names the
-# rule to start from, and `takes` lists a rule's parameters, or its fields if it is a bundle.
+# For each feature that accepts a user's rule, a description of such rules (called `mechanism` or `kind` below). Its
+# `rules` are the built-in ones by name, `example` names the one to start from, and `takes` lists a rule's parameters,
+# or a bundle's fields.
 MECHANISMS: Final = {name: feature.custom for name, feature in SHIPPED_FEATURES.items() if feature.custom is not None}
 
 # This import lets the user's file apply ordinary `if`, `and` and `or` to the model's state.
 _PLAIN: Final = "from tidegauge.model.plain import *  # this file is plain Python"
 
-#: The modules from which custom code imports the shipped functions of `_protocol`.
+#: By feature, the public module that exports its built-in rules. Those of the other features are in `core.synchrony`.
 _IMPORTED_FROM: Final = {
     "positions": "mechanisms.replication.positions",
     "election": "mechanisms.controller.elections",
@@ -43,6 +44,7 @@ _IMPORTED_FROM: Final = {
 def _find_public_module(function: Any, feature: str) -> str:
     # A user's file must not import from a private package, so this gives the released module that has the function.
     name: str = function.__module__
+    # This general helper is exported with the state, and not with the rules of one feature.
     if function is is_enough:
         return "tidegauge.model.kafka.core.state"
     if "._protocol." in name:
@@ -53,14 +55,16 @@ def _find_public_module(function: Any, feature: str) -> str:
 def rule_of(variant: Variant, feature: str) -> Any:
     """Return the rule that a configuration of the model selects for a feature.
 
-    A user's rule is loaded from its file, and an error in it raises `ModelError`.
+    A user's rule is loaded from its file, and an error in it raises `ModelError`. Starter files do not need this
+    function. It is here for users' programs, as part of the released API.
     """
     choice = getattr(variant, feature)
     kind = MECHANISMS[feature]
     if is_user_rule(choice):
         return load_rule(kind, choice)
     shipped = kind.rules[choice]
-    # Wrap an action as it is when a user imports it. The empty string leaves the model's kind of controller as it is.
+    # `as_imported` gives an action the signature that users know, with a keyword parameter for each rule that it uses.
+    # Its second argument could force the action's KRaft or ZooKeeper branch, and "" leaves that to the spec.
     return as_imported(shipped, "") if isinstance(shipped, ActionFunction) else shipped
 
 

@@ -19,22 +19,22 @@ from typing import Any, Final, TypeAlias
 from tidegauge.model.kafka.core.state import Epoch, Offset, Replica, ReplicaState, Request, State
 from tidegauge.model.language import Number, SetValue, Truth
 
-#: The follower is known to hold the leader's log up to an offset (exclusive).
+#: `(state, follower, leader, offset)`: whether the follower is known to hold the leader's log below the offset.
 CaughtUp: TypeAlias = Callable[[State, Replica, Replica, Number | int], Truth]
-#: The leader may take the follower into the ISR, provided that it has reached the high watermark.
+#: `(state, leader, follower)`: whether a follower that has reached the high watermark may join the leader's ISR.
 IsrExpansion: TypeAlias = Callable[[State, Replica, Replica], Truth | bool]
-#: The leader may tell a follower that acts in an epoch where to truncate.
+#: `(state, leader, epoch)`: whether the leader may tell a follower that is in this epoch where to truncate.
 TruncationFencing: TypeAlias = Callable[[State, Replica, Epoch], Truth | bool]
-#: The leader may answer the follower's fetch.
+#: `(state, follower, leader)`: whether the leader may answer the follower's fetch.
 FetchFencing: TypeAlias = Callable[[State, Replica, Replica], Truth | bool]
-#: What an unclean stop leaves of a replica's epoch cache.
+#: `(state, replica)`: changes the replica's epoch cache to what an unclean stop leaves of it.
 Recovery: TypeAlias = Callable[[State, Replica], None]
-#: The high watermark that a broker finds on disk when it comes back.
+#: `(state, replica)`: the high watermark that the broker finds on disk when it comes back.
 Checkpoint: TypeAlias = Callable[[State, Replica], Number | int]
 
-#: What becomes of a late request to delete a replica that is assigned again.
+#: `(state, replica)`: decides what becomes of a pending request to delete the replica, when it is assigned again.
 LateDeletion: TypeAlias = Callable[[State, Replica], None]
-#: Whether a replica asks its new leader where to truncate its log.
+#: `(follower_state, leader)`: whether the follower asks this new leader where to truncate its log.
 Asks: TypeAlias = Callable[[ReplicaState, Replica], Truth | bool]
 
 
@@ -65,7 +65,7 @@ class Brokers:
     accepts: Callable[[State, Replica, Epoch], Truth | bool]
     registered: Callable[[State, Replica], None]
     adopted: Callable[[ReplicaState], None]
-    led: Callable[[Request], None]
+    led: Callable[[Request], None]  # gets the controller's announcement of the epoch's leader and ISR
     noted: Callable[[SetValue], SetValue | set[Any]]
 
 
@@ -106,8 +106,8 @@ class Commitment:
     hold a record first.
     """
 
-    allowed: Callable[[State, Replica, int], Truth | bool]
-    waits_for: Callable[[State, Replica], SetValue]
+    allowed: Callable[[State, Replica, int], Truth | bool]  # (state, leader, min_insync)
+    waits_for: Callable[[State, Replica], SetValue]  # (state, leader)
 
 
 @dataclass(frozen=True, slots=True)
@@ -115,9 +115,9 @@ class Positions:
     """The rules by which a leader tracks its followers' offsets. `start_epoch` is called when a replica becomes leader,
     `fetched` for each fetch that it serves, and `learned` when it learns of a new ISR."""
 
-    start_epoch: Callable[[ReplicaState], None]
-    fetched: Callable[[State, Replica, Replica], None]
-    learned: Callable[[ReplicaState], None] = nothing
+    start_epoch: Callable[[ReplicaState], None]  # (leader_state)
+    fetched: Callable[[State, Replica, Replica], None]  # (state, leader, follower)
+    learned: Callable[[ReplicaState], None] = nothing  # (leader_state)
 
 
 @dataclass(frozen=True, slots=True)
@@ -126,7 +126,7 @@ class EpochCache:
     `appended` after a record is added to its log."""
 
     elected: Callable[[ReplicaState, Epoch], None]
-    appended: Callable[[ReplicaState, Epoch, Offset], None]
+    appended: Callable[[ReplicaState, Epoch, Offset], None]  # (replica_state, record_epoch, record_offset)
 
 
 @dataclass(frozen=True, slots=True)
@@ -137,11 +137,12 @@ class Producer:
     log. `committed` is called when the high watermark passes the record, and is told whether enough replicas are in
     sync. Either of these two may record the acknowledgement."""
 
-    admits: Callable[[State, SetValue, int], Truth | bool]
-    appended: Callable[[State, Number, Offset], None]
-    committed: Callable[[State, Number, Offset, Truth], None]
+    admits: Callable[[State, SetValue, int], Truth | bool]  # (state, leader_isr, min_insync)
+    appended: Callable[[State, Number, Offset], None]  # (state, record_id, offset)
+    committed: Callable[[State, Number, Offset, Truth], None]  # (state, record_id, offset, has_enough_in_sync)
 
 
+# By these classes, the loader of users' rules recognises a bundle, so as to wrap each function in it.
 BUNDLES: Final = (Brokers, Membership, Succession, Commitment, Positions, EpochCache, Producer)
 
 
