@@ -8,13 +8,21 @@ That takes work, because the state is not made of objects. An action runs once f
 with an expression for each scalar, or leaf. Assigning a record overwrites its leaves, and `k == n` may hold in some
 states only.
 
-So `me` reaches the draft through an `Alias`. Before a record or other container is overwritten, `_release` logs the old
-values with the condition and the time, which is a count of replacements. `load` undoes the replacements since `me` was
-looked up, and `store` refuses to write to a record that has left the state.
+So `me` reaches the draft through an `Alias`, which remembers when it was looked up. Time counts the replacements of
+containers. The container classes in `containers` and `composites` make these calls for the three lines above:
 
-There is one exception, on which released protocols rely. After `state.nodes[n] = where(newer, fresh, me)`, an action
-that goes on to assign through `me` means `state.nodes[n]`, because Python would lose the assignment. So `_follow`
-points `me` at the new value. An action that then only reads `me` could mean either value, and is refused.
+1. `_part` makes the alias for `me`, at time 0.
+2. `_addresses` finds the leaves of node k. `_release` logs their old values under time 0, and the time becomes 1.
+3. `load` undoes the replacements from time 0 on. `store` would refuse to write to a record that has left the state.
+
+There is one exception, on which released protocols rely:
+
+    state.nodes[n] = where(newer, fresh, me)
+    me.vote = x              # meant for `state.nodes[n]`; Python would lose it where `newer` holds
+
+`Composite._replace` sees that a branch of the `where` is the target itself, and calls its `_follow`. That moves the
+lookup of `me` to time 1, so it refers to the new value. If the action then reads `me` but never assigns through it, it
+could mean either value, and is refused.
 """
 
 from __future__ import annotations
@@ -56,9 +64,7 @@ class Followed:
     is_written: bool = False
 
     def want_unambiguous(self) -> None:
-        """Raise `ModelError` if the action has read the reference, but never assigned through it to show what it
-        means.
-        """
+        """Raise `ModelError` if the reference was read, and no assignment through it shows which value is meant."""
         if self.read_at and not self.is_written:
             raise ModelError(
                 "this could mean the value before or after it was replaced",
@@ -109,8 +115,9 @@ class Alias:
         return Alias(self._draft, (*self._times, self._draft._time), self._past, self._followed)
 
     def _frozen(self) -> Alias:
-        """Return a snapshot that ignores later changes. A sequence's element needs one, as `pop` may refill its
-        slot.
+        """Return a snapshot for a sequence's element, whose slot a later `pop` may refill.
+
+        The caller wraps it in a read-only view, so `store` is never called on a snapshot.
         """
         past = self._past or (self._draft._time, self._draft.cells.copy())
         return Alias(self._draft, self._times, past, self._followed)
@@ -127,12 +134,14 @@ class Alias:
         # Even a frozen reference loads from the draft, which tracks what the action has read.
         value = self._draft.load(leaf)
         if self._past:
-            value = self._past[1][leaf]
+            _, past_cells = self._past
+            value = past_cells[leaf]
         if leaf in self._draft._replaced:
             # The earliest replacement is applied last, so that it wins.
             for replacement in reversed(self._list_replacements(leaf)):
                 value = ex.choose(replacement.condition, replacement.old, value)
-            # A read is ambiguous only if following the location has changed what it gives.
+            # Had the reference not followed a replacement, it would give that replacement's old value. So the read is
+            # ambiguous if the two differ.
             for use in self._followed:
                 if any(
                     replacement.time == use.time and replacement.old is not value

@@ -41,11 +41,11 @@ def flatten_parameters(function: Function, declared: DeclaredParameters) -> tupl
     """List one parameter for each scalar, and for each key field of a message."""
     parameters = [parameter for declaration in declared.items() for parameter in flattened(*declaration)]
     # A generated name such as `m_term` may clash with a parameter that the user wrote.
-    for name in (
-        parameter.name for parameter in parameters if [other.name for other in parameters].count(parameter.name) > 1
-    ):
-        problem = f"the parameter {name!r} of {function.__name__} is also the key field of a message"
-        raise ModelError(problem, where=definition(function), instead="Rename it")
+    names = [parameter.name for parameter in parameters]
+    for name in names:
+        if names.count(name) > 1:
+            problem = f"the parameter {name!r} of {function.__name__} is also the key field of a message"
+            raise ModelError(problem, where=definition(function), instead="Rename it")
     return tuple(parameters)
 
 
@@ -61,11 +61,13 @@ def messages_of(declared: DeclaredParameters) -> dict[str, Kind]:
 
 
 def flat_names(names: tuple[str, ...] | None, declared: DeclaredParameters) -> tuple[str, ...] | None:
-    """Flatten the names in `fair_each`, the parameters for each of whose values an action must get its turn.
+    """Flatten the parameter names in an action's option `fair_each`. None means all parameters.
 
-    None means all parameters. A kind with the option `per_pair` keeps a list of messages for each sender and receiver,
-    and the position in that list is one more key. That key is left out, since demanding a turn for each position would
-    rule out the runs that deliver in order.
+    With `fair_each=("m",)`, a run is fair only if it neglects no value of `m` for ever.
+
+    A `per_pair` kind keeps a queue for each sender and receiver, so `m` flattens to a sender, a receiver and a position
+    in the queue. The position is left out here, even for None. A run that always delivers the oldest message never
+    uses position 1, and must still count as fair.
     """
     messages = messages_of(declared)
     if names is None and any(kind.per_pair for kind in messages.values()):
@@ -94,8 +96,8 @@ def with_messages(function: Function, declared: DeclaredParameters, is_action: b
         ]
         return function(state, *original_arguments, **rules)
 
-    # The wrapper has the function's signature. This flag keeps `staging` from taking it for a property that has too
-    # many parameters, when a message has no key fields and so no arguments are passed.
+    # If `staging` has no arguments for a condition, it checks that the function takes only the state. But a message
+    # without key fields is a parameter that needs no argument. This flag switches that check off.
     vars(call_with_messages)["takes_messages"] = True
     return call_with_messages if messages_of(declared) else function
 
@@ -115,7 +117,8 @@ def declared_by(
     domain_by_name = {
         parameter.name: _find_parameter_domain(function, parameter, domains) for parameter in positional[1:]
     }
-    # An annotation may name a kind as it was before `per_pair` changed its keys, so use the variables' own kind.
+    # The annotation may say `Net.vote` while the variable is declared as `Net.per_pair(2)`, a copy in which `vote` has
+    # other keys. The variable's version is the one that counts.
     return domain_by_name | {
         name: find_current_kind(kind, variables) for name, kind in messages_of(domain_by_name).items()
     }
@@ -124,9 +127,7 @@ def declared_by(
 def _find_parameter_domain(
     function: Function, parameter: inspect.Parameter, domains: Mapping[str, Scalar]
 ) -> Scalar | Kind:
-    """Return what one parameter ranges over. Raises `ModelError`, with advice, for an annotation that cannot be
-    used.
-    """
+    """Return what one parameter ranges over. Raises `ModelError`, with advice, for an unusable annotation."""
     annotation = parameter.annotation
     domain = _resolve_annotation(annotation, function, domains) if isinstance(annotation, str) else annotation
     # A user's class that declares a message has its `Kind` in `__kinds__`. `as_domain` translates other Python types.

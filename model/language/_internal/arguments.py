@@ -1,15 +1,12 @@
 """Decodes the arguments of a step (one call of a model's action), which are stored as integers.
 
-Each parameter has a domain, which is a finite type whose values are numbered by codes. The step `replicate` with the
-codes (1, 0) is, for a reader, `{"follower": "B", "leader": "A"}`. `arguments_of` gives that form to reports.
+Each parameter has a domain, which is a finite type whose values are numbered by codes. Take the step `elect(leader=B,
+voters={A, B})`, which is stored as one code for the replica and one for the set. It is decoded for three readers:
 
-Diagrams also need to know who takes part, here B and A, which `list_named_participants` says. A participant, or node,
-is a member of a scalarset (a type of interchangeable individuals, such as replicas), or any value that sends or
-receives messages.
-
-The model's own code needs decoding when an argument is a whole set, such as a quorum. That code runs on formulas in
-place of values (staging), where a set is one condition for each possible member. `_decode_subset` makes such a set from
-a code.
+1. The action itself needs `voters` as a set of the modelling language, which `_decode_subset` makes.
+2. Reports need plain values, and get `{"leader": "B", "voters": ["A", "B"]}` from `arguments_of`.
+3. Diagrams need to know who takes part, and get B and A from `list_named_participants`. A participant, or node, is a
+   member of a scalarset (a type of interchangeable names, such as replicas), or a number that sends or gets messages.
 """
 
 from __future__ import annotations
@@ -56,7 +53,7 @@ def _decode_subset(domain: Subsets, code: int) -> SetValue:
     return _FixedSet(Set(domain.element), Computed(flags), 0)
 
 
-# `Subsets` cannot import symbolic values, so it makes its members through this hook.
+# `Subsets` is the domain of such an argument. It cannot import `SetValue`, so it makes its values through this hook.
 Subsets._member = _decode_subset
 
 
@@ -87,9 +84,13 @@ def arguments_of(protocol: Protocol, step: Step) -> dict[str, Any]:
 
 
 def without_keys(action: Action, given: dict[str, Any]) -> dict[str, Any]:
-    """Leave out the arguments that only identify a message, such as `m_sender` for a message parameter `m`."""
-    keys = {f"{name}_{key}" for name, kind in action._messages.items() for key in kind.keys}
-    return {name: value for name, value in given.items() if name not in keys}
+    """Leave out the arguments that only identify a message.
+
+    A step stores a message parameter `m` as one argument for each of the message's key fields, such as `m_sender`.
+    """
+    message_parameters = action._messages
+    key_arguments = {f"{name}_{field}" for name, kind in message_parameters.items() for field in kind.keys}
+    return {name: value for name, value in given.items() if name not in key_arguments}
 
 
 def list_named_participants(protocol: Protocol, step: Step) -> list[str]:
@@ -122,22 +123,23 @@ def numbered_nodes(protocol: Protocol) -> list[Scalar]:
 def node_domain(protocol: Protocol, domain: Scalar) -> Scalar | None:
     """Return the domain of the participants that values of `domain` name, or None if they name no participants.
 
-    Ballots may have the same range as nodes. So a range that is merely equal to that of the senders or receivers counts
-    only if no parameter is annotated with the very object that the messages use.
+    Suppose that `Node = Range(0, 2)` is the type of senders, and that `Round = Range(0, 2)` too. The two are equal, so
+    only their identity tells that `n: Node` names a participant and `r: Round` does not. But a model may also write
+    `Range(0, 2)` afresh each time. So if no parameter is annotated with `Node` itself, every equal range is accepted.
     """
     base_domain = domain.without_none
     node_domains = numbered_nodes(protocol)
     if base_domain not in node_domains:
         return base_domain if isinstance(base_domain, Scalarset) else None
     node_domain_ids = {id(candidate) for candidate in node_domains if candidate == base_domain}
+    if id(base_domain) in node_domain_ids:
+        return base_domain
     # Actions that take messages are skipped, since their key fields always have the messages' own domains.
     parameter_domain_ids = (
         id(parameter.domain) for action in protocol.actions if not action._messages for parameter in action.parameters
     )
-    # Accept the very object that the messages use. Accept an equal range only if no parameter uses that object.
-    return (
-        base_domain if id(base_domain) in node_domain_ids or node_domain_ids.isdisjoint(parameter_domain_ids) else None
-    )
+    is_range_written_afresh = node_domain_ids.isdisjoint(parameter_domain_ids)
+    return base_domain if is_range_written_afresh else None
 
 
 def node_names(protocol: Protocol, domain: Scalar) -> dict[int, str]:

@@ -1,5 +1,4 @@
-"""Records a mistake in a user's model that happens in some states only, so that a check can report it if one is
-reached.
+"""Records a mistake in a model that happens in some states only, so that a check can report it if it reaches one.
 
 An action's Python runs on symbolic values, which stand for all states at once. So `log.append(x)` cannot raise an error
 for a full log: the length is not known yet. For a log of capacity 3, it instead records a `Clash` whose `value` is the
@@ -23,17 +22,18 @@ from tidegauge.model.language.expr import Expr
 from tidegauge.model.language.parts import Cell
 from tidegauge.model.language.ranges import Known, assuming, span
 
-# Phrases for error messages. A stray is a member of a computed set that the set's declared type does not allow.
+# The phrase for `me.term = 1` after `me = nodes[n]; nodes[n] = fresh`, when `me` is no longer part of the state.
 REPLACED = "changes a value that was replaced in"
+# The phrases for a set with a member that its type does not allow, such as none in a set of replicas.
 STRAY = "assigns a member outside the domain to"
 MAY_STRAY = "this set may have a member which is outside its domain"
 NO_CELL = -1  # in place of a cell's number, if the error is not about a stored value
 
 
 class Misuse(str):
-    """An error phrase about a network message, such as "sends copy 3 of", with advice on what to write `instead`.
+    """An error phrase that carries advice on what to write `instead`. It is a string so that it fits `Clash.what`.
 
-    It is a string so that it fits `Clash.what`. Its type tells `error_text` to name the whole message.
+    Used directly, it is about a network message, as in "sends copy 3 of", and `error_text` appends that message.
     """
 
     instead: str
@@ -45,7 +45,7 @@ class Misuse(str):
 
 
 class Raised(Misuse):
-    """A complete error phrase, as for an exception in the model's Python. No variable's name is appended to it."""
+    """A complete phrase with advice, as for a Python exception. It always comes with `NO_CELL`, so no name is added."""
 
 
 class Effect(enum.Enum):
@@ -55,12 +55,16 @@ class Effect(enum.Enum):
     the mistake if Python would not have got that far, or if the test may rest on the wrong value.
     """
 
-    # Python would raise here, as in a pop from an empty list. No later `require` counts.
+    # Python would stop here with an exception, as in a pop from an empty list. No later `require` excuses that.
     STOPS = enum.auto()
-    # A wrong value is stored, such as 0 for none. No `require` counts after it is read.
+    # Storing the value changes its meaning but keeps it in range: an optional 1..3 stores none as 0, so assigning the
+    # number 0 turns it into none. A later `require` excuses that only if the cell has not been read in between.
     CHANGES = enum.auto()
-    LEAVES = enum.auto()  # Likewise, but the value is out of range, and harmless if it is never read.
-    # An append to a full list loses the element, which is harmless if it is never needed.
+    # The cell leaves its range, as a length does in `log.truncate(-1)`. Until the cell is read, a `require` excuses
+    # that, and so does overwriting the cell.
+    LEAVES = enum.auto()
+    # An append to a full list loses the element. The action may still read the length and the other elements, and
+    # repair the list by truncating it. Only a use of the lost element cannot be excused.
     OVERFLOWS = enum.auto()
 
 
@@ -102,8 +106,10 @@ def error_text(what: str, number: int, cells: Sequence[Leaf | Cell]) -> str:
     if number == NO_CELL:
         return what if isinstance(what, Raised) else f"{what} a set"
     path = cells[number].path
-    # Dropping the last part of the cell's path names the whole set, or the whole slot of a message.
-    return f"{what} {Path(path.parts[:-1]) if what == STRAY or isinstance(what, Misuse) else path}"
+    if what == STRAY or isinstance(what, Misuse):
+        # Name the whole set or the whole message, of which the cell is one part.
+        path = Path(path.parts[:-1])
+    return f"{what} {path}"
 
 
 def any_occurs(clashes: Iterable[Clash]) -> Expr:

@@ -1,5 +1,4 @@
-"""Makes records, maps, sets and lists in a model compare and assign like Python's, although a state is a flat row of
-integers.
+"""Makes a model's records, maps, sets and lists compare and assign like Python's, although a state is a row of numbers.
 
 Each container is flattened into scalars, called leaves. Its type, or domain, fixes the layout. A list of up to two
 numbers from 0 to 9 has three leaves, its length and two slots, so `state.log = [7]` writes 1, 7, 0. A model's code runs
@@ -10,10 +9,10 @@ by the state or by a temporary result (`Computed`). An assignment first flattens
 `_lift` helpers, and then writes the leaves with `_store`. `_assign` does just that, while `_replace` also looks after
 older references. The subclasses are in `containers` and `sets`.
 
-A conversion may be wrong in some states only. None is stored as a number, such as -1, which the target type may use for
-a real value. And a computed set may have a stray, a member for which its type has no leaf. So each converted leaf comes
-with a list of `Clash(value, code, message)`, which means "an error where value == code". `forbid` registers a clash, to
-be reported if such a state is reached.
+A conversion may be wrong in some states only. An optional 1..3 stores none as 0, so assigning it a number x goes wrong
+where x is 0. So each converted leaf comes with a list of `Clash(value, code, what, condition)`, which means "the error
+`what` occurs where value == code and the optional condition holds". `forbid` registers a clash, to be reported if such
+a state is reached. A set also gets a clash for each stray, a member for which its type has no leaf.
 """
 
 from __future__ import annotations
@@ -123,49 +122,34 @@ class Composite(StrictMethods):
         """
         leaves = converted(value, domain)
         if not isinstance(domain, Scalar):
-            # `targets` maps each cell at which the entry may begin to the condition that it does. There are several if
-            # its key depends on the state.
-            source = self._source._part()
-            targets = source._addresses(self._base + offset)
+            # Look the entry up as a read would. `targets` maps each cell at which it may begin to the condition that it
+            # does. There are several if its key depends on the state.
+            entry_source = self._source._part()
+            targets = entry_source._addresses(self._base + offset)
             # Python runs `m[k] |= other` as an update in place, which sets `_is_updated`, and then assigns the set to
-            # where it already is. That leaves nothing to write.
+            # where it already is. That leaves nothing to write. It also shows that the user meant to change the state,
+            # so withdraw the warning that `|=` has recorded in case it was applied to a local name.
             if isinstance(domain, Set) and getattr(value, "_is_updated", False) and targets == _find_addresses(value):
                 draft_of("a set")._note_stored_back()
-                return  # the second half of `m[k] |= other`
-            # For `nodes[n] = where(c, fresh, me)`, with `me` looked up as `nodes[n]`, the entry is replaced only where
-            # c holds, and `me` goes on referring to `nodes[n]`.
-            replaced_where = dict(targets)
-            following = []
-            for condition, origin in _list_origins(value):
-                addresses = _find_addresses(origin)
-                # Exclude the states in which the new value is this container, and it already lies at the target.
-                for cell in addresses.keys() & targets.keys():
-                    is_same_cell = ex.TRUE if addresses[cell] is targets[cell] else addresses[cell]
-                    replaced_where[cell] = ex.conjunction(
-                        (replaced_where[cell], ex.negate(ex.conjunction((condition, is_same_cell))))
-                    )
-                # The container is one branch of a choice and always lies at the target, like `me` above.
-                if addresses == targets and origin is not value:
-                    following.append(origin)
-            # `_release` makes existing references keep the old value, and `_follow` exempts a reference from that.
-            source._release(replaced_where, len(leaves))
-            for origin in following:
-                origin._source._follow()
+                return
+            _detach_references(entry_source, targets, value, leaf_count=len(leaves))
         self._store(domain, offset, value, leaves)
 
     def _store(self, domain: Domain, offset: int, value: object, leaves: Leaves) -> None:
         """Write converted leaves to the source, and register their clashes as model errors."""
-        # A literal number must not pass for none, so it has to lie in the option's own range.
+        # The literal 0 would pass for none in an optional 1..3. Demand that it lies in 1..3, which refuses the model.
         if isinstance(domain, Option) and isinstance(value, int) and looks_like_none(value, domain):
             self._source.rely_on(lift(value, domain), domain.inner, "the assigned value")
         for leaf, (expr, clashes) in enumerate(leaves):
             self._source.store(self._base + offset + leaf, expr)
             for clash in clashes:
-                # A wrong code inside the domain would go unnoticed, and is always reported. A code below the domain
-                # (`LEAVES`) fails the step's range check, so it needs a report only if it is read and then overwritten.
                 if clash.code >= leaves_of(domain)[leaf].domain.low:
+                    # The wrong value is in range, so the range check after the step would not notice it.
                     self._source.forbid(self._base + offset + leaf, clash)
-                elif expr.sort == INT:  # a member's none stays none, wherever it is copied to
+                elif expr.sort == INT:
+                    # The range check notices this number, unless the step uses it and then overwrites it. `LEAVES`
+                    # reports just that case. A name, such as a replica's, needs no such report: its none has the same
+                    # code in every domain, so it cannot be mistaken for a real value.
                     self._source.forbid(self._base + offset + leaf, replace(clash, _effect=Effect.LEAVES))
 
 
@@ -187,6 +171,30 @@ class ChoiceOfContainers(Computed):
             for is_taken, branch in ((test, then), (ex.negate(test), otherwise))
             for condition, origin in _list_origins(branch)
         ]
+
+
+def _detach_references(source: Source, targets: dict[int, Expr], new_value: object, leaf_count: int) -> None:
+    """Make the references to the container at `targets` keep its old value, before `new_value` overwrites it.
+
+    The new value may be that very container, as in `me = nodes[n]; nodes[n] = where(c, fresh, me)`. Then other
+    references are detached only where c holds, and `me` itself goes on referring to `nodes[n]`.
+    """
+    replaced_where = dict(targets)
+    still_attached = []
+    for condition, origin in _list_origins(new_value):
+        addresses = _find_addresses(origin)
+        # Exclude the states in which the new value is this container, and it already lies at the target.
+        for cell in addresses.keys() & targets.keys():
+            is_same_cell = ex.TRUE if addresses[cell] is targets[cell] else addresses[cell]
+            is_assigned_to_itself = ex.conjunction((condition, is_same_cell))
+            replaced_where[cell] = ex.conjunction((replaced_where[cell], ex.negate(is_assigned_to_itself)))
+        # The container is one branch of a choice and always lies at the target, like `me` above.
+        if addresses == targets and origin is not new_value:
+            still_attached.append(origin)
+    # `_release` detaches every existing reference, and `_follow` attaches one again.
+    source._release(replaced_where, leaf_count)
+    for origin in still_attached:
+        origin._source._follow()
 
 
 def _list_origins(value: object) -> list[tuple[Expr, Composite]]:
@@ -240,14 +248,12 @@ def lift_composite(value: object, domain: Domain, condition: Expr = ex.TRUE) -> 
 
 
 def converted(value: object, domain: Domain) -> Leaves:
-    """Convert a symbolic value, a `record(...)`, a Python set or a list to the leaves of `domain`, with their
-    clashes.
-    """
+    """Convert a symbolic value, a `record(...)`, a Python set or a list to the leaves of `domain` and their clashes."""
     if isinstance(domain, Scalar):
         return [(lift(value, domain), clashes_of(value, domain))]
     if isinstance(value, Composite) and value._domain == domain and stray_members(value):
         # The error occurs wherever a stray's flag holds, and is attached to the set's first leaf.
-        clashes = [Clash(ex.TRUE, 1, STRAY, flag) for flag in stray_members(value).values()]
+        clashes = [Clash(ex.TRUE, code=1, what=STRAY, condition=flag) for flag in stray_members(value).values()]
         first_flag, *other_flags = load(value)
         return [(first_flag, clashes), *((flag, []) for flag in other_flags)]
     if isinstance(value, Composite):
@@ -294,9 +300,10 @@ def _convert_between_domains(value: Composite, domain: Domain) -> Iterator[tuple
         clashes = clashes_of(wrap(expr, old_leaf.domain), new_leaf.domain)
         # For a leaf in a sequence, a slot is (leaf of the length, index, domain as declared). Otherwise it is None.
         if old_slot and new_slot:
+            _, _, old_element_domain = old_slot
             length_leaf, index, element_domain = new_slot
             is_used = ex.less(ex.constant(index), exprs[length_leaf])
-            if old_slot[2] != element_domain:
+            if old_element_domain != element_domain:
                 clashes += _list_none_clashes(expr, element_domain)
             # Only a slot that is in use can be wrong. An unused slot gets the new type's filler.
             clashes = [clash.under(is_used) for clash in clashes]

@@ -5,9 +5,9 @@ scalar variable, and its `guard` lists the conditions passed to `require`, all o
 So a conditional block always runs, and `only_if(c)` corrects the draft afterwards: `state.x = 1` becomes `x = 1 if c
 else x`, and `require(p)` becomes "c implies p". Both `when` and a plain `if` are built on this.
 
-A mistake such as popping from an empty list occurs in some states only, so it cannot be raised. The draft's `_faults`
-records it with the condition under which it occurs. Its `reliances` lists values that have yet to be shown in range,
-such as `k` in `state.m[k] = 1`. Both must take the block's condition into account too.
+A mistake such as popping from an empty list occurs in some states only, so the draft's `_faults` records it with a
+condition. A later `require` must not hide the mistake by disabling the step. So beside each entry of the guard,
+`_failed_before` has the states in which the action has gone wrong by then. `only_if` keeps the two lists aligned.
 
 The other two context managers serve to build an initial state, by running handlers for events that are supposed to have
 happened already. No `require` may refuse such an event.
@@ -42,11 +42,8 @@ def only_if(condition: Truth) -> Iterator[None]:
     old_cells = list(draft.cells)
     guard_count = len(draft.guard)
     reliance_count = len(draft.reliances)
-    # A wrong value can mislead a `require` only once it is read, so the draft lists the unread ones by cell.
     unread_errors = {leaf: list(errors) for leaf, errors in draft._faults.unread.items()}
-    # Put the condition in the guard for now, so that under `if k < 3` the range of k is known (`known_so_far`). Each
-    # entry of the guard needs one in `_failed_before`: the states in which the action has already gone wrong. The guard
-    # must not disable the step there, or it would hide the mistake.
+    # Put the condition in the guard for now, so that under `if k < 3` the range of k is known (`known_so_far`).
     draft._failed_before.append(draft._faults.failed(known_so_far))
     draft.guard.append(Condition(test, here()))
     # `_scope` restricts the errors that the block records to the states in which it runs.
@@ -55,33 +52,45 @@ def only_if(condition: Truth) -> Iterator[None]:
     try:
         yield
     except Impossible:
-        # A `require` in the block always fails, and has marked the whole step as impossible. Clear those marks, undo
-        # the block, and enable the step only where the block is skipped.
+        # A `require` in the block always fails, and has set these flags to drop the whole step. Instead, undo the block
+        # and enable the step only where the block is skipped. Mistakes made before that `require` stay recorded, since
+        # they did happen. Cells stay in `assigned` too, but an unchanged cell gets no update.
         draft.is_ruled_out = draft.impossible = False
         draft.cells[:] = old_cells
         del draft.guard[guard_count:], draft._failed_before[guard_count:], draft.reliances[reliance_count:]
         draft.require(~condition)
     else:
-        # While the condition is still in the guard, use it to drop the suspected mistakes that it rules out (a side
-        # effect of `failed`), and the range checks that it proves.
-        known_ranges = known_so_far() if draft.reliances[reliance_count:] else {}
-        draft._faults.failed(known_so_far)
-        del draft._failed_before[guard_count]
-        draft.reliances[reliance_count:] = [
-            reliance for reliance in draft.reliances[reliance_count:] if not reliance.is_met(known_ranges)
-        ]
-        # Each assigned cell keeps its old value where the condition is false.
-        for leaf in draft.assigned:
-            draft.cells[leaf] = ex.choose(test, draft.cells[leaf], old_cells[leaf])
-        # Remove the condition from the guard, and make it the premise of each conjunct that the block added.
-        draft.guard[guard_count:] = [
-            replace(conjunct, expr=ex.disjunction((ex.negate(test), conjunct.expr)), formula=None)
-            for conjunct in draft.guard[guard_count + 1 :]
-        ]
+        _drop_checks_proved_by_guard(draft, first_reliance=reliance_count)
+        _make_block_conditional(draft, test, old_cells, test_index=guard_count)
     draft._scope = outer_scope
-    # A wrong value that the block has read is still unread where the block is skipped, so list it again.
+    # A wrong value that was stored in x before the block derails the action only once x is read. If the block has read
+    # x, that error has left the list `unread`. But x is still unread where the block is skipped, so list it again.
     for leaf, errors in unread_errors.items():
         draft._faults.unread[leaf] = list(dict.fromkeys((*errors, *draft._faults.unread.get(leaf, ()))))
+
+
+def _drop_checks_proved_by_guard(draft: Draft, first_reliance: int) -> None:
+    """Settle what the block's condition proves, while that condition is still in the guard.
+
+    For example, `state.m[k] = 1` adds a reliance, a demand that k is a valid key, which `if k < 3` may meet.
+    """
+    block_reliances = draft.reliances[first_reliance:]
+    known_ranges = known_so_far() if block_reliances else {}
+    # The result is not needed. The call also forgets the suspected mistakes that the guard rules out.
+    draft._faults.failed(known_so_far)
+    draft.reliances[first_reliance:] = [reliance for reliance in block_reliances if not reliance.is_met(known_ranges)]
+
+
+def _make_block_conditional(draft: Draft, test: ex.Expr, old_cells: list[ex.Expr], test_index: int) -> None:
+    """Take `test` out of the guard, and let the block's assignments and requirements apply only where it holds."""
+    for leaf in draft.assigned:
+        draft.cells[leaf] = ex.choose(test, draft.cells[leaf], old_cells[leaf])
+    del draft._failed_before[test_index]
+    # A `formula` has a condition's structure as the user wrote it, which no longer matches the new expression.
+    draft.guard[test_index:] = [
+        replace(conjunct, expr=ex.disjunction((ex.negate(test), conjunct.expr)), formula=None)
+        for conjunct in draft.guard[test_index + 1 :]
+    ]
 
 
 @or_symbolic

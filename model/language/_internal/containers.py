@@ -11,8 +11,11 @@ its type, `_domain`, gives the layout. For example, a sequence of up to two numb
 for a type, and the `lift…` functions convert a user's value to expressions.
 
 An error that occurs in some states only, such as popping from an empty sequence, cannot be raised here. Instead,
-`forbid(leaf, Clash(expr, value, text))` makes the step an error in the states where `expr == value`. The variable's
-name completes the text.
+`forbid(leaf, Clash(expr, code, what))` makes the step an error in the states where `expr == code`.
+
+An append to a full sequence is not yet such an error. The length grows and the element is lost, but the action may
+still truncate the sequence. So once that may have happened (`has_overflowed`), each operation that reads elements tells
+`read_overflow` in which states it would need the lost one. The step fails in those states.
 """
 
 from __future__ import annotations
@@ -141,22 +144,28 @@ class MapValue(Composite):
     def get(self, key: object, default: object) -> Value:
         """The entry, or `default` where the map does not have the key."""
         entry_domain = self._domain.value
-        # None is stored as an integer, such as 0 in an optional 1..3, and the default may be that very number. A
-        # `Choice` then remembers whether the entry or the default was taken, to keep the two apart.
         if isinstance(entry_domain, Scalar) and clashes_of(default, entry_domain):
-            stored_value = view(entry_domain, *self._locate_entry(key, lambda _: lowest(entry_domain)))
-            has_key = full_set(self._domain.key).has(key).expr
-            option = entry_domain if isinstance(entry_domain, Option) else cast(Choice, default).domain
-            result_expr = ex.choose(has_key, stored_value.expr, lift(default, option))
-            return Choice(result_expr, cast(Option, option), (has_key, stored_value, default))
-        default_leaves = lift_composite(default, self._domain.value)
-        # `span` bounds the key under the guard so far. If the key may be missing, the action may be changing the
-        # default through the result, and `DefaultLeaves` keeps such changes.
-        always_has_key = self._domain.key.covers(*span(lift_key(key, self._domain.key), known_so_far()))
-        return _view_part(
-            entry_domain,
-            *self._locate_entry(key, default_leaves.__getitem__ if always_has_key else DefaultLeaves(default_leaves)),
+            return self._get_with_ambiguous_default(key, default, entry_domain)
+        default_leaves = lift_composite(default, entry_domain)
+        lowest_key, highest_key = span(lift_key(key, self._domain.key), known_so_far())
+        always_has_key = self._domain.key.covers(lowest_key, highest_key)
+        # If the key is missing, `s = m.get(key, set()); s.add(x)` changes the default. `DefaultLeaves` allows that.
+        read_default: Callable[[int], Expr] = (
+            default_leaves.__getitem__ if always_has_key else DefaultLeaves(default_leaves)
         )
+        return _view_part(entry_domain, *self._locate_entry(key, read_default))
+
+    def _get_with_ambiguous_default(self, key: object, default: object, entry_domain: Scalar) -> Choice:
+        """Implement `get` where none and a number share a code, as in `m.get(key, 0)` if entries are an optional 1..3.
+
+        Such an entry stores none as 0. To tell that from the default, the result remembers its test and both branches.
+        """
+        stored_value = view(entry_domain, *self._locate_entry(key, lambda _: lowest(entry_domain)))
+        has_key = full_set(self._domain.key).has(key).expr
+        # Either the entry or the default is optional, and the result has that type.
+        option = entry_domain if isinstance(entry_domain, Option) else cast(Choice, default).domain
+        result_expr = ex.choose(has_key, stored_value.expr, lift(default, option))
+        return Choice(result_expr, cast(Option, option), (has_key, stored_value, default))
 
     def __setitem__(self, key: object, value: object) -> None:
         Composite(self._domain.value, *self._locate_entry(key))._replace(self._domain.value, 0, value)
@@ -171,8 +180,7 @@ class MapValue(Composite):
         domain = self._domain
         entry_width = width(self._domain.value)
         index = lift_key(key, domain.key)
-        # A constant key has a fixed position. For any other, list each entry with the condition that the key selects
-        # it.
+        # A constant key has a fixed position. Any other key selects each entry under a condition.
         if index.is_constant and domain.key.low <= index.value <= domain.key.high:
             return self._source, self._base + (index.value - domain.key.low) * entry_width
         candidates = tuple(
@@ -224,7 +232,6 @@ class SequenceValue(Composite, Generic[Element]):
             raise ModelError("a sequence cannot be sliced", where=here(), instead=instead)
         source, base = self._locate_slot(offset)
         length = self.length.expr  # reading an element counts as reading the length, with its errors
-        # An earlier append may have lost its element. It is a model error where this read needs that element.
         if has_overflowed():
             index = lift(offset, length_domain(self._domain))
             read_overflow(ex.conjunction((ex.at_most(ex.constant(self.capacity), index), ex.less(index, length))))
@@ -255,21 +262,22 @@ class SequenceValue(Composite, Generic[Element]):
         """Add one element at the end. On a full sequence this is a model error: require `~is_full` first."""
         length = self.length
         source, base = self._locate_slot(length)
-        # Assigning to a leaf twice is refused unless it was read in between, and `load` counts as that read.
+        # Overwriting a value that nothing has read is refused as a likely mistake. `s.clear(); s.append(x)` does that
+        # on purpose, so read the sequence first.
         if length.expr.is_constant and length.expr.value < self.capacity:
-            load(self)  # after clear(), the slot is overwritten on purpose
+            load(self)
         slot_leaves = leaves_of(self._domain.slot)
         leaves = zip(
             converted(element, self._domain.element), leaves_of(self._domain.element), slot_leaves, strict=True
         )
-        # A slot's type may allow none, to fill unused slots. Demand that a real element is within the declared type.
+        # In a sequence of replicas, unused slots hold none, so a slot's range check would let an appended none pass.
+        # Demand a proof that the element is within its declared type.
         for (expr, _), declared, slot in leaves:
-            if declared.domain != slot.domain:  # only an unused slot may hold none for an individual
+            if declared.domain != slot.domain:
                 self._source.rely_on(expr, declared.domain, "the appended value")
         Composite(self._domain.element, source, base)._assign(self._domain.element, 0, element)
         self._source.store(self._base, (length + 1).expr)
-        # A clash occurs where its first two arguments are equal: here, where the old length was the capacity. With
-        # `OVERFLOWS`, the step may still recover by truncating the sequence without reading the lost element.
+        # The sequence overflows where its old length was the capacity.
         self._source.forbid(self._base, Clash(length.expr, self.capacity, _OVERFLOW, _effect=Effect.OVERFLOWS))
 
     def pop(self, offset: object = None) -> Element:
@@ -292,7 +300,7 @@ class SequenceValue(Composite, Generic[Element]):
             stays = ex.less(ex.constant(leaf // slot_width), index.expr)
             self._source.store(self._base + 1 + leaf, ex.choose(stays, old_leaves[leaf], old_leaves[leaf + slot_width]))
         self._source.store(self._base, (length - 1).expr)
-        # Tell the running action that this length is the result of a pop.
+        # This only keeps a record of the new length. No result depends on it.
         popped().append(self.length.expr)
         return element
 
@@ -461,10 +469,15 @@ def view(domain: Domain, source: Source, base: int) -> Value:
 
 
 def _view_part(domain: Domain, source: Source, base: int) -> Value:
-    """Return a field or an entry. A container gets a source of its own, which notices if it is later replaced."""
+    """Return a field or an entry.
+
+    After `old = state.log; state.log = []`, `old` must keep its records, as in Python. So a container gets a source of
+    its own from `_part`, which gives the old leaves once the container is replaced.
+    """
     return wrap(source.load(base), domain) if isinstance(domain, Scalar) else view(domain, source._part(), base)
 
 
+# `@strict` reports a model that tests or compares the function itself, having forgotten to call it.
 @strict
 def copy_of(value: Value) -> Value:
     """Return a read-only snapshot of a record, map, set or sequence. Without it, a local variable that refers to such a

@@ -68,58 +68,62 @@ class Draft(Source):
     is_symbolic = False
 
     def __init__(self, cells: list[Expr], shows_gaps: bool = False, staged: object = None) -> None:
+        # What the function has done so far.
         self.cells = cells
-        # The actions that the model's `enabled()` may ask about.
-        self.staged = staged
-        # The protocol's settings, rules and declared variables, which Kafka's helper functions look up here.
-        self.mechanisms: Mapping[str, object] = {}
-        self._variables: Record | None = None
-        # `reads` lists the reads that may find nothing, as at a map's missing key. They give the lowest value or, with
-        # `shows_gaps`, a fresh unknown, so that staging can test whether anything depends on them.
-        self.shows_gaps = shows_gaps
-        self.reads: list[Reliance] = []
         self.guard: list[Condition] = []
-        # The conditions of branches, for coverage reports.
-        self.choices: list[Choice] = []
-        # The line that last assigned each cell, and the lines of earlier assignments.
-        self.assigned: dict[int, SourceLocation | None] = {}
-        self._overwritten: list[tuple[int, SourceLocation | None]] = []
-        # The values that must be shown to be in range, such as the key in `state.m[key] = 1`.
+        self.assigned: dict[int, SourceLocation | None] = {}  # the line that last assigned each cell
+        self._overwritten: list[tuple[int, SourceLocation | None]] = []  # the cells and lines of earlier assignments
+        self._unread: set[int] = set()  # the cells that have not been read since they were assigned
+        self.choices: list[Choice] = []  # the conditions of branches, for coverage reports
+        self.popped: list[Expr] = []  # the new length of each sequence that has been popped from
+        self._ambiguities: list[Caution] = []  # the warnings of `note_ambiguity`
+        self.is_ruled_out = False  # a required condition is false in every state
+        self.impossible = False  # the parameters alone rule this step out
+        self._open = True
+
+        # What `staging` provides for the function's helpers to look up.
+        self.staged = staged  # the actions that the model's `enabled()` may ask about
+        self.mechanisms: Mapping[str, object] = {}  # the protocol's settings and rules
+        self._variables: Record | None = None  # the declared variables
+        self._record: Record | None = None  # the same, but None while an initial state is built from constants
+
+        # Keys that may be invalid. `state.m[key] = 1` adds to `reliances`, and a read of `state.m[key]` to `reads`.
         self.reliances: list[Reliance] = []
-        # Whether a send tests its key fields in each state. Otherwise interval analysis must show them to be in range.
+        self.reads: list[Reliance] = []
+        # `staging` may run the function again with these flags. With the first, a missing entry reads as a fresh
+        # unknown, to show whether anything depends on it. With the second, a send tests its key fields in each state.
+        self.shows_gaps = shows_gaps
         self.checks_sent_keys = False
-        # The new length of each sequence that has been popped from.
-        self.popped: list[Expr] = []
-        self._record: Record | None = None  # the variables, where the cells began as reads of them
-        # Tracks the errors so far, and whether the action goes on to use a wrong value.
-        self._faults = Faults()
-        # The model errors that occur in some states only, by cell.
-        self.clashes = self._faults.reported
-        self._augmented: set[int] = set()  # changed only by `local |= other`, which a property may do to its own draft
-        self._in_place: list[SourceLocation | None] = []  # the lines that did so
-        self._ambiguities: list[Caution] = []
-        self._raises: list[Clash] = []  # where plain Python would raise
-        # Python runs `a |= b` as a change in place and then an assignment. These bytecode offsets identify the latter.
-        self._awaited_store: Container[int] = ()
-        self._failed_before: list[Expr] = []  # for each conjunct of the guard, where an error precedes it
+
+        # Errors that occur in some states only.
+        self._faults = Faults()  # all of them, and whether the function goes on to use a wrong value
+        self.clashes = self._faults.reported  # by cell, those that no later assignment can repair
+        self._raises: list[Clash] = []  # those for which plain Python would raise an exception
+        self._failed_before: list[Expr] = []  # for each entry of `guard`, the states with an error before its line
+
+        # `s = state.a; s |= b` changes the state, perhaps by accident. `sets` records each such operator here for a
+        # warning, which `_note_stored_back` withdraws if the statement turns out to be `state.a |= b`.
+        self._in_place: list[SourceLocation | None] = []  # the lines to warn of
+        self._awaited_store: Container[int] = ()  # the bytecode offsets of the latest such statement
+        self._augmented: set[int] = set()  # the cells that were changed in no other way
+
         # After `me = state.nodes[n]`, assigning `state.nodes[n]` must leave `me` with the old record, as in Python.
         # `aliases` keeps the history for that here.
         self._replaced: dict[int, list[Replacement]] = {}
         self._followed: list[Followed] = []
-        self._scope = ex.TRUE  # where the statements being staged take effect
         self._time = 0  # how many containers have been replaced
-        self.is_ruled_out = False  # a required condition is false in every state
-        self.impossible = False  # the parameters alone rule this step out
-        # While `conditional` sets this, `require` adds nothing to the guard.
+
+        # Conditional blocks: a model's `if`, or `with when(condition):`.
+        self._scope = ex.TRUE  # the condition of the blocks around the current line
+        self._unfinished: list[ModelError] = []  # one for each `when` block that has not ended properly
+        # If a block calls a function with `functools.cache`, a later cache hit would skip that function's effects.
+        # These callbacks look for such a hit. They get the cell of each read, and None for an assignment or `require`.
+        self._watches: list[Callable[[int | None], None]] = []
+
+        # While an initial state is built, `conditional.unguarded` can switch `require` off.
         self.ignores_guards = False
         self._guards_ignored = 0  # how many of the ignored conditions did not hold
-        self._domains: list[Scalar] = []  # of the cells, while guards are ignored
-        # The cells that have not been read since they were assigned.
-        self._unread: set[int] = set()
-        self._unfinished: list[ModelError] = []  # one for each `when` block that has not ended properly
-        # Through these callbacks, `when` blocks observe each use of the state.
-        self._watches: list[Callable[[int | None], None]] = []  # called with the cell of a read, or None for an effect
-        self._open = True
+        self._domains: list[Scalar] = []  # each cell's domain, to notice a value that goes out of range as a result
 
     def load(self, leaf: int) -> Expr:
         """Return a cell's expression. A wrong value that was stored there counts as used from now on."""
@@ -155,12 +159,11 @@ class Draft(Source):
             watch(cell_read)
 
     def _note_stored_back(self) -> None:
-        """Note that a set changed by `|=` was assigned to its own location, as in `state.a |= b`, which needs no
-        warning.
-        """
+        """Withdraw the warning about `|=` when the set is assigned back to its location, as `state.a |= b` does."""
         self._augmented.clear()
-        # `instruction()` gives the model's current line and bytecode offset. Only the same statement counts.
-        if instruction()[1] in self._awaited_store:
+        _, bytecode_offset = instruction()
+        is_same_statement = bytecode_offset in self._awaited_store
+        if is_same_statement:
             self._in_place.pop()
         self._awaited_store = ()
 
@@ -189,6 +192,7 @@ class Draft(Source):
 
         A property has no step in which to report an error, so a possible error is raised here.
         """
+        # A property may use `|=` on a local name for a set, since that changes only its own draft.
         if self.assigned.keys() - self._augmented or self.guard or self.is_ruled_out:
             return False
         # `Raised` marks a Python exception. Without assignments, the only other error is a set's member that is outside
@@ -213,8 +217,10 @@ class Draft(Source):
         return gap(len(self.reads), domain) if self.shows_gaps else lowest(domain)
 
     def require(self, condition: Truth) -> None:
-        """Add a condition to the guard. It must not hide an earlier error, so record where the step has already
-        failed.
+        """Add a condition to the guard.
+
+        In `log.pop(); require(ready)`, a pop from an empty log must be reported even if `ready` is false. So the states
+        in which the action has already failed are recorded too, and `updates.step_of` keeps the step enabled in them.
         """
         self._require_open()
         self._notify_watches(None)
@@ -365,7 +371,7 @@ def being_staged(draft: Draft) -> Iterator[None]:
 def _require_blocks_finished(draft: Draft) -> None:
     """Raise the error of a misused `when` block, even if the model's function has caught it."""
     if not draft.is_symbolic:
-        # Let the watchers of cached functions see a cache hit that came after the last use of the state.
+        # The callbacks run only when the state is used, so give them a last chance to notice a cache hit.
         draft._notify_watches(None)
         if draft._unfinished:
             raise draft._unfinished[-1]
@@ -385,8 +391,10 @@ def located(function: Function) -> Iterator[None]:
             error.where = raised_at(error.__traceback__) or definition(function)
         raise
     except BaseException as error:
+        # If a resource limit interrupts the entry to the `with` block, Python closes this generator. That exception
+        # has passed through no other frame, and is no mistake of the model's.
         if isinstance(error, GeneratorExit) and not (error.__traceback__ and error.__traceback__.tb_next):
-            raise  # no function raised it: a resource limit struck as the block was entered
+            raise
         name = getattr(function, "__name__", "a function")
         location = raised_at(error.__traceback__) or definition(function)
         raise explained(error, name, " while it was staged", location) from error

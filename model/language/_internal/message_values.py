@@ -83,9 +83,8 @@ class MessageValue:
         return ~(self == other)
 
 
-# A `Kind` describes the table. Its `keys` index the slots, and its `address` is those keys that are fields of a
-# message. The messages form a set or, if the kind has a `bound`, a bag of up to that many equal messages. `lacks` makes
-# an operator that raises an error with advice, and a `Misuse` is an error's text with its advice.
+# A `Kind` describes the table. Its `keys` index the slots. Its `address` is the same, apart from the position in a
+# `per_pair` list. The messages form a set or, if the kind has a `bound`, a bag of up to that many equal messages.
 class KindValue(StrictMethods):
     """The messages of one kind: `state.net.vote`. Keywords select those with these values of fields."""
 
@@ -111,10 +110,13 @@ class KindValue(StrictMethods):
         keys = tuple(fields[name] for name in kind.address)
         payload = {name: fields[name] for name in kind.payload}
         draft = draft_of("a message")
-        if draft.is_symbolic or not draft.checks_sent_keys:  # with unknown bounds, `_put` always checks them
+        # A key outside its domain, such as a receiver that is none, has no slot. Usually the action's guard rules that
+        # out, so the first run only has `_put` ask for a proof. If that proof fails, the action is run again with
+        # `checks_sent_keys`. With unknown bounds (`is_symbolic`), the overriding `_put` always tests the keys itself.
+        if draft.is_symbolic or not draft.checks_sent_keys:
             self._add(keys, payload)
             return
-        # A key outside its domain has no slot. Record that as an error, and write only where all keys are valid.
+        # This is the second run. Make an invalid key an error in the states that have it, and write in the others.
         keys_are_valid = all_of([self._check_key(name, fields[name]) for name in kind.address])
         if keys_are_valid.expr is not ex.FALSE:
             with only_if(keys_are_valid):
@@ -176,7 +178,8 @@ class KindValue(StrictMethods):
         for name in kind.payload:
             self._forbid_none_field(keys, new_slot, name)
             instead = f"Move {name} from the payload of {kind.name} into its key, or discard the old message first"
-            if not kind.lacking_ends:
+            has_sender_and_receiver = not kind.lacking_ends
+            if has_sender_and_receiver:
                 instead = f'To keep both, write .per_pair(2, "{kind.name}") after Messages(…) or Net()'
             advice = Misuse(f"sends a message with another {name} under the occupied key", instead)
             self._fail_if(
@@ -189,7 +192,7 @@ class KindValue(StrictMethods):
     def _forbid_none_field(self, keys: Keys, new_slot: Value, name: str) -> None:
         """Report none in a field that must name a node or the like. Empty slots hold none, so no range check would."""
         advice = Misuse(f"sends none as the {name} of", "Require that it is not none, or declare an Option")
-        self._fail_if(keys, ~_has_all_individuals(getattr(new_slot, name), self._kind.payload[name]), advice)
+        self._fail_if(keys, ~_has_no_missing_name(getattr(new_slot, name), self._kind.payload[name]), advice)
 
     def _copy_of(self) -> KindValue:
         return type(self)(self._kind, copy(self._net))
@@ -278,13 +281,13 @@ class KindValue(StrictMethods):
                 Reliance(lift_key(key, domain), domain, description, here(), instead, is_sent_key=True)
             )
         slot = self._slot(keys)
-        load(slot)  # it is overwritten on purpose
+        # Overwriting a value that nothing has read is refused as a likely mistake. A send may follow a discard or
+        # another send on purpose, so read the slot first.
+        load(slot)
         slot._assign(slot._domain, 0, {COPIES: copies or count_copies_after_send(self._kind, slot), **payload})
 
     def _remove(self, fields: Fields) -> None:
-        """Remove one copy from each matching slot. The first cell counts the copies, and the last copy clears the
-        slot.
-        """
+        """Remove one copy from each matching slot, whose first cell counts them. The last copy clears the slot."""
         for keys, keys_match in self._select_keys(fields, self._kind.keys):
             slot = self._slot(keys)
             is_selected = (keys_match & self._payload_matches(keys, fields)).expr
@@ -387,6 +390,7 @@ class MessagesValue(RecordValue):
         return PairsValue(kind, self) if kind.per_pair else KindValue(kind, self)
 
     def __setattr__(self, name: str, value: object) -> None:
+        # Only a raw table, such as `_table` returns, can be stored. What `state.net.vote` gives a model is not one.
         if not isinstance(value, Composite):
             raise ModelError("messages cannot be assigned", where=here(), instead="Use send(...) and discard(...)")
         super().__setattr__(name, value)
@@ -402,29 +406,28 @@ RECORD_VALUE_CLASSES[Messages] = MessagesValue
 def is_occupied(kind: Kind, slot: Value) -> Truth:
     """Return the condition that a slot has a message.
 
-    An occupied slot never has none for an individual. The condition says so, since interval analysis would not know.
+    In an occupied slot, a field that names a node is never none. The condition says so too, so that the analysis of
+    ranges accepts such a field as a key.
     """
     return all_of(
-        [slot.copies > 0, *(_has_all_individuals(getattr(slot, name), domain) for name, domain in kind.payload.items())]
+        [slot.copies > 0, *(_has_no_missing_name(getattr(slot, name), domain) for name, domain in kind.payload.items())]
     )
 
 
 def count_copies_after_send(kind: Kind, slot: Value) -> Value:
-    """Return a slot's new number of copies. A bag counts every send, and a set keeps a duplicate that the network
-    made.
-    """
+    """Return a slot's new number of copies. A bag counts every send, and a set keeps a duplicate of the network's."""
     if kind.bound:
         return slot.copies + 1
     return maximum(slot.copies, 1) if kind.is_duplicating else 1
 
 
-def _has_all_individuals(value: Value, domain: Domain) -> Truth:
-    """Return the condition that no part that is declared as a scalarset member is none, as it is in an empty slot."""
+def _has_no_missing_name(value: Value, domain: Domain) -> Truth:
+    """Return the condition that no part that must name a node or the like (a `Scalarset` member) is none."""
     match domain:
         case Record(fields=fields):
-            return all_of([_has_all_individuals(getattr(value, name), part) for name, part in fields.items()])
+            return all_of([_has_no_missing_name(getattr(value, name), part) for name, part in fields.items()])
         case Map(value=part):
-            return all_of(_has_all_individuals(value[key], part) for key in value)
+            return all_of(_has_no_missing_name(value[key], part) for key in value)
         case Scalarset():
             return all_of([value != none])
     return all_of([])
@@ -433,12 +436,14 @@ def _has_all_individuals(value: Value, domain: Domain) -> Truth:
 def _require_known_fields(kind: Kind, names: Any) -> None:
     for name in (name for name in names if name not in kind.record.fields):
         instead = nearest(name, kind.record.fields)
+        # `ends` has a sender or receiver that is declared as a fixed name, such as "Controller".
         if name in kind.ends:
             instead = f"It is always {kind.ends[name]}, so leave it out"
         raise ModelError(f"{kind.name} has no field {name!r}", where=here(), instead=instead)
 
 
 def _fields_of(message: object, kind: Kind) -> Fields:
+    # Options such as `lossy()` make changed copies of a kind, and all those copies share one `origin`.
     if not isinstance(message, MessageValue) or message._kind.origin is not kind.origin:
         raise ModelError(f"this is not a message of the kind {kind.name}", where=here(), instead="Give fields by name")
     return message._fields

@@ -4,6 +4,10 @@ A state is a fixed number of small integers, called cells. So each kind of messa
 combination of its key fields. A slot holds the number of copies and the other fields, called the payload. For example,
 `vote=Record(sender=Node, payload=Record(term=Term))` is stored as `Map(Node, Record(copies=…, term=Term))`. Searches
 and provers therefore see only ordinary cells. `message_values` has the operations, such as `send`.
+
+A model may declare the same with classes: `class Vote(Struct, payload=["term"])` for the kind, and a subclass of
+`Messages` for the network. Either class keeps the domain that it declares in `__record__`, and `is_struct` only asks
+whether a class has that attribute.
 """
 
 from __future__ import annotations
@@ -90,7 +94,8 @@ class Kind:
     def slot(self) -> Record:
         """The domain of one slot.
 
-        An empty slot has the lowest payload, with none for individuals, so that equal contents are equal states.
+        An empty slot has the lowest value in each field, so that equal contents are equal states. For a field that
+        names a node, `slot_domain` adds none as that value. Otherwise renaming the nodes would change empty slots.
         """
         return Record(
             copies=Range(0, self.most), **{name: slot_domain(domain) for name, domain in self.payload.items()}
@@ -165,6 +170,7 @@ class Messages(Record):
     def __init_subclass__(cls) -> None:
         if "__init__" in vars(cls):  # such a subclass passes its kinds to the constructor itself
             return
+        # Evaluate the annotations in the scope of the user's `class` statement.
         caller = sys._getframe(1)
         hints: dict[str, object] = inspect.get_annotations(
             cls, globals=caller.f_globals, locals=caller.f_locals, eval_str=True
@@ -184,7 +190,8 @@ class Messages(Record):
 
         def __new__(cls, /, *arguments, **kinds):
             """Make `Net()` return the domain that the class declares, so that no later code meets the subclass."""
-            if not is_struct(cls):
+            declares_kinds = is_struct(cls)
+            if not declares_kinds:
                 return super().__new__(cls)
             if arguments or kinds:
                 raise ModelError(f"{cls.__name__}() takes no arguments", instead="Declare each kind in its class")
@@ -192,8 +199,10 @@ class Messages(Record):
 
     def __init__(self, /, **kinds: Record | type[Struct]) -> None:
         # Each kind becomes an attribute, as in `Net.vote`, and must not hide an existing attribute.
-        for name in filter({*dir(Messages), *Record.__dataclass_fields__}.__contains__, kinds):
-            raise ModelError(f"a kind of message cannot be named {name!r}", where=here(), instead="Rename it")
+        taken_names = {*dir(Messages), *Record.__dataclass_fields__}
+        for name in kinds:
+            if name in taken_names:
+                raise ModelError(f"a kind of message cannot be named {name!r}", where=here(), instead="Rename it")
         self._set_kinds({name: _parse_kind(name, declaration) for name, declaration in kinds.items()}, here())
 
     def _set_kinds(self, kinds: Mapping[str, Kind], location: SourceLocation | None) -> Messages:
@@ -202,6 +211,7 @@ class Messages(Record):
         return self
 
     def __getstate__(self) -> dict[str, object]:
+        # `Record` caches its hash in `_hash`. That must not be pickled, since strings hash differently in each process.
         return {name: value for name, value in vars(self).items() if name != "_hash"}
 
     def bag(self, copies: Any, *kinds: str) -> Self:
@@ -228,8 +238,10 @@ class Messages(Record):
 
     def _copy_with_change(self, names: Iterable[object], change: Callable[[Kind], Kind]) -> Self:
         """Return a copy in which the named kinds are changed. Refuse a user's call that throws the copy away."""
-        if drops_result(sys._getframe(2)):
-            instead = f"Write Net = Net.{sys._getframe(1).f_code.co_name}(...) before Net is given to a variable"
+        user_frame = sys._getframe(2)
+        if drops_result(user_frame):
+            method_name = sys._getframe(1).f_code.co_name  # such as "lossy"
+            instead = f"Write Net = Net.{method_name}(...) before Net is given to a variable"
             raise ModelError("this returns a new domain, which is not used", where=here(), instead=instead)
         kinds = dict(self._kinds)
         for name in names or self._kinds:
@@ -250,7 +262,8 @@ def _require_consistent(kind: Kind) -> None:
 
 def _make_per_pair(kind: Kind, most: int) -> Kind:
     """Return the kind keyed by sender, receiver and position in their list, with all other fields as its payload."""
-    for role in kind.lacking_ends:
+    if kind.lacking_ends:
+        role = kind.lacking_ends[0]
         instead = f'Give it a field such as {role}: Replica, or a fixed name such as {role}: Literal["Controller"]'
         raise ModelError(f"per_pair needs the {role} of {kind.name}", where=here(), instead=instead)
     fields: dict[str, Any] = {**kind.address, **kind.payload}
@@ -272,23 +285,28 @@ def with_more_per_pair(domain: Messages, extra_slots: int) -> Messages:
 
 
 def _parse_kind(name: str, declaration: Any) -> Kind:
-    if is_struct(declaration):  # the class also annotates parameters, so it can stand for only one kind
-        fields = dict(declaration.__record__.fields)
-        if declaration.__kinds__ or PAYLOAD in fields:
-            instead = 'Give each kind a class of its own, such as class Vote(Struct, payload=["term"])'
-            raise ModelError(f"{declaration.__name__} cannot be the kind {name}", where=here(), instead=instead)
-        # A key must be a scalar, so containers join the fields that the class lists as its payload. A field whose
-        # domain is a string is a fixed sender or receiver.
-        composite_fields = [field_name for field_name, domain in fields.items() if not isinstance(domain, Scalar | str)]
-        payload_record = Record(
-            **{
-                field_name: fields.pop(field_name)
-                for field_name in dict.fromkeys((*declaration.__payload__, *composite_fields))
-            }
-        )
-        kind = _parse_kind(name, Record(**fields, payload=payload_record))
-        declaration.__kinds__.append(kind)
-        return kind
+    return _parse_struct_kind(name, declaration) if is_struct(declaration) else _parse_record_kind(name, declaration)
+
+
+def _parse_struct_kind(name: str, declaration: type[Struct]) -> Kind:
+    """Parse `class Vote(Struct, payload=["term"])`, by rewriting it as a `Record`."""
+    fields: dict[str, Any] = dict(declaration.__record__.fields)
+    # The class remembers its kind, so that `m: Vote` can annotate a parameter. It can therefore have only one.
+    if declaration.__kinds__ or PAYLOAD in fields:
+        instead = 'Give each kind a class of its own, such as class Vote(Struct, payload=["term"])'
+        raise ModelError(f"{declaration.__name__} cannot be the kind {name}", where=here(), instead=instead)
+    # A key must be a scalar, so containers join the fields that the class lists as its payload. A field whose domain is
+    # a string is a fixed sender or receiver.
+    composite_fields = [field_name for field_name, domain in fields.items() if not isinstance(domain, Scalar | str)]
+    payload_names = dict.fromkeys((*declaration.__payload__, *composite_fields))
+    payload_record = Record(**{field_name: fields.pop(field_name) for field_name in payload_names})
+    kind = _parse_record_kind(name, Record(**fields, payload=payload_record))
+    declaration.__kinds__.append(kind)
+    return kind
+
+
+def _parse_record_kind(name: str, declaration: Any) -> Kind:
+    """Parse `Record(sender=Node, payload=Record(term=Term))`."""
     # Anything but a `Record` gets an invalid payload, so that one test refuses both mistakes.
     keys: dict[str, Any] = dict(declaration.fields) if isinstance(declaration, Record) else {PAYLOAD: None}
     payload = keys.pop(PAYLOAD, Record())
@@ -302,9 +320,11 @@ def _parse_kind(name: str, declaration: Any) -> Kind:
     fixed_ends = {
         field_name: keys.pop(field_name) for field_name in (SENDER, RECEIVER) if isinstance(keys.get(field_name), str)
     }
-    for field_name in (field_name for field_name, domain in keys.items() if not isinstance(domain, Scalar)):
-        instead = f"Write payload=Record({field_name}=…), or use Bool(), Range, Enum or Scalarset"
-        raise ModelError(f"the key field {field_name} of {name} is not a scalar domain", where=here(), instead=instead)
+    for field_name, domain in keys.items():
+        if not isinstance(domain, Scalar):
+            instead = f"Write payload=Record({field_name}=…), or use Bool(), Range, Enum or Scalarset"
+            problem = f"the key field {field_name} of {name} is not a scalar domain"
+            raise ModelError(problem, where=here(), instead=instead)
     return Kind(name, keys, payload.fields, fixed_ends)
 
 
@@ -329,9 +349,7 @@ def find_current_kind(kind: Kind, variables: Mapping[str, Domain]) -> Kind:
 
 
 def omit_default_arguments(arguments: dict[str, str], messages: Mapping[str, Kind]) -> dict[str, str]:
-    """Leave `m_overtakes=0` out of a step's arguments, so that a sender and receiver alone name their oldest
-    message.
-    """
+    """Leave `m_overtakes=0` out of a step's arguments, so that a sender and receiver name their oldest message."""
     defaults = [(f"{name}_{OVERTAKES}", "0") for name, kind in messages.items() if kind.per_pair]
     return {name: text for name, text in arguments.items() if (name, text) not in defaults}
 
@@ -344,6 +362,6 @@ def want_outermost(domain: Domain, is_variable: bool = True) -> None:
             raise ModelError("Messages cannot be part of another domain", where=domain._place, instead=instead)
         case Record(fields=fields):
             for part in fields.values():
-                want_outermost(part, False)
+                want_outermost(part, is_variable=False)
         case Map(value=part) | Sequence(element=part) | Set(element=part):
-            want_outermost(part, False)
+            want_outermost(part, is_variable=False)

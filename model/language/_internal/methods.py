@@ -2,7 +2,12 @@
 
 To Python, `votes.count == 2` is always false and `if quiet:` is always true, so a forgotten `()` would silently change
 the model. The language marks its functions with `@strict`, and its containers derive from `StrictMethods`. Both wrap
-the callable in an object that raises or warns when it is compared or tested.
+the callable in an object that reacts when it is compared or tested:
+
+    votes.count == 2            raises, as does any `<` or `>`
+    votes.count == acks.count   warns, since two different methods are compared where their results were likely meant
+    votes.count == "two"        warns, as does `if quiet:`
+    combine == all_of           passes, since a model may well ask which function it was given
 """
 
 from __future__ import annotations
@@ -22,7 +27,7 @@ _Function = TypeVar("_Function", bound=Callable[..., Any])
 
 
 class _StrictCallable(partial[Any]):
-    """The wrapper. It derives from `partial`, which adds no Python frame to a call."""
+    """The wrapper of a method, and the base of a function's. As a `partial`, it adds no Python frame to a call."""
 
     def _refuse(self, _other: object = None) -> Any:
         raise ModelError(f"{self!r} is used without being called", where=here(), instead=f"Write {self.__name__}(...)")
@@ -33,8 +38,9 @@ class _StrictCallable(partial[Any]):
         if drafts and isinstance(other, int | float | Scalarlike | Nothing | StrictMethods):
             self._refuse()
         is_same = self.func == (other.func if isinstance(other, _StrictCallable) else other)
-        # Comparing with a user's own function may be deliberate, as in a table of functions, and gets no warning.
-        if not is_same and (not callable(other) or {type(self), type(other)} == {_StrictCallable}):
+        # The types are compared exactly, because a function has the subclass `_StrictFunction`.
+        both_are_methods = type(self) is _StrictCallable and type(other) is _StrictCallable
+        if not is_same and (not callable(other) or both_are_methods):
             self._warn("compared")
         return is_same
 
@@ -57,6 +63,7 @@ class _StrictCallable(partial[Any]):
         return hash(self.func)
 
     def __getattr__(self, name: str) -> Any:
+        # Pass for the wrapped callable. `inspect` follows `__wrapped__` to find its signature and source.
         return getattr(self.func, name) if name != "__wrapped__" else self.func
 
     def __repr__(self) -> str:

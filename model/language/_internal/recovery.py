@@ -1,8 +1,11 @@
 """The data that represents the property `Recoverability`: the cluster can always get back to working order.
 
-A state is stuck if no run of fault-free (benign) steps leads from it to the goal of recovery.
-`model/kafka/_protocol/recoverability.py` defines the goal, and builds these objects as expressions over the state. The
-checker reads them to search for a stuck state, or to prove that there is none.
+Suppose that follower B has dropped out of Kafka's ISR. Recovery then has subgoals such as "a leader is elected", "B
+catches up", "B rejoins the ISR" and, last, "the leader accepts a write". Fetches and elections may lead there,
+but crashes may not. A state is stuck if no run of such fault-free steps reaches all subgoals at once.
+
+`model/kafka/_protocol/recoverability.py` builds these objects, as expressions over the state. The checker reads them to
+search for a stuck state, or to prove that there is none.
 """
 
 from __future__ import annotations
@@ -20,9 +23,7 @@ RECOVERABILITY: Final = "Recoverability"
 
 @dataclass(frozen=True, eq=False)
 class Clause:
-    """The claim that from every reachable state that `qualifies`, some fault-free run satisfies all subgoals at
-    once.
-    """
+    """The claim that from every reachable state that `qualifies`, some fault-free run meets all subgoals at once."""
 
     # The subgoals. The summary of each says what never happens if it is missed.
     milestones: tuple[Predicate, ...]
@@ -31,11 +32,13 @@ class Clause:
     qualifies: Expr = TRUE
     # Where this holds, a fault-free step may be disabled only because a bound of the model is used up.
     at_bound: Expr = FALSE
-    #: The circumstances, as the start of a sentence.
+    #: How a report of a stuck state begins, such as "While the stopped brokers stay down".
     setting: str = ""
-    #: The last subgoal asks that one of these steps is enabled where its condition holds.
+    #: The steps by which a client writes a record, each with the condition that it extends the leader's log. If only
+    #: the last subgoal is missed, the report looks here for the guard that refuses the write.
     writes: tuple[tuple[Step, Expr], ...] = ()
-    #: For reports: the user's steps that could count in more states if they were marked as fair.
+    #: The user's steps that are marked neither as fair nor as faults. They are not used where they act like a fault,
+    #: as by deposing a leader. If one would help a stuck state, the report suggests marking it as fair.
     unmarked: tuple[Step, ...] = ()
     #: By step number, the states in which a real system might not take a fault-free step. No proof uses the step there,
     #: but a state that it helps is not reported as stuck. This follows from the steps, so the content hash omits it.
@@ -59,11 +62,13 @@ class Clause:
 class Recovery(LivenessProperty):
     """The whole property, whose `clauses` must all hold.
 
-    Its formula is the first clause's goal, and is false in every stuck state.
+    Kafka has two: in the first every broker restarts, and in the second stopped brokers stay down. Like any property,
+    this inherits a single `formula`. That is the first clause's goal, full recovery, which no stuck state satisfies.
     """
 
     clauses: tuple[Clause, ...] = field(default=(), compare=False, repr=False)
-    # A proof raises the named bounds by the amounts in `spare`, and covers the states that then satisfy `has_room`.
+    # Recovery may need an election, which is impossible once the model's epochs are used up. So a proof raises bounds
+    # by `spare`, such as (("epochs", 2),), and covers the states that have enough left, which `has_room` tests.
     has_room: Expr = TRUE
     spare: tuple[tuple[str, int], ...] = ()
     # The names of the fault-free actions that are not Kafka's.

@@ -73,8 +73,8 @@ class SetValue(Composite):
         # `lift_key` gives the expression for the item's code.
         index = lift_key(item, element)
         if _is_never_in(index, element) and not stray_members(self) and not isinstance(item, Stray):
-            # The item can never be a member, which looks like a mistake. Return a dummy value that carries the error
-            # message, so that the model is refused only if something depends on that value.
+            # The item can never be a member, which looks like a mistake. But `(x != none) & s.has(x)` evaluates both
+            # sides even if x is none. So return a dummy value, and refuse the model only if something depends on it.
             obligation = Reliance(index, element, "the argument of has()", here(), "Pass a value of the set's domain")
             return Truth(Formula(Shape.ATOM, read_nothing(obligation, Bool()), place=here()))
         matches = (ex.conjunction((self._has_code(index, code), flag)) for code, flag in self._flags())
@@ -86,6 +86,7 @@ class SetValue(Composite):
     def including(self, item: object) -> SetValue:
         """The set with one more member. That may be outside the domain, as long as the set is not assigned."""
         index = self._element_of(item)
+        # Start from the updated flags of the domain and the old strays, since the loop below decides on all strays.
         flags = dict(self._including(index)._flags()) | stray_members(self)
         # Add a flag for each value outside the domain that the item may have.
         for code, flag in strays_of(index, self._domain.element).items():
@@ -129,25 +130,23 @@ class SetValue(Composite):
         return self._become(self - other)
 
     def _become(self, result: SetValue) -> SetValue:
-        """Finish `|=`, `&=` or `-=`. A set in the state changes in place, and a computed set behaves like a
-        frozenset.
-        """
-        # A temporary set has no position in the state, so there is nothing to overwrite.
-        if not self._source._addresses(self._base):
+        """Finish `|=`, `&=` or `-=`. A set in the state changes in place, and a temporary set is like a frozenset."""
+        is_in_state = bool(self._source._addresses(self._base))
+        if not is_in_state:
             return result
-        # The draft records which parts of the state the running function has `assigned`. A property must not assign
-        # any, but may use these operators. So `_augmented` lists the flags that nothing else has changed.
+        # An invariant must not assign to the state, but may compute with `s = state.a; s |= b`, since its changes are
+        # thrown away. So the draft, which records the running function, lists the cells changed only in this way.
         draft = draft_of("a set")
-        assigned_before = draft.assigned.keys() - draft._augmented
+        explicitly_assigned = draft.assigned.keys() - draft._augmented
         self._assign(self._domain, 0, result)
-        draft._augmented = draft.assigned.keys() - assigned_before
-        self._is_updated = True
-        # `s = state.a; s |= b` changes the state, perhaps by accident. So note the user's line, two frames up, for a
-        # warning. Also note the statement's place in the bytecode: there is no warning if the same statement stores the
-        # set back, as `state.a |= b` does.
-        frame = sys._getframe(2)
+        draft._augmented = draft.assigned.keys() - explicitly_assigned
+        # In an action, the same code really changes the state, perhaps by accident, so note its line for a warning.
         draft._in_place.append(here())
-        draft._awaited_store = find_statement_offsets(frame.f_code, frame.f_lasti)
+        # `state.a |= b` is no accident. There Python goes on to assign this set to `state.a`. That assignment withdraws
+        # the warning, if the set has this mark and the assignment lies within this statement's bytecode.
+        self._is_updated = True
+        user_frame = sys._getframe(2)
+        draft._awaited_store = find_statement_offsets(user_frame.f_code, user_frame.f_lasti)
         return self
 
     def __le__(self, other: object) -> Truth:
@@ -208,9 +207,7 @@ class SetValue(Composite):
         return self._quantify(Shape.ANY, holds)
 
     def _quantify(self, shape: Shape, holds: Callable[[Value], Truth | bool]) -> Truth:
-        """Build `all` or `any`, with one labelled part for each member, so that a report can name the member at
-        fault.
-        """
+        """Build `all` or `any` with a labelled part for each member, so that a report can name the member at fault."""
         variable_name = next(iter(inspect.signature(holds).parameters), "")
         parts = []
         # Each part is "x is a member implies holds(x)" for `all`, and "x is a member and holds(x)" for `any`.

@@ -1,9 +1,12 @@
-"""Replacements for Python's lists and loops that also work when the model's sizes are unknown.
+"""Helpers with which one piece of Kafka's model works both when its sizes are known and when they are not.
 
-A model's functions are staged (run on symbolic values) in two ways. Ordinary staging knows the bounds, so `[f(i) for i
-in log.offsets]` is a real list. The package `_symbolic` leaves the bounds unknown, for proofs for all sizes, so that
-list has no length. Kafka's model and lemmas write `listed(f, log.offsets)` instead. That gives a list in the first
+A model's functions are staged (turned into formulas) in two ways. Ordinary staging knows the bounds, so `[f(i) for i in
+log.offsets]` is a real list. Staging for proofs for all sizes, which this file calls symbolic, leaves the bounds
+unknown, so that list has no length. The model writes `listed(f, log.offsets)` instead. That gives a list in the first
 case, and in the second a `Span`: a range paired with a function, which a quantifier can run over.
+
+The two stagings also have different classes of values. The functions up to `by_parameters` hide that difference for
+single values and conditions. The rest replace Python's lists and loops.
 """
 
 from __future__ import annotations
@@ -61,7 +64,11 @@ def current_path_condition() -> Any:
 
 
 def bounds_watch() -> Callable[[], bool]:
-    """Return a test, to call after symbolic staging, of whether the step read a number or has a bound in its guard."""
+    """Return a test of whether the current step may depend on the bounds, to call once it is staged symbolically.
+
+    Kafka's model chooses its election actions by trying a user's rule at fixed bounds. That choice is valid for all
+    sizes only if the rule reads no bound, and no number such as a log's length.
+    """
     draft = symbolic_draft()
     return lambda: draft.has_seen_numbers or any(term.op is t.Op.BOUND for term in t.walk(draft.guard))
 
@@ -69,7 +76,10 @@ def bounds_watch() -> Callable[[], bool]:
 def marked_unless(condition: Any, number: Any, mark: Callable[[Any], Any]) -> Any:
     """Return `where(condition, number, mark(number))`, where `mark` encodes that something has gone wrong.
 
-    The draft tracks the largest constant that the model uses. The constants of the encoding must not count.
+    For example, an offset beyond the log end is marked by making it negative, so that it fails a range check.
+
+    The checker picks bounds above the largest constant in an action, since `offset > 5` is never true in a short log.
+    The constants inside `mark` are no such thresholds, so the draft's record of constants is restored after the call.
     """
     if not (draft := symbolic_draft()):
         return where(condition, number, mark(number))
@@ -83,7 +93,11 @@ def marked_unless(condition: Any, number: Any, mark: Callable[[Any], Any]) -> An
 
 
 def by_parameters(condition: Truth, then: Truth, otherwise: Truth) -> Truth:
-    """`then if condition else otherwise`, for a condition on parameters. Unlike `where`, reports keep its parts."""
+    """Return `then if condition else otherwise`, for a condition on parameters, such as `follower == leader`.
+
+    Ordinary staging knows the parameters, so one branch is returned intact, and a report can say which part of it is
+    false. `where` would merge both branches into one opaque condition.
+    """
     if is_symbolic(condition):
         choice: Truth = where(condition, then, otherwise)
         return choice
@@ -107,10 +121,11 @@ def listed(item: Callable[[Any], Item], keys: Any) -> Listed[Item]:
 def for_each(make_item: Callable[[Any], Item], members: Any) -> list[Item]:
     """Return `[make_item(m) for m in members]`, for a map keyed by replicas or an earlier result of this function.
 
-    The result is a list unless the number of replicas is unknown.
+    Unlike `listed`, this gives a real list even if the bounds are unknown, as long as the number of replicas is known.
     """
-    # `_is_crowd` marks replicas of unknown number. A span has `item(key)` for each key in the range `over`.
-    span = members.keys() if is_symbolic(members) and members._domain.key._is_crowd else members
+    has_unknown_replica_count = is_symbolic(members) and members._domain.key._is_crowd
+    span = members.keys() if has_unknown_replica_count else members
+    # A span has `item(key)` for each key in the range `over`.
     if isinstance(span, Span):
         return cast("list[Item]", Span(span.over, lambda key: make_item(span.item(key))))
     return [make_item(member) for member in members]

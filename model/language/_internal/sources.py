@@ -49,10 +49,15 @@ class Source(Protocol):
         A clash is an error with a condition, since an action runs once for all states and cannot simply raise.
         """
 
-    # As in Python, `me = state.nodes[n]` keeps the old record once `state.nodes[n]` is assigned. This method and the
-    # next four support that. Their defaults suit values outside the state, which cannot be replaced.
+    # The next five methods make references behave as in Python:
+    #
+    #     me = state.nodes[n]      `_part` gives `me` a source of its own.
+    #     state.nodes[n].term = 1  `me` sees this change. A source from `_frozen` would not.
+    #     state.nodes[n] = fresh   `_addresses` finds the record's cells, and `_release` saves their values for `me`.
+    #
+    # `aliases.Alias` does that work. These defaults suit values outside the state, which cannot be replaced.
     def _part(self) -> Source:
-        """Return the source for a nested container that is being looked up now (see `aliases`)."""
+        """Return the source for a nested container that is being looked up now."""
         return self
 
     def _frozen(self) -> Source:
@@ -64,19 +69,23 @@ class Source(Protocol):
         return {}
 
     def _release(self, addresses: dict[int, Expr], width: int) -> None:  # noqa: ARG002  # a source's signature
-        """Announce that the containers at these cells are being replaced, so that references keep the old values."""
+        """Save the old values of a container of `width` leaves, which begins at one of these cells."""
         return
 
     def _follow(self) -> None:
-        """Keep this reference pointing at its location, which was just assigned `where(condition, other,
-        reference)`.
+        """Undo the latest `_release` for this reference, so that it sees the new value.
+
+        After `state.nodes[n] = where(newer, fresh, me)`, this lets `me` go on standing for `state.nodes[n]`.
         """
         return
 
 
 class Computed(Source):
-    """The leaves of a value that is not stored anywhere. A computed set may have `strays`: members outside its domain,
-    by code, each with its condition."""
+    """The leaves of a value that is not stored anywhere.
+
+    A set has a leaf for each possible member, but `isr.including(leader)` may also contain none, which has no leaf.
+    `strays` maps the number of each such member to the condition that it is there. The set operations read it.
+    """
 
     def __init__(self, exprs: tuple[Expr, ...], strays: dict[int, Expr] | None = None) -> None:
         self._exprs = exprs
@@ -101,6 +110,7 @@ class Elements(Source):
     """A read-only view of a sequence's elements.
 
     An assignment by offset could fill a slot beyond the length, and equal sequences would no longer be equal states.
+    `before_read` is an optional callback for each read, which sequences themselves do not use.
     """
 
     def __init__(self, source: Source, before_read: Callable[[], None] = lambda: None) -> None:

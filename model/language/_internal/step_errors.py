@@ -32,11 +32,16 @@ from tidegauge.model.language.ranges import Known, assuming, span
 
 
 class Faults:
-    """The possible errors of one step, by leaf. An error's `Effect` says when it counts.
+    """The possible errors of one step, by leaf. An error's `Effect` says in which collections it is kept:
 
-    `STOPS` is a Python exception, so the step has failed at once. `CHANGES` stores a wrong value that is in range: it
-    is always reported, but misleads a `require` only once it is read. `LEAVES` stores a value out of range, and
-    `OVERFLOWS` appends to a full sequence. The search notices these two itself, unless the step undoes them.
+    Effect      Example                                    At first                  Added, once the value is used, to
+    STOPS       a pop from an empty list                   reported and _suspected
+    CHANGES     0 is stored where 0 is the code of none    reported and unread       _suspected
+    LEAVES      `truncate(-1)` leaves the range            unread                    _suspected and _outside
+    OVERFLOWS   an append to a full list                   overflows                 _suspected and _outside
+
+    `reported` and `_outside` decide which errors get an explicit test. `_suspected` decides where a later `require`
+    must not disable the step.
     """
 
     def __init__(self) -> None:
@@ -46,10 +51,10 @@ class Faults:
         self.unread: dict[int, list[Clash]] = {}
         # The appends to a sequence that may be full.
         self.overflows: list[tuple[int, Clash]] = []
-        # Whether a `require` follows a possible error. The step is then enabled wherever that error occurs.
+        # `Draft.require` sets this if it follows a possible error. The step is then enabled wherever that error occurs.
         self.widens_guard = False
-        # The out-of-range values and overflows that the step has used.
-        self._outside: dict[int, list[Clash]] = {}  # need reporting only if the leaf returns to its domain
+        # The out-of-range values and overflows that the step has used. They need a test if the leaf ends up in range.
+        self._outside: dict[int, list[Clash]] = {}
         # The conditions under which the step has gone wrong. `failed` moves each from the first list to the second,
         # unless the known ranges rule it out.
         self._suspected: list[Expr] = []
@@ -80,6 +85,8 @@ class Faults:
         """Record that, where the condition holds, the step needs an element that did not fit into its sequence."""
         if condition is ex.FALSE:
             return
+        # The caller does not say which sequence it reads, and may be reading a copy. So every overflow counts, though
+        # only in the states where both it and the condition occur.
         for leaf, clash in self.overflows:
             self._note_wrong_value_used(leaf, clash.under(condition))
 
@@ -93,6 +100,7 @@ class Faults:
         """Return the condition under which the step has gone wrong so far."""
         if self._suspected:
             # `known` gives the ranges that the guard so far implies. It is a function, since they are seldom needed.
+            # They need not be `trusted`: where the step runs despite that guard, an earlier failure is listed already.
             known_ranges = known()
             self._failures += [condition for condition in self._suspected if may_hold(condition, known_ranges)]
             self._suspected.clear()

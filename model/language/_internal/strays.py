@@ -25,7 +25,8 @@ from tidegauge.model.language.shapes import leaves_of, slots_of
 class Stray:
     """Marks a stray member that `all`, `any` or `filter` passes to a user's function.
 
-    It may be tested for membership in another set, which is an error for an out-of-range constant that the user wrote.
+    `voters.has(none)` is normally refused as a mistake, since none can never be a member. But the user who writes
+    `isr.including(leader).all(lambda x: voters.has(x))` has made no mistake, so sets accept an x with this mark.
     """
 
     __slots__ = ()
@@ -67,10 +68,11 @@ def _has_code(item: Expr, code: int) -> Expr:
     1`, which they can rule out from a guard on the length.
     """
     direct_comparison = ex.equal(item, ex.constant(code, item.sort))
-    # `_record` has the state's variables. It is None for an initial state, which reads none of them.
+    # The running function has the declarations of the state's variables, unless it builds an initial state.
     variables = drafts[-1]._record if drafts else None
     if variables is None or item.sort == INT:
         return direct_comparison
+    # The item is a name, and the only code outside a type of names is none. So from here on, `code` stands for none.
     conditions: dict[Expr, Expr] = {}
     reads_a_sequence = False
     # Operands come first, so IF(test, a, b) can choose between the conditions of its two branches.
@@ -87,19 +89,19 @@ def _has_code(item: Expr, code: int) -> Expr:
 
 def _is_beyond_end(node: Expr, variables: Record) -> Expr | None:
     """If the node reads a scalarset member in a sequence, return the condition that its slot is unused, else None."""
-    # The state is a flat list of integers (leaves), and a read's `value` is an index into it. A negative index stands
-    # for an entry that does not exist.
+    # The state is a flat list of integers, and a read has an index into it. A negative index means a missing entry.
     if node.op is not Op.READ or node.value < 0:
         return None
-    leaves = leaves_of(variables)
-    # An invariant about a step reads two states, and the indices of the second follow those of the first.
-    leaf = node.value % len(leaves)
-    # For a leaf in a sequence, this is (leaf of the length, index in the sequence, domain as declared).
-    slot = slots_of(variables)[leaf]
-    if slot is None or not isinstance(slot[2], Scalarset):
+    state_layout = leaves_of(variables)
+    # An invariant about a step reads two states, laid end to end. The length must come from the element's own state.
+    index_in_state = node.value % len(state_layout)
+    state_start = node.value - index_in_state
+    sequence_slot = slots_of(variables)[index_in_state]
+    if sequence_slot is None:
         return None
-    length_leaf, index, _ = slot
-    # Read the length from the same one of those states as the element.
-    length_cell = node.value - leaf + length_leaf
-    current_length = ex.read(length_cell, INT, 0, leaves[length_leaf].domain.high)
-    return ex.at_most(current_length, ex.constant(index))
+    index_of_length, position_in_sequence, element_domain = sequence_slot
+    if not isinstance(element_domain, Scalarset):
+        return None
+    capacity = state_layout[index_of_length].domain.high
+    length = ex.read(state_start + index_of_length, INT, 0, capacity)
+    return ex.at_most(length, ex.constant(position_in_sequence))

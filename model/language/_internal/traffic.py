@@ -1,8 +1,12 @@
 """Works out which messages a step of a trace receives, reads, sends and removes.
 
 `show` and `_explain/flights.py` use the result for a step's sentence and its arrows in a sequence diagram. A step does
-not record its sends, so they are found by comparing the states before and after it. A state is a tuple of integer
-cells, in which each possible message has a slot of consecutive cells.
+not record its sends, so they are found by comparing the states before and after it.
+
+A state is a tuple of integer cells. Each `Kind` of message has a table there, with a slot for each value of its key
+fields. If `vote` has the key `sender` and a further field `term`, then each sender has a slot of two cells: the number
+of copies, and the term. A `per_pair` kind instead has a queue of slots for each sender and receiver, in which messages
+move up when an older one is removed.
 
 To find what a step reads, the other messages are removed one at a time, and the step is run again. If a leader needs
 two of three votes, one vote can go without changing the outcome, and the other two count as read.
@@ -27,7 +31,8 @@ from tidegauge.model.language.protocol import Protocol, State, Step
 class Letter:
     """One message in a state, without its number of copies.
 
-    `codes` are its fields. `cells` and `key` locate its slot and are not compared, since a message may change slots.
+    A vote of node 1 in term 2 has the `codes` (1, 2), one for each field, and lies in the slot with the `key` (1,).
+    The slot's `key` and `cells` are not compared, so that a message stays the same when it moves up in a queue.
     """
 
     variable: str
@@ -41,8 +46,8 @@ class Letter:
         """The cells of its slot or, for a `per_pair` kind, of all slots between its sender and receiver."""
         if not self.kind.per_pair:
             return self.cells
-        # Such a kind keeps a list for each sender and receiver, and the last key is the position in that list.
-        start = self.cells.start - self.key[-1] * len(self.cells)
+        position_in_queue = self.key[-1]
+        start = self.cells.start - position_in_queue * len(self.cells)
         return range(start, start + self.kind.per_pair * len(self.cells))
 
 
@@ -64,11 +69,12 @@ class Traffic:
 
 def _read_slots(protocol: Protocol, state: State) -> Iterator[tuple[Letter, int]]:
     """Yield the message in every slot with its number of copies, which is 0 for an empty slot."""
-    # `places` gives each field's domain and the offset of its first cell.
     layout = Record(**protocol.variables).places
     for variable, domain in networks(protocol.variables).items():
+        _, network_start = layout[variable]
         for name, kind in domain._kinds.items():
-            start = layout[variable][1] + domain.places[name][1]
+            _, table_offset = domain.places[name]
+            start = network_start + table_offset
             for slot in kind.slots(iter(state[start:]), start):
                 yield Letter(variable, kind, slot.cells, slot.codes, slot.key), slot.copies
 
@@ -105,7 +111,8 @@ def traffic(protocol: Protocol, step: Step, before: State, after: State) -> Traf
     others = [message for message, copies in _read_slots(protocol, before) if copies and message not in received]
     for message in reversed(others):  # keep only the messages that the step needs, such as one quorum
         state_without = (*state[: message.cells.start], *message.kind.empty, *state[message.cells.stop :])
-        # The removed messages' own cells are bound to differ, so the comparison ignores them.
+        # The comparison ignores the emptied slots, which are bound to differ. In a queue it ignores all slots, since
+        # the step may shift the messages there.
         if _has_same_effect(protocol, step, state_without, after, emptied_cells.union(message.region)):
             state = state_without
             emptied_cells.update(message.region)
@@ -129,9 +136,7 @@ def _has_same_effect(protocol: Protocol, step: Step, before: State, after: State
 
 
 def actors(protocol: Protocol, step: Step, before: State, after: State) -> tuple[str, ...]:
-    """Name who takes a step: the receivers of its messages and the individuals in its arguments, or else the
-    senders.
-    """
+    """Name who takes a step: the receivers of its messages and the nodes in its arguments, or else the senders."""
     names = [name_endpoint(protocol, message, RECEIVER) for message in parameters(protocol, step, before).values()]
     names += list_named_participants(protocol, step)
     if not any(names) and networks(protocol.variables):
@@ -143,7 +148,9 @@ def name_endpoint(protocol: Protocol, message: Letter, role: str) -> str:
     """Return the participant that a message names in this role, "sender" or "receiver", or "" if it names none."""
     domain = message.kind.record.fields.get(role)
     if not isinstance(domain, Scalar):
+        # No field names one node for the role, but the kind may declare a fixed name, such as receiver="Controller".
         return message.kind.ends.get(role, "")
+    # The field reads "A", but a diagram may call that participant "Client A". A field that is none matches nobody.
     field_text: str = shown_message(message.kind, message.codes)[role]
     nodes = domain.without_none
     return next((name for code, name in node_names(protocol, nodes).items() if nodes.show(code) == field_text), "")

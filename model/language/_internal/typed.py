@@ -9,6 +9,10 @@ its domain, and `tidegauge.model.plain` exports the classes that users write:
 ...     term: Annotated[int, Range(0, 3)]
 >>> domain_of(Server) == Record(vote=Option(Scalarset("Node", 2)), term=Range(0, 3))
 True
+
+A `Struct` can also declare a kind of network message. Take `class Vote(Struct, payload=["term"])`, with the fields
+`sender` and `term`. The fields outside the payload are its key, and the network holds one message for each key: here
+one vote for each sender, with whatever term. The class `Messages`, in `messages.py`, builds that table.
 """
 
 from __future__ import annotations
@@ -136,9 +140,10 @@ class Struct:
     """A record whose fields are its annotations. `written` is its form in traces, such as `"{id}(e{epoch})"`. As a kind
     of message, it has the fields named in `payload` outside its key."""
 
-    __record__: ClassVar[Record]
+    __record__: ClassVar[Record]  # the domain that the class declares
     __payload__: ClassVar[Collection[str]]
-    __kinds__: ClassVar[list[Any]]  # `Messages` adds the kind that it makes of the class
+    # If a network uses this class, `Messages` puts its table's description here, so that `m: Vote` can be a parameter.
+    __kinds__: ClassVar[list[Any]]
 
     def __init_subclass__(cls, written: str = "", payload: Collection[str] = ()) -> None:
         if cls.__bases__ != (Struct,):
@@ -148,9 +153,8 @@ class Struct:
         hints = inspect.get_annotations(cls, globals=caller.f_globals, locals=caller.f_locals, eval_str=True)
         for name, hint in hints.items():
             try:
-                # A field may be assigned a domain, which overrides its annotation. `Bool()` lets an unassigned field
-                # pass.
-                if not isinstance(vars(cls).get(name, Bool()), _DOMAINS):
+                # A field may be assigned a domain, which overrides its annotation.
+                if name in vars(cls) and not isinstance(vars(cls)[name], _DOMAINS):
                     raise ModelError("a field has no default", instead="Assign it in the function initial")
                 fields[name] = domain_of(vars(cls).get(name, hint))
             except ModelError as error:
@@ -164,6 +168,7 @@ class Struct:
     if not TYPE_CHECKING:
 
         def __new__(cls, /, **fields: object) -> dict[str, object]:
+            # The class has no instances. `Server(vote=None, term=0)` gives a dict, the language's form of a new record.
             return fields
 
 
@@ -204,12 +209,17 @@ def domain_of(hint: Any) -> Any:
     base = arguments[0] if arguments else hint
     match arguments[1:] if origin is Annotated else arguments:
         case [Range() as numbers, *label] if base is int and all(isinstance(text, str) for text in label):
-            return Range(numbers.low, numbers.high, *label[-1:])  # `typing` takes ranges with other labels for equal
+            # `Annotated[int, Range(0, 2), "m{}"]`, whose optional label makes traces show m0, m1 and m2. A label inside
+            # the `Range` is ignored: `typing` caches annotations, and may return an equal range with another label.
+            return Range(numbers.low, numbers.high, *label[-1:])
         case [Range(low=0, high=capacity)] if get_origin(base) in (list, BoundedList):
+            # `Annotated[BoundedList[Entry], Range(0, 3)]`
             return Sequence(domain_of(*get_args(base)), capacity)
-        case [Enum() as names] if base is str:  # not a `Literal`, whose order `typing` ignores
+        case [Enum() as names] if base is str:
+            # `Annotated[str, Enum("Phase", ("idle", "busy"))]`. A `Literal` would not do: `typing` ignores its order.
             return names
-        case [str(name)] if origin is typing.Literal:  # a fixed sender or receiver
+        case [str(name)] if origin is typing.Literal:
+            # `receiver: Literal["Controller"]` in a message. It needs no storage, so `Messages` takes the bare name.
             return name
         case [first_type, second_type] if origin in (typing.Union, UnionType) and NoneType in (first_type, second_type):
             return Option(domain_of(second_type if first_type is NoneType else first_type))

@@ -9,12 +9,11 @@ For n in 0..3, this gives the guard `n < 3` and one update. The guard narrows n 
 That range check is the only way in which a search notices a model error. So any other error that occurs in some states
 only (a `Clash`), such as popping from an empty list, is signalled by assigning an out-of-range value in those states.
 
-The notes are a `Draft`. A cell is one scalar of the state, and its `Leaf` has its name and range. `draft.cells` has
-each cell's new value as an expression, and `draft.assigned` the line that assigned it. `Known` maps expressions to
-their lowest and highest values. `facts` derives such ranges from conditions, and `span` uses them to bound another
-expression.
+`staging` calls `step_of` with the notes, a `Draft`, which has a new value for each cell (one scalar of the state).
+Ranges are found by interval analysis: `facts` derives "n is in 0..2" from the guard, and `span` then bounds `n + 1`.
 
-`staging` calls `step_of` after each run. `check_reliances` and `want_no_gap` reject code that may use an invalid key.
+An invalid key, as in `logs[leader]` without a leader, has no cell that could go out of range. So the model is refused
+unless the ranges rule that out: by `check_reliances` for assignments, and by `want_no_gap` for reads.
 """
 
 from __future__ import annotations
@@ -48,8 +47,7 @@ def step_of(record: Record, draft: Draft, name: str, arguments: tuple[int, ...])
     changed_cells = sorted(
         {*errors, *(index for index in draft.assigned if not _is_unchanged(draft.cells[index], index))}
     )
-    # If a `require` follows a possible error, the step can run although that condition is false (see below). The
-    # guard's ranges then prove nothing, and `trusted` returns none.
+    # If the step can run despite a false `require` (see below), the ranges prove nothing, and `trusted` drops them.
     known_ranges = draft._faults.trusted(known_ranges)
     updates = tuple(
         _make_signalling_update(draft, cell, leaves[cell], errors[cell])
@@ -57,18 +55,21 @@ def step_of(record: Record, draft: Draft, name: str, arguments: tuple[int, ...])
         else _make_update(draft, cell, leaves[cell], known_ranges)
         for cell in changed_cells
     )
-    # A `require` must not hide an earlier error by disabling the step. So each condition becomes "an error has occurred
-    # before this line, or the condition holds".
+    # In `log.pop(); require(ready)`, a false `ready` must not hide a pop from an empty log. So each condition becomes
+    # "the action has failed before this line, or the condition holds". Its `formula`, the structure that the user
+    # wrote, then no longer matches and is dropped.
     guard = tuple(
         conjunct
         if has_failed is ex.FALSE
         else replace(conjunct, expr=ex.disjunction((has_failed, conjunct.expr)), formula=None)
         for conjunct, has_failed in zip(draft.guard, draft._failed_before, strict=True)
     )
-    # These are the conditions of the step's branches, which the coverage report counts.
-    choices = tuple(dict.fromkeys(draft.choices))
+    # Neither of these affects what the step does. Coverage reports count the branches, and the lines of overwritten
+    # assignments show whether a user's code has touched a cell.
+    branch_conditions = tuple(dict.fromkeys(draft.choices))
+    overwritten_lines = tuple(draft._overwritten)
     # The step's number is 0 until `staging` numbers all steps.
-    return Step(0, name, arguments, guard, updates, choices=choices, _overwritten=tuple(draft._overwritten))
+    return Step(0, name, arguments, guard, updates, choices=branch_conditions, _overwritten=overwritten_lines)
 
 
 def possible_errors(draft: Draft, leaves: tuple[Leaf, ...], known: Known) -> list[tuple[int, Clash]]:
@@ -86,8 +87,9 @@ def _group_by_signalling_cell(
 ) -> dict[int, list[tuple[int, Clash]]]:
     """Group the errors by the cell that will signal them.
 
-    A Boolean has no value outside its domain, and some errors have no cell. The cells that such an error depends on
-    signal it instead, which keeps a symmetric protocol symmetric.
+    A Boolean has no value outside its domain, and some errors have no cell. Such an error is signalled by all the
+    non-Boolean cells that its condition reads or, failing that, by all there are. One fixed cell would not do: if it
+    were replica A's, the steps of A and B would no longer mirror each other, and searches could not use that symmetry.
     """
     errors_by_cell: dict[int, list[tuple[int, Clash]]] = {}
     for cell, clash in errors:
@@ -167,8 +169,9 @@ def want_no_gap(draft: Draft, values: Iterable[Expr], known: Known) -> None:
     def is_ruled_out(gap_number: int, local_ranges: Known) -> bool:
         # Gaps are numbered from 1. A read finds its entry if its key (`value`) is in the map's domain (`is_met`).
         read = draft.reads[gap_number - 1]
-        # No condition can narrow a constant key, but the read may be unreachable. That is so if it lies under an `or`
-        # that must be true (its lowest value is 1) and yet cannot hold.
+        # Conditions can narrow a variable key into range, but not a constant one, such as -1. That read is harmless
+        # only if it is never reached, as under `n == 1` and `n < 1 or n > 1`. Narrowing ranges does not look into the
+        # alternatives of an `or`, so test each `or` that must be true here (its lowest value is 1).
         if read.value.is_constant:
             true_disjunctions = (
                 condition for condition, (low, _) in local_ranges.items() if condition.op is ex.Op.OR and low == 1
