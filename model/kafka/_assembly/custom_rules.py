@@ -51,13 +51,15 @@ def install(model: Model) -> None:
     # These are the spec's choices, together with flags that are derived from them.
     features = model.rules[SELECTED]
     if is_user_rule(features.crash):
-        # A rule that does not count its crashes needs no bound `crashes`, and a stated 0 is refused.
+        # A spec with its own crash rule may leave `crashes` at the default of 0. Enforcing that would disable the rule.
         limits = {"limits_crashes": bool(model.bounds.crashes > 0), "limits_losses": features.limits_losses}
         model.replace(model._rule("crash"), _add_crash_counting(model._rule("crash"), **limits))
     # `succession.follows` is the election rule: whether a replica may lead now that nobody else does.
     model.deferred.append(functools.partial(_add_elections, model, model._rule("succession.follows")))
     if is_user_rule(features.election) and features.restart == "leaves-isr":
-        # A rule that elects from the ISR only needs the last member to stay in it, as without the ELR.
+        # With a custom election rule, the ISR may become empty, and those who left it are kept as eligible leader
+        # replicas (ELR). But "leaves-isr" is the restart of Kafka without an ELR, so the rule may ignore that list too.
+        # If it elects nobody from an empty ISR, the controller must keep the last member, or nobody could lead again.
         features.elects_from_isr_only = functools.cache(lambda: _find_election_inputs(model, without_isr=True) is None)
 
 
@@ -96,7 +98,8 @@ def _combine_with_election(restart: ActionFunction) -> ActionFunction:
 
     @functools.wraps(restart.function)
     def elects(state: State, successor: Replica, *parameters: Any, **rules: Any) -> None:
-        # The restart may require that nobody can be elected afterwards, so give it a rule that elects nobody.
+        # The restart may require that nobody can be elected afterwards, so give it a rule that elects nobody. Kafka's
+        # helpers that it calls look the rule up, and see it through `passing`. The user's function gets it by keyword.
         no_election = {"succession": Succession(lambda *_: as_truth(False), always)}
         with passing(no_election):
             restart.function(state, *parameters, **(rules | no_election if "succession" in rules else rules))
@@ -127,11 +130,13 @@ def _find_election_inputs(model: Model, *, without_isr: bool) -> set[str] | None
             state.quorum.isr = set()
         require(succession.follows(state, replica))
 
-    # This is set if the bounds are symbolic. It builds the same model with concrete bounds.
+    # In a proof for all sizes the bounds are unknowns, but the probe below needs numbers. So ask the same model at
+    # concrete bounds, and then make sure that its answer is valid at all bounds.
     if model._with_numbers:
         inputs = _find_election_inputs(model._with_numbers(), without_isr=without_isr)
-        # Run the rule with unknown bounds too, to fill `watches`. Unusual inputs only add elections, which is safe at
-        # any bounds. Any other answer must be the same at all bounds.
+        # Building this `Form` runs the rule with unknown bounds, which fills `watches`. A rule such as
+        # `log.length > 5` may seem to read nothing, or to elect nobody, only because the concrete logs are short.
+        # Refuse it, unless its unusual inputs make the caller add all elections anyway.
         Form(model.state(), None, [is_candidate], [], model.domains, model.rules).actions()
         if (without_isr or _are_standard_inputs(inputs)) and any(has_read_bounds() for has_read_bounds in watches):
             raise ModelError(
@@ -162,8 +167,9 @@ def _are_standard_inputs(inputs: set[str] | None) -> bool:
 def _add_optional(model: Model, *actions: ActionFunction) -> None:
     """Add the actions that the model lacks. None of the actions is reported if it is never enabled."""
     missing = [new_action for new_action in actions if name_of(new_action) not in map(name_of, model.parts)]
-    # Treat them as if the spec made no assumption about how carefully the cluster is operated.
-    features = model.rules[SELECTED].changed({"has_clauses": False})  # as for the user's own actions
+    # A spec may assume a careful operator, which blocks some steps of the shipped actions (`has_clauses`). These
+    # actions exist for the user's rule, so they are exempt, like the user's own actions.
+    features = model.rules[SELECTED].changed({"has_clauses": False})
     model.add(*(with_keywords(new_action, features) for new_action in missing))
     model.optional.update(map(name_of, actions))
 
@@ -181,6 +187,7 @@ def _add_elections(model: Model, original: object) -> None:
             )
         return
     if is_replaced or is_user_rule(features.election):
+        # Only a rule that the spec names is analysed. An extension's rule always gets these two, which hides nothing.
         if is_replaced or not _are_standard_inputs(_find_election_inputs(model, without_isr=False)):
             _add_optional(model, unfence_and_elect_another, elect_when_possible)
         # A broker's registration after an unclean stop, or a reassignment, may also make a replica electable.

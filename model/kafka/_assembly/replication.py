@@ -42,7 +42,7 @@ def install(model: Model) -> None:
     _provide_rules(model, features)
     _add_actions(model, features)
     custom_rules.install(model)
-    # These are the lemmas about the controller.
+    # This `of_controller` yields lemmas, whereas `actions.of_controller` below yields actions.
     model.add(*of_controller(features))
     # The ledger is the history of acknowledged and committed records, which the invariants read.
     ledger.install(model)
@@ -60,24 +60,31 @@ def install(model: Model) -> None:
 
 
 def _provide_rules(model: Model, features: Selected) -> None:
-    """Register the selected rules. A dotted name, such as `membership.store`, is a field of a bundle of rules."""
-    # For each feature whose choices are functions, look up the shipped function or load the user's.
+    """Fill `model.rules`, where actions find their rules and where extensions may later replace them.
+
+    The rules have two origins. `chosen` has those that a feature selects, such as the rule for `election`.
+    `shipped` has the functions marked `@rule`, which all variants share. A dotted name, such as `membership.store`, is
+    a field of a bundle of rules.
+    """
+    # `model.chosen` looks up a feature's shipped function, or loads the user's. The filter skips plain switches, and
+    # choices that have no function, such as `crash="none"`. Nothing below asks for those.
     chosen = features.chosen = {
         feature.name: model.chosen(feature)
         for feature in REPLICATION
         if feature.custom
         and (getattr(features, feature.name) in feature.custom.rules or is_user_rule(getattr(features, feature.name)))
     }
+    # Actions read this same dict, `features.chosen`, where an extension's changes must not apply. That includes bounds:
+    # the controller keeps the spec's `min_insync` even if an extension overrides it for the brokers.
     chosen |= asdict(model.bounds)
-    # `SHIPPED_RULES` has the functions marked `@rule`. Of these, `asks` (whether a follower must truncate) applies only
-    # with epoch caches.
     shipped = {name: shipped_rule(name, features) for name in SHIPPED_RULES}
 
     def parts_of(bundle: str) -> dict[str, Any]:
         return {name.partition(".")[2]: rule for name, rule in shipped.items() if name.startswith(f"{bundle}.")}
 
     # Related rules are grouped. `Brokers` says whether a broker is up and may act, `Membership` how the ISR changes,
-    # `Succession` who may be elected, and `Commitment` when the high watermark may advance.
+    # `Succession` who may be elected, and `Commitment` when the high watermark may advance. The ISR keeps its last
+    # member (`last_stays`) unless there is a list of eligible replicas from which to elect instead.
     model.provide(
         **{name: rule for name, rule in shipped.items() if "." not in name and name != "asks"},
         **{name: chosen[name] for name in ("truncation_fencing", "recovery", "checkpoint")},
@@ -88,11 +95,12 @@ def _provide_rules(model: Model, features: Selected) -> None:
         flushing=features.flush != "never",
     )
     if features.uses_epoch_caches:
-        # Followers truncate by leader epochs, and a leader tracks their fetch offsets (`positions`).
+        # `asks` says whether a follower must ask where to truncate, and `positions` tracks followers' fetch offsets.
         model.provide(truncation_policy=load_policy(features.truncation), asks=shipped["asks"])
         model.provide(positions=chosen["positions"], epoch_cache=chosen["epoch_cache"])
     else:
         # The published TLA+ models read other replicas' logs directly, and keep no fetch offsets or epoch caches.
+        # So `OBSERVED` is a bundle whose functions do nothing.
         model.provide(truncation=TRUNCATION[features.truncation], positions=OBSERVED, epoch_cache=EPOCH_CACHES["none"])
 
 
@@ -102,9 +110,7 @@ def _add_actions(model: Model, features: Selected) -> None:
         model.add(*(with_keywords(shipped_action, features) for shipped_action in shipped))
 
     def add_chosen(name: str) -> None:
-        """Add the action that the feature `name` selects. Register it as a rule too, so that it can be found by
-        that name.
-        """
+        """Add the action that the feature `name` selects, and register it as a rule so that others can find it."""
         action = features.chosen[name]
         model.provide(**{name: action if is_user_rule(getattr(features, name)) else with_keywords(action, features)})
         model.add(model._rule(name))

@@ -1,4 +1,8 @@
-"""The known bugs of Kafka, with their evidence and precautions. `releases` says which release has which."""
+"""The known bugs of Kafka, with their evidence and precautions. `releases` says which release has which.
+
+The ISR has a partition's in-sync replicas. The ELR has its eligible leader replicas, which have left the ISR but are
+thought to have every committed record.
+"""
 
 from __future__ import annotations
 
@@ -27,24 +31,22 @@ class Evidence:
 
 @dataclass(frozen=True, slots=True)
 class KnownBug:
-    """A bug, or another way to lose records that the settings do not suggest.
-
-    `spec` is the shipped spec that shows it, if the model can, and `fix` switches it off there.
-    `features` switch it on in the release's preset, and are empty if that leaves it out. `failures` says
-    what must happen for a loss, and `mitigation` is the precaution that an operator can take. `_faults` counts the
-    crashes, failed disks and lost messages that the loss needs, which ranks the precautions."""
+    """A bug, or another way to lose records that the settings do not suggest."""
 
     name: str
     summary: str
-    source: str
-    spec: str = ""
+    source: str  # the methods of Kafka that are at fault
+    spec: str = ""  # the shipped spec that shows the bug, if the model can
+    # The choices that add the bug to the standard model of an affected release. Empty if that model omits the bug.
     features: Mapping[str, str] = field(default_factory=dict, compare=False)
-    fix: Mapping[str, str] = field(default_factory=dict, compare=False)
+    fix: Mapping[str, str] = field(default_factory=dict, compare=False)  # the choices that switch it off in `spec`
     needs_elr: bool = False
     needs_reassignment: bool = False
-    failures: str = field(default="", compare=False)
-    mitigation: str = field(default="", compare=False)
+    failures: str = field(default="", compare=False)  # what must happen for a loss
+    mitigation: str = field(default="", compare=False)  # the precaution that an operator can take, if there is one
     evidence: Evidence = field(default=Evidence(), compare=False)
+    # How many crashes, failed disks and lost messages the loss needs. This only ranks the precautions, so it is not
+    # filled in for a bug without a `mitigation`.
     _faults: int = field(default=0, compare=False, kw_only=True)
 
     def evidence_for(self, version: str) -> Literal["run", "read", "inferred"]:
@@ -54,7 +56,8 @@ class KnownBug:
         return "read" if any(release.startswith(f"{version}.") for release in self.evidence.read) else "inferred"
 
 
-#: Parts of two INFO lines. Committed records are gone if the last has a lower offset than the second.
+#: What an operator should look for in a broker's log. If the line "Follower … high watermark 5" is followed by the line
+#: "Truncating to offset 3", with a lower offset, the broker has removed committed records.
 LOG_SIGNS: Final = ("Follower", "high watermark", "Truncating to offset")
 
 RE_ELECTION: Final = KnownBug(

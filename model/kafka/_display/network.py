@@ -9,7 +9,7 @@ exist only in some configurations of the model, hence `hasattr` and `getattr`.
 
 `InFlight(message, arrives, replaces)` has two tests of the next step: whether it delivers the message, and optionally
 whether it loses the message by sending an equal one. A test gets the action's name, its arguments and the next state.
-`is_uncertain` means that the state alone does not show whether the message is under way.
+A message that `is_uncertain` is drawn only if the step's own picture has an arrow between the same two nodes.
 """
 
 from __future__ import annotations
@@ -72,8 +72,10 @@ def _metadata(name: str, text: str, arrives: StepTest) -> InFlight:
 def _list_epoch_messages(state: Snapshot, name: str) -> Iterator[InFlight]:
     """Yield a message for each leader epoch that a replica may still adopt.
 
-    A replica that is down has forgotten its epoch. Followers often skip an epoch, but a leader that does so has missed
-    that it was deposed.
+    A replica that is down has forgotten its epoch, so the state cannot tell which messages it has already had.
+
+    A follower often goes straight from epoch 1 to 3. Its message for epoch 2 `may_be_skipped`, so that the picture does
+    not present it as delayed. For a leader the delay matters, since it goes on leading after it was deposed.
     """
     replica = state.replicas[name]
     # Only the KRaft controller has `fenced`. A broker accepts no epoch from before its `registration`.
@@ -111,6 +113,7 @@ def _list_merged_isr_messages(state: Snapshot, name: str) -> Iterator[InFlight]:
             (updated.leader, updated.leader_epoch, updated.isr) == (name, replica.leader_epoch, state.quorum.isr)
         )
 
+    # A proposal shows that the leader wants a change, but not whether the controller has already had the request.
     if replica.proposal.isr:
         yield InFlight(_request(name, change_text(replica)), applies, is_uncertain=True)
     if _is_current_leader(state, name) and replica.isr != state.quorum.isr:
@@ -121,7 +124,7 @@ def _list_merged_isr_messages(state: Snapshot, name: str) -> Iterator[InFlight]:
 def _list_separate_isr_messages(state: Snapshot, name: str) -> Iterator[InFlight]:
     """Yield the ISR messages of a model in which a leader hears of a change twice: by response and by metadata log."""
     replica = state.replicas[name]
-    # Once the controller has answered, the response is in flight. Until then, the request is.
+    # "pending" means that no response is in flight. Then a request is, unless the proposal is empty too.
     if replica.isr_response != "pending":
         text = f"ISR {set_text(replica.proposal.isr)}" if replica.isr_response == "accepted" else "INELIGIBLE_REPLICA"
         response = Message(CONTROLLER, name, f"response: {text}", is_answer=True)
@@ -129,9 +132,7 @@ def _list_separate_isr_messages(state: Snapshot, name: str) -> Iterator[InFlight
     elif replica.proposal.isr:
         request = _request(name, change_text(replica))
         # The state holds only one earlier copy of a request, so a further retry replaces the request in flight.
-        has_copy = request in [
-            late_copy.message for late_copy in _list_late_copies(state)
-        ]  # the state has room for one only
+        has_copy = request in [late_copy.message for late_copy in _list_late_copies(state)]
         # Without a prefix, the test matches no step.
         retries = _match_step("retry_alter_partition", leader=name) if has_copy else _match_step()
         yield InFlight(request, lambda _a, _g, after: after.replicas[name].isr_response != "pending", retries)
@@ -160,17 +161,21 @@ def _list_late_copies(state: Snapshot) -> Iterator[InFlight]:
 
 
 def _match_accepted_copy(names: list[str]) -> StepTest:
+    """Match the step that accepts this copy. No follower is in two copies, so one changed follower identifies it."""
     return lambda action, arguments, _: action == "controller_accepts_late_copy" and arguments["changed"][0] in names
 
 
 def _list_fetch_messages(state: Snapshot, name: str) -> Iterator[InFlight]:
     """Yield a replica's delayed fetch requests, those that it has stalled on as leader, and the responses to it."""
     replica = state.replicas[name]
-    # The first delayed request has no slot number, and any others do. A slot without an epoch is empty.
+    # Each delayed request has an `epoch` and an `offset`, and an epoch of None marks an empty slot. The first is in
+    # `late_fetch`, and any others are in `further_fetches`, by slot number. The step that delivers the first has no
+    # argument `slot`, which is what the key None matches.
     slots = {None: replica.late_fetch} if hasattr(replica, "late_fetch") else {}
     for slot, fetch in (
         slots | {int(index): delayed for index, delayed in getattr(replica, "further_fetches", {}).items()}
     ).items():
+        # A fetch does not store its receiver. Take its epoch's leader or, if the state has none, the present leader.
         if fetch.epoch is not None and (leader := state.requests[str(fetch.epoch)].leader or replica.leader):
             request = Message(name, leader, f"fetch from offset {fetch.offset}")
             yield InFlight(
@@ -181,7 +186,8 @@ def _list_fetch_messages(state: Snapshot, name: str) -> Iterator[InFlight]:
         if offset is not None:
             request = Message(follower, name, f"stalled fetch from offset {offset}")
             yield InFlight(request, _match_step("record_stalled_fetch", follower=follower, leader=name))
-    # A response may be received piece by piece (`has_parts`).
+    # `answers` has a response from each leader, which is absent if its `fetched_from` is None. The follower may receive
+    # it piece by piece (`has_parts`), and loses it by sending another fetch.
     for leader, answer in getattr(replica, "answers", {}).items():
         if answer.fetched_from is not None:
             response = Message(leader, name, answer_text(answer), True)

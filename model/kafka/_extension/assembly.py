@@ -12,9 +12,10 @@ calls like these:
 Rules are injected by name: an action or invariant with the keyword-only parameter `keys` now receives 2. Related rules
 may be grouped in a dataclass (a bundle), and then have names such as `commitment.waits_for`.
 
-The builder only collects and validates these pieces. They are translated to formulas later. `hooks`, `rule` and
-`override` add a compatibility layer for users' older code to their twins with an underscore, which do the real work.
-docs/mechanisms.md is the users' guide.
+The builder only collects and validates these pieces. They are translated to formulas later. Actions then see only the
+dict `rules`, so it also carries the bounds, the features and the handlers. docs/mechanisms.md is the users' guide.
+
+`_hooks`, `_rule` and `_override` do the real work. Their public forms also keep users' code for older releases working.
 """
 
 from __future__ import annotations
@@ -70,24 +71,25 @@ class Model:
         self.record = Range(0, bounds.records - 1, label="m{}")
         self.domains: dict[str, Any] = {**domains(bounds), "RecordId": self.record}
         self.parts: list[Part] = []
-        self.reduction_lemmas: list[PredicateFunction] = []  # released mechanisms add structural lemmas here
+        # Users' older mechanisms append lemmas here, which has the purpose of `model.add(*structural(…))`.
+        self.reduction_lemmas: list[PredicateFunction] = []
         self.optional: set[str] = set()  # actions that are not reported if never enabled
         self._hooks: dict[str, list[Function]] = {hook: [] for hook in HOOKS}
         self.rules: dict[str, Any] = {**dataclasses.asdict(bounds), "initial": initial, "hooks": self._hooks}
         # This entry has users' `before` and `after` handlers, by side, action name and number of parameters.
         self.rules[OF_ACTIONS] = {}
         self.deferred: list[Callable[[], None]] = []  # run once every mechanism is installed
-        self._with_numbers: Callable[[], Model] | None = None  # if bounds are unknown, the same model with values
-        self._on_request: dict[str, list[PredicateFunction]] = {}  # an invariant and its lemmas, staged if selected
-        # This text completes the report's sentence "assuming that …".
-        self._assumes = ""  # as `Protocol._assumes`
-        # the kind and name of each part, to refuse duplicates
-        self._taken: set[tuple[object, str]] = set()
-        # finds custom rules that are never called
-        self.usage = Usage()
-        # collects warnings about wrongly connected custom code
-        self._wiring = Wiring()
-        # This is set once a user's code may assign variables, and not just answer questions about the state.
+        # A proof for all sizes has unknown bounds. It sets this to build the same model at concrete bounds, at which a
+        # user's election rule can be analysed.
+        self._with_numbers: Callable[[], Model] | None = None
+        # Optional invariants by name, each with its lemmas. They are built only if a spec selects them.
+        self._on_request: dict[str, list[PredicateFunction]] = {}
+        self._assumes = ""  # completes the report's sentence "assuming that …"
+        self._taken: set[tuple[object, str]] = set()  # the kind and name of each part, to refuse duplicates
+        self.usage = Usage()  # finds custom rules that are never called
+        self._wiring = Wiring()  # collects warnings about wrongly connected custom code
+        # Set once a user's code may assign variables. It could then move a high watermark, so the finished model must
+        # also watch for commits outside Kafka's own action.
         self.has_custom_updates = False
         # These have the types of the variables in each of the three scopes, and the variables' descriptions by path.
         self._controller: dict[str, Domain] = {}
@@ -198,8 +200,10 @@ class Model:
         if not isinstance(action, ActionFunction):
             raise ModelError(f"{name_of(action)} is not an action", instead="Use model.replace to change it")
         parameters = _list_positional_names(action.function)
-        taken = _count_handler_arguments(handler, parameters)  # `show` reads it from the closure, by name
-        # Warn if a user's handler has its parameters in the wrong order, and record that it handles this action.
+        # Do not rename `taken`: to print the handler's call, `tidegauge show` looks it up in the closure of `extended`.
+        taken = _count_handler_arguments(handler, parameters)
+        # The wrapper below serves only this action. A user's handler is also recorded, so that another action that does
+        # the same job can run it: a handler of `propose_shrink` must hear of a request that removes several followers.
         if is_custom(handler):
             self._wiring.check_order(handler, name_of(action), parameters)
             self.rules[OF_ACTIONS].setdefault((side, name_of(action), len(parameters)), []).append((handler, taken))
@@ -252,7 +256,7 @@ class Model:
         """A rule, or a function in a bundle of them: `isr_expansion`, `commitment.waits_for`."""
         from tidegauge.compat._model import released_rule
 
-        # For a shipped rule, return the equivalent public function if there is one, so that users can compare them.
+        # Older code may test whether a rule is a function that it has imported, so return that object if equivalent.
         return released_rule(self, name, self._rule(name))
 
     def _rule(self, name: str) -> Any:

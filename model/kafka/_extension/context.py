@@ -50,38 +50,45 @@ class Selected(Choices):
 
     def __init__(self, choices: Features, losses: int) -> None:
         super().__init__(vars(choices) if isinstance(choices, Choices) else asdict(cast(Any, choices)))
-        # Which variables the state has. A user's mechanism may declare them too: see `released.adopt_variables`.
-        self.has_fencing = self.controller == "kraft"
+        # Most of these say that the state has a variable, which actions must then maintain. Such a flag is also turned
+        # on later if a user's plugin declares that variable itself. So `has_elr` can be true although the spec's own
+        # choice, `has_eligible_replicas`, is false.
+        self.has_fencing = self.controller == "kraft"  # the controller lists the brokers that it regards as down
         self.has_shutdowns = self.shutdown == "controlled"
         self.has_removals = self.reassignment != "none"
         self.has_elr = self.has_eligible_replicas
         self.has_crashes = self.crash != "none"
-        self.has_clean_mark = self.restart == "as-stopped"
-        self.has_proposals = self.isr_change == "in-flight"
+        self.has_clean_mark = self.restart == "as-stopped"  # a restart can tell a clean stop from a crash
+        self.has_proposals = self.isr_change == "in-flight"  # a leader's request for an ISR change takes time
+        # An operator may switch the ELR off and on, unless the spec assumes a careful operator.
         self.has_elr_switch = self.elr_switch == "any" and self.assumption != "careful-operation"
-        self.has_idle_fetchers = self.fetched_epoch == "not-when-idle"
+        self.has_idle_fetchers = self.fetched_epoch == "not-when-idle"  # no epoch is sent after an empty response
         self.has_flushed_offset = self.flush != "never"
 
+        # A restarted broker ignores what the controller sent before its new registration.
         self.has_broker_epochs = self.crash != "none" and self.request_fencing == "registration"
-        # Released specs with a custom crash had to leave `losses` at 0, which therefore sets no limit on one.
+        # `losses` bounds the crashes that lose records. Older specs with a custom crash had to leave it at 0, so for
+        # such a crash 0 means no limit.
         self.limits_losses = self.takes_losses and not (is_user_rule(self.crash) and losses == 0)
         self.has_late_fetches = self.fetch_requests == "may-be-late" or self.fetch_recording == "after-check"
+        # KIP-841: a broker that is fenced or shutting down cannot join the ISR.
         self.has_kip_841 = self.isr_members == "running" and (self.controller == "kraft" or self.shutdown != "none")
+        # If both can delete records, the invariants of compaction must know which records retention has deleted.
         self.has_expired_records = self.retention != "none" and self.compaction != "none"
         self.has_retention = self.retention != "none"
-        # The first flag makes fetches check the log start offset. The second makes actions track the proof's assumption
-        # about faults and operators. Both are off in an action that a user imports: see `released._PATCHED`.
-        self.checks_log_start = self.has_retention
-        self.has_clauses = self.assumption != "none"
+        # The next two are switched off during an action that a user has imported, which in older releases did neither.
+        self.checks_log_start = self.has_retention  # fetches check the log start offset
+        self.has_clauses = self.assumption != "none"  # actions check the clauses of the assumption about faults
         self.excuses_deleted = False  # true in the invariants of a variant that deletes records on purpose
         self.has_isr_responses = self.isr_messages == "separate"
-        self.has_kip_903 = self.admission == "this-life"
+        self.has_kip_903 = self.admission == "this-life"  # no fetch from before a restart gets a broker into the ISR
         # Resuming an old checkpoint needs the model as release 0.4 had it.
         self.is_as_in_0_4 = AS_IN_0_4.get()
         # Whether a broker's registration may leave the partition unchanged, and so start no election.
         self.has_idle_registrations = self.has_elr_switch or (self.elr_switch == "any" and not self.is_as_in_0_4)
-        # The rest are filled in while the model is assembled. This one says that a user's plugin is installed.
-        self.has_mechanisms = False
+
+        # The rest are filled in while the model is assembled.
+        self.has_mechanisms = False  # a user's plugin is installed
         self.has_custom_requests = False  # a mechanism calls `send_alter_partition`
         self.elects_from_isr_only: Callable[[], bool] = lambda: False  # asked of a custom election rule
         # For the features whose choices are functions, this has the function that the variant selects.
@@ -102,7 +109,7 @@ class Selected(Choices):
 
     @property
     def keeps_elr(self) -> bool:
-        """The ISR may become empty, and the ELR has those who left it."""
+        """Whether the ISR's last member may move to the ELR. It stays if a user's rule elects only from the ISR."""
         return self.has_eligible_replicas and not self.elects_from_isr_only()
 
 
@@ -223,7 +230,7 @@ def with_rules(**changed: object) -> Iterator[None]:
 
 
 def passing(passed: Mapping[str, object]) -> AbstractContextManager[None]:
-    """Override rules within the block for Kafka's functions, but not for the event handlers that those trigger."""
+    """Override rules within the block. Event handlers do not see that, since their caller first empties `PASSED`."""
     model_rules: Any = draft_of("a shipped function").mechanisms
     outer = model_rules.get(PASSED, {})
     # Passing the rule that is already in force is no override.

@@ -10,8 +10,10 @@ Unfinished()`, a user's handler (`is_custom`) is queued, so that it does not see
 
 `draft_of` returns the record of the step being translated; its argument is only for error messages. The draft's dict
 `mechanisms` has the model's configuration: replaceable functions (rules) by name, the handlers under "hooks", and the
-chosen Kafka behaviours under `SELECTED`. `with_rules` and `passing` override entries within a block. The draft objects
-if a value is overwritten before it is read. Handlers do that on purpose, hence the calls of `allow_overwriting`.
+chosen Kafka behaviours under `SELECTED`. `with_rules` overrides entries for all code within a block. `passing` puts its
+overrides under the key `PASSED`, which `run_handler` empties, so that handlers do not see them.
+
+The draft objects if a value is overwritten before it is read. Handlers do that on purpose, hence `allow_overwriting`.
 """
 
 from __future__ import annotations
@@ -62,12 +64,16 @@ AFTER: Final = "after"
 #: The next four names are keys of `mechanisms`. This entry maps (`BEFORE` or `AFTER`, action, number of arguments) to
 #: the users' handlers, each with the number of arguments that it takes.
 OF_ACTIONS: Final = "_action_handlers"
-#: By hook, a function that hides the features whose work is in `Model.hooks`, once custom code has looked there.
+#: This entry serves older plugins. Lowering the log start after a truncation used to be a handler, which a plugin could
+#: remove from `model.hooks["truncate"]`. Today the event does that work itself. Once a plugin uses `model.hooks`, the
+#: handler is put back, and this entry gets a function for "truncate" that returns the features with retention off.
 LISTED: Final = "listed handlers"
-NOTIFY: Final = "notified bundles"  # what the released `notifies` has `fire` call first
-# the key of the waiting calls, inside `Unfinished`
+#: This entry is not read here. The old decorator `@notifies` stores a callback in it, for `fire` in `kafka/hooks.py`.
+NOTIFY: Final = "notified bundles"
+#: Inside `with Unfinished()`, this entry has the queued calls.
 _HELD: Final = "_held"
-# these handlers precede their event, so never wait
+
+#: These handlers must see the state before their event, so they are never queued.
 _AHEAD_OF_EVENT: Final = (BEFORE, "fetch", "power_loss")
 
 
@@ -97,8 +103,7 @@ def event(name: str) -> Callable[[Shipped], Shipped]:
         def happen(*arguments: Any, **details: Any) -> None:
             draft: Any = draft_of(name)
             draft.allow_overwriting()
-            # If some of the function's work has been moved into handlers, switch those features off so it is not done
-            # twice.
+            # Skip the work that has been put back into handlers (see `LISTED`), or it would be done twice.
             hide_features = draft.mechanisms.get(LISTED, {}).get(name)
             with passing({SELECTED: hide_features(selected())}) if hide_features else nullcontext():
                 function(*arguments, **details)
@@ -133,6 +138,7 @@ def handle(point: str, handler: Function, *arguments: Any, **rules: object) -> N
     """Run the handler of a hook, or of `BEFORE` or `AFTER` an action, unless it has to wait."""
     waiting_calls: Any = draft_of(handler.__name__).mechanisms.get(_HELD)
     if waiting_calls is not None and is_custom(handler) and point not in _AHEAD_OF_EVENT:
+        # The extra `rules` are not kept. The model passes only private ones, which are not meant for users' handlers.
         waiting_calls.append((point, handler, arguments))
     else:
         run_handler(handler, *arguments, **rules)
@@ -168,7 +174,8 @@ def announce(name: str, *arguments: Any, when: Truth | bool = True) -> None:
     """Tell only the users' handlers of an event, in the states where `when` holds.
 
     This replaces `hook` where the caller has already done the work of the built-in handlers, as when a whole log is
-    replaced and each offset counts as an "append".
+    replaced and each offset counts as an "append". The handlers run at once even inside `Unfinished`, whose queue
+    cannot store a condition.
     """
     installed: Any = draft_of(name).mechanisms.get("hooks", {})
     condition = as_truth(when)

@@ -64,21 +64,25 @@ def _adopt_epoch_zero(
 ) -> None:
     """Take a broker out of epoch 0 and put it back, so that handlers see the state before and after it enters.
 
-    `run_handler` supplies the keyword arguments, which are groups of the model's rules.
+    For a follower B of A, a user's code sees the same sequence as in a real step `follow(B, A, 0)`: its handlers before
+    that action, the assignment of the epoch, its own rules, the hook `become_follower`, and its handlers after it.
+
+    `run_handler` fills in `brokers` and `positions` by name. They are the groups of rules in `_ADOPTING`.
     """
     own = state.replicas[replica]
     # The union makes a copy, which outlasts the reset below.
     epoch, isr = own.leader_epoch, own.isr.union(own.isr)
     own.leader_epoch, own.leader, own.isr = none, none, set()  # as handlers before the step see it
     leads = bool(replica == leader)
-    # `as_step_of` runs users' handlers before and after an action. Variants name a follower's action differently.
+    # `as_step_of` runs an action's handlers on entry and on exit. A leader's action takes (leader, epoch), and a
+    # follower's (follower, leader, epoch). Variants have three names for the latter. Unused names have no handlers.
     with ExitStack() as step:
         for action in ("become_leader",) if leads else ("become_follower", "adopt_leader", "follow"):
             step.enter_context(as_step_of(action, state, *(() if leads else (replica,)), leader, epoch))
         # Assigning the same fields again without reading them would otherwise be refused.
         draft_of("epoch 0").allow_overwriting()
         own.leader_epoch, own.leader, own.isr = epoch, leader, isr
-        # The shipped rules would only reset what a `start` handler has assigned.
+        # Run only a user's rules. The shipped ones would just reset values that a `start` handler may have assigned.
         if brokers is not None and not _is_shipped(brokers.adopted):
             brokers.adopted(own)
         if leads and positions is not None and not _is_shipped(positions.start_epoch):
@@ -87,12 +91,15 @@ def _adopt_epoch_zero(
 
 
 def _is_shipped(rule: object) -> bool:
+    """Unlike a handler, a rule may be any callable. `is_custom` misses a `partial`, which must count as the user's."""
     return inspect.isfunction(rule) and not is_custom(rule)
 
 
 def announce_history(state: State, committed: Collection[int]) -> None:
-    """Replay the past of a state that a spec gives: records were written, fetched and committed, the brokers went
-    down, some have restarted, and the controller has made its last decision.
+    """Replay the past of a state that a spec gives.
+
+    By definition, such a state is what a stopped cluster has left on disk, and a broker that is up has just started.
+    So records were written, all brokers went down, some have restarted, and the controller has made its last decision.
     """
     recall = _make_event_replayer(state)
     with unguarded(state):

@@ -45,7 +45,7 @@ _SAMPLES: Final = 100
 _EPOCHS: Final = 5
 _LOG_SIZE: Final = 6
 
-# Let the translation of plain Python treat these two classes as values.
+# Have these classes compared and merged field by field, as when each branch of an `if` returns a different `Cut`.
 VALUE_CLASSES.update((Cut, EpochEnd))
 
 
@@ -93,32 +93,36 @@ latest: Callable[..., Any] = _accept_dicts(epoch_cache.latest)
 
 
 def for_the_model(function: Function) -> Function:
-    """Wrap a policy's function so that it gets a cache that acts like a dict, and numbers that are never None."""
+    """Wrap a policy's function so that it gets a cache that acts like a dict, and numbers that are never None.
+
+    Suppose that the policy reads `cache[epoch]`, which raises if that epoch is absent. Staging records this twice.
+    In `draft.clashes` it becomes an error of the step, which is reported if a run reaches such a state. In
+    `draft._raises` it would make staging reject any property that calls the policy. The wrapper removes the latter.
+    """
 
     @wraps(function)
     def apply(cache: MapValue, *arguments: Any) -> Any:
         if not drafts:  # the command `disk` calls the policy with constants
             with being_staged(draft := Draft([])):
                 result = apply(cache, *arguments)
-            # A clash is an error that the draft has recorded. With no step to report it later, it is raised here.
+            # No step will report the errors, so raise here. Those under `NO_CELL` concern no variable of the state, and
+            # this draft has no variables.
             for clash in draft.clashes.get(NO_CELL, ()):
                 raise ModelError(f"the truncation policy {clash.what}", where=clash._place)
             return result
-        # Mark a copy of the cache as sparse, so that absent epochs act as missing keys. The fingerprint will show
-        # whether the policy has called `require`.
         cache = copy(cache)
-        old_effects = fingerprint_effects()
-        cache._domain = replace(cache._domain, _is_sparse=True)
-        # This list has the exceptions that the code may raise in some states. A property with any of them is rejected.
+        old_effects = fingerprint_effects()  # changes if the policy calls `require`
+        cache._domain = replace(cache._domain, _is_sparse=True)  # absent epochs now act as missing keys, and not as -1
         raises = getattr(drafts[-1], "_raises", [])
         old_raise_count = len(raises)
-        # A `require` that is always false raises `Impossible`, and so also ends in the error below.
+        # A policy must not disable the step. Any `require` leads to the error at the end: it either changes the
+        # fingerprint or, if it is always false, raises `Impossible`.
         with suppress(Impossible):
             # Adding 0 turns an optional number into a plain one, so the policy sees -1 in place of None.
             result = function(
                 cache, *(argument + 0 if isinstance(argument, Number) else argument for argument in arguments)
             )
-            del raises[old_raise_count:]  # a step reports them, so a property that calls the policy need not
+            del raises[old_raise_count:]  # they stay in `clashes`
             if fingerprint_effects() == old_effects:
                 return result
         raise ModelError("a truncation policy cannot call require", where=definition(function), instead="Write `if`")
@@ -163,9 +167,7 @@ def compare_with_python(name: str, function: Function) -> None:
 
 
 def _generate_samples() -> Iterator[tuple[int, ...]]:
-    """Yield inputs: each epoch's start, the log end, the high watermark, and an epoch and end offset for the
-    exchange.
-    """
+    """Yield inputs: each epoch's start, the log end, the high watermark, and a message's epoch and end offset."""
     rng = random.Random(0)
     for _ in range(_SAMPLES):
         log_end, density = rng.randint(0, _LOG_SIZE), rng.random()

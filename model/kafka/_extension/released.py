@@ -11,6 +11,9 @@ an imported `send_fetch` sees `response_records="one"`, even if the spec says "s
 `with_keywords` chooses between these wrappers when an action is added to a model. The wrappers rely on `with
 passing({name: value})`, which overrides what an action looks up. The entry `SELECTED` holds the spec's features, and
 `selected()` reads it.
+
+Invariants have two versions as well. An imported invariant counts every missing record as lost, so a model with
+retention or compaction gets its own version from `excusing_deleted`.
 """
 
 from __future__ import annotations
@@ -73,8 +76,9 @@ _ACTIONS_BY_KEYWORDS: Final = {
 _KEYWORDS: Final = {name: key.split() for key, names in _ACTIONS_BY_KEYWORDS.items() for name in names.split()}
 
 
-#: The features that an imported action must ignore. For the actions in each key, the value is (feature, the choices
-#: that extend the action..., the basic choice to use in their place).
+#: The features that an imported action must ignore. A key names actions, separated by spaces. Its value has a feature,
+#: then the choices that extend those actions, and last the basic choice. So if `truncates` is "by-asking" or
+#: "on-fetch", an imported `replicate` sees "lazily". `_PATCHES` has the same rows, one for each action.
 _PATCHED: Final[dict[str, tuple[Any, ...]]] = {
     "controller_alters_isr controller_expands_isr": ("has_isr_responses", True, False),
     "controller_shrinks_isr_in_new_epoch": ("has_isr_responses", True, False),
@@ -128,6 +132,8 @@ def _find_plain_choices(name: str, features: Selected) -> dict[str, object]:
 def with_keywords(action: ActionFunction, features: Selected) -> ActionFunction:
     """Return the action with its old keywords. If no feature extends it, this is the object that users import."""
     name = action.function.__name__
+    # If no feature extends the action, both versions behave alike. The model then shares the user's object, so that
+    # old code which compares a part of the model with an imported action still finds them to be the same.
     if not _find_plain_choices(name, features):
         return as_imported(action, features.controller if name in ("begin_shutdown", "stop") else "")
     # The model needs the extended behaviour, so only add keywords. Two actions take other keywords when extended.
@@ -192,7 +198,9 @@ def takes(*keywords: str) -> Callable[[Function], Function]:
 def excusing_deleted(stated: PredicateFunction, formula: Function, may_lack: Function) -> PredicateFunction:
     """Return a version of the invariant `stated` in which records that were deleted on purpose do not count as lost.
 
-    It runs `formula` with the flag `excuses_deleted` on. The original, which users import, stays strict.
+    `stated` gives the name and the description. `formula` is the function to run, which is normally the invariant
+    itself. With `excuses_deleted` on, its tests of a log consult two rules: `is_stored` says whether an offset has
+    its record, and `_may_lack` whether the replica is excused for missing one. `may_lack` is the default of the latter.
     """
 
     def restated(state: Any, *, is_stored: Function, _may_lack: Function = may_lack, **rules: Any) -> Any:

@@ -1,12 +1,12 @@
 """Adapts the model's consumer and idempotent producer to logs in which two records can form one batch.
 
-The consumer still reads one record at a time, since it may stop or resume inside a batch. But a truncation inside a
-batch leaves a gap, an offset at which `is_stored` is false. If the consumer is at offset 1, which is a gap,
-`consumer_skips_gap` moves it to 2 and reads the record there.
+Suppose that a batch has the offsets 0 and 1, and a replica truncates to 1. Kafka removes the whole batch, yet sets the
+log end to 1, where the next record then goes. Offset 0 is now a gap, at which `is_stored` is false. The consumer
+reads one record at a time and would be stuck there, so `consumer_skips_gap` moves it to 1 and reads that record.
 
-The producer sends and retries a batch as a whole, in `write_batch`. To ask whether a batch is in a log, committed or
-deleted, the model looks at its last record, which gives the same answer as Kafka. Sequence numbers count batches, where
-Kafka's count records.
+The producer sends and retries a batch as one message with one sequence number, whereas Kafka numbers each record.
+`write_batch` attaches the message only to the batch's last record. The code for single records in `retries.py` thus
+looks at that record to tell whether the batch is in a log, committed or deleted, which gives the same answer as Kafka.
 
 `install` runs when the model is assembled, with the spec's settings as `features`. Both actions reuse the action for a
 single record, which `model.provide` hands to them as the keyword parameter `_consume` or `_write_half`. `records` and
@@ -51,7 +51,8 @@ def write_batch(
     state: State, leader: Replica, message: MessageId, *, records: int, log_size: int, _write_half: Function
 ) -> None:
     """A produce request with two records, or its retry, arrives. The leader checks and appends it as a whole."""
-    # Mark the next two records as the halves of one batch, and then run the producer's `write` for each.
+    # Mark the next two records as the halves of one batch, and then run the producer's `write` for each. Both calls
+    # append a record. Only FIRST checks the sequence number, and only SECOND notes that the message is written.
     begin_batch(state, leader, records, log_size)
     for half in (FIRST, SECOND):
         _write_half(state, leader, message, _half=half)
@@ -75,6 +76,7 @@ def install(model: Model) -> None:
         model.optional.add("consumer_skips_gap")
     if features.retries != "none":
         model.provide(_write_half=model._as_part("write"))
+        # `storage/batches.py` has added an action of this name, for a producer that never retries.
         model.replace("write_batch", write_batch)
         # With retention, a follower that is behind the leader's log start drops its log, and begins again with a
         # fetched batch. Which action does that depends on whether fetch responses can be delayed.
