@@ -1,18 +1,18 @@
 """The messages of a breadth-first search that is spread over several processes, the members of a Ray cluster.
 
-No member has all visited states. They are divided by hash into shards, each with one owner, and only that owner can say
-whether a state is new. The search goes in rounds. Each round expands a few pieces, which are ranges of consecutive
-states at the current depth. The work is done by the members' threads, called lanes and numbered across the cluster.
+No member has all visited states. They are divided by hash into shards, and only a shard's owner can say whether a state
+is new. So each round of the search is an exchange of messages, which `member.py` builds.
 
-Suppose that a lane generates the successors s, t and u, which all hash to one shard of member 1:
+Suppose that a round expands one range of states (a piece), 100 to 199, on member 0. Its two threads (lanes) each take a
+`Part` of that piece. Lane 0 generates the successors s, t and u, which all hash to one shard of member 1:
 
-    Parcel     The lane sends member 1 an array (a bucket) for each of that member's shards, here [s, t, u].
-    Answer     Member 1 has seen t before, and replies with the indices of the new states, [0, 2].
-    Arranged   The lane's member appends s and u to the next level, and reports its counts to the coordinator.
+    Parcel     Lane 0 sends [s, t, u] to member 1.
+    Answer     Member 1 has seen t before, so its reply to lane 0 has the indices of s and u, [0, 2].
+    Answers    That reply travels to member 0 together with the reply to lane 1.
+    Arranged   Member 0 appends s and u to the next level, and reports its counts to the coordinator.
 
-`member.py` builds the messages. They say where each state came from, so that `in_order` can restore the order of a
-search with one thread. They also carry two kinds of finding. A state has `met` a predicate if it violates an invariant
-or reaches a sought condition. A `faulty` step assigns a value outside its variable's range, which ends the search.
+If lane 1 has generated s too, only the first copy is new. Member 1 therefore sorts the parts with `in_order` before it
+looks them up, so that the result is the same as with one thread.
 """
 
 from __future__ import annotations
@@ -24,84 +24,77 @@ import numpy as np
 from numpy.typing import NDArray
 
 Pieces: TypeAlias = tuple[tuple[int, int], ...]
-"""The owners of consecutive states: pairs of a member and a number of states."""
+"""The ranges of states in a round, in order. `((0, 100), (1, 50))` is 100 states on member 0, then 50 on member 1."""
+
+_PieceNumber: TypeAlias = int  # a position in the round's `Pieces`
+_IndexInPiece: TypeAlias = int
+_StepNumber: TypeAlias = int
+_PredicateNumber: TypeAlias = int  # identifies an invariant, or a condition that the search is to reach
+_PackedState: TypeAlias = tuple[int, ...]
 
 
 class Part(NamedTuple):
-    """One lane's share of a piece: the piece's number in its round, the lane, and the index among the lane's parts.
+    """One thread's share of a piece. Parts sort in the order of their states."""
 
-    Parts sort in the order of their states.
-    """
-
-    piece: int
-    lane: int
-    place: int
+    piece: _PieceNumber
+    lane: int  # the thread, numbered across the whole cluster
+    place: int  # 0 for the thread's first part in this round, 1 for its second, and so on
 
 
 class Parcel(NamedTuple):
-    """What one lane has for the shards of one member.
+    """The successors that one lane sends to one member."""
 
-    pieces    the piece of each of the lane's parts
-    ends      for each part, where it ends in each bucket
-    faulty    whether the last part ends at a state with a faulty step
-    buckets   the states for each shard
-    """
-
-    pieces: tuple[int, ...]
+    #: For each of the lane's parts, the piece that it belongs to.
+    pieces: tuple[_PieceNumber, ...]
+    #: `ends[part, shard]` is the number of states that `buckets[shard]` had once that part was expanded.
     ends: NDArray[np.uint64]
+    #: Whether the lane stopped at a faulty step, which assigns a value outside its range and so ends the search.
     faulty: bool
+    #: An array of successors for each of the receiver's shards.
     buckets: tuple[NDArray[np.uint64], ...]
 
 
 class Answer(NamedTuple):
-    """The reply to a parcel. `news` has the indices of the new states in each bucket, and `new` counts them by part."""
+    """The reply to one parcel."""
 
-    news: tuple[NDArray[np.uint32], ...]
-    new: tuple[int, ...]
+    news: tuple[NDArray[np.uint32], ...]  # for each bucket, the indices of its new states
+    new: tuple[int, ...]  # for each part, the number of its new states
 
 
 class Answers(NamedTuple):
-    """One member's replies to all lanes of another member.
-
-    `met` has pairs of a predicate and the first state that met it in a shard. `last` is the part at which a faulty step
-    ended the round, if any.
-    """
+    """One member's replies to all lanes of another member."""
 
     to_lanes: tuple[Answer, ...]
-    met: tuple[tuple[int, tuple[int, ...]], ...]
+    #: Each shard's first state that violates an invariant or reaches a sought condition. A shard does not know the
+    #: numbers of its states, so it sends the state itself.
+    met: tuple[tuple[_PredicateNumber, _PackedState], ...]
+    #: The part at which a faulty step ended the round, if any.
     last: Part | None
 
 
 class Arranged(NamedTuple):
-    """One member's report on a round.
+    """One member's report to the coordinator at the end of a round."""
 
-    new           the number of new states from each of its pieces
-    steps_taken   how many successors each step generated
-    met           for each predicate that is newly met: its number, the piece, and which of its new states met it
-    faulty        for a faulty step: the piece, which of its states has it, and the step
-    kept          the number of states in each shard
-    sent          the bytes that it sent to others, or received in responses
-    resident      its resident memory in bytes
-    """
-
-    new: dict[int, int]
-    steps_taken: NDArray[np.int64]
-    met: tuple[tuple[int, int, int], ...]
-    faulty: tuple[int, int, int] | None
-    kept: tuple[int, ...]
-    sent: int
-    resident: int
+    new: dict[_PieceNumber, int]  # the number of new states that each of its pieces led to
+    steps_taken: NDArray[np.int64]  # how many successors each step generated
+    #: The states of `Answers.met` that this member generated, each located among the new states of its piece.
+    met: tuple[tuple[_PredicateNumber, _PieceNumber, _IndexInPiece], ...]
+    #: The expanded state that has a faulty step, and that step.
+    faulty: tuple[_PieceNumber, _IndexInPiece, _StepNumber] | None
+    kept: tuple[int, ...]  # the number of states in each of its shards
+    sent: int  # the bytes that it sent to others, or received in replies
+    resident: int  # its resident memory in bytes
 
 
 class Cut(NamedTuple):
-    """A member's counts for a round that the limit on states has cut short.
+    """A member's corrected counts, after the search has passed its limit on states in the middle of a piece.
 
-    `steps_taken` has the successors of each step. `kept` has an entry for every shard of the cluster, and its sum over
-    all members gives the shards' sizes.
+    Only the member that expanded that piece knows which of its states came before the limit, whichever shard they went
+    to. So every member reports on all shards of the cluster, and the coordinator adds up the reports.
     """
 
-    steps_taken: NDArray[np.int64]
-    kept: NDArray[np.int64]
+    steps_taken: NDArray[np.int64]  # how many successors each step generated
+    kept: NDArray[np.int64]  # for each shard, the states that this member has counted
 
 
 def in_order(lanes: Sequence[Parcel]) -> tuple[list[Part], Part | None]:

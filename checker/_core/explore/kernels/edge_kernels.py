@@ -1,10 +1,12 @@
 """The compiled loops that recompute, filter and follow the edges of a finished search, for liveness checking.
 
-A search keeps only one edge into each state. To get the other edges, `find_edges` takes the steps of stored states
-again, and looks up the successors in the search's hash table. That costs as much as it did the first time, so only the
-requested edges are computed. `core/edges.py` calls these loops.
+To find the states that can never elect a leader again, a liveness check needs the graph of all steps. But a search
+keeps only one edge into each state. So `find_edges` takes the steps of stored states again, and looks up where they
+lead. `choose_edges` cuts out the subgraph in which to look for cycles. `mark_sources` works backwards from the states
+that have a leader, to find all that can get one.
 
-A graph is in compressed sparse rows: the edges of node i lead to `targets[starts[i] : starts[i + 1]]`.
+A graph is two arrays, and the edges of node i lead to `targets[starts[i] : starts[i + 1]]`. So the edges 0 -> 1, 0 -> 2
+and 2 -> 0 are `starts = [0, 2, 2, 3]` and `targets = [1, 2, 0]`. The caller, `core/edges.py`, allocates all arrays.
 
 This code never runs as Python. Each `@kernel` is translated to machine code, with each `@part` inlined. An array is an
 address, so `read_32(a, i)` is `a[i]` for items of 32 bits. `EMPTY` and `ONE` are the unsigned 0 and 1, and `len(width)`
@@ -67,9 +69,15 @@ def _find_row(table: Any, rows: Any, batch: Any, candidate: Any, width: Any) -> 
 def find_edges(
     functions: Any, table: Any, rows: Any, batch: Any, most: Any, links: Any, first: Any, end: Any, each: Any
 ) -> Any:
-    """Write the edges from `links.sources[first:end]` into `links`, except self-loops, and return their number.
+    """Compute the edges from the states `links.sources[first:end]`, and return their number.
 
-    At most `each` steps of a source are considered, and about `most` successors are looked up at a time.
+    A step that changes nothing is no progress, and gives no edge.
+
+    functions     the model's compiled code, whose `expand` writes a state's successors
+    table, rows   the search's hash table and stored states, which must include every successor
+    batch         scratch arrays, in which about `most` successors are looked up together
+    links         gets each edge in `targets` and `steps`, and each source's number of edges in `counts` (zero on entry)
+    each          a limit on the steps of one source; by default the caller sets it so high that none is dropped
     """
     width = functions.width
     edge_count = np.int64(0)
@@ -106,9 +114,15 @@ def find_edges(
 
 @kernel
 def choose_edges(choice: Any, nodes: Any) -> Any:
-    """Copy a subgraph to the `chosen_` arrays of `choice`, and return the number of its edges.
+    """Copy a subgraph of a graph with this many `nodes`, and return the number of its edges.
 
-    It has the nodes and edges that `choice.nodes` and `choice.wanted` mark, but only the first of any parallel edges.
+    Of several edges from one node to another, only the first is kept, since scipy's search for strongly connected
+    components would not terminate on them. `choice` has these arrays:
+
+    starts, targets                 the whole graph
+    nodes, wanted                   a flag for each node and for each edge, set if it is to be kept
+    met                             for each target, the last node with an edge to it; on entry 2**32 - 1, for none
+    chosen_starts, chosen_targets   the result, in which nodes keep their numbers
     """
     edge_count = np.int64(0)
     for node in range(nodes):
@@ -121,7 +135,7 @@ def choose_edges(choice: Any, nodes: Any) -> Any:
                 target = read_32(choice.targets, np.uint64(edge))
                 if _read_8(choice.wanted, np.uint64(edge)) != 0 and _read_8(choice.nodes, np.uint64(target)) != 0:
                     write_32(choice.chosen_targets, np.uint64(edge_count), target)
-                    # `met` has the last node with an edge to each target. A parallel edge is not counted.
+                    # A second edge to the same target is not counted, so the next edge overwrites it.
                     edge_count += np.int64(read_32(choice.met, np.uint64(target)) != node_index)
                     write_32(choice.met, np.uint64(target), np.uint32(node))
     write(choice.chosen_starts, np.uint64(nodes), np.uint64(edge_count))
@@ -130,10 +144,13 @@ def choose_edges(choice: Any, nodes: Any) -> Any:
 
 @kernel
 def mark_sources(ways: Any, place: Any, direction: Any, count: Any) -> Any:
-    """Mark each source of the graph `ways` that has an edge to a marked state, and return how many were marked.
+    """Make one pass that marks each state with an edge to a marked state, and return the number of new marks.
 
-    Visit `count` sources from index `place` on, in the `direction` 1 or -1. A new mark counts for the sources that
-    follow.
+    `ways.marked` flags the states that are known to reach the goal. `ways.starts` and `ways.targets` have the edges of
+    the states in `ways.sources`. The pass visits `count` of those, from index `place` on, in the `direction` 1 or -1.
+
+    In the chain 0 -> 1 -> 2 with 2 marked, a backward pass marks both others, and a forward pass only 1. Edges go both
+    ways, so the caller alternates the direction.
     """
     marked_count = np.int64(0)
     for _ in range(count):
@@ -154,9 +171,9 @@ def mark_sources(ways: Any, place: Any, direction: Any, count: Any) -> Any:
 def source(words: int) -> str:
     """Return the kernels' LLVM IR for states of this many words. The example arguments only give the types."""
     functions, table, rows, batch, _ = examples(words)
-    links = Links(0, 0, 0, 0)
+    links = Links(sources=0, counts=0, targets=0, steps=0)
     choice = Choice(*[0] * len(Choice._fields))
-    ways = Ways(0, 0, 0, 0)
+    ways = Ways(sources=0, starts=0, targets=0, marked=0)
     find_signature = {find_edges: (functions, table, rows, batch, 0, links, 0, 0, 0)}
     # `compat` wraps `mark_sources` to accept an older keyword, and `py_func` is the kernel itself.
     return text_of({**find_signature, choose_edges: (choice, 0), mark_sources.py_func: (ways, 0, 0, 0)})

@@ -1,5 +1,4 @@
-"""The scheduler of a parallel breadth-first search. Every thread of `threads/pool.py` runs `share` until a round is
-over.
+"""The scheduler of a parallel breadth-first search. Each thread of `threads/pool.py` runs `share` during a round.
 
 The visited set is divided by hash into shards. A round cuts a range of the frontier into pieces, and an idle thread
 takes the next task that is ready:
@@ -12,11 +11,16 @@ Rows of the next frontier are handed out in the order of the pieces, so timing d
 finds its task under a lock, by reading a few numbers. So no thread waits for all the others, as it would at a barrier,
 and a piece's successors are still in the processor's cache when they are inserted and arranged.
 
-Those numbers are in `shared`. For each shard, it has the `next` piece to insert, whether the shard is `busy`, and how
-many states were `posted` to it. Its `registers` have the number of pieces (`PIECES`), the next piece to expand and to
-arrange (`EXPANDING`, `ARRANGING`), the row for the next new state (`ROW`), and how many threads have any task
-(`AT_WORK`) or are expanding (`EXPANDERS`). Piece p uses the outbox in slot `p % shared.slots`. That slot's entry in
-`stages` is 2p while it is reserved for the piece, and 2p + 1 once the piece is expanded.
+Follow piece 9 in a round with 8 outboxes, each in a numbered slot. It uses slot 9 % 8 = 1, so it must wait for piece 1.
+The threads track it in the record `shared`, whose `registers` are an array of counters:
+
+1. Once piece 1 is arranged, `stages[1]` becomes 2 * 9, which reserves the slot for piece 9.
+2. When the register `EXPANDING` is 9, a thread expands the piece, and sets `stages[1]` to 2 * 9 + 1.
+3. For each shard s that is not `busy` and has `next[s] == 9`, a thread inserts the bucket, and sets `next[s]` to 10.
+4. When all shards are past 9 and `ARRANGING` is 9, a thread writes the new states from the row in `ROW` on.
+
+The round is over when `ARRANGING` reaches `PIECES`. Lowering `PIECES` ends it early, which loses nothing: the pool
+reports the first state that was not expanded, and the next round starts there.
 
 This code never runs as Python. The `@kernel` is translated to machine code, with each `@part` inlined. An array is an
 address, so `read(a, i)` is `a[i]`. `EMPTY` and `ONE` are the unsigned 0 and 1.
@@ -81,16 +85,16 @@ def _read_signed(words: Any, position: Any) -> Any:
 
 @part
 def _load_outbox(record: Any) -> Any:
-    words = _read_signed(record, 0)
-    filled = _read_signed(record, 1)
-    origins = _read_signed(record, 2)
-    new_indices = _read_signed(record, 3)
-    new_count = _read_signed(record, 4)
-    counts_read = _read_signed(record, 5)
-    registers = _read_signed(record, 6)
-    shard_count = read(record, np.uint64(7))
-    bucket_capacity = read(record, np.uint64(8))
-    max_successors = _read_signed(record, 9)
+    words = _read_signed(record, 0)  # the states of all buckets
+    filled = _read_signed(record, 1)  # each bucket's number of states
+    origins = _read_signed(record, 2)  # each state's parent, step and shard
+    new_indices = _read_signed(record, 3)  # `news`: which states of each bucket were new
+    new_count = _read_signed(record, 4)  # how many states of each bucket were new
+    counts_read = _read_signed(record, 5)  # `read`: how far `arrange` is in each bucket, and in its `news`
+    registers = _read_signed(record, 6)  # `CURSOR` has the state at which expanding stopped
+    shard_count = read(record, np.uint64(7))  # `shards`
+    bucket_capacity = read(record, np.uint64(8))  # `room`
+    max_successors = _read_signed(record, 9)  # `most`
     return Outbox(
         words,
         filled,
@@ -107,6 +111,7 @@ def _load_outbox(record: Any) -> Any:
 
 @part
 def _load_table(record: Any) -> Any:
+    """Load a shard's hash table: its address, the shift of its hashes, its last cache line, and its capacity."""
     return Table(
         _read_signed(record, 0), read(record, np.uint64(1)), read(record, np.uint64(2)), _read_signed(record, 3)
     )
@@ -114,11 +119,13 @@ def _load_table(record: Any) -> Any:
 
 @part
 def _load_rows(record: Any) -> Any:
+    """Load a shard's storage: the addresses of its states, parents and steps, and its capacity."""
     return Rows(_read_signed(record, 0), _read_signed(record, 1), _read_signed(record, 2), read(record, np.uint64(3)))
 
 
 @part
 def _load_counters(record: Any) -> Any:
+    """Load the addresses of a shard's counts of steps, first violating states, and registers."""
     return Counters(_read_signed(record, 0), _read_signed(record, 1), _read_signed(record, 2))
 
 
@@ -158,7 +165,8 @@ def _claim_insert(shared: Any, shard_count: Any, start: Any) -> Any:
 def _claim_expand(shared: Any, shard_count: Any, shard_capacity: Any) -> Any:
     """Claim the next piece for expanding, if its slot is free and no shard can overflow.
 
-    If one could, and no thread is still expanding a piece that would refine the estimate, the round ends here.
+    A shard has room for `shard_capacity` states in this round, of which `shared.posted` counts those sent so far. If it
+    could overflow, and none of the `EXPANDERS` (threads that are expanding) can refine that estimate, the round ends.
     """
     piece = read(shared.registers, arrays.EXPANDING)
     is_past_end = piece >= read(shared.registers, arrays.PIECES)
@@ -201,7 +209,7 @@ def _run_expand(
     step_counts = _read_signed(record, _SLOT_WORDS - 1)
     _clear_words(outbox.filled, outbox.shards)
     _clear_words(outbox.new_count, outbox.shards)
-    _clear_words(outbox.read, outbox.shards + outbox.shards)
+    _clear_words(outbox.read, outbox.shards + outbox.shards)  # two positions for each bucket
     _clear_words(outbox.registers, arrays.REGISTERS)
     _clear_words(step_counts, pieces.steps)
     first = pieces.first + np.int64(piece) * pieces.each  # a piece has `each` states
@@ -267,8 +275,13 @@ def share(
 ) -> Any:
     """Do tasks until none is left (OVER), this call's quota is used up (MORE), or other threads must go first (WAIT).
 
-    Work on `most` states at a time, and prefer the shards from `start` on. `taken` counts the successors of each step,
-    over the pieces that this thread arranges.
+    functions   the model's compiled code
+    frontier    the states to expand
+    pieces      how to cut them up, with each shard's capacity (`room`) and the quota of tasks (`at_a_time`)
+    batch       this thread's scratch arrays, in which it handles about `most` states at a time
+    rows        the next frontier
+    taken       counts the successors of each step, over the pieces that this thread arranges
+    start       the shard that this thread tries first
     """
     shard_count = _load_outbox(shared.outboxes).shards
     idle_tries = 0
@@ -304,21 +317,21 @@ def share(
 
 
 def source(words: int) -> str:
-    """Return the LLVM IR of all kernels for shards, for states of this many words. The arguments only give the
-    types.
-    """
+    """Return the LLVM IR of all kernels for shards, for states of this many words."""
     functions, table, rows, batch, counters = examples(words)
-    # A plain 0 stands for a signed number or an address, and `EMPTY` for an unsigned number.
-    outbox = Outbox(0, 0, 0, 0, 0, 0, 0, EMPTY, EMPTY, 0)
-    pieces = Pieces(0, 0, 0, 0, 0, 0)
-    shared = Round(0, 0, 0, 0, 0, 0, 0, 0, EMPTY)
+    # The translator needs only the types of these example arguments.
+    address = signed = 0
+    unsigned = EMPTY
+    outbox = Outbox(address, address, address, address, address, address, address, unsigned, unsigned, signed)
+    pieces = Pieces(first=signed, end=signed, each=signed, steps=signed, room=signed, at_a_time=signed)
+    shared = Round(address, address, address, address, address, address, address, address, slots=unsigned)
     return text_of(
         {
-            expand: (functions, 0, 0, 0, 0, batch, 0, outbox, counters),
-            insert: (functions, table, rows, batch, 0, 0, 0, counters),
-            arrange: (functions, outbox, rows, 0, 0),
-            share: (functions, 0, pieces, shared, batch, 0, rows, 0, EMPTY),
-            index: (functions, table, 0, 0, 0),
-            move: (0, 0, 0, table),
+            expand: (functions, address, signed, signed, signed, batch, signed, outbox, counters),
+            insert: (functions, table, rows, batch, address, signed, signed, counters),
+            arrange: (functions, outbox, rows, signed, signed),
+            share: (functions, address, pieces, shared, batch, signed, rows, address, unsigned),
+            index: (functions, table, address, signed, signed),
+            move: (address, signed, signed, table),
         }
     )

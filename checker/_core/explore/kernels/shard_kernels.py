@@ -7,17 +7,20 @@
     arrange    write the new states to the next frontier, in the order in which they were generated
     index      rebuild a shard's hash table from its states
 
-To restore the order, the outbox also lists the origin of each successor as it is generated:
+Suppose that `expand` generates a, b and c, of which b hashes to shard 1, and the others to shard 0. Shard 0 knows a
+already. After `insert`, the outbox has:
 
-    origin   63 .. 48 | 47 .. 32 | 31 .. 0
-              shard      step      parent
+    words     [a, c], [b]          the buckets, each with space for `outbox.room` states
+    filled    2, 1                 their sizes
+    origins   shards 0, 1, 0       in the order of generation, each packed with the state's step and parent
+    news      [1, end], [0, end]   the responses
 
-`arrange` goes through the origins, takes each state from its bucket, and keeps it if its index comes next in that
-shard's response.
+`arrange` follows the origins through the buckets, skips a, and writes b and c to `rows`, with their parents and steps.
 
 This code never runs as Python. Each `@kernel` is translated to machine code, with each `@part` inlined. An array is an
-address, so `read(a, i)` is `a[i]`. `EMPTY` and `ONE` are the unsigned 0 and 1, and `len(width)` is the number of words
-in a state. `tally` has the counters, and `outbox.room` is the capacity of a bucket.
+address, so `read(a, i)` is `a[i]`. `EMPTY` and `ONE` are the unsigned 0 and 1, so `read(a, EMPTY)` is `a[0]`.
+`functions` is the model's compiled code, and a state has `len(functions.width)` words. `batch` is the thread's scratch
+space for states, and `tally` counts the steps taken and the states stored.
 """
 
 from __future__ import annotations
@@ -63,13 +66,12 @@ _STEP_SHIFT: Final = np.uint64(32)
 _SHARD_SHIFT: Final = np.uint64(48)
 _STEP_MASK: Final = np.uint64(2**16 - 1)
 
-# `insert` gets each bucket as a record of words: the fields of `Bucket`, and a field in which it returns the number of
-# new states. These are their indices, after the address of the states at 0.
-_FIELD_FIRST: Final = np.uint64(1)
-_FIELD_END: Final = np.uint64(2)
-_FIELD_RESPONSE: Final = np.uint64(3)
-_FIELD_RESPONSE_LENGTH: Final = np.uint64(4)
-_FIELD_ADDED: Final = np.uint64(5)
+# `insert` gets each bucket as a record of six words. Word 0 is the address of its states, and these are the others.
+_FIELD_FIRST: Final = np.uint64(1)  # the index of the first state to insert
+_FIELD_END: Final = np.uint64(2)  # the index after the last
+_FIELD_RESPONSE: Final = np.uint64(3)  # the address of the response
+_FIELD_RESPONSE_LENGTH: Final = np.uint64(4)  # the address of the word that has the length of the response
+_FIELD_ADDED: Final = np.uint64(5)  # here `insert` returns the number of new states
 _FIELD_COUNT: Final = np.uint64(6)
 _INDEX_BYTES: Final = np.uint64(4)  # of one entry in a response
 
@@ -121,7 +123,8 @@ def expand(
     faulty_step = -1
     for shard in range(outbox.shards):
         largest_bucket = max(largest_bucket, read(outbox.filled, shard))
-    # All of the next batch may go to one bucket, so the fullest must have room for it.
+    # The whole outbox is full at `outbox.most` states. A single bucket can fill sooner: a batch has up to
+    # `batch.longest` states, and all may go to the fullest bucket.
     while (
         first < end
         and faulty_step < 0
@@ -188,7 +191,7 @@ def insert(functions: Any, table: Any, rows: Any, batch: Any, buckets: Any, coun
 def arrange(functions: Any, outbox: Any, rows: Any, first: Any, end: Any) -> Any:
     """Write the new states of all buckets to the rows from `first` up to `end`, in generation order.
 
-    To avoid a branch, a duplicate is written too, and then overwritten by the next state.
+    The caller must zero `outbox.read` first. To avoid a branch, a duplicate is written too, and then overwritten.
     """
     width = functions.width
     word_count = np.uint64(len(functions.width))
@@ -231,7 +234,8 @@ def index(functions: Any, table: Any, words: Any, first: Any, end: Any) -> Any:
     word_count = np.uint64(len(functions.width))
     for i in range(first, end):
         row = np.uint64(i)
-        # Prefetch for a later row, so that its line has arrived by the time it is entered.
+        # The table's slots are grouped in cache lines, and a state's hash selects the line to try first. Fetch that
+        # line for a later row now, so that it has arrived when it is needed.
         later_row = min(row + np.uint64(LOOKAHEAD), np.uint64(end) - ONE)
         prefetch_home_line(table, hash_state(words, later_row * word_count, width))
         # A slot has the upper half of the hash and the row plus one. It may go into any line, from 0 to `table.last`.

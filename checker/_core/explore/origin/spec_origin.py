@@ -2,8 +2,14 @@
 
 A search can resume only on the very model that it began with. `origin_of` therefore builds a JSON record for the
 checkpoint, with the release, its corrections of the model, and the choices in the user's spec. On `--resume`,
-`as_begun` reads the record, and undoes some changes that later releases made to the model. For example, a search from
-before 0.3.0 gets the model without the messages that this release added.
+`as_begun` reads the record, and undoes the changes that later releases made to the model:
+
+    begun          what has changed since                                         undone by
+    before 0.3.0   The model has messages in flight.                              `spec._before_messages`
+    with 0.3.0     Features are no longer changed to make a state smaller.        `narrowed_features`
+    with 0.3.0     Code that assigns a leader's ISR switches ISR messages off.    `_with_isr_messages`
+    before 0.5.0   The model was corrected for custom code.                       `_with_0_4_model`
+    at any time    The file of a shipped example was edited.                      `_with_earlier_file`
 
 What is specific to Kafka is asked through `traits_of`. This module is apart from `origin.py`, so that the search
 engines do not import specs.
@@ -41,8 +47,8 @@ _EARLIER_FOLDER: Final = "_earlier"
 def origin_of(spec: Spec | None, protocol: Protocol, watched: Protocol) -> dict[str, Any]:
     """Return what a checkpoint records of where its search came from.
 
-    `watched` is the protocol before any reduction, with the added conditions that show whether its invariants were put
-    to the test.
+    `protocol` is what the user asked to check. `watched` is what the search gets, before any reduction: the same
+    protocol with further conditions to look for, such as "a record is acknowledged".
     """
     return {
         "release": version_of("tidegauge"),
@@ -50,7 +56,8 @@ def origin_of(spec: Spec | None, protocol: Protocol, watched: Protocol) -> dict[
         "spec": spec.name if spec else protocol.name,
         "subject": asdict(_collect_model_choices(spec, protocol)),
         "steps": len(protocol.steps),
-        # Hashed again, because an identity that contains the hash itself is taken for that of an unreduced search.
+        # With this, a refused resume can say "same model, other reductions". It is hashed again because `was_begun_as`
+        # looks for the plain hash anywhere in the file, and would conclude that the search used no reductions.
         "unreduced": key_of(watched.content_hash),
     }
 
@@ -108,14 +115,18 @@ def _with_isr_messages(spec: Spec, features: Mapping[str, str]) -> Spec:
     """
     source = spec.protocol_source
     feature = "isr_messages"
-    # `fallback` has the features that are switched off because custom code conflicts with them.
-    if feature not in traits_of(source).fallback():  # it still has the messages
+    # `fallback()` lists the features that are switched off because custom code conflicts with them.
+    has_messages = feature not in traits_of(source).fallback()
+    if has_messages:
         return spec
-    # A protocol in the user's own file has a switch for the old behaviour. Otherwise, set the feature explicitly.
+    # A protocol in the user's own file has a switch for the rules of 0.3.0. That does not always bring the messages
+    # back, since those rules also dropped them for some code, such as code that assigns the controller's ISR.
     if isinstance(source, UserSource):
         older_source = replace(source, _as_in_0_3=True)
-        if feature not in traits_of(older_source).fallback():
+        had_messages = feature not in traits_of(older_source).fallback()
+        if had_messages:  # this is another model, so the spec's expected results do not apply
             return replace(spec, protocol_source=older_source, notes=_ISR_MESSAGES_NOTE, expect={}, counts=None)
+    # A feature that is set explicitly is not switched off. `changed` drops the expected results by itself.
     if feature in features:
         return replace(spec.changed(features={feature: features[feature]}), notes=_ISR_MESSAGES_NOTE)
     return spec

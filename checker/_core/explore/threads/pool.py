@@ -9,9 +9,15 @@ each piece goes through three tasks:
 3. Arrange: append the new states to the next frontier, in the order of their generation.
 
 The threads pick their tasks in compiled code, the kernel `share` of `round_kernels.py`, which takes only numbers and
-addresses. This module allocates its buffers, starts it, and reads the result from `registers`, an array of counters
-whose indices are named in `arrays`. If memory is short, the shards take turns: only some have their hash tables in
-memory at a time, and the threads are started once for each group.
+addresses. This module allocates its buffers, starts it, and reads the result from the round's shared `registers`:
+
+    PIECES      the number of pieces, which is lowered to end the round early
+    EXPANDING   how many pieces the threads have begun to expand
+    ARRANGING   how many pieces they have begun to arrange
+    ROW         the number that the next new state gets
+
+If memory is short, the shards take turns: only some have their hash tables in memory at a time, and the threads are
+started once for each group.
 """
 
 from __future__ import annotations
@@ -86,6 +92,8 @@ class WorkerPool:
         self._outboxes = [
             empty_outbox(functions.words, shards, 2 * piece, batch_capacity) for _ in range(threads * SLOTS)
         ]
+        # An expanded piece is discarded if the round ends before it. So the kernel counts each piece's steps from zero
+        # here, and adds them to a thread's total only when it arranges the piece.
         self._steps_by_outbox = [self._allocate_step_counts() for _ in self._outboxes]
         # The kernel reads the outboxes and their buckets as flat arrays of words; see `round_kernels.py`.
         self._outbox_records = _flatten_to_words(
@@ -95,7 +103,8 @@ class WorkerPool:
         self._bucket_records = _flatten_to_words(
             (bucket_of(outbox, shard), 0) for outbox in self._outboxes for shard in range(shards)
         )
-        self.bytes = len(self._outboxes) * piece * outbox_bytes(functions.words)
+        # The expected use of memory. An outbox has addresses for twice as much, but untouched pages take none.
+        self.bytes = len(self._outboxes) * self._successors_per_piece * outbox_bytes(functions.words)
         self.bucket = int(self._outboxes[0].room)  # the capacity of a bucket, in states
 
     def _allocate_step_counts(self) -> Any:
@@ -115,25 +124,27 @@ class WorkerPool:
         `frontier` is the address that state 0 would have. New states are numbered from `first`, and go to the rows that
         `room_for(n)` returns, where n is the most that there may be.
         """
-        threads = len(self._batches)
+        thread_count = len(self._batches)
         shard_count = len(shards.each)
         # Pieces are smaller if there would be fewer than four for each thread, so that the work is spread evenly.
-        piece_states = max(1, min(int(self._successors_per_piece / self._fan_out), len(states) // (4 * threads)))
-        piece_count = -(-len(states) // piece_states)  # rounded up
+        states_per_piece = max(
+            1, min(int(self._successors_per_piece / self._fan_out), len(states) // (4 * thread_count))
+        )
+        piece_count = -(-len(states) // states_per_piece)  # rounded up
         if shards.take_turns:  # then each piece keeps its outbox until the last shard has had its turn
             piece_count = min(piece_count, len(self._outboxes))
+        tasks_per_kernel_call = 1 if shards.take_turns else 2**32  # 2**32 is no limit
         layout = Pieces(
             first=states.start,
             end=states.stop,
-            each=piece_states,
+            each=states_per_piece,
             steps=self._step_count,
-            # `shards.room` is the most states that one round may bring to a shard.
-            room=shards.room,
-            at_a_time=1 if shards.take_turns else 2**32,  # 2**32 is no limit
+            room=shards.room,  # the most states that one round may bring to a shard
+            at_a_time=tasks_per_kernel_call,
         )
         round_state = self._create_round_state(shard_count)
         round_state.registers[arrays.PIECES] = piece_count
-        round_state.registers[arrays.ROW] = first  # the row for the next new state
+        round_state.registers[arrays.ROW] = first
         # For each shard, the most new states that it can get.
         max_new_states = [min(shards.room, len(states) * self._max_successors)] * shard_count
         for loaded_shards in shards.in_turn():
@@ -151,33 +162,30 @@ class WorkerPool:
                 self._run_thread, owners, functions, frontier, layout, round_state._replace(shards=shard_records), rows
             )
             try:
-                list(self._parallel_map(task, range(threads)))
+                list(self._parallel_map(task, range(thread_count)))
             except BaseException:
                 round_state.registers[arrays.PIECES] = 0  # after Ctrl-C, threads only finish their current task
                 raise
             max_new_states = round_state.posted[:]  # the states that each shard's buckets really got
         # If the round has ended early, the kernel has lowered the number of pieces.
-        last_piece = states.start + (round_state.registers[arrays.PIECES] - 1) * piece_states
-        return self._read_result(round_state, last_piece)
+        last_piece_start = states.start + (round_state.registers[arrays.PIECES] - 1) * states_per_piece
+        return self._read_result(round_state, last_piece_start)
 
-    def _create_round_state(self, shards: int) -> Round:
+    def _create_round_state(self, shard_count: int) -> Round:
         """Return the shared data for a new round, in which nothing is done and every outbox is free."""
         for step_counts in self._steps_by_thread:
             ctypes.memset(step_counts, 0, ctypes.sizeof(step_counts))
-        # An outbox's stage is 2p while it is reserved for piece p, and 2p + 1 once filled. Outbox p starts with piece
-        # p.
+        # The kernel marks an outbox with 2p while it is reserved for piece p. At first, outbox p is for piece p.
         first_stages = range(0, 2 * len(self._outboxes), 2)
-        # For each shard, `next` is the piece to insert next, `busy` says whether a thread is using it, and `posted`
-        # counts the states in its buckets.
         return Round(
             registers=(WORD * arrays.ROUND_REGISTERS)(),
-            next=(WORD * shards)(),
-            busy=(WORD * shards)(),
-            posted=(WORD * shards)(),
+            next=(WORD * shard_count)(),  # the piece that each shard inserts next
+            busy=(WORD * shard_count)(),  # whether a thread is using the shard
+            posted=(WORD * shard_count)(),  # how many states were sent to the shard
             stages=(WORD * len(self._outboxes))(*first_stages),
             outboxes=self._outbox_records,
             buckets=self._bucket_records,
-            shards=None,
+            shards=None,  # `work` fills this in for each group of shards
             slots=len(self._outboxes),
         )
 
@@ -191,8 +199,7 @@ class WorkerPool:
         rows: Rows,
         thread: int,
     ) -> None:
-        """Do one thread's part of a round. It prefers its own shards, whose tables may still be in its processor's
-        cache.
+        """Do one thread's part of a round. It prefers its own shards, which may still be in its processor's cache.
 
         `_owners` keeps the memory behind the addresses alive, since after Ctrl-C there may be no other reference to it.
         """
@@ -208,26 +215,27 @@ class WorkerPool:
             if status == arrays.WAIT:
                 time.sleep(0)  # lets the system run another thread
 
-    def _read_result(self, round_state: Round, last_piece: int) -> Done:
-        """Read the result of a round. `last_piece` is the first state of the last piece that counts."""
+    def _read_result(self, round_state: Round, last_piece_start: int) -> Done:
+        """Read the result of a round. `last_piece_start` is the first state of the last piece that counts."""
         assert round_state.registers[arrays.ARRANGING] == round_state.registers[arrays.PIECES], (
             "every shard had its turn"
         )
-        # The last piece's registers: its successors (`COUNT`), where it stopped (`CURSOR`), and its faulty step plus
-        # one (`FAULTY`).
-        last_registers = self._outboxes[(round_state.registers[arrays.PIECES] - 1) % len(self._outboxes)].registers
+        last_outbox = self._outboxes[(round_state.registers[arrays.PIECES] - 1) % len(self._outboxes)]
+        next_to_expand = last_outbox.registers[arrays.CURSOR]
+        successor_count = last_outbox.registers[arrays.COUNT]
+        faulty_step_plus_one = last_outbox.registers[arrays.FAULTY]
         # If the round ended early, threads may have expanded pieces beyond its end.
         if round_state.registers[arrays.EXPANDING] > round_state.registers[arrays.PIECES]:
             for batch in self._batches:  # states that were not inserted must not count as known
                 forget_recent(batch)
-        expanded_states = max(1, last_registers[arrays.CURSOR] - last_piece)
+        expanded_states = max(1, next_to_expand - last_piece_start)
         # The last piece predicts the next. A tenth is added as a margin, and 1 so that the estimate is never zero.
-        self._fan_out = 1.0 + 1.1 * last_registers[arrays.COUNT] / expanded_states
+        self._fan_out = 1.0 + 1.1 * successor_count / expanded_states
         return Done(
-            cursor=last_registers[arrays.CURSOR],
+            cursor=next_to_expand,
             states=round_state.registers[arrays.ROW],
             steps_taken=tuple(map(sum, zip(*self._steps_by_thread, strict=True))),
-            faulty_step=last_registers[arrays.FAULTY] - 1 if last_registers[arrays.FAULTY] else None,
+            faulty_step=faulty_step_plus_one - 1 if faulty_step_plus_one else None,
         )
 
 

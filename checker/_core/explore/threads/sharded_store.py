@@ -8,8 +8,10 @@ arrays in memory or in files, which native code reaches by address. A state is a
 Each call of `advance` runs one round. Suppose that the current level (the frontier) is states 1,000 to 4,999. Threads
 take pieces of that range, and sort each piece's successors into an outbox, with a bucket for each shard. The shards
 drop the states that they know, and the others are numbered from 5,000 on. A round cannot stop at an exact count, so
-with a limit of 6,000 states `_trim_to_capacity` takes the excess off afterwards. Between rounds, the caller uses `grow`
-to enlarge the tables, or `make_do` if memory is short.
+with a limit of 6,000 states `_trim_to_capacity` takes the excess off afterwards.
+
+The caller repeats `advance` until no state is left. When that returns CROWDED, it calls `grow` to enlarge the tables.
+Near its memory limit it calls `make_do`, which switches a store on disk to keeping only some tables in memory.
 
 The counters after the last round are a `Mark`, which a checkpoint saves. Its `cursor` is the next state to expand,
 `end` the end of the level, and `kept` the shards' sizes. Its `first` has the first state that met each predicate, by
@@ -51,11 +53,10 @@ if TYPE_CHECKING:  # see `arrays.addresses`
     from numpy.typing import NDArray
 
 ROUND: Final = 2**19
-"""The most successors that a thread generates in a round: about 40 ms of work. All tables must have room for them."""
+"""The successors that a thread generates in a round, at first: about 40 ms of work. The tables need room for them."""
 
 LONGER: Final = 4
-"""The largest factor by which rounds get longer, once a round is small compared with the stored states: at the end of
-each round, threads wait for each other."""
+"""Rounds grow with the search to this many times `ROUND`, because threads wait for each other after every round."""
 
 BUCKETS: Final = 2**10
 """The most buckets into which a thread puts successors, so that a shard gets a few hundred at a time."""
@@ -74,7 +75,7 @@ SHARDS_IN_FILES: Final = 32
 class ShardedStore:
     """Distinct states, numbered in the order in which a single thread would find them. It implements `Store`."""
 
-    resident: Final = 0
+    resident: Final = 0  # the memory used in other processes, which only a store on several hosts has
 
     def __init__(
         self,
@@ -126,8 +127,8 @@ class ShardedStore:
         self._non_table_bytes: int | None = None  # measured when memory first got short
         self._recent_shard_sizes = [self._shards.kept] * 2  # at the start of the last two levels
         progress = storage.last or self._take_over(visited, tuple(levels))
-        # `visited.parts[2]` has the arrays of the old store's states.
-        self._frontiers = self._open_frontiers(progress, addresses(visited.parts[2]).words)
+        _, _, old_rows = visited.parts
+        self._frontiers = self._open_frontiers(progress, states_address=addresses(old_rows).words)
         # A new search offers its starting point as the first checkpoint.
         if storage.last is None:
             storage.mark(progress)
@@ -148,9 +149,7 @@ class ShardedStore:
         self._shards.room = successors // len(self._shards.each) + (self._threads + 1) * self._pool.bucket
 
     def _open_frontiers(self, progress: Mark, states_address: int) -> Levels:
-        """Open the current and the next frontier. Unless the search is resumed, copy the current one from the old
-        store.
-        """
+        """Open the current and the next frontier. A new search copies the current one from the old store."""
         # A single shard has its states in the order of discovery, so a level is just a range of its rows.
         if self._shards.is_one:
             return LevelsInShard(self._shards.each[0].words)
@@ -162,7 +161,8 @@ class ShardedStore:
     def _take_over(self, visited: VisitedStore, levels: tuple[int, ...]) -> Mark:
         """Copy all states from the single-threaded store, and return the mark at which it stands."""
         state_count = len(visited)
-        rows = addresses(visited.parts[2])
+        _, _, old_rows = visited.parts
+        rows = addresses(old_rows)
         self._parents.write(state_count, rows.parents)
         self._steps.write(state_count, rows.steps)
         self._distribute_to_shards(rows.words, state_count)
@@ -179,7 +179,7 @@ class ShardedStore:
 
     def _distribute_to_shards(self, states_address: int, state_count: int) -> None:
         """Hand this many distinct states, whose words are at an address, to the shards."""
-        if self._shards.is_one:
+        if self._shards.is_one:  # it gets a copy of them all
             self._shards.each[0].have(states_address, state_count)
             return
         # Reuse the worker only to sort by hash. With null pointers for the native functions that compute and normalise
@@ -189,7 +189,7 @@ class ShardedStore:
         worker = Worker(self._native, len(self._shards.each), ROUND, self._cache)
         while next_row < state_count:
             # The worker sorts states into its buckets until they are full, and returns the row at which it stopped.
-            next_row = worker.expand(identity_functions, states_address, range(next_row, state_count), 0)
+            next_row = worker.expand(identity_functions, states_address, piece=range(next_row, state_count), number=0)
             self._shards.grow()
             self._shards.insert(worker)
 
@@ -207,9 +207,9 @@ class ShardedStore:
         for shard in self._shards.each:
             shard.look_for(self._progress.unseen)
         self._release_old_rows()
-        # If the hash tables do not all fit in memory, some are rebuilt in every round, so try for the whole level at
-        # once.
-        round_result = self._run_round(self._progress.end if self._shards.take_turns else min(end, self._progress.end))
+        # Rebuilding tables is slow, so if every round must do that, try for the whole level at once.
+        rebuilds_tables = self._shards.take_turns
+        round_result = self._run_round(self._progress.end if rebuilds_tables else min(end, self._progress.end))
         new_progress = replace(
             self._progress,
             cursor=round_result.cursor,
@@ -222,8 +222,9 @@ class ShardedStore:
             self._progress = self._trim_to_capacity(new_progress)
             return Yielded.FULL
         self._progress = new_progress
-        if self._non_table_bytes is None:
-            # Until memory gets short, rounds grow with the search: to an eighth of its states, within limits.
+        is_memory_short = self._non_table_bytes is not None  # then `make_do` has fixed the size of a round
+        if not is_memory_short:
+            # Rounds grow with the search: to an eighth of its states, within limits.
             min_round_size = self._threads * ROUND
             self._set_round_size(min(LONGER * min_round_size, max(min_round_size, new_progress.states // 8)))
         if round_result.faulty_step is None:
@@ -233,8 +234,10 @@ class ShardedStore:
 
     def _run_round(self, end: int) -> Done:
         states = range(self._progress.cursor, end)
+        frontier_address = self._frontiers.expanded
+        first_new_number = self._progress.states
         return self._pool.work(
-            self._functions, self._frontiers.expanded, states, self._progress.states, self._shards, self._reserve_rows
+            self._functions, frontier_address, states, first_new_number, self._shards, self._reserve_rows
         )
 
     def _reserve_rows(self, new_states: int) -> Rows:
@@ -242,11 +245,12 @@ class ShardedStore:
         total_states = self._progress.states + new_states
         self._parents.make_room(total_states)
         self._steps.make_room(total_states)
-        # The last argument sets no limit on the rows.
-        return Rows(self._frontiers.found(total_states), self._parents.address, self._steps.address, 2**32 - 1)
+        next_frontier_address = self._frontiers.found(total_states)
+        no_limit = 2**32 - 1
+        return Rows(next_frontier_address, self._parents.address, self._steps.address, most=no_limit)
 
     def close(self) -> None:
-        """From now on `advance` gives FULL as soon as it meets a new state."""
+        """Accept no more states: from now on `advance` returns FULL at the first new one."""
         self.capacity = self._progress.states
 
     def _begin_level(self) -> None:
@@ -293,7 +297,8 @@ class ShardedStore:
             successors_per_thread = (
                 (limit - self._non_table_bytes) // 4 // self._threads // outbox_bytes(self._native.words)
             )
-            self._start_pool(max(ROUND // 4, successors_per_thread), SLOTS)
+            # Each piece now holds an outbox until every table has been in memory, and a thread has `SLOTS` outboxes.
+            self._start_pool(max(ROUND // 4, successors_per_thread), pieces=SLOTS)
         # The tables get what is left. The new outboxes count in full, although their pages may not be resident yet.
         non_table_bytes = resident_memory() - self._shards.table_bytes
         return self._shards.make_do(limit - max(non_table_bytes, self._non_table_bytes + self._pool.bytes))
@@ -324,7 +329,7 @@ class ShardedStore:
         parent, step = self._get_parent_and_step(first_beyond)
         step_counts = progress.steps_taken
         # This worker only counts steps, so a single bucket will do.
-        worker = Worker(self._native, 1, ROUND, self._cache)
+        worker = Worker(self._native, shards=1, most=ROUND, cache=self._cache)
         row = progress.cursor
         while row < parent:
             row = worker.expand(self._functions, self._frontiers.expanded, range(row, parent), row)
@@ -363,7 +368,7 @@ class ShardedStore:
     def grow(self) -> Iterator[None]:
         """Grow the tables by that much; OSError if the system refuses."""
         self._shards.grow()
-        yield
+        yield  # every store yields wherever the caller may interrupt its growth, which here is only at the end
 
     def __len__(self) -> int:
         return self._progress.states

@@ -175,7 +175,7 @@ class Shards:
     def __init__(self, shards: Sequence[Shard], side_by_side: SideBySide, threads: int) -> None:
         self.each = shards
         self.room = 0
-        """The most states that a round may bring to each."""
+        """The most states that a round may bring to each shard. The store sets it, and tables keep that much free."""
         self._parallel_map = side_by_side
         self._threads = threads
         self._table_byte_budget: int | None = None
@@ -256,7 +256,11 @@ class Shards:
 
 
 class Worker:
-    """Expands pieces of the frontier into its outbox, and later writes out the successors that were new."""
+    """Expands pieces of the frontier into its outbox, and later writes out the successors that were new.
+
+    Neighbouring states often share successors. So the worker's scratch space, `_batch`, has a small cache of the states
+    that it generated recently, and those are not put into the outbox again.
+    """
 
     def __init__(self, functions: NativeFunctions, shards: int, most: int, cache: Cache) -> None:
         """Allocate an outbox for `most` successors, after which the worker stops."""
@@ -264,7 +268,8 @@ class Worker:
         self._word_count = functions.words
         self._batch = empty_batch(functions.words, BATCH + functions.max_successors)
         self._counters = empty_tally(functions.steps, 0)
-        self._outbox = empty_outbox(functions.words, shards, most, self._batch.longest)
+        batch_capacity = self._batch.longest
+        self._outbox = empty_outbox(functions.words, shards, most, batch_capacity)
 
     @property
     def steps_taken(self) -> list[int]:
@@ -314,7 +319,8 @@ class Worker:
         """Return the words of the states for a remote shard. They are valid until the outbox is filled again."""
         from numpy import ctypeslib
 
-        start = shard * self._outbox.room * self._word_count
+        bucket_capacity = self._outbox.room
+        start = shard * bucket_capacity * self._word_count
         words = ctypeslib.as_array(self._outbox.words)
         return words[start : start + self._outbox.filled[shard] * self._word_count]
 
@@ -322,14 +328,15 @@ class Worker:
         """Record a remote shard's response: the indices of the new states in its bucket."""
         from numpy import ctypeslib
 
-        start = shard * (self._outbox.room + 1)
+        response_capacity = self._outbox.room + 1  # an index for each state of the bucket, and an end marker
+        start = shard * response_capacity
         responses = ctypeslib.as_array(self._outbox.news)
         responses[start : start + len(news)] = news
         responses[start + len(news)] = arrays.NO_PARENT  # ends the list
 
     def arrange(self, functions: Functions, rows: Rows, first: int, end: int) -> None:
         """Write the new states to these rows, once all shards have answered."""
-        memset(self._outbox.read, 0, sizeof(self._outbox.read))
+        memset(self._outbox.read, 0, sizeof(self._outbox.read))  # start at the beginning of each bucket and response
         self._kernels.arrange(functions, addresses(self._outbox), rows, first, end)
 
 
@@ -347,21 +354,22 @@ def bucket_of(outbox: Outbox, shard: int) -> Bucket:
 
 
 def empty_outbox(words: int, shards: int, most: int, longest: int) -> Outbox:
-    """Return an outbox for `most` successors, which one last batch may exceed by `longest`.
+    """Return an outbox that is full at `most` successors, each of this many `words`.
 
-    With many steps, hardly any bucket ever fills, so their memory is sparse. The counters are on pages of their own,
-    since two threads that write to one cache line would wait for each other.
+    Successors arrive in batches of up to `longest`, which allows for a state in which every step is enabled. In a model
+    with many steps, real batches are far smaller. So the buckets are `sparse`: they use small pages, which take memory
+    only once touched. The counters have pages of their own, so that no two threads write to one cache line.
     """
     # A bucket holds a quarter more than its even share, since hashes spread unevenly, and two batches.
     bucket_capacity = most * 5 // 4 // shards + 2 * longest
     return Outbox(
-        words=reserved(WORD, shards * bucket_capacity * words, sparse=True),
-        filled=reserved(WORD, shards),
-        origins=reserved(WORD, most + longest),
-        news=reserved(INDEX, shards * (bucket_capacity + 1), sparse=True),
-        new_count=reserved(WORD, shards),
-        read=reserved(WORD, 2 * shards),
-        registers=reserved(WORD, arrays.REGISTERS),
+        words=reserved(WORD, shards * bucket_capacity * words, sparse=True),  # the buckets, one after the other
+        filled=reserved(WORD, shards),  # the number of states in each bucket
+        origins=reserved(WORD, most + longest),  # each successor's parent, step and shard, in generation order
+        news=reserved(INDEX, shards * (bucket_capacity + 1), sparse=True),  # the responses, each with an end marker
+        new_count=reserved(WORD, shards),  # the length of each response
+        read=reserved(WORD, 2 * shards),  # how far `arrange` has read each shard's bucket, and its response
+        registers=reserved(WORD, arrays.REGISTERS),  # where and why `expand` stopped
         shards=shards,
         room=bucket_capacity,
         most=most,
