@@ -1,17 +1,17 @@
 """Runs a whole proof for all sizes: a proof at small bounds selects the lemmas, which are then proved without bounds.
 
-`_decide/methods/sizes/` drives an `AllSizesAttempt`, and gets a certificate if the proof succeeds. Every claim (a lemma
-or an invariant) has two encodings: an expression at small bounds (`Staged`), and a symbolic form in which the bounds
-are unknown (`Predicate`). The goals are the invariants that the user selected.
+`_decide/methods/sizes/` drives an `AllSizesAttempt`, and gets a certificate if the proof succeeds. Say that the user
+wants the invariant `Durability` (a goal) for logs of any length. The goal and the lemmas are the claims. Each is
+encoded twice: as a `Staged` expression in `protocol`, for logs of a few records, and as a symbolic `Predicate` in
+`system`, where the length is unknown.
 
-1. `check_encodings` proves that the two encodings agree at concrete bounds.
+1. `check_encodings` proves that the two encodings agree at concrete bounds, which guards against mistranslation.
 2. `prove_at_small_bounds` finds by SAT which claims are inductive there. They become the induction hypothesis.
 3. `failed_steps` asks z3 whether each step preserves the hypothesis for all sizes. If a claim fails, it is dropped, and
    stages 2 and 3 are repeated without it.
 
-The attempt starts from an `EncodingPair`. Its `protocol` is the bounded encoding, and its `system` has the symbolic
-steps as formulas. `system.form` still has the model's Python functions, and translates them on request. Its
-`readings()` are variants of the shipped lemmas, which are tried where an edit has broken the lemma itself.
+A user's edit may break a shipped lemma. If it adds an offset `flushed`, say, a lemma about whole logs may hold only up
+to that offset. So stage 2 also tries variants such as "SomeLemma (up to flushed)", which the model lists in `readings`.
 """
 
 from __future__ import annotations
@@ -42,8 +42,7 @@ from tidegauge.model.language.protocol import Protocol
 
 @dataclass(frozen=True)
 class AllSizesCertificate:
-    """Certifies that the `proved` claims hold for all values of the symbolic bounds, and that no value leaves its
-    domain.
+    """Certifies that the `proved` claims hold, and all values stay in their domains, whatever the symbolic bounds are.
 
     The symbolic form was compared with the protocol that has this content hash. Only `AllSizesAttempt` makes a
     certificate.
@@ -88,21 +87,23 @@ def _base_lemma_name(variant: Staged) -> str:
 
 
 class AllSizesAttempt:
-    """One attempt to prove goals for all sizes. Call `check_encodings`, `prove_at_small_bounds` and `failed_steps`, in
-    order.
+    """One attempt at the goals. Call `check_encodings`, `prove_at_small_bounds` and `failed_steps`, in that order.
 
     `failures` gives the reason for each dropped claim. After a proof, `step_counts` has the number of steps that were
     checked, and the number of all steps.
     """
 
-    #: The latest proof at small bounds, and the protocol without the dropped claims.
-    small_bounds_proof: tuple[InductionCertificate, Protocol]
-    # What the proof of a similar protocol needed. The caller may set this to speed up the search for a proof.
-    advice = ProofGuidance()
-    #: The actions of a user's edited model that equal those of the shipped original.
-    unedited_actions: Collection[str] = ()
-    #: The latest claim that a step was not shown to preserve.
-    failure: Failure
+    # The caller may set these.
+    advice = ProofGuidance()  # what the proof of a similar protocol needed, which speeds up this proof
+    unedited_actions: Collection[str] = ()  # the actions that equal those of the shipped original
+
+    # `prove_at_small_bounds` sets these.
+    small_bounds_proof: tuple[InductionCertificate, Protocol]  # with the protocol that lacks the dropped claims
+    _hypothesis: list[str]  # the names of the claims that z3 is to prove inductive
+
+    # `failed_steps` sets these.
+    induction: Induction  # the latest proof by z3
+    failure: Failure  # the latest claim that a step was not shown to preserve
 
     def __init__(
         self,
@@ -127,7 +128,8 @@ class AllSizesAttempt:
         self.step_counts = (0, 0)
         self.certificate: AllSizesCertificate | None = None
         self._equivalent_names: set[str] = set()  # the claims whose two encodings agree
-        self._without_history = self  # the attempt whose protocol the certificate is about
+        # The attempt whose protocol the certificate is about. Only `inherit_encoding_check` makes that another one.
+        self._without_history = self
         for claim in (*protocol.lemmas, *protocol.invariants):
             self._translate_or_drop(claim)
         self.untranslatable_lemmas = [lemma.name for lemma in protocol.lemmas if lemma.name in self.failures]
@@ -149,14 +151,15 @@ class AllSizesAttempt:
 
     def _translate_claim(self, bounded_claim: Staged) -> Predicate:
         """Return the symbolic form of a claim. Raises `ModelError` if it has none."""
-        form = self._system.form
+        form = self._system.form  # has the model's Python functions, and translates them on request
         # A witness is a condition that some run must reach, so it is no claim.
         claims = (function for function in form.functions if function.role is not Role.WITNESS)
         definition = next((claim for claim in claims if claim.name == bounded_claim.name), None)
         if definition is None and bounded_claim.name in (variants := form.readings()):
-            # A variant of a lemma comes with the model extensions that it must be translated with.
+            # A variant is the lemma's own function, translated with other settings, such as where a log ends.
             definition, mechanisms = variants[bounded_claim.name]
             form = replace(form, mechanisms=mechanisms)
+        # Only functions of one state can be translated. A claim with no function in the form gets the same error.
         if definition is None or isinstance(bounded_claim, StepInvariant):
             message = (
                 f"{bounded_claim.name} is about steps, and a proof for all sizes takes only invariants of one state"
@@ -169,6 +172,9 @@ class AllSizesAttempt:
     def check_encodings(self, larger_check: LargerBoundsAudit, has_user_code: bool, with_lemmas: bool = True) -> None:
         """Check that the symbolic form agrees with the bounded encoding, and for a user's code at larger bounds too.
 
+        Small bounds can hide a mistranslation: with logs of three records, code under `if length >= 4` never runs.
+        Unedited code is exempt from the larger bounds, since the project's tests compare its encodings.
+
         A lemma that differs is dropped. Any other difference raises `ModelError`. A lemma that is not compared still
         serves the proof, since its symbolic form is proved inductive, but the certificate leaves it out.
         """
@@ -177,7 +183,8 @@ class AllSizesAttempt:
         self._encodings.require_same_steps(without=larger_check.unedited_actions)
         for claim in self._goals:
             self._compare_claim(claim)
-            # Unedited actions are known only for a model that was compared with its shipped original.
+            # A shipped invariant may call a rule that the user has replaced, so its location alone does not exempt it.
+            # It is exempt in a copy of a one-file model, the only kind of model that lists unedited actions.
             is_unedited = larger_check.unedited_actions and is_library_code(claim.place)
             if has_user_code and not is_unedited:
                 larger_check.compare_claim(self._symbolic_claims[claim.name])
@@ -256,7 +263,9 @@ class AllSizesAttempt:
         last_round = rounds[-1]
         # What other claims imply stays out of the hypothesis. `failed_steps` shows that such a goal follows from it.
         implied_names = {goal.name for goal in goals if goal.name in first_round.names}
-        if first_round.dropped and self._system.form.readings():
+        # Variants stand in for dropped lemmas, and several variants of one lemma may say much the same.
+        may_have_added_variants = first_round.dropped and self._system.form.readings()
+        if may_have_added_variants:
             implied_names |= _find_redundant_claims(remaining_protocol, first_round, last_round, goals)
         self.small_bounds_proof = last_round, remaining_protocol
         self._hypothesis = [name for name in last_round.names if name not in implied_names]
@@ -268,7 +277,7 @@ class AllSizesAttempt:
         If that ends in a proof, `certificate` is set.
         """
         step = ""  # the step that failed last, which is tried first
-        bounded_proof = self.small_bounds_proof[0]
+        bounded_proof, _ = self.small_bounds_proof
         hypothesis = self._hypothesis
         # `IN_DOMAINS` is the claim that no step has a model error, such as a value outside its domain. Every step is
         # proved under that assumption, so unlike a lemma it cannot be dropped.
@@ -302,7 +311,7 @@ class AllSizesAttempt:
             # Other claims may have needed the dropped claim, so choose the hypothesis again.
             if failure.name != IN_DOMAINS:
                 self.prove_at_small_bounds()
-                bounded_proof = self.small_bounds_proof[0]
+                bounded_proof, _ = self.small_bounds_proof
                 hypothesis = self._hypothesis
                 for name in goals:
                     if name not in bounded_proof.names:

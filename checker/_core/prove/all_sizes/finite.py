@@ -1,19 +1,22 @@
 """Turns the formulas of a proof for all sizes into SAT circuits at concrete bounds.
 
-A model has two encodings. The symbolic encoding has an unknown function for a variable, such as the id at each offset
-of a log. The bounded encoding, which searches use, has one scalar cell for each offset. This module expresses the first
-in terms of the second. With `log_size = 2`, a read at offset i becomes a choice between two cells, and a quantifier
-over the offsets becomes a conjunction of two parts.
+A model has two encodings. With `log_size = 2`, they describe a log like this:
 
-That serves two purposes. `goals.py` asks a `CircuitEncoder` which premises a goal needs. `attempt.py` and `audit.py`
-have an `EncodingPair` prove that both encodings mean the same at these bounds, which guards against mistranslation.
+    bounded, for searches   three cells (`Cell`): `log.length`, `log[0].id` and `log[1].id`
+    symbolic, for z3        the `Tree` `{LENGTH: n, HOLE: {"id": id(k)}}`, with the unknowns (`f.Cell`) n and id
 
-A symbolic state is a `Tree` of dictionaries with formulas for leaves. Keys that range up to a bound share the entry
-`HOLE`, in which a placeholder variable stands for the key.
+The entry `HOLE` stands for all offsets at once, and k is its `key_placeholder`. `_find_leaf` links the encodings: the
+cell `log[1].id` is the leaf id(k) with k = 1.
+
+`CircuitEncoder` uses that link to turn a symbolic formula (module `f`) into a circuit (module `c`) over the cells. A
+read id(i) becomes a choice between two cells, and "for all offsets" a conjunction of two parts. `goals.py` uses such
+circuits to guess which premises a goal needs.
+
+`EncodingPair` guards against mistranslation. It builds the circuit `self(formula)` from the symbolic encoding and
+`self.state.holds(expr)` from the bounded one, over the same cells, and proves them equal.
 
 In a circuit, a condition is a literal, which a minus sign negates. An integer has its possible `values` in ascending
-order, and a literal `at_least(v)` for each. `state.holds` encodes a condition of the bounded encoding, and calling the
-encoder encodes a symbolic formula. Both read the same SAT variables, so the solver can compare them.
+order, and a literal `at_least(v)` for each.
 """
 
 from __future__ import annotations
@@ -67,6 +70,11 @@ def _find_leaf(state: Tree, cell: Cell) -> tuple[Formula, dict[Formula, int], Fo
 
 
 def _mismatch_error(model_part: str, location: SourceLocation | None) -> ModelError:
+    """Return the error for encodings that differ, with advice on the known causes.
+
+    One cause is the user's hook `producer.committed`, which runs for each offset that a step commits. If those calls
+    depend on each other, the symbolic encoding can express only one of them.
+    """
     return ModelError(
         f"{model_part} is not shown to mean the same with unknown bounds as with small ones",
         where=location,
@@ -77,9 +85,7 @@ def _mismatch_error(model_part: str, location: SourceLocation | None) -> ModelEr
 
 
 class CircuitEncoder:
-    """Encodes formulas about the symbolic state `before` as circuits, over the `cells` that it has at the bounds
-    `sizes`.
-    """
+    """Encodes formulas about the symbolic state `before` as circuits, over its `cells` at the bounds `sizes`."""
 
     def __init__(self, before: Tree, cells: Sequence[Cell], sizes: Mapping[str, int]) -> None:
         self.sizes = sizes
@@ -124,7 +130,9 @@ class CircuitEncoder:
         if kind is f.BOUND:
             return c.constant(self.sizes[formula.value.name])
         if kind is f.CELL:
-            if formula.value not in self._cells:  # no part of the state, but an argument of a step, say
+            # An unknown outside the state, such as a step's argument, may be None (-1) or any index. This range only
+            # affects the guessing of premises, since `EncodingPair` first replaces arguments by constants.
+            if formula.value not in self._cells:
                 return circuit.integer(-1, max(self.sizes.values()) + 1)
             value = self._select_entry(self._cells[formula.value], (), args)
             # A Boolean cell is stored as 0 or 1.
@@ -146,8 +154,9 @@ class CircuitEncoder:
     def _select_entry(
         self, entries: Mapping[tuple[int, ...], c.Integer], fixed_indices: tuple[int, ...], indices: Sequence[c.Integer]
     ) -> c.Integer:
-        """Select the entry at the `fixed_indices` followed by the symbolic `indices`, or 0 if there is no such
-        entry.
+        """Select the entry at the `fixed_indices` followed by the symbolic `indices`.
+
+        A missing entry gives an arbitrary 0. Formulas test that an index is in range before they use what is there.
         """
         if not indices:
             return entries.get(fixed_indices, c.constant(0))
@@ -159,18 +168,17 @@ class CircuitEncoder:
         return value
 
     def _encode_binder(self, binder: Formula, bindings: Mapping[Formula, int]) -> Any:
-        """Encode a quantifier, a count or a choice of index, by unrolling it over every index that may be in its
-        range.
-        """
+        """Encode a quantifier, a count or a choice of index, by unrolling it over every index that may be in range."""
         circuit = self._circuit
-        # A binder's arguments are its low limit, its exclusive high limit and its body. Its `value` is its variable.
-        low = self(binder.args[0], bindings)
-        high = self(binder.args[1], bindings)
+        low_formula, high_formula, body_formula = binder.args
+        variable = binder.value
+        low = self(low_formula, bindings)
+        high = self(high_formula, bindings)
         in_range = {
             index: circuit.both(-low.at_least(index + 1), high.at_least(index + 1))  # low <= index < high
             for index in reversed(range(low.values[0], high.values[-1]))
         }
-        bodies = {index: self(binder.args[2], {**bindings, binder.value: index}) for index in in_range}
+        bodies = {index: self(body_formula, {**bindings, variable: index}) for index in in_range}
         if binder.kind is f.ALL:
             return circuit.all_of([circuit.implies(in_range[index], body) for index, body in bodies.items()])
         if binder.kind is f.COUNT:
@@ -181,7 +189,7 @@ class CircuitEncoder:
         for index, body in bodies.items():  # descending, so the least index that fits wins
             if binder.kind is f.LEAST:
                 fits = body
-            else:
+            else:  # this compares with every unrolled index, which is exact if the limits do not depend on the state
                 fits = circuit.all_of([circuit.at_most(other_body, body) for other_body in bodies.values()])
             chosen_index = circuit.choose(circuit.both(in_range[index], fits), c.constant(index), chosen_index)
         return chosen_index
@@ -207,7 +215,8 @@ class EncodingPair(CircuitEncoder):
         super().__init__(system.before, protocol.cells, sizes)
         self.system = system
         self.protocol = protocol
-        # The numbers that are tried as members of a set outside its domain. They extend past the bounds on both sides.
+        # `_are_equivalent` may assume that no set gains one of these numbers outside its domain. A number that is
+        # missing here only weakens that assumption, so it cannot make different steps pass as equal.
         self._possible_members = tuple(map(f.constant, range(-2, 2 * max(sizes.values()) + 2)))
         # This covers the state in both encodings, and is part of every cache key.
         cells = [(str(cell.path), cell.domain.low, cell.domain.high) for cell in protocol.cells]
@@ -250,9 +259,7 @@ class EncodingPair(CircuitEncoder):
                     raise _mismatch_error(f"the action {unmatched_step.action}", None)
 
     def _require_same_initial_states(self) -> None:
-        """Raise `ModelError` unless the symbolic initial steps give exactly the initial states of the bounded
-        encoding.
-        """
+        """Raise `ModelError` unless the symbolic initial steps give exactly the bounded encoding's initial states."""
         instances = (instance for step in self.system.initial_steps for _, instance in self._enumerate_arguments(step))
         initial_steps = [instance for instance in instances if self(instance.guard) != c.FALSE]
         # A cell that is not constant adds several values, so that the tuple matches no state.
@@ -265,9 +272,7 @@ class EncodingPair(CircuitEncoder):
             raise _mismatch_error("the initial state", None)
 
     def _require_same_action(self, pairs: Sequence[tuple[Step, Any]]) -> None:
-        """Compare each symbolic step of one action with its bounded step, which is None if that encoding left it
-        out.
-        """
+        """Compare each symbolic step of one action with its bounded step, or with None if there is no such step."""
         # For the cache key: the guard and updates of each bounded step, or None.
         bounded_parts = [
             step and [step.enabled, {update.cell: update.value for update in step.updates}] for _, step in pairs

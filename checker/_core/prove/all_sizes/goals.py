@@ -14,9 +14,11 @@ the cheapest first:
     3. the premises that a SAT solver needs for the same goal at small, fixed sizes (`_select_premises`);
     4. those premises, and then every other claim.
 
-`Solver.refutes(question, selected, further, rounds)` finds the instances. Each round calls z3 and adds some, of the
-selected premises before the further ones. Nothing but z3's `unsat` proves a goal, so a bad choice cannot prove a false
-claim.
+Some premises are costly. An instance of "for all i, start_of[log[i].epoch] <= i" brings in a new index, `log[k].epoch`,
+which calls for further instances. So a model may offer hints, such as "truncation keeps what the leader has". A hint is
+proved once from the costly premise, and the step's other goals then use the hint instead.
+
+Nothing but z3's `unsat` proves a goal, so a bad choice of premises or instances cannot prove a false claim.
 """
 
 from __future__ import annotations
@@ -46,7 +48,8 @@ from tidegauge.model.language.protocol import Cell
 MAX_ROUNDS: Final = 400
 #: Premises with more nested quantifiers than this are tried last.
 _MAX_SHALLOW_DEPTH: Final = 2
-#: Induction starts from any state, so these are enough to see whether a step fails in some cluster.
+#: The bounds at which SAT looks for a failing step among many replicas. They can be this small because that step may
+#: start in any state, so no records or epochs are spent on getting there.
 TINY_BOUNDS: Final = {"log_size": 2, "records": 2, "epochs": 2}
 
 
@@ -66,20 +69,17 @@ class ProofSetup(NamedTuple):
     seed: int
     # The range of each state variable. It is set only if the number of replicas is unknown.
     limits: Mapping[f.Cell, tuple[Formula, Formula]] | None = None
-    budget: int | None = None
+    budget: int | None = None  # the most work that z3 may do for one step
 
 
 class StepContext(NamedTuple):
-    """What is known about one step beside the claims, and guidance for its proof.
+    """What is known about one step beside the claims, and guidance for its proof."""
 
-    `condition` is the step's guard, in which `skolem_count` Skolem constants stand for replicas. `hints` are small
-    facts about the step that may serve as premises once they are proved. `max_replica_constant` is the largest constant
-    that the action compares with a number of replicas.
-    """
-
-    condition: Formula = f.TRUE
+    condition: Formula = f.TRUE  # the step's guard
     hints: Sequence[Formula] = ()
-    records: Records | None = None
+    records: Records | None = None  # by claim, what the proof of a similar protocol needed
+    # Only `ParameterizedGoalProver` reads these two: how many distinct replicas the step's arguments name, and the
+    # largest number that the action compares with a count of replicas, as in `len(isr) > 4`.
     skolem_count: int = 0
     max_replica_constant: int = 0
     # Whether the proof has added variables that remember earlier epochs.
@@ -104,15 +104,17 @@ class SharedProofState:
 
     @cached_property
     def small_encoder(self) -> CircuitEncoder:
-        """The encoder for selecting premises. An earlier encoder is not reused, since its gates depend on cache
-        hits.
+        """A new SAT encoder for selecting premises.
+
+        The check that precedes the proof has an encoder too, but skips whatever the disk cache has. Reusing that
+        encoder would let the cache influence which premises are selected.
         """
         return CircuitEncoder(*self.setup.small_model)
 
     def _make_cluster_encoder(self, replicas: int, is_tiny: bool = False) -> ClusterEncoder:
         """Return a SAT encoder for this many replicas, at the small bounds or at `TINY_BOUNDS`."""
-        # The last part of `small_model` is its bounds.
-        sizes = {**self.setup.small_model[2]}
+        _, _, small_bounds = self.setup.small_model
+        sizes = {**small_bounds}
         if is_tiny:
             sizes |= TINY_BOUNDS
         sizes[REPLICAS_BOUND] = replicas
@@ -120,13 +122,9 @@ class SharedProofState:
 
 
 class GoalProver(ExitStack):
-    """Proves consequences of some claims and a step's guard. Use it in a `with` block, which frees its SAT solvers.
+    """Proves consequences of some claims and a step's guard. Use it in a `with` block, which frees its SAT solvers."""
 
-    A premise is costly if each of its instances calls for another instance. The hints are tried once a goal needs such
-    a premise, since a proved hint may replace it.
-    """
-
-    #: Whether SAT has shown that the latest goal does not follow, so that no other attempt could prove it.
+    #: `ParameterizedGoalProver` sets this if it finds the latest goal false, so that `proof.py` does not try again.
     is_refuted = False
 
     def __init__(self, shared: SharedProofState, claims: Mapping[str, Formula], step_context: StepContext) -> None:
@@ -142,7 +140,7 @@ class GoalProver(ExitStack):
         # Goals that need no proof. Without claims, as for an initial step, there are none.
         self._assumed_conjuncts = {*f.conjuncts(self._hypothesis), *f.conjuncts(shared.in_domains)} if claims else set()
         self._proved_goals: list[Formula] = []
-        self._lemmas: list[Formula] = []  # proved goals that may replace a costly premise
+        self._lemmas: list[Formula] = []  # the proved hints and goals that stand in for costly premises
 
     def prove_claim(self, claim: Formula, name: str = "") -> bool:
         """Return whether every goal of the claim is proved. For a hint, `name` is empty."""
@@ -210,7 +208,8 @@ class GoalProver(ExitStack):
             return False
         # It is sound to add these: each follows from the claims, or was proved under this condition.
         question = f.and_(question, *selected_premises)
-        # What is enough at small bounds may not be for all sizes. So the second attempt may use every claim.
+        # `refutes` adds instances of the selected premises first, and then of its third argument. What is enough at
+        # small bounds may not be for all sizes, so the second attempt passes every claim there.
         is_proved = solver.refutes(question, selected_premises, claim_before, MAX_ROUNDS)
         # It also looks into the definitions of values that loops compute, such as "the first offset with this epoch".
         if not (
@@ -225,16 +224,15 @@ class GoalProver(ExitStack):
     def _select_premises(self, goal: Formula, preferred_premises: set[Formula]) -> list[Formula] | None:
         """Return premises that imply the goal at small bounds, or None if there are none.
 
-        They come from the first set that is enough: this claim's preferred premises, all cheap premises, or all
-        premises.
+        They come from the first set that is enough: those that this claim has needed before (`preferred_premises`), all
+        that are not costly, or all.
         """
         cheap_premises = [premise for premise in self._candidate_premises(goal) if not self._is_costly(premise)]
         for candidates in ([premise for premise in cheap_premises if premise in preferred_premises], cheap_premises):
             selected_premises = self._minimise_premises(goal, candidates, preferred_premises)
             if selected_premises is not None:
                 return selected_premises
-        # The cheap premises are not enough. Before taking costly ones, prove the step's helper facts and start again,
-        # since they may give new cheap premises.
+        # Before taking costly premises, prove the hints and start again, since a hint may do instead.
         hints = self._hints
         if not hints:
             return self._select_costly_premises(goal, preferred_premises)
@@ -263,7 +261,8 @@ class GoalProver(ExitStack):
             else shallow_premises
         )
 
-    # The methods below are for a known number of replicas. `ParameterizedGoalProver` overrides them.
+    # With a known number of replicas, all goals share one solver and one list of premises, so most methods below ignore
+    # the goal. `ParameterizedGoalProver` overrides them to look at the replicas that it mentions.
 
     def _split_into_goals(self, claim: Formula, _name: str, /) -> Iterator[list[Formula]]:
         """Yield goals that imply the claim, in groups that can be asked together."""
@@ -311,9 +310,7 @@ class GoalProver(ExitStack):
     def _minimise_premises(
         self, goal: Formula, candidates: Sequence[Formula], preferred_premises: set[Formula]
     ) -> list[Formula] | None:
-        """Return a minimal set of candidates that implies the goal at small bounds, and add it to the preferred
-        premises.
-        """
+        """Return a minimal set of candidates that implies the goal at small bounds, and prefer those from now on."""
         selected_premises = self._shared.small_encoder.select_premises(self._premise_selector, candidates, goal)
         preferred_premises.update(selected_premises or ())
         return selected_premises

@@ -4,27 +4,25 @@ To z3, `forall i: P(i)` is only a Boolean constant. z3 learns what it means one 
 quantifier holds, so does P(end - 1)", and finds models until it has the right instances. Any choice of instances is
 sound, and a good choice ends in `unsat`.
 
-An `InstanceChooser` looks at one model, in two passes:
+Say that a premise is `forall i: log[i].epoch <= e`, and the negated goal reads `log[k]`. An `InstanceChooser` looks at
+one model, in two passes:
 
 1. `collect_relevant` walks down the parts of the asserted formulas that determine their values. It collects the true
-   quantifiers, and candidate indices, such as the offset at which a log is read.
-2. `choose_facts` tries each of those quantifiers at each candidate index, and returns instances that the model
-   violates.
+   quantifier, and k as a candidate index. Candidates are kept by bound, so that an offset is never tried as an epoch.
+2. `choose_facts` tries the quantifier at each candidate. If the model has `log[k].epoch > e`, it returns that instance.
 
-Cheap instances come first. The cost is a rough count of the lookups between a formula and the goal that is being
-proved, so `log[i]` is cheaper than `start_of[log[i].epoch]`. The small numbers that are added to costs are heuristic.
+Instances can breed without end. A false quantifier gets a witness, a new unknown at which its body fails. So "for each
+epoch there is a later one that …" gives a witness w1 at e, then w2 at w1, and so on. To put off such chains, the
+cheapest instances are tried first. An instance's cost is mainly the sum of:
 
-A binder (a quantifier, a fold or a count) has the arguments low, high and body. Its index ranges up to one of the
-model's bounds, such as `epochs`, and only candidates of the same bound are tried.
+- the `depth` of its index, which counts lookups and witnesses: 0 for k, and 1 for `log[k].epoch`;
+- the `distance` that the caller gave the formulas in which the index and the quantifier were found: 0 for the goal and
+  the premises selected for it, and 1 or 2 for other assumptions.
 
-For example, say that the hypothesis has `forall i: log[i].epoch <= e`, and the negated goal reads `log[k]`. The first
-pass collects that quantifier and the candidate k. If the model has `log[k].epoch > e`, the second returns the instance
-at k.
+So the instance above costs 0. The small penalties that are added below are heuristic.
 
-A `CELL` node reads an unknown or an unknown function, which its `value` describes: `indexed_by` names the bound of each
-argument, and `up_to` the bound of the result. Only auxiliary unknowns, such as witnesses, have a `distance`. A node's
-`free` is the set of its free variables, so inside a quantifier it marks the parts that depend on the index. The kinds
-from `ALL` on are the binders.
+In a formula, a `CELL` node reads an unknown, as in `log[k]`. The kinds from `ALL` on are binders, with the arguments
+low, high and body. Within a body, the nodes that have `free` variables are those that depend on the index.
 """
 
 from __future__ import annotations
@@ -136,15 +134,16 @@ class Axioms:
             # A replica witness of the first generation is as near to the goal as the goal's own replicas.
             distance = 2 * self.generation(quantifier)
         else:
-            # `_may_start_chain` reads the role. "inner" marks a quantifier over epochs with no binder inside it.
+            # An innermost quantifier over epochs is like "there is a later one" in the module's example. Its witness is
+            # tagged, so that `_may_start_chain` can recognise it.
             role = "inner" if quantifier.binder_depth == 1 and bound_name == "epochs" else "outer"
             distance = self.depth(quantifier) + 1
         return f.unknown(Cell((role, quantifier), up_to=bound_name, distance=distance))
 
     def _generation(self, formula: Formula) -> int:
-        """Count the replicas that had to be found as witnesses, one after the other, to state the formula."""
+        """Count the replica witnesses that led to the formula: 1 for a first witness, 2 for one found from that."""
         if formula.kind is CELL:
-            origin = formula.value.path[-1]
+            origin = formula.value.path[-1]  # `_witness_for` ends the path with the quantifier
             if isinstance(origin, Formula):  # the formula is the witness of that quantifier
                 return (
                     self.generation(origin) + 1 if bound_name_of(origin) == REPLICAS_BOUND else self.generation(origin)
@@ -152,7 +151,10 @@ class Axioms:
         return max(map(self.generation, formula.args), default=0)
 
     def _rank(self, formula: Formula) -> int:
-        """Measure how deeply the formula's quantifiers depend on each other. A step rarely changes that."""
+        """Count the levels of quantifiers that depend on each other: 2 for `forall i: forall j: P(i, j)`.
+
+        This is no cost. A step rarely changes it, so a subclass uses it to recognise a quantifier after the step.
+        """
         inner_rank = max((self.rank(arg) for arg in formula.args if arg.free), default=0)
         return inner_rank + 1 if formula.kind is ALL else inner_rank
 
@@ -173,9 +175,9 @@ class Axioms:
         return argument_depth
 
     def _is_costly(self, premise: Formula) -> bool:
-        """Whether each instance of the premise calls for another, as those of the lemma about epoch caches do.
+        """Whether each instance of the premise brings in a new index, and so calls for another instance.
 
-        That is so if, at every index, it has a fold or uses a value that it has read as a further index.
+        That index is either a fold, or a value that was read, as in `forall i: start_of[log[i].epoch] <= i`.
         """
         parts = [node for node in f.walk([premise]) if node.free]
         if any(node.kind in _FOLDS for node in parts):
@@ -227,8 +229,7 @@ def instances_at_goal(premise: Formula, unknowns: Collection[Formula], level: in
 
 
 class InstanceChooser:
-    """Chooses the next instances from one model. Call `collect_relevant` for each asserted formula, then
-    `choose_facts`.
+    """Chooses instances from one model. Call `collect_relevant` for each asserted formula, then `choose_facts`.
 
     `model` gives the value of each of the `unknowns`. `instantiated_at` has the indices that each quantifier has had
     already. The definitions of folds are looked into only with `expands_folds`.
@@ -365,7 +366,8 @@ class InstanceChooser:
         depth = self._axioms.depth
         for bound_name, index in zip(cell.indexed_by, read.args, strict=True):
             self._add_candidate(bound_name, index, distance + depth(index))
-        if cell.distance is not None:
+        # `up_to` names the bound of the value itself, if it has one: `epochs` for `log[k].epoch`.
+        if cell.distance is not None:  # a witness, a goal's index or a step's argument, which was given its depth
             self._add_candidate(cell.up_to, read, distance + cell.distance)
         elif cell.up_to:
             self._add_candidate(cell.up_to, read, distance + max(1, depth(read)))
@@ -390,19 +392,20 @@ class InstanceChooser:
             yield max(cost, self._minimum_cost(quantifier)), index
 
     def _may_start_chain(self, quantifier: Formula, index: Formula) -> bool:
-        """Whether the instance is likely to bring in a further witness like its own index, and so start a chain."""
-        return quantifier.binder_depth > 1 and index.kind is CELL and index.value.path[0] == "inner"
+        """Whether this puts an inner quantifier's witness into an outer quantifier, which gives yet another witness."""
+        has_inner_binder = quantifier.binder_depth > 1
+        return has_inner_binder and index.kind is CELL and index.value.path[0] == "inner"
 
     def _minimum_cost(self, quantifier: Formula) -> int:
-        """Return the least cost of any instance of the quantifier."""
+        """Return the least cost of any instance. As in `_depth`, choosing a replica counts as no lookup."""
         return 0 if bound_name_of(quantifier) == REPLICAS_BOUND else self._axioms.depth(quantifier)
 
     def choose_facts(self) -> list[ValidFact]:
         """Return the instances nearest to the goal that are false in this model, or else those that are open in it."""
         by_cost = defaultdict(list)
         for quantifier, (distance, used_indices) in self._true_quantifiers.items():
-            for price, index in self._candidates_with_costs(quantifier, used_indices):
-                by_cost[price + distance].append((quantifier, index))
+            for index_cost, index in self._candidates_with_costs(quantifier, used_indices):
+                by_cost[index_cost + distance].append((quantifier, index))
         violated: list[ValidFact] = []  # the instances that the model violates
         undecided: dict[int, list[ValidFact]] = {}  # by cost
         for cost, pairs in sorted(by_cost.items()):
@@ -416,10 +419,11 @@ class InstanceChooser:
                 if value is False:
                     violated.append(Instance(quantifier, index))
                 elif value is None:
-                    # If the body is another quantifier, the instance only leads to more.
+                    # If the body is another quantifier, the instance only leads to more. Replicas are exempt, since
+                    # their solver instantiates such a body in the same round.
                     nests = quantifier.args[2].kind is ALL and bound_name_of(quantifier) != REPLICAS_BOUND
-                    price = cost + 2 if nests else cost
-                    undecided.setdefault(max(0, price), []).append(Instance(quantifier, index))
+                    cost_with_penalty = cost + 2 if nests else cost
+                    undecided.setdefault(max(0, cost_with_penalty), []).append(Instance(quantifier, index))
         # Open instances are a gamble, so beside violated instances only those without a cost are added.
         if violated:
             return violated + undecided.get(0, [])
@@ -427,7 +431,5 @@ class InstanceChooser:
         return self._add_size_comparisons(undecided.get(cheapest, []))
 
     def _add_size_comparisons(self, instances: list[ValidFact]) -> list[ValidFact]:
-        """Add the comparisons of set sizes that this model needs. Only the subclass for any number of replicas has
-        any.
-        """
+        """Let the subclass for any number of replicas add facts about the sizes of sets."""
         return instances

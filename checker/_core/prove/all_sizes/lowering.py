@@ -8,15 +8,16 @@ leaf, in which the placeholder variable `HOLE` stands for any key:
     log[i].id           id(i) if 0 <= i < n, and else the lowest value
     log with r added    {LENGTH: n + 1, HOLE: {"id": r.id if HOLE == n else id(HOLE)}}
 
-In a nested container, `key_placeholder` gives each outer level its own variable. If the number of replicas is unknown
-(parameterized), replicas are integers below that number, and a set of replicas also has a `LENGTH`.
+Nested containers need a variable for each level. The ids in every replica's log are `{HOLE: {LENGTH: n(r), HOLE: id(r,
+HOLE)}}`. The dictionary key is always `HOLE`, but only the innermost variable is. `key_placeholder(entry)` returns the
+right variable, here r for the outer entry. A set has nothing nested in it, so code for sets uses `HOLE` directly.
 
-A quantifier or a loop over a fixed number of members is unrolled. If it ranges up to an unknown bound, it becomes a
-binder: a formula with a bound variable. What cannot be translated exactly is refused with a `ModelError`.
+A fixed number of keys, such as three replicas, get an entry each under a `Key`. If the number of replicas is unknown
+(parameterized, or `_is_crowd` on their domain), they are integers under `HOLE`, and a set of them also has a `LENGTH`.
 
-A term has an operation `op`, operands `args`, a `domain`, and a `value` such as a constant, a field's name or a
-binder's variable. `_is_crowd` marks the domain of parameterized replicas. A fixed key is a `Key` with its integer
-`code`, and `choose_tree` is an if-then-else on whole trees.
+A quantifier or a loop (a binder) over a fixed number of members is unrolled. If it ranges up to an unknown bound, it
+keeps its variable, which is labelled with that bound's name. The prover later tries only offsets for a variable with
+the label `log_size`, and only epochs for `epochs`. What cannot be translated exactly is refused with a `ModelError`.
 """
 
 from __future__ import annotations
@@ -81,15 +82,15 @@ def bound_name_in(limit: Any) -> str:
 
 
 def _bound_name_for_range(end: Formula) -> str:
-    """Return the name of a bound that the end of a `range` has or stays below: `log_size` for `len(log)`.
+    """Return the label for a variable in `range(end)`, such as `log_size` if the end is `len(log)`.
 
-    The search for instances offers a quantifier only the numbers of its own bound. A number of replicas does not count,
-    since a variable that ranges up to it is taken for a replica.
+    The bounds on replicas are skipped, since the prover would take a number with such a label for a replica.
     """
     nodes = [*f.walk([end])]
-    names = [node.value.name for node in nodes if node.kind is f.BOUND]
-    names += [node.value.up_to for node in nodes if node.kind is f.CELL]
-    names += [node.value[1] for node in nodes if node.kind is f.VARIABLE]  # its value is (number, bound)
+    bounds = [node.value for node in nodes if node.kind is f.BOUND]
+    state_reads = [node.value for node in nodes if node.kind is f.CELL]
+    variables = [node.value for node in nodes if node.kind is f.VARIABLE]
+    names = [bound.name for bound in bounds] + [read.up_to for read in state_reads] + [label for _, label in variables]
     return next((name for name in names if name not in ("", REPLICAS_BOUND, MIN_ISR_BOUND)), "")
 
 
@@ -195,8 +196,9 @@ def _require_sets_in_domain(term: Term) -> None:
 
     A comparison or quantifier looks at such a set only within its domain, and would miss that member.
     """
-    is_computed = term.op is Op.VARIABLE or (term.op in (Op.SET, Op.RANGE) and term.args)
-    if is_computed and _is_set_of_numbers(term):
+    # A set in the state is within its domain. But `{x + 1}` or `range(x)` need not be, and a variable may hold any set.
+    may_leave_domain = term.op is Op.VARIABLE or (term.op in (Op.SET, Op.RANGE) and term.args)
+    if may_leave_domain and _is_set_of_numbers(term):
         raise unsupported_error("a comparison or quantifier over a computed set of numbers")
     # The first argument of these two is only what they range over, and is no part of their value.
     args = term.args[1:] if term.op in (Op.MAPPED, Op.FIRST) else term.args
@@ -334,7 +336,18 @@ class Lowering:
         return selected_value
 
     def _lower_binder(self, term: Term, bindings: Mapping[Any, Tree]) -> Tree:
-        """Translate a binder. It is unrolled if its set has a fixed number of possible members."""
+        """Translate a binder. It is unrolled if its set has a fixed number of possible members.
+
+        `term.value` is its variable, and `term.args` are:
+
+            ALL, ANY, FILTER    set, condition
+            MAPPED              keys, value
+            LARGEST, SMALLEST   set (not empty), number
+            FIRST               range, condition, value where it first holds, default
+            FOLD                set, result after one turn of the loop, starting value
+
+        Only the first row tests membership. The others require a set without gaps, such as a range or a whole domain.
+        """
         collection = term.args[0]
         element = collection.domain.element
         members = self(collection, bindings)
@@ -359,8 +372,6 @@ class Lowering:
         self, term: Term, bindings: Mapping[Any, Tree], members: Tree, low: Formula, high: Formula
     ) -> Tree:
         """Translate a binder over the `members` in `low <= i < high`, with a variable for the member."""
-        # A binder's arguments are its set and its body. `FIRST` then has the value at the index that it finds, and the
-        # value if it finds none.
         op = term.op
         if op is Op.FOLD:
             raise unsupported_error("a loop over a bound whose turns depend on each other")
@@ -399,12 +410,12 @@ class Lowering:
             """Translate one argument of the binder, by default its body, with the key as the variable's value."""
             return self(term.args[arg], {**bindings, variable: key.formula, (variable,): so_far})
 
-        if op is Op.FOLD:  # a loop, with the arguments set, turn and starting value
+        if op is Op.FOLD:
             result = self(term.args[2], bindings)
             for key in members:
                 result = lower_at(key, so_far=result)
             return result
-        if op is Op.FIRST:  # its arguments are range, condition, value and default
+        if op is Op.FIRST:
             result = self(term.args[3], bindings)
             for key in reversed([*members]):  # the first key ends up outermost, and so wins
                 result = choose_tree(lower_at(key), lower_at(key, arg=2), result)
@@ -477,10 +488,11 @@ def _with_entry(domain: Map, table: Tree, assigned_key: Formula, new_value: Tree
         return {key: choose_tree(f.equal(key.formula, assigned_key), new_value, table[key]) for key in table}
     hole = key_placeholder(new_value)
 
-    def update_leaf(now: Formula, old_leaf: Formula) -> Formula:
-        # A field that is assigned its own value keeps its formula, so that lemmas about it need no proof.
-        is_unchanged = domain.key._is_crowd and f.substitute(old_leaf, hole, assigned_key) is now
-        return old_leaf if is_unchanged else f.if_else(f.equal(hole, assigned_key), now, old_leaf)
+    def update_leaf(new_leaf: Formula, old_leaf: Formula) -> Formula:
+        # Assigning one field of `replicas[r]` puts the whole record back. Its other fields keep their formulas, so that
+        # lemmas about them need no proof. This only saves work: the general case below means the same.
+        is_unchanged = domain.key._is_crowd and f.substitute(old_leaf, hole, assigned_key) is new_leaf
+        return old_leaf if is_unchanged else f.if_else(f.equal(hole, assigned_key), new_leaf, old_leaf)
 
     return {HOLE: map_leaves(update_leaf, new_value, table[HOLE])}
 

@@ -1,16 +1,18 @@
 """Splits a lemma or invariant about any number of replicas into cases, by which of its replicas are equal.
 
-`parameterized_goals.py` proves the cases one by one, so soundness depends on their covering the whole claim. Each case
-is as simple as a goal about three replicas, since numbered Skolem constants replace the quantified replicas.
+A solver does better with a few named replicas than with "for every replica". So numbered unknowns, Skolem constants,
+replace the quantified replicas. They differ from each other, and no more is assumed of them: not their order, not that
+they are in the cluster, and no symmetry.
 
-For example, a step is taken by the replica with constant 0, and a claim is about every replica r. That gives two cases:
-r is constant 0, or r is the new constant 1, which stands for any other replica.
+Suppose that replica 0 takes a step, and the claim is `forall r: P(r)`. `parameterized_goals.py` uses it in two ways:
 
-A step's replicas get the first constants. The constants are unknown integers that differ from each other, and no more
-is assumed of them: not their order, not that they are in the cluster, and no symmetry.
+- After the step, it must be proved. `goal_cases` gives P(0) and P(1), where the new constant 1 stands for any other
+  replica. Soundness depends on these cases covering the whole claim.
+- Before the step, it may be assumed. To find the assumptions that matter, a SAT solver first proves the goal P(1) in a
+  small cluster, say of replicas 0, 1 and 2. `premise_cases` offers it P(0), P(1) and P(2). The real proof, by z3, has
+  no constant 2. So if SAT needs P(2), z3 is given `forall r: P(r)` instead.
 
-A quantifier (`ALL`) has the arguments low, high and body, and `bound_name_of` says what it ranges over, such as
-replicas or offsets. Formulas have no node for an implication: `a implies b` is stored as `not (a and not b)`.
+Formulas have no node for an implication: `a implies b` is stored as `not (a and not b)`.
 """
 
 from __future__ import annotations
@@ -75,9 +77,7 @@ def _to_prenex_parts(claim: Formula, guard: Formula = f.TRUE) -> Iterator[Prenex
 
 
 def _quantified_parts(quantifier: Formula, guard: Formula) -> Iterator[PrenexPart]:
-    """Yield the parts of a quantifier. A quantifier over replicas becomes a variable of each part, and others stay
-    in the body.
-    """
+    """Yield a quantifier's parts. If it is over replicas it becomes their variable, and else it stays in the body."""
     low, high, _ = quantifier.args
     index = f.fresh_variable(f.bound_name_of(quantifier))
     body = f.body_at(quantifier, index)
@@ -100,9 +100,7 @@ def _is_replica_inequality(test: Formula) -> bool:
 
 
 def _instantiate_part(part: PrenexPart, numbers: Sequence[int | None]) -> tuple[Formula, ...]:
-    """Return the conjuncts of a part with these Skolem constants for its variables. None leaves a variable
-    quantified.
-    """
+    """Return a part's conjuncts with these Skolem constants for its variables. None leaves a variable quantified."""
     body = part.body
     assignments = [*zip(part.variables, numbers, strict=True)]
     for (variable, _, _), number in assignments:
@@ -140,20 +138,17 @@ class CaseSplitter:
         return cases
 
     def _premise_cases(self, claim: Formula, skolem_count: int, replicas: int) -> dict[Formula, tuple[Formula, ...]]:
-        """Return what an assumed claim says about the Skolem constants of this many `replicas`.
+        """Map each premise that SAT may choose to the formulas that z3 then gets.
 
-        A proof has only the first `skolem_count` constants. So each case maps to its general form, in which the other
-        replicas are quantified again.
+        SAT's cluster has this many `replicas`, of which z3 knows only the first `skolem_count`.
         """
         cases: dict[Formula, tuple[Formula, ...]] = {}
         for part in self._parts_of(claim):
-            # Unlike a goal, a premise may be needed for any replicas, so every combination is listed. With one constant
-            # and two replicas, `forall r: P(r)` gives P(0), which maps to itself, and P(1), which maps to the
-            # quantifier.
+            # Unlike a goal, a premise may be needed for any replicas, so every combination is listed.
             for numbers in product(range(replicas), repeat=len(part.variables)):
-                general_numbers = tuple(number if number < skolem_count else None for number in numbers)
+                known_numbers = tuple(number if number < skolem_count else None for number in numbers)
                 for case in self._instantiate(part, numbers):
-                    cases.setdefault(
-                        case, (case,) if general_numbers == numbers else self._instantiate(part, general_numbers)
-                    )
+                    for_z3 = (case,) if known_numbers == numbers else self._instantiate(part, known_numbers)
+                    # Two combinations may give the same case. Either mapping is sound, as both follow from the claim.
+                    cases.setdefault(case, for_z3)
         return cases

@@ -1,23 +1,17 @@
 """Proves that one step preserves the lemmas and invariants (the claims), for any number of replicas.
 
-Say that a leader writes, and the claim is "every replica's high watermark is within its log". The replicas cannot be
-listed, so the proof names a few: 0 is the leader, and 1 stands for any other. These distinct placeholders are Skolem
-constants. The claim splits into a case about 0 and a case about 1. Each case that the step changes is a goal for z3.
+Say that a leader writes, and the claim is `forall r: P(r)`, "r's high watermark is within its log". The replicas cannot
+be listed, so the proof names a few: 0 is the leader, and 1 stands for any other. These distinct placeholders are Skolem
+constants. The base class `GoalProver` drives the proof, and calls the methods here in this order:
 
-All claims may be assumed before the step, but z3 gets only the few premises that a goal needs. A SAT solver picks
-those, by proving the goal in a small cluster of fixed size. If it uses a fact about an extra replica, such as 2 above,
-z3 gets the general form of that fact, which says "for every replica" again.
-
-The base class `GoalProver` drives the proof, and calls the methods here:
-
-    1. `_split_into_goals` lists what is to be proved, and `_solver_for` gives each goal's z3 solver.
-    2. A proof from an earlier run is tried, which may use only the `_recordable_premises`.
-    3. The `_matching_premises` are tried: the same claim about the same replicas, before the step.
-    4. `_select_premises` has SAT choose among the `_candidate_premises`, through `_minimise_premises`.
-
-It keeps the step's guard in `_condition`, all claims together in `_hypothesis`, and reusable proved goals in `_lemmas`.
-`_shared` has what all steps use: the `case_splitter`, the translation to SAT (`cluster_encoder`), and `in_domains`, the
-formula that every variable is in its range. A formula's `binder_depth` is 0 if it has no quantifier.
+1. `_split_into_goals` splits the claim after the step into its `goal_cases`, P(0) and P(1). The write leaves P(1) as it
+   was, so only P(0) is a goal for the solver z3.
+2. If a proof is stored from an earlier run, z3 tries it, with premises from `_recordable_premises`.
+3. Otherwise z3 tries the `_matching_premises`: here P(0) before the step.
+4. If that fails, other claims are needed, but z3 should get only a few. So `_select_premises` has a SAT solver prove
+   the goal in a cluster of replicas 0, 1 and 2. Another claim `forall r: Q(r)` offers it the `premise_cases` Q(0), Q(1)
+   and Q(2). If SAT needs Q(0), z3 gets that. Replicas 1 and 2 are extra, since neither the step nor the goal names
+   them. So for Q(2), z3 gets the general form `forall r: Q(r)`.
 """
 
 from __future__ import annotations
@@ -41,7 +35,7 @@ _MAX_REPLICAS: Final = 4
 
 
 class ParameterizedGoalProver(GoalProver):
-    """A `GoalProver` for an unknown number of replicas."""
+    """Proves goals from the step's guard (`_condition`) and all claims before the step (`_hypothesis`)."""
 
     def __init__(self, shared: SharedProofState, claims: Mapping[str, Formula], step_context: StepContext) -> None:
         super().__init__(shared, claims, step_context)
@@ -58,9 +52,10 @@ class ParameterizedGoalProver(GoalProver):
         """Yield the cases of the claim that need a proof, grouped by how many Skolem constants they use."""
         cases_of = self._shared.case_splitter.goal_cases
         skolem_count = self._step_context.skolem_count
-        # A case that is also a case of something assumed before the step needs no proof.
-        default = self._shared.in_domains if self._claims else f.TRUE  # for what is no claim, such as the domains
-        assumed_cases = cases_of(self._claims.get(name, default), skolem_count)
+        # A case that is already assumed before the step needs no proof. The goal that all variables stay in range has
+        # no entry in `_claims`, so it is compared with `in_domains`. An initial step has no claims and assumes nothing.
+        assumed_ranges = self._shared.in_domains if self._claims else f.TRUE
+        assumed_cases = cases_of(self._claims.get(name, assumed_ranges), skolem_count)
         groups = defaultdict(list)
         for conjunct in f.conjuncts(claim):
             # This part reads the same after the step as before, where it is assumed.
@@ -74,12 +69,11 @@ class ParameterizedGoalProver(GoalProver):
         yield from groups.values()
 
     def _claim_before_step(self, goal: Formula, name: str, /) -> Formula:
-        """Return what the claim of that name says before the step, about the replicas that the goal mentions."""
+        """Return the claim before the step, for the goal's replicas. In stage 4, z3 gets it beside SAT's choice."""
         skolem_count = self._count_skolems(goal)
-        # The last argument is the size of the cluster. With one replica for each constant, there are no extra replicas.
-        return f.and_(
-            *self._shared.case_splitter.premise_cases(self._claims.get(name, f.TRUE), skolem_count, skolem_count)
-        )
+        cluster_size = skolem_count  # no extra replicas
+        claim = self._claims.get(name, f.TRUE)
+        return f.and_(*self._shared.case_splitter.premise_cases(claim, skolem_count, cluster_size))
 
     def _matching_premises(self, goals: Sequence[Formula], name: str) -> list[Formula]:
         """Return the claim's cases before the step that have the same Skolem constants as one of these goals."""
@@ -120,10 +114,10 @@ class ParameterizedGoalProver(GoalProver):
         skolem_count = self._count_skolems(goal)
         cases = self._premise_cases(skolem_count)
         premises = [case for case, general_forms in cases.items() if not _is_always_assumed(case, general_forms)]
-        # A case that is its own general form has no extra replica. Within each group, fewer nested quantifiers come
-        # first.
+        # Within each of the two groups, fewer nested quantifiers (`binder_depth`) come first.
         premises.sort(key=lambda case: (cases[case] != (case,), case.binder_depth))
-        # A lemma with more constants is about a replica that this goal's solvers do not have.
+        # `_lemmas` are the `_proved_goals` that were hard to prove, and so are worth reusing. One with more constants
+        # is about a replica that this goal's solvers do not have.
         lemmas = (lemma for lemma in self._lemmas if self._count_skolems(lemma) <= skolem_count)
         return [*premises, *lemmas]
 
@@ -142,8 +136,7 @@ class ParameterizedGoalProver(GoalProver):
     ) -> list[Formula] | None:
         """Return the general forms of a minimal set of candidates that implies the goal in the small cluster.
 
-        That set joins the preferred premises, which later goals try first. Return None if all candidates are not
-        enough.
+        That set joins the preferred premises, which later goals try first. Return None if no set is enough.
         """
         skolem_count = self._count_skolems(goal)
         cases = self._premise_cases(skolem_count)
@@ -166,7 +159,7 @@ class ParameterizedGoalProver(GoalProver):
         replicas = self._step_context.max_replica_constant + 2
         if premises is not None and _selection_cluster_size(self._count_skolems(goal)) < replicas:
             assumptions = self._hypothesis, self._condition, self._shared.in_domains
-            # A goal that fails there with some min ISR cannot hold for every cluster.
+            # `is_tiny` keeps this quick, with two records and epochs. A failure with any min ISR refutes the goal.
             if self._shared.cluster_encoder(replicas, is_tiny=True).least_failing_min_isr(assumptions, goal):
                 premises = None
         # This tells the caller that a retry would be wasted.

@@ -11,12 +11,12 @@ before". So a true quantifier is first tried at the witnesses of false quantifie
 bring in a further witness, without end. So a witness is tried later (costs more) the more replica witnesses led to it,
 which is its generation.
 
-Second, a model may give a set size 3 and its superset size 2. A `SizeComparison` of the two is then added.
+Second, a model may give a set S size 3 and its superset T size 2. A `SizeComparison` with the exceptions E says:
 
-`ParameterizedSolver` runs the rounds, and makes a `ParameterizedChooser` for each model. The chooser's base class calls
-`_explaining_axioms` at each false quantifier and count that matters, then `_candidates_with_costs` for the true
-quantifiers, and `_add_size_comparisons` if the model violates no instance. Its `_evaluate` gives a formula's value in
-the model, or None if that is open, and its `_axioms` builds the witnesses and the facts' formulas.
+    if every replica in S is in T or in E, then |S - E| <= |T - E|
+
+If a step removes replica x from the ISR, then E = {x} shows that the ISR shrinks by one at most. z3 can escape the
+conclusion only by making "every replica" false, so each comparison brings in one more witness.
 """
 
 from __future__ import annotations
@@ -42,7 +42,12 @@ _EAGER_LEVELS: Final = 3
 
 
 class ParameterizedChooser(InstanceChooser):
-    """An `InstanceChooser` that also tries the witnesses of similar quantifiers, and compares the sizes of sets."""
+    """Picks the facts that rule out one model.
+
+    The base class walks the asserted formulas, and calls `_explaining_axioms` at each false quantifier and count. It
+    then tries each true quantifier at its `_candidates_with_costs`, the cheapest first. If the model violates none of
+    those instances, it calls `_add_size_comparisons`. `_evaluate` gives a value in the model, or None if that is open.
+    """
 
     def __init__(
         self,
@@ -66,9 +71,7 @@ class ParameterizedChooser(InstanceChooser):
         return self._axioms.rank(quantifier) == 1 and super()._has_false_instance(quantifier)  # others take too long
 
     def _explaining_axioms(self, binder: Formula) -> list[Formula]:
-        """Note a count or a false quantifier's witness for the two heuristics, and return the facts that justify
-        its value.
-        """
+        """Note a count or a false quantifier's witness, and return the facts that justify the binder's value."""
         if binder.kind is f.COUNT:
             self._count_formulas.append(binder)
             return []
@@ -85,7 +88,7 @@ class ParameterizedChooser(InstanceChooser):
         similar_witnesses = self._witnesses_by_shape[bound_name_of(quantifier), self._axioms.rank(quantifier)]
         for value, witness in similar_witnesses.items():
             if value not in used_indices:
-                # A witness of the first generation costs -1, and so comes before every other index.
+                # Generations 1, 2 and 3 cost -1, 1 and 3. Ordinary indices cost 0 or more, about 1 for each lookup.
                 yield 2 * max(0, self._axioms.generation(witness) - 1) - 1, witness
         # The witnesses' values count as used, so that they are not offered twice.
         yield from super()._candidates_with_costs(quantifier, {**used_indices, **similar_witnesses})
@@ -104,17 +107,17 @@ class ParameterizedChooser(InstanceChooser):
         for fact in self._asserted_facts:  # each comparison has a quantifier of its own
             if isinstance(fact, SizeComparison):
                 # At distance 1 from the goal, its instances cost more than those of the goal's own premises.
-                self.collect_relevant(self._axioms.size_axiom(fact), 1)
+                self.collect_relevant(self._axioms.size_axiom(fact), distance=1)
         return super().choose_facts()
 
     def _add_size_comparisons(self, instances: list[ValidFact]) -> list[ValidFact]:
         """Add the comparisons of sets that this model needs.
 
-        Each comparison brings in a further replica. So sets that read nothing in common are compared only as a last
-        resort.
+        Each brings in a witness, and so more work. Sets that read nothing in common are therefore a last resort.
         """
-        # A count's first two arguments are the limits of its range.
-        sets = [CountedSet(count.args[0], count.args[1], count) for count in self._count_formulas]
+        sets = [
+            CountedSet(low=count.args[0], high=count.args[1], count_formula=count) for count in self._count_formulas
+        ]
         if self._compares_complements:
             sets += [counted_set._replace(is_complement=True) for counted_set in sets]
         if sets:
@@ -129,13 +132,11 @@ class ParameterizedChooser(InstanceChooser):
     def _unsatisfied_comparisons(self, pairs: Iterable[tuple[CountedSet, CountedSet]]) -> Iterator[ValidFact]:
         """Yield for each pair a new comparison that the model does not yet satisfy, if there is any.
 
-        The comparison exempts the question's Skolem constants. If that does not help, it also exempts the other
-        replicas that the model puts only in the second set.
+        The first exceptions to try are the Skolem constants, which include the replicas that the step adds or removes.
+        Next, the replicas that are only in the superset are excepted too, which shows that it is strictly larger.
         """
-        # The base class has a pair of a cost and a formula for each replica that the model mentions.
-        other_replicas = [
-            index for _, index in self._candidate_indices[REPLICAS_BOUND].values() if index not in self._skolems
-        ]
+        replicas_in_model = self._candidate_indices[REPLICAS_BOUND].values()
+        other_replicas = [replica for _cost, replica in replicas_in_model if replica not in self._skolems]
         for subset, superset in pairs:
             only_in_superset = [
                 replica
@@ -156,9 +157,7 @@ class ParameterizedChooser(InstanceChooser):
 
 
 def _share_a_variable(subset: CountedSet, superset: CountedSet) -> bool:
-    """Return whether both sets depend on a common state variable. This counts as true for the empty and the full
-    set.
-    """
+    """Whether both sets depend on a common state variable. This counts as true for the empty and the full set."""
     if subset.count_formula is None or superset.count_formula is None:
         return True
     return not _membership_reads(subset).isdisjoint(_membership_reads(superset))
@@ -171,7 +170,11 @@ def _membership_reads(members: CountedSet) -> set[Formula]:
 
 
 class ParameterizedSolver(Solver):
-    """A solver for questions in which the first `skolem_count` Skolem constants stand for distinct replicas."""
+    """A solver for questions in which the first `skolem_count` Skolem constants stand for distinct replicas.
+
+    For each question, the base class calls `_prepare_search`. After each model, it calls `_make_chooser`, and passes
+    the chosen facts to `_assert_facts`.
+    """
 
     def __init__(self, context: SolverContext, hypothesis: Formula, in_domains: Formula, skolem_count: int) -> None:
         self._skolems = tuple(map(f.skolem_replica, range(skolem_count)))
@@ -180,19 +183,18 @@ class ParameterizedSolver(Solver):
         super().__init__(context, f.and_(hypothesis, *inequalities), in_domains)
 
     def _prepare_search(self, further_premises: Formula, rounds: int) -> None:
-        """Assert the further premises. If there is only one round, also instantiate at the witnesses of similar
-        quantifiers.
+        """Assert the further premises, and apply the first heuristic in advance if z3 is to be asked only once.
 
-        These instances are enough for an invariant that the step hardly affects.
+        No chooser runs in that case, and these instances are enough for an invariant that the step hardly affects.
         """
         self._assert(further_premises)
         if rounds != 1:
             return
         rank = self._axioms.rank
+        nodes_before_question, _ = self._sizes_before_question
         for _ in range(_EAGER_LEVELS):
-            # `_visited` lists the parts of the asserted formulas in order, each with whether it occurs unnegated. Skip
-            # those from before this question.
-            new_nodes = islice(self._visited, self._sizes_before_question[0], None)
+            # `_visited` lists the parts of all asserted formulas in order, each with whether it occurs unnegated.
+            new_nodes = islice(self._visited, nodes_before_question, None)
             new_quantifiers = [
                 (node, is_positive)
                 for node, is_positive in new_nodes
@@ -211,9 +213,12 @@ class ParameterizedSolver(Solver):
 
     def _make_chooser(self, expands_folds: bool, compares_complements: bool, /) -> InstanceChooser:
         """Return a chooser for z3's latest model."""
-        base_arguments = self._axioms, self._unknowns, self._model_evaluator(), self._instantiated_at, expands_folds
         return ParameterizedChooser(
-            *base_arguments,
+            self._axioms,  # builds the witnesses and the facts' formulas
+            self._unknowns,  # the terms to which z3 gives values
+            self._model_evaluator(),
+            self._instantiated_at,  # the indices that each quantifier has had already
+            expands_folds,  # whether to look into definitions such as "the first offset at which …"
             skolems=self._skolems,
             asserted_facts=self.asserted_facts,
             compares_complements=compares_complements,

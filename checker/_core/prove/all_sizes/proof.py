@@ -1,5 +1,4 @@
-"""Proves by induction that the claims (lemmas and invariants) hold for all values of the bounds, such as any log
-length.
+"""Proves by induction that the claims (lemmas and invariants) hold for all bounds, such as any log length.
 
 Take the claim "the high watermark is at most the log end" and the step `write(leader=A)`. The solver z3 must show that
 if all claims and the step's guard hold in a state, the claim holds after the step. If it cannot, the result is a
@@ -10,8 +9,14 @@ a missing key, and keeps each value in its declared range.
 That method skips cached steps, states a `_Task` for each other step, and cuts the tasks into batches for workers.
 `goals.py` talks to z3. The other public methods answer follow-up questions, such as what the claims imply.
 
-Whether z3 succeeds can depend on the questions that it was asked before. So a task that fails after all earlier tasks
-is tried again in its batch, and then alone. A proof from any of these attempts counts.
+Whether z3 succeeds can depend on the questions that it was asked before, but the result must not depend on the number
+of workers. Say that there are eight tasks in batches of two. Task 5 counts as proved if either of these proves it:
+
+- the main prover, after it was asked tasks 0 to 4;
+- a new prover for the batch, after task 4, with one retry of task 5 alone.
+
+A single process tries them in that order, and workers try the batches first. Each attempt sees the same earlier
+questions either way.
 
 The `system` is the protocol as formulas about an arbitrary state `before`. `system.formula_of(claim)` is the claim in
 that state, and `system.formula_of(claim, Lowering(step.after))` is the claim after a step. `step.cases()` puts unknown
@@ -172,6 +177,7 @@ class Induction:
         system = encodings.system
         self._system = system
         self._predicates = claims
+        # If set, this exports each question that z3 has answered with `unsat`, which means each part of the proof.
         self._on_refuted = context.on_refuted
         self._guidance = guidance
         self._claims = {claim.name: system.formula_of(claim) for claim in claims}
@@ -209,7 +215,7 @@ class Induction:
         return all(self._implies_formula(self._system.formula_of(predicate), IN_DOMAINS) for predicate in conditions)
 
     def step_implies_guard(self, step: Step, guard: Formula) -> bool:
-        """Whether the guard is shown to hold wherever this case of a step is enabled, whatever the claims say."""
+        """Whether the step's own guard is shown to imply `guard`, which may be any formula. No claim is assumed."""
         self._prover.context.work_spent = 0
         with self._prover.make_goal_prover(
             {}, StepContext(condition=step.guard, skolem_count=step.skolem_count)
@@ -221,8 +227,8 @@ class Induction:
     ) -> bool:
         """Whether the claims are shown to imply that each step of the action satisfies an invariant of steps.
 
-        A step also passes if it satisfies the `exemption` whatever the claims say. The further `lemma` is assumed only
-        if it is proved first.
+        For example, the `rule` may be "the step takes back no ISR request". A step may break it if it always satisfies
+        the `exemption`, here "the step makes those requests outdated". The further `lemma` is assumed only once proved.
         """
         system = self._system
         # `stage` translates a Python function to a symbolic predicate.
@@ -258,7 +264,9 @@ class Induction:
         """Whether the goal is shown to follow from the claims, the guard of a step's case, and what is `assumed`."""
         self._prover.context.work_spent = 0
         situation = StepContext(
-            f.and_(case.guard, assumed), skolem_count=case.skolem_count, max_replica_constant=case.action.most_members
+            f.and_(case.guard, assumed),
+            skolem_count=case.skolem_count,
+            max_replica_constant=case.action.most_members,  # 4 if the action tests `len(isr) > 4`
         )
         with self._prover.make_goal_prover(self._claims, situation) as goals:
             return goals.prove_claim(goal, str(case))
@@ -266,9 +274,8 @@ class Induction:
     def _implies_formula(self, claim: Formula, name: str) -> bool:
         """Whether the claims are shown to imply a formula about the same state."""
         self._prover.context.work_spent = 0
-        with self._prover.make_goal_prover(
-            self._claims, StepContext(records=self._guidance.records.get(CONSEQUENCES))
-        ) as goal_prover:
+        records = self._guidance.records.get(CONSEQUENCES)  # the key for proofs that belong to no step
+        with self._prover.make_goal_prover(self._claims, StepContext(records=records)) as goal_prover:
             return goal_prover.prove_claim(claim, name)
 
     def smallest_failing_cluster(self, failure: Failure, max_replicas: int) -> tuple[int, int] | None:
@@ -292,7 +299,8 @@ class Induction:
         if not tasks[0].is_initial:
             assumptions += self._claims.values()
         for replicas in range(1, max_replicas + 1):
-            min_isr = self._prover.cluster_encoder(replicas, is_tiny=True).least_failing_min_isr(assumptions, goal)
+            encoder = self._prover.cluster_encoder(replicas, is_tiny=True)  # with only two records and epochs
+            min_isr = encoder.least_failing_min_isr(assumptions, goal)
             if min_isr:
                 return replicas, min_isr
         return None
@@ -319,24 +327,24 @@ class Induction:
         # A cached proof also assumed the variables' ranges. Those are stored beside the key, so that the entry still
         # counts after the user adds a variable.
         domain_digests = {proof_cache.digest_parts(conjunct) for conjunct in f.conjuncts(setup.in_domains)}
-        # `on_refuted` is a callback that exports z3's questions. It needs them all, so no step is skipped then.
+        # An export must have the whole proof, so no step is skipped then.
         uncached_steps = [
             step for step in steps if self._on_refuted or not proof_cache.is_proved_from(keys[step], domain_digests)
         ]
 
         find_failures = partial(self._find_failures, initial_steps=initial_steps, observer=observer, workers=workers)
-        failure = None
-        # Stored steps are skipped only if a separate prover proves all the others. So the failures are always those of
-        # a run without a cache.
-        needs_all = uncached_steps == steps
-        if uncached_steps and not needs_all:
-            needs_all = any(
-                find_failures(_TaskProver(setup, SolverContext(setup.seed, None, setup.budget)), uncached_steps)
+        # Skipping cached steps changes what z3 was asked before, and so might cause a failure. The other steps are
+        # therefore tried on a separate prover. If any fails, the main prover starts over as if there were no cache.
+        must_prove_every_step = uncached_steps == steps
+        if uncached_steps and not must_prove_every_step:
+            must_prove_every_step = any(
+                find_failures(_TaskProver(setup, SolverContext(setup.seed, budget=setup.budget)), uncached_steps)
             )
-        if needs_all:
+        failure = None
+        if must_prove_every_step:
             for failure in find_failures(self._prover, steps):
                 yield failure
-        if failure is None:
+        if failure is None:  # nothing was yielded, so every step is proved
             for step in uncached_steps:
                 proof_cache.add_proved_from(keys[step], domain_digests)
 
@@ -353,8 +361,8 @@ class Induction:
             conjunct for conjunct in f.conjuncts(system.in_domains(step.after)) if conjunct not in assumed_domains
         ]
         changes = system.changes(step)
-        # The placeholder for a container's key is named by how deeply containers nest below it, which a new field can
-        # change. So only the old value, which has a placeholder for each key, says which keys a new value is about.
+        # A new value such as `k + 1` has a placeholder k for its key. Placeholders are named by depth
+        # of nesting, so adding a field can change which key k means. The old value, such as `x(j, k)`, settles that.
         old_values = [system.unknown_at[path] for path in changes]
         return [step.guard, step.is_safe, changes, old_values, domain_goals]
 
@@ -366,33 +374,30 @@ class Induction:
         observer: Observer,
         workers: int,
     ) -> Iterator[Failure]:
-        """Yield the failures of the steps that are proved neither after all earlier ones, nor in their batch.
-
-        Several `workers` try the batches first, and a single one tries them last. So their number does not change the
-        result.
-        """
+        """Yield the failures of the steps that neither `prover` nor a new prover for their batch can prove."""
         tasks = [self._make_task(step, step in initial_steps) for step in steps]
         batch_size = ceil(len(steps) / _BATCH_COUNT)
         batches = [tasks[index : index + batch_size] for index in range(0, len(tasks), batch_size)]
-        can_use_workers = not self._on_refuted and _can_pickle(cells=self._setup.small_model[1])
+        _, cells, _ = self._setup.small_model
+        can_use_workers = not self._on_refuted and _can_pickle(cells)
         # A proof that only replays records is done before workers would have started.
         is_recorded = all(task.step_context.records is not None for task in tasks)
         proved_counts = {}  # for each batch that has been tried, how many of its tasks are proved
         if can_use_workers and not is_recorded and processes_for(len(batches), workers) > 1:
             proved_counts = self._prove_in_workers(batches, observer, workers)
-        # A task is at position `index % batch_size` in the batch `index // batch_size`.
+        # A batch stops at its first failure, so its tasks from that position on are unproved. Without workers, all are.
         unproved_indices = [
             index for index in range(len(tasks)) if index % batch_size >= proved_counts.get(index // batch_size, 0)
         ]
-        # Every task up to the last one left is asked, even if it is proved, so that z3 has the same earlier questions.
-        for index, task in enumerate(tasks[: max(unproved_indices, default=-1) + 1]):
+        # `prover` repeats the earlier tasks that workers have proved, to get the same questions as without workers.
+        tasks_to_ask = tasks[: max(unproved_indices, default=-1) + 1]
+        for index, task in enumerate(tasks_to_ask):
             observer.done(index, len(tasks), "steps")
             if observer.interrupted():
                 raise KeyboardInterrupt
             batch_number, position = divmod(index, batch_size)
             for failure in prover.failures(task):
-                # Before reporting a failure, give its batch one try with a new solver, unless that is known to be
-                # useless.
+                # Before reporting a failure, try its batch, unless that was done or the claim is known to fail.
                 if batch_number not in proved_counts and not failure.is_certain:
                     proved_counts[batch_number] = _count_proved(self._setup, batches[batch_number], self._on_refuted)
                 if position < proved_counts.get(batch_number, 0):  # its batch has proved it

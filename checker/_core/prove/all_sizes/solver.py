@@ -133,13 +133,14 @@ class SolverContext:
 def _ranges_of_cells(in_domains: Formula) -> dict[object, list[Formula]]:
     """Return, for each unknown function, the quantifiers that keep its values in their domain.
 
-    Each has one variable for each argument of the function, so it can be instantiated at every read.
+    An example is "for all replicas r and all i < length(r), 0 <= id(r, i) < records". It has a variable for each
+    argument of `id`, so it can be instantiated wherever `id` is read.
     """
     ranges: dict[object, list[Formula]] = defaultdict(list)
     for part in f.conjuncts(in_domains):
         if part.kind is ALL:
             reads = (node for node in f.walk([part]) if node.kind is CELL)
-            # The read with the most arguments is the one that is constrained. Another may be the length in the limit.
+            # The read with the most arguments is the one that is constrained: `id(r, i)`, and not `length(r)`.
             read = max(reads, key=lambda node: len(node.args))
             # `binder_depth` counts the nested quantifiers. There must be one for each index of the read.
             if len(read.args) == part.binder_depth:
@@ -175,7 +176,7 @@ class Solver:
     def _assert(self, formula: Formula, provided: Formula = f.TRUE) -> None:
         """Assert that the formula holds if `provided` does, and the axioms of its new parts."""
         z3.Z3_solver_assert(self._context.ref, self._z3.solver, self._context.to_z3(f.implies(provided, formula)))
-        self._assert_axioms(formula, True)
+        self._assert_axioms(formula, is_positive=True)
 
     def _assert_axioms(self, formula: Formula, is_positive: bool) -> None:
         """Tell z3 the basic facts about the parts of a formula that it sees only as variables.
@@ -204,9 +205,9 @@ class Solver:
                 self._assert_axioms(arg, is_positive)
         else:
             if kind is f.IF:  # its condition occurs with both signs
-                self._assert_axioms(formula.args[0], False)
+                self._assert_axioms(formula.args[0], is_positive=False)
             for arg in formula.args:
-                self._assert_axioms(arg, True)
+                self._assert_axioms(arg, is_positive=True)
             if kind is CELL:  # the value that is read is within its domain
                 for quantifier in self._ranges.get(formula.value, ()):
                     self._assert(self._axioms.nested_instance(quantifier, formula.args))
@@ -221,11 +222,17 @@ class Solver:
     ) -> bool:
         """Return whether the question is shown to contradict the hypothesis, in at most `rounds` calls of z3.
 
-        After each model, instances are added: of the selected premises first, and then of the further premises. The
-        definitions of folds are instantiated only with `expands_folds`, or if each instance of some premise calls for
-        another.
+        The premises are not asserted here, and must be part of the hypothesis or the question, or follow from them.
+        They say where to look for instances after each model: in the selected premises first, then in the further ones.
+
+        A fold's definition has a quantifier too, such as "no earlier i has this epoch". That gets instances if the
+        caller asks for a thorough attempt with `expands_folds`.
         """
+        # A costly premise computes a further index at each i, as a fold does. Its instances say little unless z3 also
+        # learns what that index is.
         needs_folds = expands_folds or any(map(self._axioms.is_costly, [*selected_premises, further_premises]))
+        # In a thorough attempt, `ParameterizedSolver` also compares how many replicas are outside two sets.
+        compares_complements = expands_folds
         instances_left = MAX_INSTANCES
         with self._question_scope(question, selected_premises):
             self._prepare_search(further_premises, rounds)
@@ -234,8 +241,7 @@ class Solver:
                 rounds -= 1
                 if rounds == 0 or instances_left <= 0:
                     break
-                # The second argument lets a subclass compare the complements of sets too, in a thorough attempt.
-                chooser = self._make_chooser(needs_folds, expands_folds)
+                chooser = self._make_chooser(needs_folds, compares_complements)
                 # The greater a formula's distance, the later its quantifiers get instances.
                 for root in (question, *selected_premises):
                     chooser.collect_relevant(root, distance=0)
@@ -301,7 +307,7 @@ class Solver:
                 self._instantiated_at[fact.quantifier].append(fact.index_term)
                 self._assert(self._axioms.instance(*fact), provided=fact.quantifier)
                 # The index may have been simplified out of the instance, but the chooser still needs its value.
-                self._assert_axioms(fact.index_term, True)
+                self._assert_axioms(fact.index_term, is_positive=True)
             else:
                 self._assert(self._axioms.size_axiom(fact))
 

@@ -1,17 +1,20 @@
 """Builds the transition system on which a proof for all sizes does induction.
 
-The input is a `Form`: the model's actions and invariants with the bounds left unknown. In the resulting `System`,
-`before` is an arbitrary state, and each `Step` has a guard and the state `after` it, both as formulas about `before`. A
-parameter with a fixed number of values, such as one of three replicas, gives a step for each value. A parameter that
-ranges up to a bound, such as an offset, stays a variable. The number of replicas may be such a bound too.
+The input is a `Form`: the model's actions and invariants as terms, with the bounds left unknown. `Lowering(state)`
+translates a term to formulas about that state. Take a model with one log, and an action `truncate(offset)` that
+requires `offset < len(log)` and cuts the log there. Its `System` has an arbitrary state, and one `Step`:
 
-A state is a tree of dictionaries with formulas for leaves. Keys that range up to a bound share the entry `HOLE`, in
-which a placeholder variable stands for the key. So a log is `{LENGTH: n, HOLE: {"id": id(HOLE)}}`, where `id` is an
-unknown function.
+    system.before   {"log": {LENGTH: n, HOLE: {"id": id(HOLE)}}}
+    step.guard      offset is in its range, and offset < n
+    step.after      {"log": {LENGTH: min(n, offset), HOLE: {"id": id(HOLE)}}}
 
-The form consists of terms, which may be whole containers. `Lowering(state)` is a function that translates a term in
-that state to a tree of formulas, and its `ranges` has the limits of the free variables. A domain's `_is_crowd` says
-that its values are replicas whose number is unknown.
+Such a dictionary with formulas for leaves is a `Tree`. The number n and the function id are unknowns, each identified
+by a `Cell`. The offsets cannot be listed, so they share one entry. `HOLE` is both the key of that entry, and the
+variable that stands for the offset within it.
+
+The parameter `offset` ranges up to a bound, so it stays a variable. A parameter with a fixed number of values, such as
+one of three replicas, gives a step for each value. If the number of replicas is unknown too (their domain `_is_crowd`),
+they are treated like offsets.
 """
 
 from __future__ import annotations
@@ -64,7 +67,7 @@ class Step:
 
     - `arguments` has an integer code for each parameter, or a variable if the parameter ranges up to a bound.
     - `has_no_error` rules out model errors such as a read of a missing key, but not a value outside its domain.
-    - `is_safe` says the same, and also what the translation to unknown bounds has presumed. A proof must show it.
+    - `is_safe` adds what the translation took for granted, such as "it commits one offset". A proof must show it.
     - `after` is the state after the step.
     - `skolem_count` is how many distinct Skolem constants for replicas the arguments use.
     """
@@ -91,7 +94,7 @@ class Step:
 
     @property
     def cache_key_parts(self) -> list[Tree]:
-        """Everything that a comparison of this step with its bounded encoding depends on."""
+        """The key under which `finite.py` caches that this step agrees with the step that searches take."""
         return [self.guard, self.is_safe, self.after, self.has_no_error]
 
     def with_arguments(self, values: Mapping[Formula, Formula]) -> Step:
@@ -114,14 +117,15 @@ class Step:
     @cached_property
     def _cases(self) -> list[Step]:
         cases = []
-        # A variable's `value[1]` is the name of the bound that it ranges up to.
+        # A variable's `value[1]` names the bound that it ranges up to. With `distance=0`, the arguments are among the
+        # first indices at which the prover tries a quantified lemma.
         unknowns = {
             argument: f.unknown(Cell(("argument", position), up_to=argument.value[1], distance=0))
             for position, argument in enumerate(self.arguments)
             if isinstance(argument, Formula)
         }
         replica_variables = [argument for argument in unknowns if argument.value[1] == REPLICAS_BOUND]
-        # Two replicas give the patterns (0, 0) and (0, 1). The 0 says that no constant is in use yet.
+        # Two replicas give the patterns (0, 0) and (0, 1): the same constant, or two. None is in use before.
         for numbers in equality_patterns(len(replica_variables), 0):
             skolems = dict(zip(replica_variables, map(f.skolem_replica, numbers), strict=True))
             case = self.with_arguments(unknowns | skolems)
@@ -166,8 +170,9 @@ class System:
         self.steps = [step for action in self.actions[1:] for step in self._translate_action(action)]
 
     def _translate_action(self, action: Action) -> Iterator[Step]:
-        """Yield the action's steps that need a proof, for each of its cases and each choice of arguments."""
-        # An action has several cases if its Python code needed a concrete argument. Each case fixes that argument.
+        """Yield the action's steps that need a proof, for each choice of arguments."""
+        # A `Case` is one run of the action's Python code, and is unrelated to `Step.cases`. There is usually one, but
+        # code that needs a concrete argument is run once for each value.
         for case in action.cases:
             choices = [self._argument_choices(action, case, position) for position in range(len(case.arguments))]
             for arguments in product(*choices):
@@ -203,7 +208,7 @@ class System:
             return f.implies(in_range, f.and_(*(lower(check.holds, bindings) for check in checks)))
 
         is_safe = checks_hold(case.checks)
-        # A `Presumed` check is no rule of the model, and only the translation to unknown bounds needs it.
+        # A `Presumed` check is what the translation took for granted. To fail it is no error of the model.
         has_no_error = checks_hold(check for check in case.checks if not isinstance(check.what, Presumed))
         updates = {}
         if guard is not f.FALSE:
@@ -219,7 +224,8 @@ class System:
     def hints(self, step: Step) -> Iterator[Formula]:
         """Yield the model's hints about this step: those whose parameters its action has, by name and sort.
 
-        A hint is a small fact about one step. It is used only once it is proved.
+        A hint is a small fact such as "the follower keeps what the leader has", and is used only once it is proved. It
+        can refer to replicas and fixed values. One that asks for an offset is skipped, which cannot make a proof wrong.
         """
         lower = Lowering(self.before, step.after)
         arguments = {}
@@ -281,8 +287,10 @@ def _make_unknown_value(
         """Return the unknown `part` at this key. For a `HOLE`, `limit` is the end of the keys' range."""
         if key is not HOLE:
             return _make_unknown_value(part, (*path, key), indices, cell_limits)
-        # A placeholder depends only on the shape of the part, so any value of that shape serves to find it.
-        index = key_placeholder(lowering.lowest_value(part)), bound_name_in(limit)
+        # In `logs[replica][offset]`, the offset's variable is `HOLE`, so the replica needs another. `key_placeholder`
+        # picks it by counting the levels below. The part is not built yet, but its lowest value has the same levels.
+        placeholder = key_placeholder(lowering.lowest_value(part))
+        index = placeholder, bound_name_in(limit)
         return _make_unknown_value(part, (*path, key), (*indices, index), cell_limits)
 
     match domain:

@@ -1,21 +1,20 @@
 """Proves a partial-order reduction sound: that a search may skip late steps. `selection.py` runs the proof.
 
-A model declares where a step is late, which means that it could as well have come before the previous step. An enabled
-step that is not late is timely. The search must still find every target: each violation of an invariant, and each
-condition that some run is required to reach.
+Suppose that the controller elects B, and the old leader A, which has not heard of that, then writes a record. The write
+could as well have come before the election, so a search need not try both orders. The model declares such a write late.
+An enabled step that is not late is timely. The search must still find every target: each violation of an invariant, and
+each condition that some run is required to reach.
 
-Take a shortest run to a target, and its first late step. No step is late in an initial state, so a timely step comes
-before it. The two can be swapped, and the timely step stays timely. Repeating this moves the late step earlier until it
-is no longer late, and finally leaves a run of the same length without late steps.
+The proof takes the first late step of a run to a target. No step is late in an initial state, so a timely step comes
+before it. `_prove_swap` shows that the two can change places, and that the timely step stays timely. Repeating this
+moves A's write before the election, and finally leaves a run of the same length without late steps.
 
-The swap may change the resulting state by a renaming, which is a declared change of the state that no step can notice.
-A renaming commutes with every later step, so the rest of the run is still possible. Each target either cannot tell
-renamed states apart, or is already met right after the swap.
+On its way, A's write may pass a write of B. Records are numbered as they are written, so the two orders end in states
+that differ in two record numbers. The model therefore declares a renaming, here "exchange the numbers n and n + 1".
+`_prove_renaming` shows that no step can notice it, so that the rest of the run is still possible.
 
-The `Prover` has a symbolic `state` that stands for any state, and `after(step)` is its successor. `state.holds` turns a
-condition into a SAT literal, which a minus sign negates, and `agree` says that a condition has the same truth in two
-states. `assuming` opens a solver. Its `holds(claim, premises)` says whether the claim is proved, and its
-`require(about, claim, premises)` raises `NotProved` if it is not.
+Each obligation is a SAT query about `prover.state`, which stands for any state. `state.holds` turns a condition into a
+literal, which a minus sign negates. `solver.require` raises `NotProved` unless a claim follows from its premises.
 """
 
 from __future__ import annotations
@@ -37,7 +36,7 @@ from tidegauge.model.language.reductions import Declared
 class _Renaming:
     """One guarded update of a renaming, which is proved to commute with every step.
 
-    `noticed_by` is the conjunction of the targets that can tell a state from its renamed copy.
+    `noticed_by` is the conjunction of the targets that can tell a state from its renamed copy. It is true if none can.
     """
 
     step: Step
@@ -45,7 +44,7 @@ class _Renaming:
 
 
 class LateSteps:
-    """Proves the obligations in the states that satisfy `invariant`.
+    """Proves the obligations in the states that satisfy `invariant`, which is known to hold in every reachable state.
 
     Afterwards, `renamings` has each renaming that was tried, with its failure if it had one.
     """
@@ -73,7 +72,7 @@ class LateSteps:
             may_be_late = [
                 step for step in prover.protocol.steps if not solver.holds(-self._is_late(prover.state, step))
             ]
-            # By symmetry, one step of each orbit is enough for the first of a pair, but then not for the second.
+            # By symmetry, `write(A)` represents `write(B)` as the first step. The second must then be tried for all.
             for first in prover.representatives:
                 for second in may_be_late:
                     self._prove_swap(solver, first, second)
@@ -88,13 +87,13 @@ class LateSteps:
     def _prove_symmetric(self) -> None:
         """Prove that a step is late exactly if the permuted step is late in the permuted state."""
         prover = self._prover
-        # The lemmas are not known to be symmetric, so they are not assumed. `normal_form` says only that unused slots
-        # of sequences hold the lowest value.
+        # `_invariant` is not known to be symmetric, so it is not assumed. `normal_form` says only that unused slots of
+        # sequences hold the lowest value.
         with prover.assuming(prover.normal_form) as solver:
-            for swap, updates in prover.swaps.items():  # here, a swap is of two replicas
+            for replica_exchange, updates in prover.swaps.items():
                 permuted = prover.state.after(updates)
                 for step in prover.protocol.steps:
-                    if (permuted_step := prover.protocol.permuted_step(step, swap)) is not None:
+                    if (permuted_step := prover.protocol.permuted_step(step, replica_exchange)) is not None:
                         is_late = prover.state.holds(self._late_conditions[step.number])
                         is_late_permuted = permuted.holds(self._late_conditions[permuted_step.number])
                         solver.require("symmetry", prover.circuit.iff(is_late, is_late_permuted))
@@ -121,7 +120,9 @@ class LateSteps:
     def _equal_up_to_renaming(self, in_order: Symbolic, swapped: Symbolic) -> Iterator[Literal]:
         """Yield, for each renaming, the claim that it turns the state `in_order` into `swapped` and loses no target.
 
-        A target that notices the renaming might be lost later in the run, so `swapped` must meet it already.
+        A target that notices the renaming might be lost later in the run, so `swapped` must meet it already. For
+        example, if two leaders commit different records at one offset, their order decides which is remembered as the
+        first. An invariant about committed records notices that, but is already violated in either order.
         """
         for renaming in self._proved_renamings:
             is_same_state = in_order.after(renaming.step.updates).same_state(swapped)

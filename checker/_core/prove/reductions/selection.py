@@ -2,10 +2,10 @@
 
 For example, a model may declare that some variable can be reset while its broker is down, so that states which differ
 only there are searched once. If a restart reads that variable, the hint could hide a bug. Its result is then "refuted",
-and the search does without it. `prove_reductions` returns such a result for each hint in `declared`, in this order:
+and the search does without it. `prove_reductions` tries the hints in this order:
 
     lemmas        facts about every reachable state, which the other proofs assume
-    late steps    steps to skip, since they could as well have come before the previous step
+    late steps    steps to skip: an old leader's write after an election could as well have come before the election
     normalisers   resets of values that nothing will read, as in the example
     refunds       renumberings: if only epochs 0 and 2 are in use, 2 becomes 1, and another election fits
 
@@ -13,8 +13,7 @@ The order matters, since each proof is about the search that the earlier hints l
 queries in the neighbouring files.
 
 The `passes` of a normaliser or refund are its conditional assignments. They have the form of the model's steps, so a
-lemma can be proved to survive them by adding them as steps. `declared.budgets` groups the refunds by the bound that
-they free, and is unrelated to the solver's `budget`.
+lemma can be proved to survive them by adding them as steps.
 """
 
 from __future__ import annotations
@@ -40,7 +39,7 @@ from tidegauge.model.language.reductions import Declared
 def prove_reductions(
     protocol: Protocol, declared: Declared, group: Group, budget: int, cache: Cache = NO_CACHE
 ) -> tuple[ReductionResult, ...]:
-    """Return for each hint whether it is proved, refuted or unknown.
+    """Return whether each hint is proved, refuted or unknown. Only proved hints are applied, so others may be left out.
 
     `group` has the permutations, as of replicas, that are already proved to be symmetries of the protocol. `budget`
     limits the solver's conflicts in each query.
@@ -55,9 +54,12 @@ def _prove_in_order(
     protocol: Protocol, declared: Declared, group: Group, conflicts: int, cache: Cache
 ) -> Iterator[ReductionResult]:
     """Yield the results in order. Each proof assumes only the lemmas and reductions that were proved before it."""
+    declared_refunds = declared.budgets
     # Lemmas must survive refunds too, or a lemma could be true only because of the bound that refunds remove.
-    refunds = [step for budget in declared.budgets for step in budget.passes]
-    symmetry = not (group.is_trivial or refunds)  # a refund belongs to no action, so no permutation maps it to another
+    refunds = [step for refund in declared_refunds for step in refund.passes]
+    # With symmetry, the proof for `write(A)` also serves `write(B)`. Such steps are matched through their action's
+    # parameters, and a refund has no action.
+    symmetry = not (group.is_trivial or refunds)
     # Find the largest set of lemmas that hold initially and survive each step. `lemmas.invariant` is their conjunction.
     lemmas = prove_inductive(
         _with_extra_steps(protocol, refunds), declared.lemmas, conflicts, symmetry=symmetry, cache=cache
@@ -79,12 +81,13 @@ def _prove_in_order(
     late_results = list(_prove_late_steps(prover, declared, lemmas.invariant))
     yield from late_results
     skips_late_steps = any(result.is_used for result in late_results)
-    # Where late steps are skipped, normalisers and refunds must also preserve what is late.
-    # `timely_steps` adds "is not late" to each guard.
+    # Skipping late steps adds "is not late" to each guard. The remaining proofs use these guards, or else a reset could
+    # make a needed step look late.
     searched_protocol = replace(protocol, steps=timely_steps(protocol, declared)) if skips_late_steps else protocol
     guards = [step.enabled for step in searched_protocol.steps]
 
-    # A normaliser may be declared only for a search that takes late steps, or only for one that skips them.
+    # Some values are read only by late steps, such as the announcement of an old epoch. So a normaliser may be declared
+    # only for a search that skips late steps, or only for one that takes them. In the other search it is not tried.
     other_mode = "taken" if skips_late_steps else "skipped"
     candidates = [
         normaliser for normaliser in declared.normalisers if normaliser.passes and normaliser.late_steps != other_mode
@@ -92,19 +95,19 @@ def _prove_in_order(
     proved_normalisers, failures = sound_normalisers(prover, candidates, guards, lemmas.invariant)
     yield from (_make_result(normaliser.name, "normaliser", failures.get(normaliser.name)) for normaliser in candidates)
 
-    if declared.budgets:
+    if declared_refunds:
         passes = [step for normaliser in proved_normalisers for step in normaliser.passes]
         # Refunds apply after the resets, so their proof may assume only the lemmas that survive those resets.
         remaining_lemmas = prove_inductive(
             _with_extra_steps(searched_protocol, [*passes, *refunds]), lemmas.proved, conflicts, cache=cache
         )
-        proof = Refunds(prover, declared.budgets, guards, passes)
-        for budget in declared.budgets:
+        proof = Refunds(prover, declared_refunds, guards, passes)
+        for refund in declared_refunds:
             try:
-                proof.prove(budget, remaining_lemmas.invariant)
-                yield _make_result(budget.name, "refund", None)
+                proof.prove(refund, remaining_lemmas.invariant)
+                yield _make_result(refund.name, "refund", failure=None)
             except NotProved as failure:
-                yield _make_result(budget.name, "refund", failure)
+                yield _make_result(refund.name, "refund", failure)
 
 
 def _prove_late_steps(prover: Prover, declared: Declared, invariant: ex.Expr) -> Iterator[ReductionResult]:
@@ -114,10 +117,10 @@ def _prove_late_steps(prover: Prover, declared: Declared, invariant: ex.Expr) ->
     proof = LateSteps(prover, declared, invariant)
     try:
         proof.prove()
-        yield _make_result(LATE_STEPS, "late steps", None)
+        yield _make_result(LATE_STEPS, "late steps", failure=None)
     except NotProved as failure:
         yield _make_result(LATE_STEPS, "late steps", failure)
-    # A renaming is a change of the state that no step notices. Two reordered steps may differ by such a change.
+    # Two writes that change places also exchange their record numbers. A renaming is the hint that this is harmless.
     yield from (_make_result(name, "renaming", failure) for name, failure in proof.renamings.items())
 
 
@@ -142,4 +145,4 @@ def _unknown_results(declared: Declared, about: str) -> Iterator[ReductionResult
     if declared.late:
         yield _make_result(LATE_STEPS, "late steps", failure)
     yield from (_make_result(normaliser.name, "normaliser", failure) for normaliser in declared.normalisers)
-    yield from (_make_result(budget.name, "refund", failure) for budget in declared.budgets)
+    yield from (_make_result(refund.name, "refund", failure) for refund in declared.budgets)
