@@ -93,18 +93,14 @@ def best_search(
     def search_unreduced() -> Search:
         return searched(protocol, symmetry, options, clock, cluster)
 
-    stays_small = options.max_states is not None and options.max_states <= options.reduce_above
-    if not may_reduce(protocol, options):
-        return search_unreduced()
-    # A checkpoint that was begun without reductions must be resumed without them.
-    needs_no_reductions = was_begun_as(protocol, options.resume) if options.resume else stays_small
-    if needs_no_reductions:
+    if not may_reduce(protocol, options) or _do_options_rule_out_reductions(protocol, options):
         return search_unreduced()
     states_folder(options)  # refuses conflicting options before any work
     # A resumed search must arrive at the reductions it began with, whatever its limits are now.
     probe_options = replace(options, depth=None, fail_fast=False) if options.resume else options
     probe_result = probe(protocol, symmetry, probe_options, clock)
-    if isinstance(probe_result, Search):  # it ended before its limit on states
+    # The probe returns its whole `Search` if it finished, or was stopped, before its limit on states.
+    if isinstance(probe_result, Search):
         if not (options.checkpoint or options.resume or cluster):
             return probe_result
         if stop_reason := interruption_of(probe_result):
@@ -114,17 +110,25 @@ def best_search(
         # The protocol is small, but the probe used neither the checkpoint nor the cluster, so search again.
         del probe_result  # frees its memory
         return search_unreduced()
-    if _has_probe_found_enough(protocol, probe_result.settled, probe_options):
+    # Otherwise the protocol is large, and the probe returns only the traces that it found.
+    settled = probe_result.settled
+    if _has_probe_found_enough(protocol, settled, probe_options):
         return search_unreduced()
     try:
         with clock.phase(PROVING):
-            reduced = reduced_as_begun(protocol, symmetry, options, probe_result.settled)
+            # Prove and apply the reductions. A resumed search gets those that its checkpoint names.
+            reduced = reduced_as_begun(protocol, symmetry, options, settled)
         search = search_reduced(protocol, reduced, options, clock, cluster)
     except KeyboardInterrupt as interruption:  # a limit on time or memory is raised as a subclass of this
-        raise CutShort(reason_of(interruption), probe_result.settled) from interruption
-    return ReducedSearch(
-        protocol, search.packing, search.exploration, search.packed_representative, reduced, probe_result.settled
-    )
+        raise CutShort(reason_of(interruption), settled) from interruption
+    return ReducedSearch(protocol, search.packing, search.exploration, search.packed_representative, reduced, settled)
+
+
+def _do_options_rule_out_reductions(protocol: Protocol, options: Options) -> bool:
+    """Whether the search resumes a checkpoint of the unreduced `protocol`, or may store too few states to gain."""
+    if options.resume:
+        return was_begun_as(protocol, checkpoint=options.resume)
+    return options.max_states is not None and options.max_states <= options.reduce_above
 
 
 def _has_probe_found_enough(protocol: Protocol, settled: Mapping[str, Trace], options: Options) -> bool:
@@ -146,12 +150,14 @@ def search_reduced(
 ) -> Search:
     """Search the reduced protocol, and stop where a search of the unreduced `original` would.
 
-    A search for any number of epochs or crashes reuses a finite window of values, and also stops if that is full.
+    `unbounded.py` calls this too, to cover any number of epochs with a few values, the window. A state that uses only
+    epochs 0 and 2 is stored with 0 and 1, which frees 2. Such a search has an extra last invariant, "the window has
+    room", and stops if that fails, because it can then no longer cover every run.
     """
     protocol = reduced.protocol
     invariant_count = len(reduced.protocol.invariants)
-    # Only such a search has `budgets`. Its last invariant says that the window is not full.
-    window_full_mask = 1 << (invariant_count - 1) if reduced.budgets else 0
+    reuses_values = bool(reduced.budgets)
+    window_full_mask = 1 << (invariant_count - 1) if reuses_values else 0
     # A mask has a bit for each invariant, and then one for each witness.
     witness_mask = ((1 << len(protocol.witnesses)) - 1) << invariant_count
     # The search ends once any predicate of `stop_mask` is met, or all of `enough`.

@@ -9,9 +9,13 @@ finds the easy witnesses (states that the spec wants to be reachable), which are
 renumbering and the other shortcuts, together called reductions, change no behaviour. Then the main search runs. Its
 paths have reused numbers, so `WindowSearch` turns them back into real runs, with epochs 0, 1, 2, 3 and so on.
 
-The proof gives a `Reduced`. Its `protocol` renumbers states, and has one more invariant at the end, which says that the
-window has room. Its `budgets` has an entry for each bound whose numbers are reused, with a formula for how many are
-`left`. If `budgets` is empty, the proof failed, and the search can only find bugs.
+The search always finds real bugs, but counts as complete only if all of these hold:
+
+1. The spec has no custom code, and no queries (conditions that the user asks to reach, or never to reach). A test such
+   as `epoch < 7` there is always true in the window, so no proof would notice that it depends on the numbers.
+2. The renumbering is proved. `reduced.budgets` then has an entry for each bound whose numbers are reused.
+3. It is also proved in a wider window; see `_is_proved_beyond_window`.
+4. The window never fills. The reduced protocol has an extra last invariant that says so.
 
 Time and memory limits arrive as a subclass of `KeyboardInterrupt`, which `reason_of` tells from Ctrl-C.
 """
@@ -64,21 +68,19 @@ def unbounded_search(
 ) -> ReducedSearch:
     """Search `protocol`, which is the spec's window, for any value of the unbounded bounds.
 
-    The search is complete only if the renaming is proved and the window never fills. Raise `UsageError` if the options
-    or properties need an unreduced search.
+    Raise `UsageError` if the options or properties need an unreduced search.
     """
     if not may_reduce(protocol, options):
         raise UsageError(
             "an unbounded search needs reductions, and checks only invariants and witnesses",
             instead="Give a number, or leave out liveness properties, --coverage, --no-reductions and symmetry options",
         )
-    # The reason, if one is known in advance, why this search can find a trace but never be complete.
-    incomplete_reason = None
-    if spec.code or spec.queries:  # a proof sees only the window, and these may treat larger numbers differently
+    incomplete_reason = None  # set if it is known in advance that the search cannot be complete
+    if spec.code or spec.queries:  # condition 1
         incomplete_reason = _warn_incomplete(Stopped.CUSTOM_CODE, spec, clock)
     probe_traces = _run_probe(protocol, symmetry, options, clock)
     settled = _select_witness_traces(spec, probe_traces)
-    # Further proofs wait if a counterexample is likely, or if they could use up a limit before one is found.
+    # The wider proof follows the search if a bug is likely, or if it could use up a limit before one is found.
     is_limited = clock.deadline is not None or options.memory_limit is not None
     should_defer_proof = (
         options.fail_fast or is_limited or any(name in probe_traces for name in protocol.invariant_names)
@@ -88,21 +90,23 @@ def unbounded_search(
             # Prove the reductions. A resumed search must use those with which it began.
             reduced = reduced_as_begun(protocol, symmetry, options, settled, spec.unbounded)
         prove_wider_window = partial(_is_proved_beyond_window, spec, reduced, settled, options, clock)
-        # To cover every number, they must also be proved in a wider window, either now or after the search.
-        may_be_complete = not incomplete_reason and reduced.budgets and (should_defer_proof or prove_wider_window())
-        if not (incomplete_reason or may_be_complete):
-            incomplete_reason = _warn_incomplete(Stopped.UNPROVED, spec, clock)
+        if not incomplete_reason:  # conditions 2 and 3
+            is_proved_so_far = bool(reduced.budgets)
+            if is_proved_so_far and not should_defer_proof:
+                is_proved_so_far = prove_wider_window()
+            if not is_proved_so_far:
+                incomplete_reason = _warn_incomplete(Stopped.UNPROVED, spec, clock)
     except KeyboardInterrupt as interruption:
         raise LimitReached(reason_of(interruption), PROVING) from interruption
     if not reduced.budgets:
         options = replace(options, max_states=options.max_states or _UNPROVED_STATES)
     search = search_reduced(protocol, reduced, options, clock, cluster)
-    # Even a search that ran to its end (`stopped` is None) is complete only if all is proved, and the window never
-    # filled. `first` has the state in which each invariant first failed, or None.
+    # A stop reason of None would claim that the search is complete, so replace it if a condition fails.
+    window_invariant = len(reduced.protocol.invariants) - 1
     stop_reason = search.exploration.stopped
     if not reduced.budgets:
         stop_reason = Stopped.UNPROVED if stop_reason in (None, Stopped.MAX_STATES) else stop_reason
-    elif search.exploration.first[len(reduced.protocol.invariants) - 1] is not None:  # the window's own invariant
+    elif search.exploration.first[window_invariant] is not None:  # some state violates it
         stop_reason = Stopped.WINDOW_FULL
     elif stop_reason is None:
         try:
@@ -134,9 +138,10 @@ def _run_probe(
 
 
 def _select_witness_traces(spec: Spec, probe_traces: Mapping[str, Trace]) -> Mapping[str, Trace]:
-    """Return the traces to witnesses other than queries.
+    """Return the traces to the witnesses that only have to be reachable somehow.
 
-    Violations and queries are left to the unbounded search, which may find a shorter trace.
+    The user sees the traces to violations and to queries (`spec.sought`). Those are left to the main search, which has
+    more epochs and so may find shorter ones.
     """
     return {name: trace for name, trace in probe_traces.items() if trace.is_of_witness and name not in spec.sought}
 
@@ -146,14 +151,14 @@ def _is_proved_beyond_window(
 ) -> bool:
     """Return whether the same reductions and symmetry can be proved in a wider window.
 
-    That is needed because a state may hold more epochs than the window has, until it is normalised.
+    The window fits the stored states, in which values that nothing will read are reset. In a real run, each broker may
+    still hold old epochs in such variables. The proof must cover those states too, so it gets extra epochs per broker.
     """
     if "epochs" not in spec.unbounded:
         return True
     try:
         with clock.phase("staging"):
             # `with_situations` adds the witnesses that show whether the invariants were put to the test.
-            # `proof_window` adds room for the stale epochs in brokers' variables, which the search resets.
             wide_protocol = with_situations(spec._resized(proof_window(spec.protocol_source)).protocol())
     except UsageError:  # its states are too large
         return False
@@ -190,7 +195,7 @@ class WindowSearch(ReducedSearch):
         start, steps, units_used = self._follow_stored_path(
             [self.packing.unpack(words) for words, _ in self.exploration.path(index)]
         )
-        # In these cases the window's size may matter, so the run must also exist at bounds above it.
+        # If condition 1 or 2 fails, the window's size may matter, so the run must also exist at bounds above it.
         if not self.reduced.budgets or self.spec.code or self.spec.queries:
             window = self.spec.all_bounds()
             larger_bounds = {name: max(window[name], units_used.get(name, 0)) + 1 for name in self.spec.unbounded}
@@ -242,9 +247,9 @@ class WindowSearch(ReducedSearch):
                     state = apply(protocol, rewrite, state)
             transition = next(
                 (
-                    step_and_state
-                    for step_and_state in successors(protocol, state)
-                    if self.representative(step_and_state[1]) == stored_state
+                    (candidate, after)
+                    for candidate, after in successors(protocol, state)
+                    if self.representative(after) == stored_state
                 ),
                 None,
             )

@@ -2,17 +2,24 @@
 
 Suppose that the user adds a guard to an election. An invariant may now hold merely because the dangerous election never
 happens. So the report says that this line "blocks" the action "in some states. That can hide a loss." If the user means
-that, they list the action under the key `restricts` of their spec (the TOML file), and the warning becomes a plain
-note.
+that, they list it under the key `restricts` of their spec (the TOML file), and the warning becomes a plain note.
 
-`design_of` compares the model with the user's code (the design) to the model without it (the base). It gives a
-`Difference` for each change, with the action and the source line. `collect_findings` adds the other sentences that
-qualify a verdict (each a `Caveat`), and `Findings` words both for the reports. `describe_assumptions` repeats the
-comparison for callers that test whether its result depends on the model's sizes.
+`design_of` compares the model with the user's code (the design) to the model without it (the base). Each change is a
+`Difference`, with an `action`, a source line (`place`), and the `name` by which `restricts` declares it:
+
+    the user's code                          kind       name         further fields
+    adds a guard to `elect`                  BLOCKS     elect
+    deletes `elect`                          REMOVES    elect
+    drops an initial state                   REPLACES   start
+    lowers `crashes_left` in `elect`         WEAKENS    elect        `variable`
+    reads another broker's x in `fetch`      WEAKENS    fetch:x      `variable`, `what` it does, and a `remedy`
+    lets `elect` assign another leader       CHANGES                 `variable`
+
+All but the last are restrictions. `collect_findings` adds the other sentences that qualify a verdict (each a `Caveat`).
+The first half of this file, `Findings`, words both for the reports, and the second half does the comparison.
 
 The user's code is either an extension of the shipped model, or an edited copy of a machine (a one-file model of Kafka).
-Only a copy has `spec._edits`. It is also checked for unrealistic steps, such as a broker that reads another broker's
-variables.
+Only a copy has `spec._edits`, and is checked for unrealistic steps such as that `fetch`.
 """
 
 from __future__ import annotations
@@ -55,6 +62,8 @@ class Findings:
     """All that qualifies a verdict: how custom code differs from the shipped protocol, and the caveats.
 
     `found` lists both. It does not depend on what the spec declares or expects, so a stored outcome can be judged anew.
+
+    A report puts `caveat` in its headline, prints `warnings` for what the user should act on, and `intended` as a note.
     """
 
     found: tuple[Difference | Caveat, ...]
@@ -75,8 +84,8 @@ class Findings:
 
     def _is_declared_shortcut(self, finding: Difference | Caveat) -> bool:
         """Whether this is an unproved shortcut that the spec accepts. It is then stated, but is no warning."""
-        # A shortcut is a shipped step that is realistic only because certain states are unreachable. An edit may make
-        # them reachable.
+        # A shortcut is a shipped step that simplifies Kafka. It may clear a leader's ISR request, which is realistic
+        # only if the controller could no longer accept that request. An edit can make that untrue.
         return finding.kind is CaveatKind.UNPROVED_SHORTCUT and finding.name in self.declared
 
     def text(self, *kinds: CaveatKind | CaveatPlacement, name: str | None = None) -> str:
@@ -91,15 +100,16 @@ class Findings:
     def _grouped_restrictions(self) -> list[Difference]:
         """The restrictions, with one entry for each merged request.
 
-        An action may merge a request with its handling in one step, as Kafka's fetch does, and so use several variables
-        of the other party. Those count as one restriction, unless the spec lists them one by one.
+        Kafka's fetch merges a request with its handling: in one step, the follower reads several of the leader's
+        variables. A user's action `ask` that does so has a difference for each, such as `ask:x` and `ask:y`. Unless the
+        spec lists those, they become the single restriction `ask:merged-request`.
         """
         causes = []
         merged: dict[str, list[Difference]] = {}  # by action
         for difference in _select_restrictions(self.differences):
             # A line may both block an action and leave it without effect. Report such a line once.
             if difference.has_lost_effect and difference._replace(has_lost_effect=False) in self.found:
-                continue  # The same line also blocks the action.
+                continue
             if difference.is_merged and difference.name not in self.declared:
                 merged.setdefault(difference.action, []).append(difference)
             else:
@@ -167,6 +177,7 @@ class Findings:
 
     @property
     def warnings(self) -> list[str]:
+        """All warnings: those about the check in general, and then those about custom code."""
         return [*map(str, self.caveats(CaveatPlacement.WARNING)), *self.code_warnings]
 
     @property
@@ -183,7 +194,7 @@ class Findings:
 
     @property
     def assuming(self) -> str:
-        """What the verdict assumes, in words."""
+        """The conditions under which the verdict holds, such as a limit on the crashes that lose data, in words."""
         return assuming_text(self.text(CaveatKind.ASSUMES), self.text(CaveatKind.FIXES))
 
     @property
@@ -231,14 +242,15 @@ def _describe_restriction(cause: Difference, names: str) -> str:
         WEAKENS: f"changes {cause.variable} in {names}, which stands for a bound, history or a message in flight",
         REPLACES: "replaces the initial state" if cause.action == START else f"replaces {names}",
     }
-    return f"{line} {cause.text or by_kind[cause.kind]}."
+    special_wording = cause.text
+    return f"{line} {special_wording or by_kind[cause.kind]}."
 
 
 def collect_findings(spec: Spec, stopped: Stopped | None = None, any_size: Collection[str] = ()) -> Findings:
     """List the caveats of the spec, and then what `design_of` finds."""
     design = design_of(spec, stopped, any_size)
     caveats = caveats_of(spec)
-    # The comparison's assumption replaces the spec's, since it was worked out at larger bounds.
+    # Both may say which crashes the verdict assumes. The comparison's sentence wins, as it is from larger bounds.
     if design.caveats(CaveatKind.ASSUMES):
         caveats = [caveat for caveat in caveats if caveat.kind is not CaveatKind.ASSUMES]
     return replace(design, found=(*caveats, *design.found))
@@ -269,8 +281,9 @@ def attach_declarations(spec: Spec, findings: tuple[Difference | Caveat, ...]) -
 def describe_assumptions(spec: Spec, without: Collection[str] = ()) -> dict[str, str]:
     """Describe what an edited machine restricts, and what it takes a crash to keep or drop.
 
-    The keys are sentences. The value is the action if the sentence is about a blocked or removed action, and else "".
-    The sentences name no bounds, so results for two sizes can be compared. The actions in `without` are left out.
+    The guard `len(isr) <= 3` blocks nothing with three replicas, but does with five. Callers detect that by comparing
+    the keys, which are sentences, for two sizes. A sentence about a blocked or removed action maps to that action, so
+    that callers know which are reported already, and any other to "". The actions in `without` are left out.
     """
     with prints_aside(), sized_for_proofs(), room_for_depth():
         edits = spec._edits

@@ -1,9 +1,12 @@
-"""Finds the line of the user's code that makes a step differ from the shipped protocol, for the warnings of
-`design.py`.
+"""Finds the line of the user's code that makes a step differ from the shipped protocol, for a warning.
 
-A difference comes with the location (`place`) of a guard, but that may be a shipped line. For example, the shipped
-model may `require` the result of a user's function. To find the user's line, this module stages the action again, which
-means running its Python code on symbolic values, and watches the calls with a profiler hook.
+Suppose that the shipped action `elect` has `require(may_lead(replica))`, and the user supplies a stricter `may_lead`.
+`design.py` then has a `Difference` with the `action` "elect", the `kind` "blocks", and that `require` as its `place`.
+But the warning should point into the user's function. So this module stages the action again, which means running its
+Python code on symbolic values, and watches which of the user's lines ran last before the `require`.
+
+A changed initial state belongs to no action. Its difference has the kind `REPLACES`, and `START` ("start") in place of
+an action's name.
 """
 
 from __future__ import annotations
@@ -26,7 +29,7 @@ from tidegauge.model.language._internal.source_location import watched_by
 from tidegauge.model.language._plain.flow import Flow
 from tidegauge.model.language.protocol import Protocol
 
-#: In place of a guard's line, the key of the user's line that ran last.
+#: `_trace_user_lines` maps guards to the user's lines. Under this extra key, it has the user's line that ran last.
 _LAST_USER_LINE: Final = None
 
 
@@ -47,6 +50,8 @@ def locate_in_user_files(
         # A location `is_ours` if it is in tidegauge's own source.
         if difference.place and not difference.place.is_ours:
             return difference.place
+        # A real action may be called "start" too, but never has this kind. `INITIAL` is the key in `_stagers` of the
+        # code that builds the initial state.
         is_initial = difference.action == START and difference.kind == REPLACES
         by_guard = user_lines_of(INITIAL if is_initial else difference.action)
         return (
@@ -62,7 +67,9 @@ def locate_in_edits(differences: Sequence[Difference], edits: Edits) -> list[Dif
     """Do the same for an edited copy of a shipped model, in which `edits` knows the changed lines."""
 
     def find_line(difference: Difference) -> SourceLocation:
-        return edits.responsible_edit("initial" if difference.action == START else difference.action, difference.place)
+        # Such a copy has a function for each action, and builds its initial state in the function `initial`.
+        function_name = "initial" if difference.action == START else difference.action
+        return edits.responsible_edit(function_name, difference.place)
 
     return list(dict.fromkeys(difference._replace(place=find_line(difference)) for difference in differences))
 
@@ -102,9 +109,10 @@ def _trace_user_lines(
 
 
 def _guess_line_from_text(name: str, files: Sequence[Path]) -> SourceLocation:
-    """Guess the line from the text, since no code runs for an action that is gone, or for a rule that is a number.
+    """Guess the line from the text, if none of the user's code runs in the action.
 
-    That is the first line with the name in quotes, or else with a replacement, or else with a definition.
+    That happens if `model.replace("elect")` removes the action, or `model.override("min_insync", 1)` supplies a number
+    and no function. Take the first line with the name in quotes, or else with such a call, or else with a definition.
     """
     lines = [
         (path, line_number, text)

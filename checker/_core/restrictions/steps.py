@@ -3,7 +3,15 @@
 `design.py` calls this to warn when a user's code takes behaviour away. The design is the protocol with that code, and
 the base is the same protocol without it. For each step of the base, the solver is asked for a state in which the design
 cannot take that step, or takes it with another effect. Each possibility that the solver does not rule out is a
-`Difference`. For example, an extra guard on an election gives a difference of the kind `BLOCKS`.
+`Difference` of one of these kinds:
+
+    REMOVES   The action is gone.
+    BLOCKS    The step cannot always run where it could, as with an extra guard on an election.
+    CHANGES   The step gives a variable another value. That alone gets no warning.
+    WEAKENS   The step makes the check easier to pass, as by lowering `crashes_left` so that fewer crashes follow.
+
+A step also `WEAKENS` the check if it does what no real broker can, such as read another broker's log. Other modules
+list the suspicious lines, and `find_broken_assumptions` asks the solver which of them can really run.
 """
 
 from __future__ import annotations
@@ -45,10 +53,12 @@ def compare_steps(
 def find_broken_assumptions(design: Protocol, candidates: Iterable[ChangedAssumption]) -> list[Difference]:
     """Return for each action and variable the first candidate that the solver does not rule out.
 
-    A candidate is a modelling rule that an edited step may break, as by reading another broker's variable, with the
-    `states` from which it would. It `is_merged` if the step only merges a request with its handling, as a fetch does.
-    One entry in the spec excuses all merged candidates of an action, so they count apart, and cannot hide another
-    candidate.
+    A candidate says that an action does something unrealistic with a variable, if the condition `states` holds. It
+    `is_remote` if the variable is another broker's or the controller's.
+
+    A follower that reads its leader's log in a fetch only merges a request and its reply into one step (`is_merged`),
+    which the user may declare acceptable. If the same action also reads a third broker's log, that must still be
+    reported. So `is_merged` is part of the key.
     """
     state = arbitrary(design.cells)
     first_by_key: dict[tuple[str, str, bool], Difference] = {}
@@ -124,9 +134,7 @@ class _StepComparison:
         yield from effects
 
     def _can_become_no_op(self, step: Step, design_steps: list[Step]) -> bool:
-        """Return whether the design steps can run and do nothing where the step did something. That amounts to
-        blocking it.
-        """
+        """Whether the design steps can run and do nothing where the step did something, and so in effect block it."""
         design = self._in_design
         base = self._in_base
 
@@ -151,7 +159,7 @@ class _StepComparison:
         return self._circuit.all_of((self._in_design.holds(new_step.enabled), *equalities))
 
     def _compare_effects(self, design_step: Step, step: Step) -> Iterator[Difference]:
-        """Yield a change for each cell in which the two can differ, and a restriction if that can lose behaviour."""
+        """Yield `CHANGES` for each cell in which the two can differ, and `WEAKENS` too if that can hide behaviour."""
         circuit = self._circuit
         base_values = self._in_base.after(step.updates).values
         design_values = self._in_design.after(design_step.updates).values
@@ -178,13 +186,13 @@ class _StepComparison:
                 "assigned": TRUE if line else FALSE,
             }
             fields = re.sub(r"\[.*?\]", "", str(cell.path)).split(".")  # `replicas[A].up` gives `replicas`, `up`
-            name = ".".join(fields[:2])
+            name = ".".join(fields[:2])  # all parts of a variable such as `replicas.log` are reported as one
             hides_behaviour = next(
                 (change_conditions[self._bookkeeping[field]] for field in fields if field in self._bookkeeping), FALSE
             )
             if self._is_possible(both_run, differs, hides_behaviour):
-                yield Difference(step.action, WEAKENS, line, name)
-            yield Difference(step.action, CHANGES, None, name)
+                yield Difference(step.action, WEAKENS, place=line, variable=name)
+            yield Difference(step.action, CHANGES, variable=name)
 
     def _is_possible(self, *literals: Literal) -> bool:
         """Whether all the literals may be true at once. They may, unless the solver proves that they cannot."""

@@ -92,7 +92,8 @@ class Exercise:
     reached: bool
     situation: str = ""
     bound: str = ""
-    _threshold: str = field(default="", repr=False, kw_only=True)  # the line of a number that is beyond the bounds
+    #: The line of a test such as `offset > 5`, if the bounds are too small for it ever to be true.
+    _threshold: str = field(default="", repr=False, kw_only=True)
 
     @property
     def text(self) -> str:
@@ -124,7 +125,8 @@ class InvariantOutcome:
     remark: str = ""  # what else was noticed, in a clause
     exercise: Exercise | None = None  # only if it holds and declares situations
     method: str = SEARCH  # or `proof`; or `quick`, whose counterexample need not be a shortest one
-    # Under `all-sizes`, the bounds of the verdict. If it is inconclusive, bounds at which the invariant holds.
+    # A check for all sizes may decide each invariant at other bounds, such as `(("log_size", 4), …)`. If the verdict is
+    # inconclusive, these are the bounds up to which the invariant is known to hold.
     _bounds: tuple[tuple[str, int | str], ...] = field(default=(), repr=False, kw_only=True)
     _provisos: tuple[str, ...] = field(default=(), repr=False, kw_only=True)  # sentences that qualify `holds`
 
@@ -185,12 +187,13 @@ class Outcome:
     explored: Explored
     symmetry: SymmetryUsed
     invariants: tuple[InvariantOutcome, ...]
-    witnesses: dict[str, int | None]  # the number of steps to each, or None if it was not reached
+    # Every condition that some run should reach, with the number of steps to it, or None if it was not reached.
+    witnesses: dict[str, int | None]
     never_enabled: tuple[str, ...]  # actions that could have been taken but never were, except those the spec allows
     never_written: tuple[str, ...] = ()  # variables that have one value for ever
     cannot_fail: tuple[str, ...] = ()  # invariants that are true in every state, reachable or not
     phases: dict[str, float] = field(default_factory=dict)  # seconds: staging, proof, compile, search, replay
-    # further reasons for `inconclusive`, beside the search's
+    # Reasons for `inconclusive` that do not come from the search. The property `reasons` has both kinds.
     reservations: tuple[InconclusiveReason, ...] = ()
     coverage: Coverage | None = None  # if it was asked for
     # which invariants fail if a rule is weakened, if that was asked for
@@ -198,26 +201,29 @@ class Outcome:
     endings: Mapping[str, Endings] = field(default_factory=dict)  # by invariant, if they were asked for
     fault: ModelFault | None = None  # a model error that ended the search, after an invariant was violated
     reached: tuple[Trace, ...] = ()  # a shortest trace to each witness; `without_traces` drops them
-    sought: tuple[str, ...] = ()  # the requested witnesses: not reaching one is a result, not inconclusive
+    # The witnesses that the user asked about. If one is unreachable, that is the answer, not a sign of a vacuous model.
+    sought: tuple[str, ...] = ()
     reductions: tuple[ReductionResult, ...] = ()  # the state-space reductions that were tried
     method: str = SEARCH  # or `auto` or `quick`
-    _spec: Spec | None = field(default=None, repr=False, compare=False)  # if other rules or bounds were checked
+    # The spec as it was really checked. It differs from the user's if, say, a bug was found only with longer logs.
+    _spec: Spec | None = field(default=None, repr=False, compare=False)
     _advice: str = field(default="", repr=False, compare=False)  # follows the reason why the search is not complete
     # Of the actions that `auto` looked for, `_seen` ones ran. `_unseen` ones neither ran nor were proved dead.
     _seen: tuple[str, ...] = field(default=(), repr=False)
     _unseen: tuple[str, ...] = field(default=(), repr=False)
     # Notes for the report on how the verdict was reached.
     _account: Account = field(default_factory=Account, repr=False, compare=False, kw_only=True)
-    #: The findings about the spec and its custom code. None until the check has finished.
+    # Reports read the next two only through `_findings`, which merges them.
+    #: What the spec and its code show by themselves, such as "your edit blocks elect". None until the check has ended.
     _found: Findings | None = field(default=None, repr=False, compare=False, kw_only=True)
-    #: Further findings, which methods have noted during the check.
+    #: What searches and proofs noticed on the way, such as a violation with another number of replicas.
     _noted: tuple[Caveat | Difference, ...] = field(default=(), repr=False, compare=False, kw_only=True)
     #: Whether the check set out to prove the invariants for all sizes, however far it got.
     _is_sizeless: bool = field(default=False, repr=False, compare=False, kw_only=True)
     _scenarios: tuple[ScenarioResult, ...] = field(default=(), repr=False, compare=False, kw_only=True)
 
     def _findings(self, spec: Spec) -> Findings:
-        """Return all that qualifies the verdicts, beside the spec's declarations. Reports and gates read only this."""
+        """Return all findings, together with the spec's list of intended restrictions, which need no warning."""
         findings = *self._spec_findings(spec).found, *self._noted, *self._vacuity_caveats()
         return attach_declarations(spec, tuple(dict.fromkeys(findings)))
 
@@ -270,13 +276,17 @@ class Outcome:
         return not (self._is_undecided or self.fault or self._account.learned)
 
     def _is_sampled(self, name: str) -> bool:
-        """Whether this counterexample is from a partial search or a known run, so that its length means nothing."""
-        # Either only a sample of the states was searched, or a stored run was replayed without any search.
-        is_partial = self._account.sliced or self._account.replayed in (KNOWN, LAST, SCENARIO)
+        """Whether this trace's length is accidental, so that it must not be written to the spec as the expected one.
+
+        A trace to a stuck state is exempt. No search would give a better length, and `surprise` accepts any.
+        """
+        searched_only_a_sample = bool(self._account.sliced)
+        # These are a shipped counterexample, the one from the user's last check, and a scenario of the spec.
+        replayed_a_stored_run = self._account.replayed in (KNOWN, LAST, SCENARIO)
         sampled_names = (
             invariant.name for invariant in self.invariants if invariant.method == QUICK and not invariant._is_stall
         )
-        return bool(is_partial) and name in sampled_names
+        return (searched_only_a_sample or replayed_a_stored_run) and name in sampled_names
 
     @property
     def unreachable(self) -> tuple[str, ...]:
@@ -347,10 +357,8 @@ def unfinished(
     """Return the outcome of a check that ended before it could search. `explanation` is a sentence on the reason."""
     explored = Explored(distinct=0, generated=0, depth=0, stopped=why, seconds=0.0)
     open_verdicts = tuple(InvariantOutcome(name, Verdict.INCONCLUSIVE) for name in invariants)
-    # The empty arguments say that there are no witnesses, and no actions that are known never to be enabled.
-    outcome = Outcome(
-        explored, SymmetryUsed("trivial", 1, proved=False), open_verdicts, {}, (), phases=dict(phases or {})
-    )
+    no_symmetry = SymmetryUsed("trivial", order=1, proved=False)
+    outcome = Outcome(explored, no_symmetry, open_verdicts, witnesses={}, never_enabled=(), phases=dict(phases or {}))
     if explanation:
         return outcome.with_reason(InconclusiveReason(ReasonKind.SEARCH, explanation, why))
     return outcome

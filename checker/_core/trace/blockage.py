@@ -7,12 +7,10 @@ unedited Kafka. No verdict depends on the result.
 
 `Trace` calls `never_text` for what never happens, `find_point_of_no_return` for since when, and `obstacles` for why.
 
-Recovery is a list of subgoals, such as "there is a leader". A state's rank is how many of them it meets in order. A
-`Stall` maps the `states` in which the run is trapped to their ranks. Its `runs` executes steps, and `runs.clause` lists
-the subgoals (`milestones`) and the steps that involve no fault (`benign`).
-
-A `Usual`, passed as `usual` or `kafka`, compares the user's protocol (`own`) with unedited Kafka (`other`). It tells
-whether Kafka `takes` a step in a state, which state comes `after` it there, and whether a line `is_users`.
+Progress is measured by a list of subgoals (`milestones`), such as "there is a leader", "B is in the ISR" and "a write
+is possible". A state's rank is how many of them it meets in order, so the run above never gets beyond rank 1. The
+input, a `Stall`, has the states in which the run is trapped, each with its rank. Its `runs` searches on from a state,
+using only the steps that involve no fault (`benign`).
 """
 
 from __future__ import annotations
@@ -68,7 +66,8 @@ class Obstacle(NamedTuple):
     disabled: Step | None = None
     place: SourceLocation | None = None
     changed: Step | None = None  # would help if it had Kafka's effect
-    remarks: str = ""  # the sentences of `text` that the edit at `place` does not make plain
+    # The end of `text`, such as " The original takes this step." A report that words the rest itself still appends it.
+    remarks: str = ""
 
 
 def stall_of_cycle(protocol: Protocol, liveness: LivenessProperty, states: Sequence[State]) -> Stall:
@@ -92,7 +91,7 @@ def never_text(stall: Stall) -> str:
         # If forcing such a step raises the rank, the user may only have forgotten that mark.
         suspect.step.action
         for suspect in suspects
-        if _distance_to_progress(runs, state, stall.states[state], suspect)
+        if _can_progress(runs, state, stall.states[state], forced=suspect)
     )
     text = f"{runs.clause.setting}, {missed_subgoal.summary}.{futile_text(stall)}"
     if name := next(helpful_actions, None):
@@ -143,6 +142,7 @@ def obstacles(stall: Stall, steps: Sequence[Step], history: Sequence[State], usu
     """Return the likeliest obstacle to progress. Its text is empty if none is found.
 
     `steps` and `history` are those of the trace. It ends in a stuck state if `is_stuck`, and otherwise in a cycle.
+    `usual`, which the helpers call `kafka`, says what unedited Kafka does in a state, and which lines are the user's.
     """
     # Each step of the trace, paired with the state before it, is a suspect too.
     culprit = next(_find_culprits(stall, [*map(_Suspect, steps, history)], usual), None)
@@ -183,38 +183,47 @@ def _find_fault_free_path(runs: FaultFreeRuns, start: State, goal: State) -> tup
 
 
 def _find_culprits(stall: Stall, trace_steps: Sequence[_Suspect], kafka: Usual) -> Iterator[_Suspect]:
-    """Yield the steps that may be to blame for the stall, the likeliest first.
-
-    The last subgoal is that a write is possible. If only that is missing, the refused writes come first. Next are the
-    steps that would help if they had Kafka's effect, and last the disabled steps that would help if they were enabled.
-    """
+    """Yield the steps that may be to blame for the stall, the likeliest first."""
     runs = stall.runs
     states = _sort_by_progress(stall)
     top_rank = max(stall.states.values())
-    if top_rank == len(runs.clause.milestones) or _distance_to_progress(runs, states[0], top_rank):
+    if top_rank == len(runs.clause.milestones) or _can_progress(runs, states[0], top_rank):
         return  # nothing is in the way, and the run only avoids the goal
-
-    def is_disabled_by_user(suspect: _Suspect) -> bool:
-        """Whether the user's code disables the step: the false condition is theirs, or Kafka would take it."""
-        return kafka.is_users(suspect.place) or kafka.takes(suspect.step, suspect.state)
-
-    if top_rank == len(runs.clause.milestones) - 1:
+    if top_rank == len(runs.clause.milestones) - 1:  # only the last subgoal is missed, that a write is possible
         refused_writes = _find_nearly_enabled(runs, states[:1], runs.clause.writes, kafka)
-        yield from sorted(refused_writes, key=lambda suspect: (not is_disabled_by_user(suspect), len(suspect.unmet)))
+        yield from sorted(refused_writes, key=lambda write: (not _is_disabled_by_user(write, kafka), len(write.unmet)))
+
     states = states[:: 1 + len(states) // _MAX_EXAMINED_STATES]  # an even sample
     futile_steps = _find_futile_steps(stall)
     enabled_steps = (_Suspect(step, state) for state in states for step in runs.enabled_steps(state))
-    # An effect is to blame if it differs from Kafka's, and the step is futile or only Kafka's leads higher.
     for suspect in (*futile_steps, *enabled_steps, *trace_steps[::-1]):
-        in_design = runs.apply_step(suspect.step, suspect.state)
-        in_kafka = kafka.after(suspect.step, suspect.state, in_design) or in_design
-        if in_kafka == in_design:
-            continue
-        if suspect in futile_steps or (
-            _distance_to_progress(runs, in_kafka, top_rank) and not _distance_to_progress(runs, in_design, top_rank)
-        ):
+        if _has_harmful_effect(runs, suspect, top_rank, futile_steps, kafka):
             yield suspect
+    yield from _find_blocked_steps(runs, states, top_rank, futile_steps, kafka)
 
+
+def _is_disabled_by_user(suspect: _Suspect, kafka: Usual) -> bool:
+    """Whether the user's code disables the step: the false condition is theirs, or Kafka would take it."""
+    return kafka.is_users(suspect.place) or kafka.takes(suspect.step, suspect.state)
+
+
+def _has_harmful_effect(
+    runs: FaultFreeRuns, suspect: _Suspect, top_rank: int, futile_steps: Sequence[_Suspect], kafka: Usual
+) -> bool:
+    """Whether the step's effect differs from Kafka's, and either does nothing or prevents progress."""
+    in_design = runs.apply_step(suspect.step, suspect.state)
+    in_kafka = kafka.after(suspect.step, suspect.state, in_design) or in_design
+    if in_kafka == in_design:
+        return False
+    if suspect in futile_steps:
+        return True
+    return _can_progress(runs, in_kafka, top_rank) and not _can_progress(runs, in_design, top_rank)
+
+
+def _find_blocked_steps(
+    runs: FaultFreeRuns, states: list[State], top_rank: int, futile_steps: Sequence[_Suspect], kafka: Usual
+) -> Iterator[_Suspect]:
+    """Yield the disabled steps that would lead above `top_rank` if they were enabled, the likeliest first."""
     # The cells (positions in a state) that decide each subgoal that is met, and the next subgoal.
     *cells_of_met, cells_of_missed = (
         find_deciding_cells(subgoal.expr, states[0]) for subgoal in runs.clause.milestones[: top_rank + 1]
@@ -225,16 +234,18 @@ def _find_culprits(stall: Stall, trace_steps: Sequence[_Suspect], kafka: Usual) 
         cells = {update.cell for update in suspect.step.updates}
         is_irrelevant = not cells & cells_of_missed
         disturbed_count = sum(bool(cells & subgoal_cells) for subgoal_cells in cells_of_met)
-        if is_disabled_by_user(suspect):
+        if _is_disabled_by_user(suspect, kafka):  # suspicious in any state, most of all with a single false condition
             return (0, len(suspect.unmet), is_irrelevant, disturbed_count)
+        # Kafka's own guards disable many steps rightly, so look first at the state that is nearest to recovery.
         return (1, suspect.state != states[0], is_irrelevant, disturbed_count, len(suspect.unmet))
 
     # If a step is futile or was deleted, that is the fault. Ignoring a guard of Kafka's would only get around it.
-    only_user_guards = futile_steps or kafka.other.action_named.keys() - kafka.own.action_named.keys()
+    deleted_actions = kafka.other.action_named.keys() - kafka.own.action_named.keys()
+    only_user_guards = futile_steps or deleted_actions
     suspects = (
         suspect
         for suspect in _find_nearly_enabled(runs, states, runs.clause.benign, kafka)
-        if not only_user_guards or is_disabled_by_user(suspect)
+        if not only_user_guards or _is_disabled_by_user(suspect, kafka)
     )
     # Among suspects of equal priority, prefer those after which the search reaches a higher rank soonest.
     for _, tied_suspects in groupby(sorted(suspects, key=priority), priority):
@@ -264,6 +275,11 @@ def _find_nearly_enabled(
                 places = [_find_user_line(parts[part].formula, state, kafka) or parts[part].place for part in unmet]
                 # A line of Kafka's sorts first, so the user is blamed only if every false condition is theirs.
                 yield _Suspect(step, state, unmet, min(places, key=kafka.is_users))
+
+
+def _can_progress(runs: FaultFreeRuns, start: State, rank: int, forced: _Suspect | None = None) -> bool:
+    """Whether a short search from `start` gets above `rank`."""
+    return _distance_to_progress(runs, start, rank, forced) > 0
 
 
 def _distance_to_progress(runs: FaultFreeRuns, start: State, rank: int, forced: _Suspect | None = None) -> int:

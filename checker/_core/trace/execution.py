@@ -2,12 +2,20 @@
 
 A user writes `own = state.replicas[broker]` and `require(own.leader == broker)`. A report should then say
 `own.leader is None`. But staging, which runs that Python on symbolic values, keeps only formulas over the state. So the
-step is staged again under Python's profiler. The loader has rewritten `own.leader` to `field(own, "leader")`, and
-likewise subscripts and calls, so the profiler sees every read. Staging runs every branch, and a line counts only if the
-state at hand takes its branch.
+step is staged again under Python's profiler. Staging runs every branch, and a line counts only if the state at hand
+takes its branch.
 
-Below, a helper is a function such as `field`, whose call the loader has put into the user's code. Helpers return
-symbolic values, which are evaluated in the state to get the text for the report.
+The profiler sees only calls, but the loader has rewritten each read into a call of a helper. This module recognises the
+helpers by their names and parameters:
+
+    own.leader      field(owner=own, name="leader")
+    log[0]          entry(owner=log, key=0)
+    require(x)      call(function=require, args=(x,))
+    own.up = …      Target.__init__(self, owner=own, …), and later a method that stores the value
+    if, return      methods of `Flow`, which runs both branches
+
+When `field` is called above, `_note_line` notes the line, and that the object is known as `own`. When it returns,
+`_note_result` names the symbolic result `own.leader`, and evaluates it in the state to get `None`.
 """
 
 from __future__ import annotations
@@ -105,22 +113,27 @@ class Execution:
         self._memo = Memo()
         #: The name of each value that was read, by its `id`. The value is stored too, so that the `id` is not reused.
         self._names: dict[int, tuple[str, object]] = {}
-        #: For each test of messages that is running, whether its slot has a message. Staging tests empty slots too.
+        #: The network has a slot for each message that may be in flight. `net.vote.any(lambda m: …)` stages its lambda
+        #: on every slot, but an empty slot must not count. This has a flag for each such lambda that is running.
         self._slots_occupied: list[bool] = []
-        # The language adds the condition that the step's message is in flight. Without the message, no line runs.
-        if all(condition.place or evaluate(condition.expr, state) for condition in step.guard):
+        # A condition without a source line was added by the language, and says that the step's message is in flight.
+        # If that is false, none of the user's lines runs.
+        added_conditions = (condition for condition in step.guard if not condition.place)
+        if all(evaluate(condition.expr, state) for condition in added_conditions):
             stage_again(protocol, step, self._observe)
 
     def _observe(self, frame: FrameType, event: str, result: object) -> None:
         """Follow the calls that the user's code makes to the language. Python's profiler calls this."""
         code = frame.f_code
         caller = frame.f_back
-        if code is step_of.__code__:  # the step is staged, and a second run may follow on values that no state has
+        # `step_of` builds the finished step. Staging may then run the action again, on values that no state has.
+        if code is step_of.__code__:
             sys.setprofile(None)
         elif code is KindValue._apply_predicate.__code__:  # it runs the lambda of `net.vote.any(lambda m: …)` on a slot
             if event == "call":
-                arguments = frame.f_locals
-                self._slots_occupied.append(self._is_true(arguments["self"]._has_message(arguments["keys"], {})))
+                messages, slot = frame.f_locals["self"], frame.f_locals["keys"]
+                has_any_message = messages._has_message(slot, fields={})
+                self._slots_occupied.append(self._is_true(has_any_message))
             elif event == "return":
                 self._slots_occupied.pop()
         elif caller and RUNTIME in caller.f_globals and is_language(code.co_filename) and self._is_reached():
@@ -147,8 +160,10 @@ class Execution:
         for name, value in caller.f_locals.items():
             if name.isidentifier():  # the loader adds locals such as `<item>`
                 self._names[id(value)] = name, value
-        # A helper that has a `self` stores a value or ends a block, by which time the line may have changed a local.
-        if "self" not in arguments or not readings:
+        # A line calls several helpers. Those that are methods come last, when `x = x + 1` may have changed x already.
+        # So locals are read then only if nothing else has been noted for the line.
+        may_have_assigned = "self" in arguments
+        if not may_have_assigned or not readings:
             for name in re.findall(_BARE_NAME, line.source().partition("#")[0]):
                 value = _look_up_name(name, line, caller)
                 is_parameter = isinstance(value, Scalarlike) and value.expr.is_constant  # the step's name has those

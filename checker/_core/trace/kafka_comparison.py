@@ -19,7 +19,7 @@ from functools import cache
 from pathlib import Path
 from traceback import walk_stack
 from types import FrameType
-from typing import Any
+from typing import Any, NamedTuple
 
 from tidegauge.checker._core.trace.execution import stage_again
 from tidegauge.checker._core.trace.reason import find_enclosing_path
@@ -38,18 +38,27 @@ from tidegauge.model.language.scalars import Scalarlike, Truth
 from tidegauge.model.language.show import differences, show_state
 
 
+class _UserCall(NamedTuple):
+    """A call from the shipped model into the user's code."""
+
+    name: str
+    line: str
+    value: str  # the result as text, or "" if it cannot be shown
+    #: The call sites on the stack, the innermost first, each with the number of results that it had received before.
+    sites: list[tuple[object, int]]
+
+
 class CallRecorder:
     """Records the function calls that one step makes in one state.
 
-    `results` has the values that each call site received, in order. `user_calls` has each call into the user's `files`
-    from outside them: its name, line and result, and the call sites on the stack, the innermost first. Each site comes
-    with the index in `results` of the value that it was then waiting for.
+    `results` has the values that each call site received, in order. `user_calls` has the calls into the user's `files`.
     """
 
     def __init__(self, protocol: Protocol, step: Step, state: State, files: Collection[Path]) -> None:
         self.results: dict[object, list[str]] = defaultdict(list)
-        self.user_calls: list[tuple[str, str, str, list[tuple[object, int]]]] = []
-        # Staging runs every `return` of a call, and tells the call's `Flow`. This has the line that the state takes.
+        self.user_calls: list[_UserCall] = []
+        # Staging runs all branches of a user's function. Each call has a local `Flow`, and each `return` becomes
+        # `flow.end("Return", value)`. This has the line of the `return` that the state at hand takes.
         self._return_lines: dict[Flow, int] = {}
         self._protocol = protocol
         self._step = step
@@ -71,18 +80,12 @@ class CallRecorder:
         other_results = other.results if other else {}
         other_name = other_name or "Kafka's rule"
         last_resorts = []
-        for name, line, value, sites in self.user_calls:
-            # Where a call site passed this value on, find what the same site received in the other protocol.
-            counterparts = (
-                result
-                for site, index in sites
-                if value in self.results[site][index : index + 1]
-                for result in other_results.get(site, ())[index:]
-            )
+        for call in self.user_calls:
+            name, line, value, _ = call
             if not value:
                 last_resorts.append((line, f"The step runs {name} ({line})."))
                 continue
-            other_value = next(counterparts, "")
+            other_value = self._find_counterpart(call, other_results)
             if not other_value:
                 last_resorts.append((line, f"{name} ({line}) returns {value}."))
             elif other_value != value:
@@ -98,11 +101,24 @@ class CallRecorder:
             yield place.portable, f"The step is {self._step.action} ({place.portable})."
         yield from reversed(last_resorts)
 
+    def _find_counterpart(self, call: _UserCall, other_results: dict[object, list[str]]) -> str:
+        """Return the result that the other protocol got in place of this call's, or "" if none is found.
+
+        If the user's B was the third result of some shipped line, take that line's third result in the other protocol.
+        The line may never run there, so also try the callers to which B was passed on unchanged.
+        """
+        for site, index in call.sites:
+            received = self.results[site]
+            other_received = other_results.get(site, [])
+            if index < len(received) and received[index] == call.value and index < len(other_received):
+                return other_received[index]
+        return ""
+
     def _observe(self, frame: FrameType, event: str, result: object) -> None:
         """Record a call's result. Python's profiler calls this while the step is staged."""
         code = frame.f_code
         caller = frame.f_back
-        # `step_of` ends the staging. Stop there, since a second run may follow, on values that no state has.
+        # `step_of` builds the finished step. Staging may then run the action again, on values that no state has.
         if code is step_of.__code__:
             sys.setprofile(None)
         # Note the line of the `return` that this state takes.
@@ -124,7 +140,8 @@ class CallRecorder:
                 )
                 line_number = next(filter(None, return_lines), frame.f_lineno) if value else code.co_firstlineno
                 line = SourceLocation(code.co_filename, line_number).portable
-                self.user_calls.append((code.co_name, line, value, [(site, len(self.results[site])) for site in sites]))
+                counted_sites: list[tuple[object, int]] = [(site, len(self.results[site])) for site in sites]
+                self.user_calls.append(_UserCall(code.co_name, line, value, counted_sites))
         self.results[caller.f_code, caller.f_lineno].append(value)
 
     def _is_reached(self) -> bool:
@@ -233,27 +250,42 @@ class Usual(Beside):
         Empty if none is found.
         """
         # A `guard` is given only for a disabled step, which leaves the state as it is.
-        after = state if guard else apply(self.own, step, state)
+        design_after = state if guard else apply(self.own, step, state)
         kafka_step = self.twin(step)
-        kafka_after = self.after(step, state, after)
+        kafka_after = self.after(step, state, design_after)
         if not (kafka_step and kafka_after):
             return ""
-        if self.edits and guard:
-            return f"The edit at {self.edits.responsible_edit(step.action, guard).portable} is in the way."
+        if guard:
+            return self._explain_guard(step, kafka_step, state, guard)
+        return self._explain_effect(step, kafka_step, state, design_after, kafka_after)
+
+    def _explain_guard(self, step: Step, kafka_step: Step, state: State, guard: SourceLocation) -> str:
+        """Name the user's line that makes the guard false, although Kafka can take the step."""
         if self.edits:
+            return f"The edit at {self.edits.responsible_edit(step.action, guard).portable} is in the way."
+        sentences = self._compare_calls(step, kafka_step, state, design_after=state, expected=state)
+        # If the user wrote the guard itself, there is no other line to find, and the caller quotes the guard.
+        return "" if self.is_users(guard) else next(sentences, "")
+
+    def _explain_effect(
+        self, step: Step, kafka_step: Step, state: State, design_after: State, kafka_after: State
+    ) -> str:
+        """Name the user's line that gives the step another effect, and say what Kafka does."""
+        if self.edits:
+            causes = self.edits.find_deviations([step], [state, design_after])
             # A cause with a text is about a guard or the initial state, and not about the effect.
-            lines = [
-                cause.place.portable for cause in self.edits.find_deviations([step], [state, after]) if not cause.text
-            ]
+            lines = [cause.place.portable for cause in causes if not cause.text]
             return f"The edit at {' and '.join(lines)} changes its effect."
-        # Kafka's step runs no file of the user's, so only its results are recorded.
-        kafka_calls = CallRecorder(self.other, kafka_step, self.as_theirs(state, self.other.initial[0]), ())
-        blamed_lines = CallRecorder(self.own, step, state, self._code).blame_lines(
-            after, after if guard else kafka_after, kafka_calls
-        )
-        text = "" if self.is_users(guard) else next((text for _, text in blamed_lines), "")
-        changes = differences(self.own, kafka_after, after)
+        text = next(self._compare_calls(step, kafka_step, state, design_after, expected=kafka_after), "")
+        changes = differences(self.own, kafka_after, design_after)
         kafka_values = ", ".join(f"{change.path}={change.before} (here {change.after})" for change in changes)
-        if guard or "rule returns" in text:  # that says already what Kafka does
-            return text
-        return f"{text} Kafka leaves {kafka_values}.".lstrip()
+        says_what_kafka_does = "rule returns" in text  # as in "…; Kafka's rule returns C."
+        return text if says_what_kafka_does else f"{text} Kafka leaves {kafka_values}.".lstrip()
+
+    def _compare_calls(
+        self, step: Step, kafka_step: Step, state: State, design_after: State, expected: State
+    ) -> Iterator[str]:
+        """Record both steps, and return sentences on the user's lines, the likeliest to be wrong first."""
+        kafka_calls = CallRecorder(self.other, kafka_step, self.as_theirs(state, self.other.initial[0]), files=())
+        design_calls = CallRecorder(self.own, step, state, files=self._code)
+        return (text for _, text in design_calls.blame_lines(design_after, expected, kafka_calls))

@@ -1,11 +1,16 @@
 """Confirms and explains counterexamples to liveness properties. `replay` calls `refutes` on each such trace.
 
-Most are lassos: traces that return to one of their own states, and so can repeat forever. A lasso refutes "a leader is
-eventually elected" if no state of its loop has a leader, and the loop is fair. A property's `expr` is its goal, which
-must follow its `premise`, if it has one.
+Most are lassos: traces that return to one of their own states, and so can repeat forever. A run that just stops is a
+lasso whose loop has no steps. With the goal (`expr`) "there is a leader", each kind of property is refuted like this:
 
-`awaited(protocol, step, state)` says that a step is fairly enabled: fairness applies to it there, and it changes the
-state. `protocol.awaited` has the groups of steps that share one fairness condition.
+    `Recovery`          no loop; no fault-free run from the last state gets a leader
+    always reachable    no loop; no run at all from the last state gets a leader
+    eventually always   some state of the loop has no leader
+    always eventually   no state of the loop has a leader
+    leads to            the same, and there has been no leader since a state in which the `premise` held
+
+A loop must also be fair: it may not forever ignore an enabled step that the model marks as fair, such as an election.
+`awaited(protocol, step, state)` says that a step is fair and enabled in a state, and would change it.
 """
 
 from __future__ import annotations
@@ -32,24 +37,14 @@ def refutes(
     Either it repeats forever from state number `loop`, or it ends where the goal is no longer reachable. For the
     latter, up to `MOST_STATES` states are examined.
     """
-    # A recovery property is violated by a last state from which no fault-free run recovers.
     if isinstance(liveness, Recovery):
         return loop is None and stall_at(protocol, liveness, states[-1]) is not None
-    # Without a loop, a trace can refute only the claim that the goal stays reachable, which needs no fairness.
     if loop is None:
-        return not liveness.wants_fairness and _is_trap(protocol, liveness, states[-1])
-    # The loop must close and be fair, and then the goal must be missed as the property forbids.
+        is_about_reachability = not liveness.wants_fairness
+        return is_about_reachability and _is_trap(protocol, liveness, states[-1])
     misses_goal = [not evaluate(liveness.expr, state) for state in states]
-    if states[-1] != states[loop] or not _is_fair(protocol, steps[loop:], states[loop:]):
+    if not _may_repeat_forever(protocol, liveness, steps, states, loop):
         return False
-    # A protocol that `goes_on` may stop only where no step changes anything. An `undisturbed` property is only about
-    # runs that end in awaited steps alone.
-    must_go_on = protocol.goes_on and not liveness.undisturbed
-    if must_go_on and loop == len(steps) and any(changes(protocol, step, states[-1]) for step in protocol.steps):
-        return False  # the run stops, although it could go on
-    if liveness.undisturbed and not all(map(partial(awaited, protocol), steps[loop:], states[loop:])):
-        return False
-    # One miss in the loop refutes "eventually always". The other properties need a miss in every state of the loop.
     if liveness.course is Course.EVENTUALLY_ALWAYS:
         return any(misses_goal[loop:])
     return all(misses_goal[loop:]) and (
@@ -57,8 +52,27 @@ def refutes(
     )
 
 
+def _may_repeat_forever(
+    protocol: Protocol, liveness: LivenessProperty, steps: Sequence[Step], states: Sequence[State], loop: int
+) -> bool:
+    """Whether the loop closes, is fair, and gives a run to which the property applies."""
+    if states[-1] != states[loop] or not _is_fair(protocol, steps[loop:], states[loop:]):
+        return False
+    if liveness.undisturbed:
+        # The property says "once failures stop", so the loop may take only fair steps. The run may also stop where a
+        # crash is still possible.
+        return all(map(partial(awaited, protocol), steps[loop:], states[loop:]))
+    run_stops = loop == len(steps)
+    if run_stops and protocol.goes_on:  # this protocol declares that it never stops while any step can do something
+        return not any(changes(protocol, step, states[-1]) for step in protocol.steps)
+    return True
+
+
 def _is_trap(protocol: Protocol, liveness: LivenessProperty, state: State) -> bool:
-    """Whether a search of up to `MOST_STATES` states from this one finds no path to the goal."""
+    """Whether a search of up to `MOST_STATES` states from this one finds no path to the goal.
+
+    This is only a spot check of the complete search that found the trace. Beyond the limit, that search is trusted.
+    """
     visited = {state: None}
     frontier = [state]
     while frontier and len(visited) < MOST_STATES:
@@ -80,7 +94,8 @@ def _has_unanswered_premise(liveness: LivenessProperty, states: Sequence[State],
 
 def _is_fair(protocol: Protocol, steps: Sequence[Step], states: Sequence[State]) -> bool:
     """Whether repeating this loop forever satisfies every fairness condition."""
-    return all(_is_fair_to(protocol, group, steps, states) for group in protocol.awaited)
+    fairness_groups = protocol.awaited  # the steps of a group share one fairness condition
+    return all(_is_fair_to(protocol, group, steps, states) for group in fairness_groups)
 
 
 def _is_fair_to(protocol: Protocol, group: Sequence[Step], steps: Sequence[Step], states: Sequence[State]) -> bool:

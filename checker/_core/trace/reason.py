@@ -1,14 +1,21 @@
 """Explains why an invariant or a guard is false in a state, for reports of traces and for the explorer.
 
 Take "every replica in the ISR has every committed offset". Its `Reason` has the bindings of the quantified variables
-(`replica = B, offset = 0`), the source of the part that fails, the false comparison in that part
-(`replicas[B].log.length > 0, which would be 0 > 0`), and the values that it reads. The author of a plain
-Python file never wrote such a formula, so there the comparison is quoted from the source by `quote_false_condition`.
+(`replica = B, offset = 0`), the source of the part that fails, the values that it reads, and the false comparison.
+That comparison is worded in one of two styles:
 
-A `Formula` keeps the structure in which a condition was written. Its `expr` is the simplified expression over cells,
-the integers that encode a state. The formula is walked from the top, into the first false part of a conjunction, the
-consequence of an implication, and a disjunction that has only one part. The innermost part on the way that binds a
-variable is the scope of the failure.
+    formula   replicas[B].log.length > 0, which would be 0 > 0
+    quoted    `offset < len(own.log)` is false: replicas[B].log is []
+
+The quoted style is for a plain file: a model in ordinary Python, with `if` and `and`, which imports the module `PLAIN`.
+Its author never sees the formulas into which it is translated (staged).
+
+`reason_for` explains an invariant. For a disabled step, three functions build on each other: `obstacle` gives the
+`Reason`, `explain_guard_as_written` improves its quotation, and `unmet_requirement` makes a sentence of that.
+
+A `Formula` keeps the structure in which a condition was written, and its `expr` is the simplified expression over
+cells, the integers of a state. The formula is walked from the top down to the part that is to blame. The innermost part
+on the way that binds a variable, here the body for B and offset 0, is the scope of the failure.
 """
 
 from __future__ import annotations
@@ -67,7 +74,7 @@ class Reason:
 
     @property
     def _is_quoted(self) -> bool:
-        """Whether `comparison` quotes the source with its values, so that a report need not repeat either."""
+        """Whether `comparison` is in the quoted style, the only one that begins with a backtick."""
         return self.comparison.startswith("`")
 
     @property
@@ -170,14 +177,18 @@ def _explain_formula(protocol: Protocol, formula: Formula, start: SourceLocation
         comparison="",
         readings=_list_values_read(protocol, [*premises, scope], state),
     )
-    # A query, or one of Kafka's properties, is in no plain file itself, but may be about the protocol of one.
-    places = [place, *(action.place for action in protocol.actions[:1])]
-    if not any(f"from {PLAIN} import" in source_text(location.file) for location in places if location):
+    if not _is_about_plain_file(protocol, place):
         return replace(reason, comparison=_describe_comparison(protocol, part.expr, state))
     if not (place and reason.condition):
         return reason
     source = _name_false_condition(source_text(place.file), place.line, reason.condition)
     return replace(reason, condition=source, comparison=quote_false_condition(source, reason))
+
+
+def _is_about_plain_file(protocol: Protocol, place: SourceLocation | None) -> bool:
+    """Whether a plain file has the condition at `place`, or has the actions that a shipped invariant is checked on."""
+    places = [place, *(action.place for action in protocol.actions[:1])]
+    return any(f"from {PLAIN} import" in source_text(location.file) for location in places if location)
 
 
 @lru_cache(maxsize=256)
@@ -210,7 +221,10 @@ def _explain_deadlock(protocol: Protocol, state: State) -> Iterator[str]:
         condition = _first_false_condition(step, state)
         reason = explain_guard_as_written(protocol, step, state)
         requirement = quote_expression(condition.place) if condition.place else "a condition that has no line"
-        if reason._is_quoted or not (condition.place or reason.comparison):
+        # The formula style is kept short: "require(x > 0); false condition: x > 0, which would be 0 > 0". A missing
+        # message may have neither a line nor a comparison, and then needs the full sentence.
+        has_nothing_to_show = not (condition.place or reason.comparison)
+        if reason._is_quoted or has_nothing_to_show:
             requirement = unmet_requirement(protocol, step, state)
         elif comparison := _describe_comparison(protocol, condition.expr, state):
             requirement += f"; false condition: {comparison}"
@@ -222,8 +236,10 @@ def unmet_requirement(protocol: Protocol, step: Step, state: State) -> str:
     condition = _first_false_condition(step, state)
     message_kinds = protocol.action_named[step.action]._messages.values()
     reason = explain_guard_as_written(protocol, step, state)
-    # The language adds the condition that a message is there, so that has no line.
-    if condition.place is None and any(kind.per_pair or not reason.comparison for kind in message_kinds):
+    # A condition without a line is the one that the language adds: that the step's message is in flight. Its
+    # comparison is shown if it has one, except for queued (`per_pair`) messages, where it is about a queue's slots.
+    is_message_missing = condition.place is None
+    if is_message_missing and any(kind.per_pair or not reason.comparison for kind in message_kinds):
         return "No such message is in flight"
     if reason._is_quoted:
         return f"At {reason.where}, {reason.comparison}"

@@ -3,9 +3,16 @@
 Searches and stored files only propose steps. `replay` takes those steps with the evaluator, the plain interpreter that
 defines a protocol's meaning. So a bug in a search engine cannot give a false counterexample.
 
-A trace leads to a violation, or to a witness (a condition that some run must reach). A counterexample to
-`Recoverability`, the property that the system can recover once faults stop, ends in a stuck state. The states that can
-follow it are a `Stall`, and the guard or effect that is likeliest to blame is an `Obstacle`.
+Most traces end in a state that violates an invariant, or reaches a witness (a condition that some run must reach). A
+counterexample to a `LivenessProperty`, such as "a leader is eventually elected", must also say how the run goes on:
+
+    cycle         `loop` is an earlier state, and the steps since then repeat forever.
+    stop          `loop` is the last state, in which no step is obliged to happen.
+    stuck         There is no `loop`, and the property is of the subclass `Recovery`. Even without further faults, the
+                  run stays among states that have no leader. Those states are its `_stall`.
+    unreachable   There is neither. The property says that the goal stays reachable, and no steps at all lead there.
+
+For these four, `ending` says what never happens, and `_obstacle` finds the guard or effect that is likeliest to blame.
 """
 
 from __future__ import annotations
@@ -53,7 +60,7 @@ class Trace:
     bounds: tuple[tuple[str, int], ...] = ()  # of `protocol`, where the spec is unbounded
     #: The spec, if it is known. Explanations need it to compare the user's rules with Kafka's.
     _spec: Spec | None = field(default=None, compare=False, repr=False, kw_only=True)
-    #: A cache of the obstacles, which take a search to find, by property and states. Releases have it by this name.
+    #: The cache of `_obstacle`, which takes a search to compute. The name is kept for compatibility.
     _guards: dict[object, Obstacle] = field(default_factory=dict, compare=False, repr=False, kw_only=True)
     # Whether a shorter trace may exist.
     _may_be_long: bool = field(default=False, compare=False, repr=False, kw_only=True)
@@ -106,8 +113,9 @@ class Trace:
             return ""
         if self.loop is None:
             if stall := self._stall:
-                return never_text(stall)
+                return never_text(stall)  # "Even if faults stop, B never rejoins the ISR."
             return self._continuation_text
+        # These are sentences such as "Continuously enabled, but not fair: elect."
         untaken_sentences = left_undone(
             self.protocol, self.predicate, self.steps[self.loop :], self.states[self.loop :]
         )
@@ -136,9 +144,9 @@ class Trace:
             return reason
         if self._stall:  # the goal is false in the last state, but that says nothing: it may come true later
             reason = replace(reason, text="", condition="", comparison="")
-        if not self._obstacle.text:
-            return replace(reason, missing=())
-        return replace(reason, missing=(self._obstacle.text,))
+        # `missing` lists what keeps the run from going on, as in "fetch(follower=B), which is disabled by …".
+        obstacle_text = self._obstacle.text  # empty if nothing was found to blame
+        return replace(reason, missing=(obstacle_text,) if obstacle_text else ())
 
     @property
     def _obstacle(self) -> Obstacle:
@@ -152,7 +160,7 @@ class Trace:
             stall = self._stall or stall_of_cycle(self.protocol, self.predicate, cycle)
             find_obstacle = partial(obstacles, stall, self.steps, self.states, is_stuck=bool(self._stall))
             try:
-                # With a spec, `Usual` compares the user's design with Kafka at the trace's bounds.
+                # `Usual` says what Kafka would do without the spec's custom code. Without a spec, nothing is compared.
                 spec = self._spec and self._spec._resized(dict(self.bounds))
                 self._guards[key] = find_obstacle(Usual(self.protocol, spec))
             except TidegaugeError:  # a file may have changed since, or Kafka's step may fail in the design's state
@@ -233,6 +241,6 @@ def unpermuted(protocol: Protocol, path: Sequence[State], representative: Callab
         transition = next(transitions, None)
         if transition is None:
             raise InternalError("the search took a step that the evaluator does not know")
-        steps.append(transition[0])
-        state = transition[1]
+        next_step, state = transition
+        steps.append(next_step)
     return steps

@@ -1,10 +1,13 @@
 """The result of an attempt to prove a spec's invariants by induction, as `tidegauge certify` reports it.
 
-A `Certification` has a status for each invariant and lemma. If the proof failed, it may also have a counterexample to
-induction, and the result of a small search that tested whether the unproved claims are false.
+A `Certification` has a status for each invariant and lemma. Suppose that a step breaks a lemma which `Durability`
+needs. That lemma is the `cause`, and the step is the `counterexample`. But the step may start in an unreachable state,
+so a `search` at small bounds tests the unproved claims. A claim that it violates is `FALSE`, and has a trace.
 
-The fields with an underscore are for tidegauge's own reports, and are no part of the public API. A learned lemma is one
-that the checker found by itself, and custom code is Python that the user has added to the model.
+`certify` answers only "proved" or "not proved". So even a `FALSE` invariant exits as inconclusive, and the report
+suggests the `tidegauge check` command that gives the verdict "violated".
+
+The fields with an underscore are for tidegauge's own reports, and are no part of the public API.
 """
 
 from __future__ import annotations
@@ -86,29 +89,31 @@ class Certification:
     lemmas: tuple[Claim, ...] = ()
     in_domains: bool = False  # whether it is proved that no step leaves a variable's domain
     searchable: bool = True  # whether a state is small enough for a search to store
-    # the number of the protocol's steps, each an action with its arguments
-    steps: int = 0
+    steps: int = 0  # the number of the protocol's steps, each an action with its arguments
     steps_checked: int = 0  # the others follow by symmetry
     group: str = "trivial"  # the name of the symmetry group
     cause: str = ""
     counterexample: InductionCounterexample | None = None
     search: SmallSearch | None = None
-    # the limit or interruption that ended the attempt
-    stopped: Stopped | None = None
-    # seconds, by phase
-    phases: Mapping[str, float] = field(default_factory=dict)
-    suggestion: Suggestion | None = None  # learned lemmas as Python, only for a spec with custom code
-    #: In a proof for all sizes, the bounds that are symbolic. `spec` then has the small values at which it began.
+    stopped: Stopped | None = None  # the limit or interruption that ended the attempt
+    phases: Mapping[str, float] = field(default_factory=dict)  # seconds, by phase
+    suggestion: Suggestion | None = None  # lemmas that the checker found for a user's code, as Python
+
+    # Only in a proof for all sizes:
+    #: The bounds, such as `log_size`, of which it covers every value. `spec` has the small values at which it began.
     any_size: tuple[str, ...] = ()
-    obstacle: str = ""  # why such a proof does not show that values stay in their domains
-    #: The bounds, such as `crashes`, that stay fixed because they do in the proof of the spec that this one extends.
+    obstacle: str = ""  # why it does not show that values stay in their domains
+    #: A spec may extend a base spec that is proved only for, say, one crash. If `crashes` stays fixed for that reason,
+    #: it is listed here, and the user gets a warning.
     inherited: tuple[str, ...] = field(default=(), kw_only=True)
-    _learned: int = field(default=0, kw_only=True)  # the number of learned lemmas
-    _is_deep: bool = field(default=False, kw_only=True)  # an invariant is false at `spec`'s bounds, beyond the `search`
-    #: Actions with custom code: `_idle` ones never run, and `_unseen` ones were only not seen to run.
-    _idle: tuple[str, ...] = field(default=(), kw_only=True)
-    _unseen: tuple[str, ...] = field(default=(), kw_only=True)
-    #: A sentence for each number in a user's comparison that is beyond the bounds.
+
+    # Only for the wording of reports:
+    _learned: int = field(default=0, kw_only=True)  # the number of lemmas that the checker found by itself
+    #: Whether a violation was found only at `spec`'s bounds, so that the report must not name those of `search`.
+    _is_deep: bool = field(default=False, kw_only=True)
+    _idle: tuple[str, ...] = field(default=(), kw_only=True)  # actions with the user's code that can never run
+    _unseen: tuple[str, ...] = field(default=(), kw_only=True)  # those that may be able to, but were not seen to run
+    #: A warning for each test such as `offset > 5`, if the proof's logs are too short for it ever to be true.
     _thresholds: tuple[str, ...] = field(default=(), kw_only=True)
     _review: tuple[str, ...] = field(default=(), kw_only=True)  # advice on which lemma to write next
 

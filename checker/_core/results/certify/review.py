@@ -2,7 +2,18 @@
 
 `_decide/methods/review.py` works out which unproved claims (invariants or lemmas) the proof needs, and builds a
 `Review`. This module turns that into text. A false claim is shown with the run that refutes it, and must be corrected.
-A claim that is only not inductive is shown with its counterexample to induction, and needs a further lemma.
+A claim that is only not inductive needs a further lemma, and is shown with a step that breaks it:
+
+    Not proved: FlushedIsInLog (yours).
+      Broken by flush, for example from this state (others are as initially):
+        replicas[A]: pending=1
+      flush(replica=A) at machine.py:40 then sets:
+        replicas[A]: flushed=1
+      Then `own.flushed <= len(own.log)` is false for replica = A at machine.py:90, where:
+        replicas[A]: log=[], flushed=1
+
+A proof may add history variables, such as `visible`, the record first committed at each offset. The user's file does
+not have them, so they are shown only where they make the claim false.
 """
 
 from __future__ import annotations
@@ -61,7 +72,7 @@ class Review:
     unproved_claims   those claims, beginning with the user's
     unneeded          the names of the other unproved lemmas
     refutations       a trace for each lemma that is false
-    history           the name to show for each history variable, which only proofs have
+    history           returns the names to show, such as {"visible": "first committed"}, whatever the state
     edits             the user's changes to the shipped Kafka state machine, to name the edited lines of a step
     """
 
@@ -120,10 +131,7 @@ class Review:
             yield f"  Its terms: {listed(claim.terms)}."
 
     def _format_breaking_step(self, example: InductionCounterexample) -> Iterator[str]:
-        """Yield the state before a step that breaks a claim, what the step sets, its edit, and what is then false.
-
-        History variables are shown only if they make the claim false.
-        """
+        """Yield the state before a step that breaks a claim, what the step sets, its edit, and what is then false."""
         protocol = example.protocol
         claim = example.predicate
         after = example.after
@@ -138,7 +146,7 @@ class Review:
         # If no edit is involved, name a line of the user's code in the action, if it has any.
         if location := listed(edited_lines) or custom_place(protocol, example.step.action):
             step += f" at {location}"
-        if after is None:
+        if after is None:  # the step has an error, such as a value out of range
             yield f"  {step}: {example.fault}."
             return
         yield f"  {step} then sets:"
@@ -161,9 +169,9 @@ class Review:
         """Return the edited lines that the step runs, and their diff."""
         if not (self.edits and example.after):
             return [], []
-        # The report lists the values itself, so only the lines are asked for.
         lines = Execution(example.protocol, example.step, example.before).lines
-        return self.edits.quote(dict.fromkeys(lines, ()), set())
+        # `quote` can show the values that each line reads, and skip edits that were quoted before. Neither is wanted.
+        return self.edits.quote(lines=dict.fromkeys(lines, ()), quoted=set())
 
     def _format_values(
         self, protocol: Protocol, old: State, new: State, paths_read: Collection[str] = ()
@@ -176,8 +184,9 @@ def format_values_by_record(
 ) -> Iterator[str]:
     """Return the values that changed or are in `paths_read`, on one line for each record such as `replicas[A]`.
 
-    `names` renames variables. History variables are shown only if they are in `paths_read`.
+    `names` renames variables.
     """
+    # `differences` leaves out history variables. Its texts are preferred below, as they abbreviate unchanged messages.
     changed_values = {change.path: change.after for change in differences(protocol, old, new)}
     values_by_heading: dict[str, list[str]] = {}
     for path, value in show_state(protocol, new):
