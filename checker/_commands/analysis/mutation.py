@@ -38,11 +38,13 @@ def run_mutants(
     everything: bool = False,
     wanted: Callable[[Mutant], bool] = lambda _: True,
 ) -> MutationReport:
-    """The result of every mutant that is wanted, of every spec's protocol; the same mutant of several specs is one.
-    `everything` says that these are all specs and mutants there are, so that an entry of `known` without one is stale.
+    """Test each `wanted` mutant against the specs in turn, until one kills it. Return one result for each mutant.
+
+    `known` lists the harmless survivors. Pass `everything=True` if no spec or mutant was left out. An entry of `known`
+    that matches no mutant is then reported as stale.
 
     Cost: one proof and one compilation for each spec, then a search for each mutant that no earlier spec has killed.
-    Raises `UsageError` for a spec that does not stand as it is, without any mutation.
+    Raises `UsageError` if the unchanged model cannot be searched completely, or violates an invariant that should hold.
     """
     protocols = [(spec, spec.protocol()) for spec in specs]
     results = {
@@ -73,13 +75,17 @@ def _mark_interrupted(result: MutantResult) -> MutantResult:
 def _attach_explanations(
     report: MutationReport, equivalents: Sequence[Equivalent], has_all_mutants: bool
 ) -> MutationReport:
-    """Give each mutant its entry from the list of equivalents, and report the entries that no mutant uses."""
+    """Give each mutant its entry from the list of equivalents, and report the entries that no mutant uses.
+
+    An entry may date from an earlier release. Suppose that a guard was then written on two lines, of which the entry
+    calls one harmless to mutate, and that a single line has since replaced both. The entry matches today's mutant only
+    in part. A spec may kill that mutant although the entry was right, so such an entry is neither wrong nor stale.
+    """
     results = []
     used_entries = set()
     for result in report.results:
         entries = [entry for entry in equivalents if entry.matches(result.mutant)]
-        # Only the first match counts as used, so that a duplicate is reported as stale. An entry matches in part if it
-        # names only some of the older mutants that this one replaces. A kill does not refute such an entry.
+        # Of the full matches, only the first counts as used, so that a duplicate is reported as stale.
         used_entries |= {*entries[:1], *(entry for entry in entries if entry._matches_in_part(result.mutant))}
         applicable_entries = (
             entry for entry in entries if not (result.is_killed and entry._matches_in_part(result.mutant))
@@ -122,7 +128,9 @@ def _test_mutants_of_spec(
     schema = mutant_schema(protocol, mutants)
     prepared = prepare(schema, options, observer)
     observer.phase("searching the model itself")
-    baseline = _build_baseline(spec, _search_mutant(prepared, 0, 0, options, observer))
+    baseline = _build_baseline(
+        spec, _search_mutant(prepared, number=0, stop_mask=0, options=options, observer=observer)
+    )
     violated_names = tuple(
         invariant.name for invariant in schema.invariants if invariant not in baseline.holding_invariants
     )
@@ -173,8 +181,10 @@ def _judge_mutant(result: MutantResult, baseline: _Baseline, search: Search) -> 
         return MutantResult(result.mutant, MutantStatus.KILLED, baseline.spec.name, kill_reason)
     exploration = search.exploration
     if exploration.complete:
-        differs = not result.spec and (exploration.distinct, exploration.generated) != baseline.counts
-        return replace(result, spec=baseline.spec.name) if differs else result
+        # The mutant survives. A survivor's `spec` names the first spec whose state counts it changes, which shows
+        # that the mutation has an effect that no property notices.
+        is_first_difference = not result.spec and (exploration.distinct, exploration.generated) != baseline.counts
+        return replace(result, spec=baseline.spec.name) if is_first_difference else result
     stop_reason = exploration.stopped.text if exploration.stopped else ""
     return MutantResult(result.mutant, MutantStatus.UNDECIDED, baseline.spec.name, stop_reason)
 

@@ -4,19 +4,22 @@
     Bool                        true
     Range                       {"#bigint": "3"}: never a plain number
     Enum, Scalarset             "A"
-    Option                      the value; none is "none", or the number below the lowest, as it is in the language
+    Option                      the value if there is one; else "none", or for a Range the number below its lowest
+    Option(DICT_FLAG)           "True", "False" or "none": an entry of a `dict[K, bool]`, whose key may be absent
     Map                         {"#map": [[key, value], …]}
     Set, Sequence, Record       {"#set": […]}, […], {"field": …}
-    Messages                    a set of records for each kind; with copies, a map from records to their numbers;
-                                under `per_pair`, a list of records, with each pair's oldest first
+    Messages                    a field for each kind of message, with those in flight (see `_encode_messages`)
 
-None is no variant, as Quint would have it, since not every reader takes variants of numbers: `itf-py` does not. With
-`mbt` a trace is written as Quint's own are: options are `Some` and `None`, and every state records the action that led
-to it in `mbt::actionTaken` and its parameters in `mbt::nondetPicks`. Readers that drive a system with traces want that.
+Quint writes an option as the variant `Some(3)` or `None`. By default this module does not, because the reader `itf-py`
+rejects variants of numbers.
 
-In a lasso, `loop` is the index of the state that follows the last one.
+Tools for model-based testing (`mbt`) drive a real system with a trace, and expect Quint's form. So with `mbt=True`,
+options are `Some` and `None`, and every state records the action that led to it in `mbt::actionTaken`, with its
+parameters in `mbt::nondetPicks`.
 
-There is no time in it, so that the same trace gives the same bytes.
+If the trace ends in a cycle (a lasso), `loop` is the index of the state that follows the last one.
+
+The output has no timestamp, so that the same trace gives the same bytes.
 """
 
 from __future__ import annotations
@@ -142,6 +145,12 @@ class _Writer:
                 return self._encode_scalar(domain, next(codes))
 
     def _encode_messages(self, kind: Kind, codes: Iterator[int]) -> Any:
+        """Encode the messages of one kind that are in flight, in the form that suits their network.
+
+        - A list, if each pair of sender and receiver has a queue (`per_pair`). A pair's oldest message comes first.
+        - A map from each message to its number of copies, if equal messages can be in flight together.
+        - A set otherwise.
+        """
         # A kind has a slot for each message that can be in flight, and `copies` is 0 in an empty slot.
         in_flight = [
             (self._encode_value(kind.record, iter(slot.codes)), _encode_integer(slot.copies))
@@ -150,9 +159,10 @@ class _Writer:
         ]
         if kind.per_pair:
             return [message for message, _ in in_flight]
-        return (
-            {"#map": list(map(list, in_flight))} if kind.most > 1 else {"#set": [message for message, _ in in_flight]}
-        )
+        max_copies = kind.most
+        if max_copies > 1:
+            return {"#map": list(map(list, in_flight))}
+        return {"#set": [message for message, _ in in_flight]}
 
     def _encode_elements(self, element: Domain, length: int, codes: list[int]) -> list[Any]:
         width = _count_scalars(element)
@@ -166,7 +176,8 @@ class _Writer:
                 return NONE if code == domain.none else _encode_some(self._encode_scalar(inner, code))
             case Option(inner) if code == domain.none:
                 return _encode_integer(code) if isinstance(inner, Range) else _choose_name_for_none(inner)
-            case Option(inner) if inner == DICT_FLAG:  # none is a string here, and all values must have one type
+            case Option(inner) if inner == DICT_FLAG:
+                # An absent entry is the string "none". A map's values must have one type, so these are strings too.
                 return inner.show(code)
             case Option(inner):
                 return self._encode_scalar(inner, code)
@@ -197,7 +208,7 @@ class _Writer:
                 return f"Seq({self._format_type(element)})"
             case Option(inner) if self.mbt:
                 return self._format_option_type(inner)
-            case Scalar() if domain == DICT_FLAG:
+            case Scalar() if domain == DICT_FLAG:  # inside `Some`, a dict's entry is a real Boolean
                 return "Bool"
             case Scalar():
                 return {"bool": "Bool", "int": "Int"}.get(domain.sort, "Str")

@@ -4,12 +4,14 @@ Each participant has a line down the page, and each step a row. If A sends a fet
 5, an arrow runs from A's line in row 2 to B's line in row 5. Creating a `SpaceTime` computes the positions, in pixels,
 and its `elements` then yields the SVG.
 
-The `Diagram` says what each row shows: a `Note` for a local event, or an `Event` for a message. A `Flight` is one
-message's journey, with the numbers of the steps in which it was `sent` and `ended` (received or lost). The `Timeline`
-has a frame with each step's sentence and state. Its `turning_step` is where things went wrong, and `attempt` is the
-step at which an attempt to recover begins.
+That fetch is a `Flight` with `sent == 2` and `ended == 5`, and rows 2 and 5 of the `Diagram` each have an `Event` for
+it. Something local, such as a crash, is a `Note`. The `Timeline` adds each step's sentence and state.
 
-The diagram is used alone, beside panels that show the states, or in a compact picture.
+The diagram has three uses:
+
+- Alone, it has all the text.
+- Beside panels that show the states, each row is at least as high as its panel, and omits the panel's sentence.
+- In a compact picture, rows are low, text may cross other lines, and the step where things went wrong is shaded.
 """
 
 from __future__ import annotations
@@ -40,6 +42,9 @@ from tidegauge.model.language.sequence_diagram import Note
 
 LINE_GAP: Final = 140  # between two lines
 NUMBER_WIDTH: Final = 30  # the width of the steps' numbers
+_STUB_WIDTH: Final = 40  # of an arrow that is cut short
+_STUB_DROP: Final = 24  # how far such an arrow falls if it points to the next line
+_COMPACT_OVERHANG: Final = 240  # how much wider than its arrow a text may be in a compact picture
 LEGEND: Final = (
     "time runs down; arrows: messages, responses are dashed; ○: still in flight at the end; "
     "×: lost or never applied; LATE: overtaken by another message; dotted red line: down"
@@ -91,38 +96,49 @@ class SpaceTime:
         # Play down irrelevant lost messages in a compact picture, and in a lone diagram of a trace with a known cause.
         self._unimportant_flights = (
             _find_unimportant_flights(diagram, timeline)
-            if spacing.is_compact or (timeline.cause and not heights)
+            if spacing.is_compact or (timeline.cause and not self._is_beside_panels)
             else set()
         )
         self._start_ys: dict[Flight, int] = {}
         self._end_ys: dict[Flight, int] = {}
+        self._dots: dict[int, int] = {}  # by a line's x, the y of the row's last note, where its messages start
         self._texts: list[str] = []
         self._names = {name: fitted(name, LINE_GAP - 20, 13) for name in self._x_by_name}
         self.tops = [12 + 15 * max(map(len, self._names.values()), default=1)]
         # Lay out every row now, since an arrow can be drawn only once both of its ends have a position.
-        for number, row in enumerate(diagram.rows):
-            y = self.tops[-1] + spacing.padding
-            if number == timeline.attempt:
-                self._write_text(NUMBER_WIDTH, y, [RECOVERY_ATTEMPT_HEADING], GOOD, "start")
-                y += self._line_height + spacing.padding
-            self._dots: dict[int, int] = {}  # the step's last note on each line, where its messages start
-            for entry in row:
-                y = (
-                    self._place_note(entry, number, y)
-                    if isinstance(entry, Note)
-                    else self._place_message_event(entry, number, y)
-                )
-            # The last row gets a red box for each participant with something wrong in its log.
-            if number == len(diagram.rows) - 1 and not spacing.is_compact:
-                y = max((self._place_data_loss(name, text, y + 6) for name, text in diagram.losses.items()), default=y)
-            default_height = 28
-            if spacing.is_compact:
-                default_height = 20 if number else 0
-            min_height = heights[number] if heights else default_height
-            self.tops.append(max(y + spacing.padding, self.tops[-1] + min_height) + (below or {}).get(number, 0))
-            if heights and self.tops[-1] - y > 40 and number % 3 == 2:  # repeat the names far below the heading
+        for number in range(len(diagram.rows)):
+            y = self._place_row(number)
+            bottom = max(y + spacing.padding, self.tops[-1] + self._choose_min_height(number, heights))
+            self.tops.append(bottom + (below or {}).get(number, 0))
+            # Panels make the page long, so every third row repeats the participants' names if it has room.
+            if self._is_beside_panels and self.tops[-1] - y > 40 and number % 3 == 2:
                 for name, x in self._x_by_name.items():
                     self._write_text(x, self.tops[-1] - 18, self._names[name][:1], FAINT, "middle")
+
+    def _choose_min_height(self, number: int, panel_heights: Sequence[int]) -> int:
+        if self._is_beside_panels:
+            return panel_heights[number]
+        if self._spacing.is_compact:
+            return 20 if number else 0  # row 0, for the initial state, vanishes if it is empty
+        return 28
+
+    def _place_row(self, number: int) -> int:
+        """Place a step's notes and messages below the previous row, and return the y at which they end."""
+        diagram = self._diagram
+        y = self.tops[-1] + self._spacing.padding
+        if number == self._timeline.attempt:  # the run is stuck, and the steps from here on try to recover
+            self._write_text(NUMBER_WIDTH, y, [RECOVERY_ATTEMPT_HEADING], GOOD, "start")
+            y += self._line_height + self._spacing.padding
+        self._dots = {}
+        for entry in diagram.rows[number]:
+            if isinstance(entry, Note):
+                y = self._place_note(entry, number, y)
+            else:
+                y = self._place_message_event(entry, number, y)
+        # The last row gets a red box for each participant with something wrong in its log.
+        if number == len(diagram.rows) - 1 and not self._spacing.is_compact:
+            y = max((self._place_data_loss(name, text, y + 6) for name, text in diagram.losses.items()), default=y)
+        return y
 
     def elements(self) -> Iterator[str]:
         for name, x in self._x_by_name.items():
@@ -150,7 +166,8 @@ class SpaceTime:
 
     def _draw_step_number(self, number: int, top: int, bottom: int) -> Iterator[str]:
         repeat_sign = "↻" if self._timeline.is_repeated(number) else ""
-        if number or self._diagram.rows[0] or not self._spacing.is_compact:
+        is_empty_first_row = number == 0 and not self._diagram.rows[0]
+        if not (is_empty_first_row and self._spacing.is_compact):
             yield label(
                 4, top + self._spacing.padding + 12, f"{number}{repeat_sign}", 13, BAD if repeat_sign else FAINT, "bold"
             )
@@ -160,18 +177,19 @@ class SpaceTime:
     # Each of these places something at `y`, and returns where the next thing goes.
 
     def _place_note(self, note: Note, number: int, y: int) -> int:
-        """Draw a local event as a dot with its text. Omit the text if the panel beside the row has the same
-        sentence.
-        """
+        """Draw a local event as a dot with its text, unless the panel beside the row has the same text."""
         is_repeated = note.text == self._timeline.frames[number].sentence and self._is_beside_panels
         xs = [self._x_by_name[name] for name in note.over]
         self._texts += [f'<circle cx="{x}" cy="{y + 8}" r="4" fill="{INK}"/>' for x in xs]
         self._dots |= dict.fromkeys(xs, y + 8)
         x = max(xs or self._x_by_name.values(), default=NUMBER_WIDTH)
-        is_left = x == min(self._x_by_name.values(), default=0)
-        if self._spacing.is_compact:  # on the right if that is not much longer, but away from the arrows that it sends
-            is_sender = any(flight.sent == number != flight.ended for flight in self._diagram.flights)
-            is_left = (is_left and is_sender) or len(self._wrap_beside_line(x, note.text, is_left=False)) > 2
+        is_on_first_line = x == min(self._x_by_name.values(), default=0)
+        is_left = is_on_first_line
+        if self._spacing.is_compact:
+            # Write on the right, unless an arrow may leave on that side, or the text would need over two lines there.
+            starts_arrow = any(flight.sent == number and flight.ended != number for flight in self._diagram.flights)
+            is_right_taken = is_on_first_line and starts_arrow
+            is_left = is_right_taken or len(self._wrap_beside_line(x, note.text, is_left=False)) > 2
         return y + self._line_height if is_repeated else self._place_beside_line(x, y, note.text, INK, is_left)
 
     def _place_message_event(self, event: Event, number: int, y: int) -> int:
@@ -185,7 +203,7 @@ class SpaceTime:
             return y
         # A message within one step is a horizontal arrow, with its text above it.
         if flight.sent == flight.ended and start != end:
-            overhang = 240 if self._spacing.is_compact else -10
+            overhang = _COMPACT_OVERHANG if self._spacing.is_compact else -10  # or keep clear of both lines
             lines = fitted(event.text, abs(end - start) + overhang, self._spacing.size)
             self._write_text((start + end) // 2, y, lines, _choose_arrow_colour(flight), "middle")
             self._start_ys[flight] = self._end_ys[flight] = y + self._line_height * len(lines) + 4
@@ -203,7 +221,8 @@ class SpaceTime:
             flight, y if flight.sent == number else self.tops[flight.sent] + self._spacing.padding
         )
         self._end_ys[flight] = y + 8
-        # Use the message's full text if the event's text is only its ending.
+        # The event has this step's words for the message. They may be empty, or only the end of the message's own
+        # text, as "offset 1" is of "fetch, offset 1". The message's text then says more.
         text = message.text if message.text.endswith(event.text) else event.text
         text = f"never applied: {text}" if flight.is_lost else text
         text = f"LATE, sent in step {flight.sent}: {text}" if flight.is_late else text
@@ -250,8 +269,9 @@ class SpaceTime:
         distance = self._x_by_name[message.receiver] - x
         # An unimportant message, or one still in flight, is a short stub, or unused broadcasts would fill the page. Any
         # other lost message ends in a cross just before its receiver, and a delivered one in an arrowhead.
-        to_x = x + (40 if distance > 0 else -40)
-        to_y = y + 24 * self._spacing.gap // max(LINE_GAP, abs(distance))
+        to_x = x + (_STUB_WIDTH if distance > 0 else -_STUB_WIDTH)
+        # A stub is flatter for a farther receiver, so that the stubs of a broadcast fan out.
+        to_y = y + _STUB_DROP * self._spacing.gap // max(LINE_GAP, abs(distance))
         if flight in self._unimportant_flights:
             colour = FAINT
             tip = f'<path d="M{to_x - 3} {to_y - 3}l6 6m0 -6l-6 6" stroke="{FAINT}"/>'

@@ -31,7 +31,7 @@ class Node:
     is_aside: bool = False
     broken: tuple[str, ...] = ()
     remarks: tuple[str, ...] = ()
-    is_cause: bool = False  # the step to it breaks the safety argument
+    is_cause: bool = False  # the step to it is blamed for the violation, as when it truncates a needed record
 
 
 @dataclass(frozen=True, slots=True)
@@ -94,8 +94,10 @@ def of_trace(trace: Trace, title: str, choices: bool = False, *, messages: bool 
         for index, state in enumerate(trace.states)
     ]
     edges = [Edge(index, index + 1, step, index + 1) for index, step in enumerate(trace.steps)]
+    # Mark the step that is to blame. The explanation of a stuck run goes on with steps that try to recover, and may
+    # blame one of those. They are not drawn, so the last node gets the mark instead.
     if cause := cause_of(trace):
-        cause_index = min(cause.step, len(trace.steps))  # an attempt to recover is no part of the graph
+        cause_index = min(cause.step, len(trace.steps))
         node = nodes[cause_index]
         nodes[cause_index] = replace(node, remarks=(cause.heading, *cause.texts, *node.remarks), is_cause=True)
     if trace.is_about_runs:
@@ -103,25 +105,32 @@ def of_trace(trace: Trace, title: str, choices: bool = False, *, messages: bool 
     if choices:
         untaken_steps = _UntakenSteps(trace, predicates, nodes, edges)
         untaken_steps.add_to_graph()
-    # This has the node after each step. In a lasso, the last step leads back to an earlier node. `follow` returns the
-    # trace's messages first, each with the steps that sent and ended it.
-    node_indices = [0, *(edge.target for edge in edges[: len(trace.steps)])]
-    flights = follow(trace)[0] if messages else ()
-    message_edges = tuple((*_find_message_endpoints(flight, node_indices), flight) for flight in flights)
+    # Step n leads to node n, except that the last step of a cycle leads back to an earlier node.
+    node_after_step = [0, *(edge.target for edge in edges[: len(trace.steps)])]
+    flights: list[Flight] = []  # the messages, each with the numbers of the steps that sent and ended it
+    if messages:
+        flights, _ = follow(trace)
+    message_edges = tuple((*_find_message_endpoints(flight, node_after_step), flight) for flight in flights)
     return StateGraph(trace.protocol, title, tuple(nodes), tuple(edges), _messages=message_edges)
 
 
-def _find_message_endpoints(flight: Flight, node_indices: list[int]) -> tuple[int, int]:
+def _find_message_endpoints(flight: Flight, node_after_step: list[int]) -> tuple[int, int]:
     """Return the nodes after a message's sending and after its receipt or loss. A message still in flight ends at
     the last node, and one that is delivered within a step runs along that step.
     """
-    return node_indices[flight.sent - (flight.sent == flight.ended)], node_indices[
-        -1 if flight.ended is None else flight.ended
-    ]
+    is_within_one_step = flight.sent == flight.ended
+    source = node_after_step[flight.sent - 1 if is_within_one_step else flight.sent]
+    target = node_after_step[-1 if flight.ended is None else flight.ended]
+    return source, target
 
 
 def _close_lasso(trace: Trace, nodes: list[Node], edges: list[Edge]) -> None:
-    """A lasso returns to one of its nodes. The nodes in which the run stays are marked as violating the property."""
+    """Mark the nodes in which a counterexample to liveness stays forever. `trace.loop` says how the run goes on:
+
+    - None: the goal is unreachable from the last state, so that state is marked.
+    - The last state's index: the system may stop there, so again that state is marked.
+    - An earlier index: the last state equals that one. Its node is dropped, and the last step closes the marked cycle.
+    """
     last = len(trace.steps)
     if trace.loop is not None and trace.loop < last:
         nodes.pop()
@@ -174,8 +183,9 @@ class _UntakenSteps:
 
 
 def reachable(protocol: Protocol, title: str, most: int) -> StateGraph:
-    """Every reachable state and every step between them, in the order of breadth-first search, in the individuals' own
-    names. Raises `UsageError` as soon as there are more than `most` states, `ModelFault` where a step leaves a domain.
+    """Return every reachable state and every step between them, in breadth-first order, without symmetry reduction.
+
+    Raises `UsageError` as soon as there are more than `most` states, and `ModelFault` if a step leaves a domain.
     """
     node_indices: dict[State, int] = {}
     edges = []

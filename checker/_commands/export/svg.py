@@ -1,8 +1,15 @@
 """Writes a trace as one SVG picture, for `export` and the HTML reports.
 
 The default is compact (`picture/compact.py`). This module draws the long form: a panel (frame) for each state, beside
-the space-time diagram or, without messages, in up to three columns. A panel has a lane for each participant, with its
-log records (`cells`), offsets such as the high watermark (`marks`), roles (`badges`) and other values (`facts`).
+the space-time diagram or, without messages, in up to three columns. A panel has a lane for each participant:
+
+    3   B fetches m1 from A.                     the step's number and sentence
+    A   [m0][m1]   HW 1   (leader)   epoch: 0    a lane: its name, `cells`, `marks`, `badges` and `facts`
+        0   100                                  the `offsets`, only if each cell stands for many records
+    in flight   A → B: …                         only beside a diagram
+
+`_Drawing` first measures the panels, and then draws the heading, the panels and a footer that explains the violation.
+A text's width is estimated as its length × the font size × `LETTER`, or × `BOLD_DIGIT` if it is bold.
 
 The output is plain SVG 1.1 with presentation attributes, so that every program shows the same. The only style sheet has
 the colours for dark mode.
@@ -55,6 +62,13 @@ LABEL_HEIGHT = 14  # of a line of facts or offsets
 LINE = 17
 NAME_WIDTH = 30  # more if a name needs it
 ARROW = 14  # between the diagram and the panels
+_HEADING_LINE = 24
+_PANEL_GAP = 8  # below each panel
+_MARK_GAP = 8  # before each mark
+_BADGE_GAP = 6  # after each badge
+# Where these texts begin in a panel.
+_SENTENCE_X = 40
+_IN_FLIGHT_X = 60
 AGAIN = "↻"  # before the number of a step that repeats forever
 BADGES = {Role.LEADER: ACCENT, Role.STALE: WARNING, Role.MEMBER: GOOD, Role.DOWN: BAD, Role.NOTE: FAINT}
 
@@ -117,7 +131,7 @@ class _Drawing:
 
     @cached_property
     def space_time(self) -> SpaceTime | None:
-        heights = [self._measure_frame_height(frame) + 8 for frame in self.timeline.frames]
+        heights = [self._measure_frame_height(frame) + _PANEL_GAP for frame in self.timeline.frames]
         return SpaceTime(self.diagram, self.timeline, heights) if self.diagram else None
 
     @property
@@ -138,7 +152,7 @@ class _Drawing:
 
     @property
     def _panels_y(self) -> int:
-        return EDGE + len(self._wrap_heading()) * 24 + len(self._wrap_subtitle()) * LINE + EDGE // 2
+        return EDGE + len(self._wrap_heading()) * _HEADING_LINE + len(self._wrap_subtitle()) * LINE + EDGE // 2
 
     def _wrap_heading(self) -> list[str]:
         return fitted(self.timeline.heading, self.width - 2 * EDGE, 18)
@@ -155,8 +169,8 @@ class _Drawing:
 
     def elements(self) -> Iterator[str]:
         for position, text in enumerate(self._wrap_heading()):
-            yield label(EDGE, EDGE + 16 + position * 24, text, 18, weight="bold")
-        next_y = EDGE + 10 + len(self._wrap_heading()) * 24
+            yield label(EDGE, EDGE + 16 + position * _HEADING_LINE, text, 18, weight="bold")
+        next_y = EDGE + 10 + len(self._wrap_heading()) * _HEADING_LINE
         for position, text in enumerate(self._wrap_subtitle()):
             yield label(EDGE, next_y + position * LINE, text, 13, FAINT)
         if self.space_time:
@@ -165,7 +179,7 @@ class _Drawing:
             row, column = divmod(position, self.columns)
             left_x = self.panels_x + column * (self.frame_width + EDGE)
             height = self.tops[row + 1] - self.tops[row]
-            yield from self._draw_frame(frame, left_x, self._panels_y + self.tops[row], height - 8)
+            yield from self._draw_frame(frame, left_x, self._panels_y + self.tops[row], height - _PANEL_GAP)
         top = self._panels_y + self.tops[-1] + 10
         for position, (text, colour) in enumerate(self._build_footer()):
             yield label(EDGE, top + 12 + position * LINE, text, 13, colour, "bold" if colour == BAD else "normal")
@@ -175,14 +189,17 @@ class _Drawing:
         """Where each row of frames begins, and where the last one ends."""
         if self.space_time:
             return self.space_time.tops
-        heights = [self._measure_frame_height(frame) + 8 for frame in self.timeline.frames]
+        heights = [self._measure_frame_height(frame) + _PANEL_GAP for frame in self.timeline.frames]
         return [0, *accumulate(max(heights[n : n + self.columns]) for n in range(0, len(heights), self.columns))]
 
     # One frame
 
     def _select_lanes(self, frame: Frame) -> list[DrawnLane]:
-        """With `Messages` variables, show only the changed lanes, plus all at the start and those with a loss at
-        the end.
+        """Return the lanes that a panel shows, which are usually all.
+
+        A model may keep its messages in variables of their own (`networks`). Those get no lane, since the diagram has
+        them as arrows. For such a model, a panel shows only the lanes that have changed. But the first panel shows all,
+        and the last also shows the participants that have lost data.
         """
         if not (self.diagram and self.diagram.networks):
             return list(frame.lanes)
@@ -208,26 +225,32 @@ class _Drawing:
 
     def _lane_height(self, drawn: DrawnLane) -> int:
         lines = max((line for _, line, _, _ in self._lay_out_facts(drawn)), default=0)
-        return LANE_HEIGHT + LABEL_HEIGHT * (lines + bool(self.timeline.offsets))
+        return LANE_HEIGHT + self._height_below_log(lines)
+
+    def _height_below_log(self, fact_lines: int) -> int:
+        offset_lines = 1 if self.timeline.offsets else 0
+        return LABEL_HEIGHT * (fact_lines + offset_lines)
 
     def _wrap_sentence(self, frame: Frame) -> list[str]:
         cause = self.timeline.cause
         marks = []
         if cause and cause.step == frame.number:
             marks.append(f"◆ {cause.mark}")
-        return [line for text in (frame.sentence, *marks) for line in fitted(text, self.frame_width - 52, 13)] or [""]
+        room = self.frame_width - _SENTENCE_X - 12
+        return [line for text in (frame.sentence, *marks) for line in fitted(text, room, 13)] or [""]
 
     def _wrap_in_flight(self, frame: Frame) -> list[str]:
         if not self.diagram:
             return []
+        # Where a panel shows only the changed lanes, it also lists only the messages that its step has sent.
         texts = self.diagram.in_flight(frame.number, only_new=bool(self.diagram.networks))
-        return [line for text in texts for line in fitted(text, self.frame_width - 64, 10)]
+        return [line for text in texts for line in fitted(text, self.frame_width - _IN_FLIGHT_X - 4, 10)]
 
     def _badges_left(self, drawn: DrawnLane) -> int:
         return (
             _name_width(drawn)
             if drawn.lane.cells is None
-            else self.log_end_x + 8 + _marks_width(self._format_marks(drawn))
+            else self.log_end_x + _MARK_GAP + _marks_width(self._format_marks(drawn))
         )
 
     def _format_marks(self, drawn: DrawnLane) -> list[str]:
@@ -253,7 +276,7 @@ class _Drawing:
         repeat_sign = AGAIN if self.timeline.is_repeated(frame.number) else ""
         yield label(left_x + 10, top + 19, f"{repeat_sign}{frame.number}", 13, BAD if repeat_sign else FAINT, "bold")
         for position, text in enumerate(self._wrap_sentence(frame)):
-            yield label(left_x + 40, top + 19 + position * LINE, text, 13)
+            yield label(left_x + _SENTENCE_X, top + 19 + position * LINE, text, 13)
         next_y = top + 11 + len(self._wrap_sentence(frame)) * LINE
         losses = self.diagram.losses if self.diagram and frame is self.timeline.frames[-1] else {}
         for drawn in self._select_lanes(frame):
@@ -265,17 +288,13 @@ class _Drawing:
         for position, text in enumerate(self._wrap_in_flight(frame)):
             if not position:
                 yield label(left_x + 10, next_y + 10, "in flight", 10, ACCENT, "bold")
-            yield label(left_x + 60, next_y + 10 + position * LABEL_HEIGHT, text, 10, ACCENT)
+            yield label(left_x + _IN_FLIGHT_X, next_y + 10 + position * LABEL_HEIGHT, text, 10, ACCENT)
 
     def _choose_border(self, frame: Frame) -> str:
         if self.timeline.is_repeated(frame.number):
             return f'stroke="{BAD}" stroke-width="2" stroke-dasharray="7 4"'
-        # The `turning_step` is the step at which things went wrong.
-        return (
-            f'stroke="{WARNING}" stroke-width="2.5"'
-            if frame.number == self.timeline.turning_step
-            else f'stroke="{RULE}"'
-        )
+        goes_wrong_here = frame.number == self.timeline.turning_step
+        return f'stroke="{WARNING}" stroke-width="2.5"' if goes_wrong_here else f'stroke="{RULE}"'
 
     def _draw_lane(self, drawn: DrawnLane, left_x: int, top: int) -> Iterator[str]:
         yield '<g opacity="0.5">' if drawn.lane.dimmed else "<g>"
@@ -285,7 +304,9 @@ class _Drawing:
         yield "</g>"
         yield from _draw_badges(drawn, left_x + self._badges_left(drawn), top + 1)
         for x, line, text, is_new in self._lay_out_facts(drawn):
-            y = top + 14 + (line and 4 + LABEL_HEIGHT * (line + bool(self.timeline.offsets)))
+            y = top + 14
+            if line > 0:  # the fact did not fit beside the badges
+                y += 4 + self._height_below_log(line)
             yield label(left_x + x, y, text, 11, NEW if is_new else FAINT)
 
     def _draw_log(self, drawn: DrawnLane, frame_x: int, top: int) -> Iterator[str]:
@@ -298,14 +319,17 @@ class _Drawing:
         texts = self._format_marks(drawn)
         for row in range(len(texts)):
             colour = blocks.choose_mark_colour(drawn, row)
-            yield label(
-                frame_x + self.log_end_x + 8 + _marks_width(texts[:row]), top + 14, texts[row], 10, colour, "bold"
-            )
+            x = frame_x + self.log_end_x + _MARK_GAP + _marks_width(texts[:row])
+            yield label(x, top + 14, texts[row], 10, colour, "bold")
 
     # The end
 
     def _build_footer(self) -> list[tuple[str, str]]:
-        """Return the lines below the panels, each with its colour: why the property fails, and the legend."""
+        """Return the lines below the panels, each with its colour. Any part may be missing.
+
+        They say which step is to blame (`cause`), where the run took its bad turn (`turning`), whether it is stuck or
+        repeats (`ending`), and which part of the property is false in the last state (`reason`). The legend follows.
+        """
         lines = []
         if cause := self.timeline.cause:
             lines += [(cause.heading, BAD)]
@@ -342,6 +366,7 @@ def _explain_violation(timeline: Timeline) -> Iterator[str]:
     if reason.bindings:
         yield f"Fails for {reason.bindings_text}."
     if reason.comparison:
+        # The values follow below, so a comparison that quotes the source with its values would repeat them.
         yield f"False condition: {reason.condition if reason._is_quoted else reason.comparison}."
     yield from reason.missing
     yield ", ".join(f"{reading.path} = {reading.value}" for reading in reason.readings)
@@ -355,14 +380,14 @@ def _name_width(drawn: DrawnLane) -> int:
 
 
 def _marks_width(texts: list[str]) -> int:
-    return sum(round(len(text) * 10 * BOLD_DIGIT) + 8 for text in texts)
+    return sum(round(len(text) * 10 * BOLD_DIGIT) + _MARK_GAP for text in texts)
 
 
 def _draw_badges(drawn: DrawnLane, left_x: int, top: int) -> Iterator[str]:
     for badge in drawn.lane.badges:
         width = _badge_width(badge)
         yield _draw_badge(badge, left_x, top, width, badge in drawn.fresh_badges)
-        left_x += width + 6
+        left_x += width + _BADGE_GAP
 
 
 def _draw_badge(badge: Badge, x: int, y: int, width: int, is_new: bool) -> str:
@@ -380,4 +405,4 @@ def _badge_width(badge: Badge) -> int:
 
 
 def _badges_width(drawn: DrawnLane) -> int:
-    return sum(_badge_width(badge) + 6 for badge in drawn.lane.badges)
+    return sum(_badge_width(badge) + _BADGE_GAP for badge in drawn.lane.badges)

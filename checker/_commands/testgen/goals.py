@@ -1,19 +1,20 @@
 """Defines the situations (goals) that generated tests should cover, and finds them in random runs (walks) of a model.
 
-Each goal exposes a mistake that an implementation could make. Suppose that a step requires `offset < end`. Code that
-has `<=` is caught only by a test in which `offset == end` and nothing else blocks the step, so that is a goal. There
-are four kinds:
+Each goal exposes a mistake that an implementation could make. Take a step that requires `offset < end` and assigns
+`high_watermark = offset`. It has up to four kinds of goal:
 
-- A comparison or flag (an atom) is decisive, as in MC/DC testing: flipping its result alone, which gives a mutant of
-  the step, would change the next state. This counts for each result, and again at a comparison's boundary.
-- An assignment changes its variable (cell). This counts again if the value falls, or moves by more than 1.
-- An atom is decisive in a context: the call was made before, was possible before but not made (late), follows a fault,
-  or a variable names one of its arguments. Real code has extra state, such as sessions, that may matter then.
-- A step that the code must take by itself (an eager step) follows a certain action.
+- The comparison (an atom) is decisive: flipping its result alone would change the next state, as in MC/DC testing.
+  Code that has `<=` is caught only by a test in which `offset == end` and nothing else blocks the step.
+- The assignment changes its variable. Code that never lowers the high watermark is caught only if the value falls.
+- The comparison is decisive in a certain context, such as after a crash, or when the call is made a second time. Real
+  code has extra state, such as sessions, that may matter then.
+- If the code must take the step by itself (it is eager), the step follows a certain action.
 
-`StepGoals` evaluates one step in many states at once, given as a matrix with a row for each cell and a column for each
-state. `Goals` numbers the goals of all steps, and its `find_hits` scans the walks. A level is a position in a walk.
-Goals that differ only in numbers, such as the offset, form a family and share its weight.
+`StepGoals` evaluates one step in many states at once. They are given as a matrix, with a column for each state and a
+row for each scalar variable (cell).
+
+`Goals` numbers the goals of all steps, and its `find_hits` scans the walks. Goals that differ only in numbers, such as
+the offset, form a family and share its weight.
 """
 
 from __future__ import annotations
@@ -53,7 +54,7 @@ class StepGoals:
         # `design` is the model with its settings for tests. Ignore the variables that real code does not have.
         self.updates = [update for update in step.updates if update.cell in design.implemented_cells]
         self.targets = [design.protocol.cells[update.cell].read() for update in self.updates]
-        # the source lines of each atom
+        # The source lines of each atom. Atoms that the language generates, as for indexing by a variable, have none.
         self.sources = locate_atoms(design.protocol, step)
         self.name_tests = list(_list_name_tests(design, step))
         # the conditions that must all hold for the step
@@ -74,8 +75,15 @@ class StepGoals:
     def evaluate(self, states: Array, columns: Array) -> tuple[Array, Array, Values]:
         """Return the goals that are met in these columns of `states`, and the value of each node there.
 
-        The first mask is indexed by atom, case and column, and the second by assignment, case and column. Cases 0 and 1
-        of an atom say that it is decisive while false and true. Case 0 of an assignment says that it changes its cell.
+        The first mask is indexed by [atom, case, column], and the second by [assignment, case, column]. The cases are:
+
+                 a decisive `a < b`    a decisive `a == b`    an assignment
+            0    is false              is false               changes the value
+            1    is true               is true                lowers it
+            2    a == b                a < b                  lowers it by more than 1
+            3    a + 1 == b            a > b                  raises it by more than 1
+
+        The cases that speak of order apply only to numbers.
         """
         cells = {cell: states[cell].take(columns) for cell in self.cells}
         values = evaluate_nodes(self.nodes, cells)
@@ -98,21 +106,25 @@ class StepGoals:
             mutant_is_enabled = are_all_true(self._guard, mutant_values)
             is_decisive = np.where(mutant_is_enabled, has_other_effect, has_effect)
         else:
-            # In a refusal, an atom is decisive if flipping it would allow a step that has an effect. True conditions
-            # are kept true, since one may share the atom and block the step in place of the false one.
+            # In a refusal, an atom is decisive if flipping it would allow a step that has an effect. The flip may
+            # only help: the guard `p and (not p or q)` is false if p and q are, and flipping p everywhere would
+            # just make the second conjunct false in place of the first. So true conjuncts stay true.
             relaxed_values = {conjunct: values[conjunct] | mutant_values[conjunct] for conjunct in self._guard}
             is_decisive = np.atleast_2d(are_all_true(self._guard, relaxed_values) & has_effect)
+        decisions = self._classify_atoms(values, len(columns)) & is_decisive[:, None]
+        return decisions, assignments if self.is_taken else assignments[:0], values
 
-        decisions = np.zeros((len(self.atoms), CASES, len(columns)), bool)
+    def _classify_atoms(self, values: Values, column_count: int) -> Array:
+        """Return which cases apply, by atom, case and column, whether or not the atom is decisive."""
+        decisions = np.zeros((len(self.atoms), CASES, column_count), bool)
         for cases, atom in zip(decisions, self.atoms, strict=True):
             cases[:2] = values[atom] == 0, values[atom] == 1
-            # Cases 2 and 3 are the two sides of the boundary of `<`, or the two ways in which numbers can be unequal.
             match [values[operand] for operand in atom.args]:
                 case [left, right] if atom.op is Op.LESS:
                     cases[2:] = left == right, left + 1 == right
                 case [left, right] if atom in self.sources and atom.args[0].sort == INT:
                     cases[2:] = left < right, left > right
-        return decisions & is_decisive[:, None], assignments if self.is_taken else assignments[:0], values
+        return decisions
 
     def split_columns(self, columns: Array) -> Iterator[Array]:
         """Yield the columns in pieces that are small enough for `evaluate`."""
@@ -177,7 +189,10 @@ class Goals:
     def _describe_goals(
         self, goals: StepGoals, coarse: Signatures, exact: Signatures
     ) -> Iterator[tuple[Hashable, int, float]]:
-        """Yield the family, the member and the weight of each row of the mask that `find_hits` builds."""
+        """Yield the family, the member and the weight of each row of the mask that `find_hits` builds.
+
+        Both go through the four kinds of goal in the same order, and each `product` here follows the axes of its mask.
+        """
         weights = dict.fromkeys(goals.atoms, 1.0)
         for atom, sources in goals.sources.items():
             is_edited = any(self.design.is_edited(source.place) for source in sources)
@@ -197,11 +212,15 @@ class Goals:
                 yield ("follows", action.name), 0, TRIGGER_WEIGHT
 
     def find_hits(self, walks: Walks) -> Iterator[Hits]:
-        """Yield the goals that the walks meet, and those that a refusal in any of their states would meet."""
+        """Yield the goals that the walks meet, and those that a refusal in any of their states would meet.
+
+        A level is a position in a walk, and the state there is column `level * walks.count + walk` of `walks.states`.
+        `walks.first_taken[step, walk]` and `walks.first_enabled[step, walk]` are levels, or the walk's end for never.
+        """
         design = self.design
-        steps = walks.steps.ravel()
-        refusals = design.find_refusals(walks.states)
-        first_fault = walks.first_taken[design.is_fault].min(axis=0, initial=len(walks.steps))
+        steps = walks.steps.ravel()  # by column, the step that is taken from that state
+        refusals = design.find_refusals(walks.states)  # by step and column, whether the code must refuse the step
+        first_fault = walks.first_taken[design.is_fault].min(axis=0, initial=len(walks.steps))  # by walk
         # The columns are ordered by level, so the next state of a walk is `walks.count` columns further on.
         has_changed = walks.states[:, walks.count :] != walks.states[:, : -walks.count]
 
@@ -219,13 +238,14 @@ class Goals:
                 decisions, assignments, values = goals.evaluate(walks.states, columns)
                 level, walk = np.divmod(columns, walks.count)
                 is_repeated = first_call[walk] < level
-                is_late = (walks.first_enabled[step, walk] < level) & ~is_repeated
+                is_late = (walks.first_enabled[step, walk] < level) & ~is_repeated  # possible before, but not made
                 contexts = [is_repeated, is_late, first_fault[walk] < level]
                 contexts += [values[test] == 1 for test in goals.name_tests]
-                # Combine "decisive while false" and "decisive while true" with every context.
+                # Combine cases 0 and 1 with every context: [atom, result, 1, column] & [context, column].
                 in_context = decisions[goals.context_rows, :2, None] & np.broadcast_arrays(*contexts)
                 masks = [decisions, assignments, in_context]
                 if goals.is_taken and goals.is_eager:
+                    # There is always a previous step, since walks start in a state in which no eager step is enabled.
                     previous_actions = design.action_numbers[steps[columns - walks.count]]
                     masks.append(previous_actions == np.arange(len(design.protocol.actions))[:, None])
                 # Flatten to a row for each goal, in the order of `_describe_goals`.

@@ -42,7 +42,7 @@ class Explorer:
 
     @cached_property
     def model(self) -> str:
-        """Identifies the steps that a walk refers to: the protocol's content hash without its properties."""
+        """A hash of the protocol without its properties. A walk's numbers mean the same wherever this hash is equal."""
         return self.protocol.selecting((), ()).content_hash[:8]
 
     def trace_of(self, walk: Walk) -> Trace:
@@ -73,7 +73,7 @@ class Explorer:
         return (*self.featured, predicate.name).index(predicate.name)
 
     def ways(self) -> dict[str, Walk]:
-        """A walk to a violation of each property, and to each witness, where one is stored."""
+        """Return the stored walks, by the name of the property that they violate or the witness that they reach."""
         return dict(self._load_stored_walks())
 
     def _load_stored_walks(self) -> Iterator[tuple[str, Walk]]:
@@ -94,13 +94,18 @@ class Explorer:
             value_texts.append(format_value_in(state, value))
             return True
 
-        # Translate the expression as if it were a condition of the model, and pass its value to the callback.
-        stage_for_state(state, self.spec, text, "eval", record_value)
+        # Translate the expression as if it were a condition of the model, and pass its value to the callback. That may
+        # run several times, as when a first attempt fails and is repeated on the state's concrete values. The last
+        # call counts. The label names the expression in error messages.
+        stage_for_state(state, self.spec, text, label="eval", to_condition=record_value)
         return value_texts[-1]
 
     def trace_to_save(self, walk: Walk) -> Trace:
-        """The walk as a trace to share. If a property is violated at its end, the trace is about that property, so that
-        it explains the violation."""
+        """Return the walk as a trace to share. The trace names what it violates, so that it can explain the violation.
+
+        That is an invariant that is false at the end, if there is one. Otherwise it may be a liveness property, if the
+        walk is stuck or ends in a cycle that could repeat forever (a lasso). Otherwise it is a plain `WALK`.
+        """
         replayed_trace = self.trace_of(walk)
         violated = (
             invariant
@@ -110,4 +115,5 @@ class Explorer:
         predicate = min(violated, key=self._rank_featured_first, default=None)
         if predicate is None and (lasso := next(lassos(replayed_trace), None)):
             return lasso
+        # The same steps give the same states. This trace differs only in its predicate, and in having no spec attached.
         return replay(self.protocol, predicate or WALK, replayed_trace.states[0], replayed_trace.steps)

@@ -62,10 +62,16 @@ class ActionHere:
 
 @dataclass(frozen=True, slots=True)
 class Standing:
-    """An invariant or a witness on this walk. `is_true` is about its last state; `since` is the first state, counted
-    from 0, in which the invariant was false or the witness true, if there is one. `reason` says why an invariant is
-    false here. A liveness property is true if nothing is awaited; otherwise `since` is the state at which the wait
-    began."""
+    """The status of a property on this walk. `since` is the number of a state, counted from 0, or None.
+
+    For an invariant, `is_true` is about the last state, `since` is where it was first false, and `reason` says why it
+    is false now.
+
+    For a witness, `is_true` is about the last state, and `since` is where it was first true.
+
+    A liveness property, such as "a write is eventually committed", `is_true` if nothing is awaited now. Otherwise
+    `since` is where the wait began.
+    """
 
     predicate: Predicate
     is_true: bool
@@ -145,32 +151,38 @@ def view_of(trace: Trace) -> View:
 
 
 def lassos(trace: Trace) -> Iterator[Trace]:
-    """A trace for each liveness property that is not met in the last state of a walk, and is violated if the walk
-    forever repeats its steps since an earlier visit to that state, if it stops there, or because nothing can change any
-    more. A stuck state violates `Recoverability`."""
+    """Yield a counterexample for each liveness property that the walk can violate without taking any new step."""
+    properties = trace.protocol.progress
+    for liveness in properties:
+        if not isinstance(liveness, Recovery) and (counterexample := _refute_liveness(trace, liveness)):
+            yield counterexample
+    # A `Recovery` property says that the system can always recover once faults stop. `_stall` searches the fault-free
+    # runs from the last state, and is set if none recovers. If that search gives up, the property shows as pending.
+    for candidate in (replace(trace, predicate=prop) for prop in properties if isinstance(prop, Recovery)):
+        with suppress(UndecidedTraceError, ModelFault):
+            if candidate._stall:
+                yield candidate
+
+
+def _refute_liveness(trace: Trace, liveness: LivenessProperty) -> Trace | None:
     protocol = trace.protocol
     steps = trace.steps
     states = trace.states
-    loops = [number for number, state in enumerate(states) if state == states[-1]]
-    for liveness in (prop for prop in protocol.progress if not isinstance(prop, Recovery)):
-        unmet = [conjunct for conjunct in liveness.conjuncts if not evaluate(conjunct.expr, states[-1])]
-        loop_starts: Sequence[int | None] = []
-        # A property about fair runs is refuted by a fair cycle. Any other is refuted here only if no step can change
-        # the state, which None stands for.
-        if liveness.wants_fairness:
-            loop_starts = loops
-        elif _is_terminal(protocol, states[-1]):
-            loop_starts = [None]
-        for loop in [
-            start
-            for start in loop_starts
-            if any(refutes(protocol, conjunct, steps, states, start) for conjunct in unmet)
-        ][:1]:
-            yield replay(protocol, liveness, states[0], steps, loop)
-    for stuck in (replace(trace, predicate=prop) for prop in protocol.progress if isinstance(prop, Recovery)):
-        with suppress(UndecidedTraceError, ModelFault):  # the property then shows as pending
-            if stuck._stall:
-                yield stuck
+    unmet = [conjunct for conjunct in liveness.conjuncts if not evaluate(conjunct.expr, states[-1])]
+
+    def is_refuted(loop: int | None) -> bool:
+        return any(refutes(protocol, conjunct, steps, states, loop) for conjunct in unmet)
+
+    if liveness.wants_fairness:
+        # "Every fair run reaches the goal" fails if it is fair to repeat the steps since a visit to the last state
+        # forever. The present visit counts too: its cycle is empty, which means that the walk stops here.
+        visits = [number for number, state in enumerate(states) if state == states[-1]]
+        if loops := [visit for visit in visits if is_refuted(loop=visit)]:
+            return replay(protocol, liveness, states[0], steps, loops[0])
+    elif _is_terminal(protocol, states[-1]) and is_refuted(loop=None):
+        # "The goal stays reachable" needs no cycle. It is refuted here only if no step can change the state.
+        return replay(protocol, liveness, states[0], steps, loop=None)
+    return None
 
 
 def _is_terminal(protocol: Protocol, state: State) -> bool:

@@ -4,9 +4,10 @@ Time runs down, with a vertical line for each participant and an arrow for each 
 only at a few steps, as a box (card) on each line. For example, a run of six steps that goes wrong in step 4 (its
 `turning_step`) gets cards after steps 4 and 6, and the explanation under those of step 4.
 
-The `Diagram` has the participants and the messages (`flights`), which `SpaceTime` draws. The `Timeline` has the
-headings, and a frame for each state. A frame has a lane for each participant, with what its card shows: log records
-(`cells`), offsets such as the high watermark (`marks`), roles such as leader (`badges`), and other variables (`facts`).
+A card might show that A is the leader (a badge), that its log has the record m0 (a cell), that its high watermark is 1
+(a mark), and any other variable (a fact). The `Timeline` supplies that: it has a frame for each state, with a lane for
+each participant. The `Diagram` supplies the messages (`flights`), which `SpaceTime` draws.
+
 `draw_page` stacks the parts, `_draw_state` draws one row of cards, and `_fill_card` one card. Sizes are in pixels.
 """
 
@@ -39,6 +40,11 @@ from tidegauge.model.language.sequence_diagram import Note
 MARGIN: Final = 16
 SLIDE_WIDTH: Final = 1200
 SLIDE_HEIGHT: Final = 900
+# The participants' lines are spread over `_LINES_SPAN`, with a gap between these limits unless a log needs more.
+_LINES_SPAN: Final = 720
+_MIN_GAP: Final = 144
+_MAX_GAP: Final = 290
+_MIN_SIDE_MARGIN: Final = 224  # room for the text beside the outer lines
 _DIFF_COLOURS: Final = {"- ": BAD, "+ ": GOOD, "  ": INK}
 
 
@@ -82,9 +88,10 @@ class _Picture:
             self._diagram = replace(diagram, rows=((note, *diagram.rows[0]), *diagram.rows[1:]))
         self._cell_width = blocks.measure_cell_width(timeline)
         count = len(diagram.participants)
-        # Neighbouring lines must be far enough apart for a card with the longest log.
-        gap = max(min(290, 720 // max(1, count - 1)), timeline.width * self._cell_width + 24, 144)
-        left_margin = max(224, gap // 2 + 30)
+        even_gap = min(_MAX_GAP, _LINES_SPAN // max(1, count - 1))
+        longest_log_width = timeline.width * self._cell_width
+        gap = max(even_gap, longest_log_width + 24, _MIN_GAP)
+        left_margin = max(_MIN_SIDE_MARGIN, gap // 2 + 30)
         right_margin = max(SLIDE_WIDTH - 2 * MARGIN - left_margin - gap * (count - 1), left_margin)
         self._spacing = Spacing(gap, left_margin, right_margin, size, padding=size - 10, is_compact=True)
         self._font_size = size
@@ -95,8 +102,9 @@ class _Picture:
         timeline = self._timeline
         page = _Column(self._width, 10)
         page.write(timeline.heading, self._font_size + 5, bold=True)
-        # If the run gets stuck or repeats (it has an `ending`) and the cause points to edited steps, say so at the top.
-        if timeline.cause and timeline.cause.steps and timeline.ending:
+        is_stuck_or_repeats = bool(timeline.ending)
+        blames_edit = timeline.cause and timeline.cause.steps
+        if timeline.cause and blames_edit and is_stuck_or_repeats:
             page.write(f"{timeline.cause.heading}.", self._font_size + 2, WARNING, bold=True)
         subtitles = (timeline.title, timeline.source and f"Source: {timeline.source}")
         page.write(" ".join(f"{subtitle}." for subtitle in subtitles if subtitle), self._font_size, FAINT)
@@ -116,8 +124,8 @@ class _Picture:
         ]
         page.height += drawing.tops[-1] + 4
         page.write(outcome(timeline), self._font_size + 2, BAD, bold=True)
-        # If such a run has no known cause, list the conditions that it fails to reach.
-        if timeline.reason and timeline.ending and not timeline.cause:
+        # With nothing to blame, name the disabled steps that the run is waiting for.
+        if timeline.reason and is_stuck_or_repeats and not timeline.cause:
             for text in timeline.reason.missing:
                 page.write(f"Stuck at {text}", self._font_size)
         page.write(timeline.summary and f"{timeline.predicate}: {timeline.summary}", self._small_font_size)
@@ -160,26 +168,33 @@ class _Picture:
                     card.render_at(self._spacing.x(column) - card.width // 2, 0, BAD if has_lost_data else FAINT)
                 )
                 state.height = max(state.height, card.height + 7)
-        # At the step where things went wrong, add the explanation to the wide card under the others.
         if frame.number == timeline.turning_step:
-            cause = timeline.cause
-            shared_card.write(
-                f"◆ {cause.heading if cause else timeline.turning}", self._font_size + 1, WARNING, bold=bool(cause)
-            )
-            prose = []
-            if cause:
-                # Leave out sentences that quote a `require(...)` of the model, unless the cause is clear without its
-                # values.
-                prose = [text for text in cause.sentences if "require(" not in text or cause.is_in_words]
-            # A cause with marked `steps` may quote the user's edit as a diff, whose lines keep their colour and
-            # indentation.
-            for text in prose if cause and cause.steps else [" ".join(prose)]:
-                depth = len(text[2:]) - len(text[2:].lstrip()) if text[:2] in _DIFF_COLOURS else 0
-                shared_card.write(text, self._font_size, _DIFF_COLOURS.get(text[:2], INK), indent=6 + 5 * depth)
+            self._write_explanation(shared_card)
         if shared_card.elements:
             state.elements.append(shared_card.render_at(6, state.height, RULE))
             state.height += shared_card.height + 7
         return state
+
+    def _write_explanation(self, card: _Column) -> None:
+        """Say what went wrong, under a heading such as "◆ Cause: step 5 truncates m0, which B should keep".
+
+        If no cause was found, write only why this step is highlighted, as when it acknowledges the record that is lost.
+        """
+        cause = self._timeline.cause
+        heading = cause.heading if cause else self._timeline.turning
+        card.write(f"◆ {heading}", self._font_size + 1, WARNING, bold=bool(cause))
+        sentences = []
+        if cause:
+            # The card does not list the values involved. If the cause needs those to be understood, the sentences
+            # that quote a `require(...)` of the model are left out with them.
+            needs_values = not cause.is_in_words
+            sentences = [text for text in cause.sentences if not ("require(" in text and needs_values)]
+        # A cause that blames the user's edit may quote it as a diff, whose lines must stay apart and indented.
+        blames_edit = cause and cause.steps
+        for text in sentences if blames_edit else [" ".join(sentences)]:
+            sign, code = text[:2], text[2:]
+            depth = len(code) - len(code.lstrip()) if sign in _DIFF_COLOURS else 0
+            card.write(text, self._font_size, _DIFF_COLOURS.get(sign, INK), indent=6 + 5 * depth)
 
     def _fill_card(self, card: _Column, drawn: DrawnLane, is_named: bool = False) -> _Column:
         lane = drawn.lane
