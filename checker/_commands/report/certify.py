@@ -1,14 +1,19 @@
 """Tells the user whether `tidegauge certify` has proved their invariants, and if not, what to try next.
 
 The proof is by induction: the invariants and their helper lemmas (together, the claims) hold initially, and every step
-preserves them. It can fail because the design has a bug, or merely because a lemma is missing. A small search then
-tries to tell which. For example, if that search violates `Durability`, the report says "NOT PROVED", shows the steps,
-and ends with a `tidegauge check … --invariant Durability` command to copy.
+preserves them. It can fail because the design has a bug, or merely because a lemma is missing. A search at small bounds
+then tries to tell which. So the report has these outcomes:
 
-`certify_report` writes the text, `certification_document` the JSON, and `check_command` that command. All read a
-`Certification`, which has a status for each claim. Its `counterexample` is only the step on which the proof failed,
-from a state that may be unreachable. Its `any_size` names the bounds, such as the log's length, that `--all-sizes`
-leaves arbitrary. Its `_design` supplies sentences on what the model assumes or leaves out.
+    proved                  "PROVED", with what the model assumes or leaves out (from `_design`)
+    an invariant is false   the steps that violate it
+    a lemma is false        the steps that violate it, and help to repair the proof
+    nothing is refuted      help to repair the proof
+    only liveness is open   a pointer to `check`, since induction cannot decide liveness
+
+A failure ends with a command to copy, such as `tidegauge check … --invariant Durability`. `certify_report` writes the
+text, `check_command` that command, and `certification_document` the JSON.
+
+With `--all-sizes`, `any_size` names the bounds, such as the log's length, for whose every value the proof is to hold.
 """
 
 from __future__ import annotations
@@ -70,21 +75,21 @@ def certify_report(
     for invariant in (invariant for invariant in found.invariants if invariant.is_proved):
         text = found._design.text(CaveatKind.SKIPS, name=invariant.name)
         yield from wrapped(text and f"{invariant.name} {text}.", width, Style.WARNING, "  ")
-    # A claim has a `trace` if a real run violates it. `_refutation` is such a run for an invariant, or else for the
-    # lemma on which the proof failed.
     is_refuted = any(invariant.trace for invariant in found.invariants)
-    if trace := found._refutation:
+    if trace := found._refutation:  # a real run that violates an invariant, or else the lemma at which the proof failed
         claim = trace.predicate.name if is_refuted else f"The lemma {found.cause}"
         yield from (BLANK, *wrapped(f"{claim} is false after these steps:", width, Style.HEADING))
         yield from (trace_line for trace_line in tell_briefly(trace, width) if trace_line != BLANK)
-    # Unless an invariant is really false, help to repair the proof: with the advice on which lemma to write next
-    # (`_review`), or else with the failing step.
-    if found._review and not is_refuted:
-        yield from (BLANK, *review_lines(found._review, width))
-    elif found.counterexample and not is_refuted:
-        yield from induction_lines(found.counterexample, width)
+    # Unless an invariant is really false, help to repair the proof.
+    lemma_advice = found._review
+    failing_step = found.counterexample  # from a state that may be unreachable
+    if lemma_advice and not is_refuted:
+        yield from (BLANK, *review_lines(lemma_advice, width))
+    elif failing_step and not is_refuted:
+        yield from induction_lines(failing_step, width)
     unproved = [lemma for lemma in found.lemmas if not lemma.is_proved]
-    if found.any_size:  # the others were only given up with these
+    if found.any_size:
+        # A failed proof for all sizes also leaves blameless lemmas "unknown". List only those that failed themselves.
         unproved = [lemma for lemma in unproved if lemma.reason or lemma.status is not Status.UNKNOWN]
     # List all lemmas on request. Otherwise list the unproved ones, unless a violation or advice was shown above.
     if every_lemma and found.lemmas:
@@ -92,7 +97,7 @@ def certify_report(
         for lemma in found.lemmas:
             yield from _format_claims([lemma], width)
             yield from wrapped(lemma.summary, width, Style.FAINT, "    ")
-    elif unproved and not (found.is_proved or is_refuted or found._review):
+    elif unproved and not (found.is_proved or is_refuted or lemma_advice):
         yield from (BLANK, line("Lemmas that are not proved", Style.HEADING), *_format_claims(unproved, width))
     if not found.is_proved:
         yield from _suggest_next_step(found, width)
@@ -206,7 +211,8 @@ def _describe_status(claim: Claim) -> str:
 
 def _is_only_liveness(proof: Certification) -> bool:
     """Return whether all that is unproved is liveness ("eventually …"), which induction cannot decide."""
-    # nothing to prove
+    # It must also be proved that values stay in their domains. But a proof for all sizes skips that if it has no
+    # invariant to prove, and then it reports no failure of any kind.
     is_untried = proof.any_size and not (proof.counterexample or proof.obstacle or proof.stopped)
     return bool(proof.in_domains or is_untried) and {claim.status for claim in proof.unproved} == {Status.LIVENESS}
 
@@ -233,17 +239,19 @@ def _suggest_next_step(proof: Certification, width: int) -> Iterator[Line]:
 
 
 def check_command(found: Certification) -> str:
-    """Return the shell command that searches for a real counterexample, or "" if all is proved or there is no spec
-    file.
-    """
+    """Return the command that searches for a real counterexample, or "" if all is proved or the spec has no file."""
     if found.is_proved or found.spec.written_source is None:
         return ""
     refuted = [claim for claim in found.invariants if claim.trace]
-    # Choose the bounds. Take those of the small search if it found a violation, or if a state at the proof's bounds is
-    # too large to store (not `searchable`). But a violation that the small search missed (`_is_deep`) needs the
-    # proof's.
-    spec = found.search.spec if found.search and (refuted or not found.searchable) else found.spec
-    spec = found.spec if found._is_deep and found.searchable else spec
+    # Choose the bounds. A proof stores no states, so at its bounds a state may be too large for any search.
+    can_search_proof_bounds = found.searchable
+    small_search_missed_violation = found._is_deep
+    if small_search_missed_violation and can_search_proof_bounds:
+        spec = found.spec
+    elif found.search and (refuted or not can_search_proof_bounds):
+        spec = found.search.spec  # the small bounds
+    else:
+        spec = found.spec
     is_shipped = (
         spec.name in shipped_specs() and shipped_specs()[spec.name].resolve() == Path(spec.path or "").resolve()
     )
@@ -254,8 +262,9 @@ def check_command(found: Certification) -> str:
     if _is_only_liveness(found):  # liveness needs every state in memory
         # So leave the sizes and the numbers of faults as the spec file has them.
         omitted_bounds = (*SIZES, *COUNTS)
-    # Add an option for each bound, and then for each rule, that differs from the spec file.
-    if found.search or found.searchable:
+    # Add an option for each bound, and then for each rule, that differs from the spec file. If the only bounds at hand
+    # are too large to search, give none, so that those of the file apply.
+    if found.search or can_search_proof_bounds:
         for name, value in spec.used_bounds().items():
             if value != file_bounds.get(name) and name not in omitted_bounds:
                 words += ["--set", f"{name}={value}"] if is_user_protocol else [option_of(name), str(value)]
@@ -263,8 +272,7 @@ def check_command(found: Certification) -> str:
         words += ["--set", f"{name}={rule}"]
     for claim in refuted or found.unproved:
         words += ["--invariant", claim.name]
-    # For a violation beyond the small search, suggest sampling.
-    if found._is_deep:
+    if small_search_missed_violation:  # "quick" samples long runs
         return shlex.join([*words, "--method", "quick"])
     has_liveness = any(claim.status is Status.LIVENESS for claim in found.invariants)
     return shlex.join(words if has_liveness else [*words, "--fail-fast"])

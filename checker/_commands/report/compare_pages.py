@@ -1,7 +1,9 @@
 """Writes the result of `tidegauge compare` as HTML: an index with the table, and a page for each counterexample.
 
-The index has no scripts and fetches nothing, and the same results give the same bytes. `surprise` gives the expectation
-that a verdict contradicts, if any.
+The table has a row for each spec and a column for each property. If a spec violates Durability, that cell gives the
+number of steps and links to their page. If the spec expected otherwise (a `surprise`), the cell says what it expected.
+
+The index has no scripts and fetches nothing, and the same results give the same bytes.
 """
 
 from __future__ import annotations
@@ -37,8 +39,11 @@ Names = Mapping[tuple[str, str], str]
 
 
 def report_pages(rows: Sequence[Row], notes: Sequence[str] | None = None) -> dict[str, str]:
-    """The files of the folder, by name. `index.html` has the table, and above it the `notes` on what no cell shows.
-    They default to the notes that `compare` prints."""
+    """Return the text of each file of the folder, by name.
+
+    The `notes` go above the table. By default they are each check's warnings, such as "mine: never enabled: elect.",
+    and its reasons for being inconclusive. Notes such as "What holds in mine assumes that …" are always added.
+    """
     file_names = page_names(rows)
     pages = {
         file_names[row.spec.name, invariant]: page(reread(text, row.spec), INDEX)
@@ -53,12 +58,13 @@ def report_pages(rows: Sequence[Row], notes: Sequence[str] | None = None) -> dic
 def _render_index(rows: Sequence[Row], file_names: Names, notes: Sequence[str]) -> str:
     return filled(
         "report/compare_pages.html",
-        sign=SIGN,
-        totals=totals(rows, None),
+        sign=SIGN,  # a <meta> tag by which a later run knows that it may replace this folder
+        totals=totals(rows, seconds=None),
         surprises=sum(bool(surprise(row.spec, invariant)) for row in rows for invariant in row.outcome.invariants),
         notes=notes,
         tables=[_build_table(section, file_names) for section in sections(rows)],
-        legend=[(sign, meaning) for (sign, _), meaning in legend(rows) if sign != MARK],  # the page spells this out
+        # The terminal flags an unexpected result with "!" (`MARK`). The page uses words, so it needs no such entry.
+        legend=[(symbol, meaning) for (symbol, _style), meaning in legend(rows) if symbol != MARK],
     )
 
 
@@ -92,6 +98,8 @@ def _build_cells(row: Row, file_names: Names) -> Iterator[tuple[str, dict[str, s
     for invariant in row.outcome.invariants:
         crashes = row.crashes.get(invariant.name, 0)
         steps = steps_text(invariant.steps or 0) + (f", {crashes} of them a crash" if crashes else "")
+        # A counterexample that was replayed from a stored run, and not searched for, may not be a shortest one.
+        replay_suffix = f" {REPLAYED}" if row.outcome._account.replayed else ""
         yield (
             invariant.name,
             # An `unexercised` invariant holds, but the bounds never reach the case that it is about, so it must not
@@ -100,8 +108,7 @@ def _build_cells(row: Row, file_names: Names) -> Iterator[tuple[str, dict[str, s
                 "name": invariant.name,
                 "verdict": "inconclusive" if invariant.unexercised else invariant.verdict.value,
                 "expected": surprise(row.spec, invariant),
-                "text": verdict_text(row, invariant).strip()
-                + (f" {REPLAYED}" if row.outcome._account.replayed else ""),
+                "text": verdict_text(row, invariant).strip() + replay_suffix,
                 "page": file_names.get((row.spec.name, invariant.name), ""),
                 "label": f"{steps}: how {invariant.name} is violated in {row.spec.name}",
             },

@@ -133,12 +133,21 @@ def point_at_nothing(stream: TextIO) -> None:
 # Progress
 
 
-#: A check sends its plan as a checklist. These signs begin the stages that have passed, have failed or wait.
+#: The signs that begin a line of the checklist: for the running stage, and for one that has passed, failed or waits.
+_RUNNING = "…"
 _NOT_RUNNING = ("✓", "✗", "·")
 
 
 class ProgressLine(Observer):
-    """The current progress, formatted on demand."""
+    """Records the progress that a check reports, and formats it on demand. For example:
+
+        mine: searching, 12,000 states, 3 s
+          ✓ Searching short runs
+          … Proof within bounds, or searching long runs
+          · Search for whatever is still open
+
+    The first line has the current phase. The others are the check's plan, which it sends as a ready-made checklist.
+    """
 
     def __init__(self) -> None:
         self._started = time.monotonic()
@@ -179,6 +188,8 @@ class ProgressLine(Observer):
         else:
             self._done = f", {count:,} of {count_text(wanted, what)}"
 
+    # The next four methods are callbacks too. A check calls them by name, through `_base/notes.py`.
+
     def _planned(self, checklist: str) -> None:
         self._plan = checklist
 
@@ -186,12 +197,12 @@ class ProgressLine(Observer):
         self._results = {**self._results, **results}  # a new one, since another thread draws it
 
     def _cannot_hold(self, message: str) -> None:
-        """Warn on the error stream, even if no progress is shown."""
+        """Warn at once, even if no progress is shown, as when a search can find a trace but cannot end in `holds`."""
         with self._hidden():
             warn(message)
 
-    # A check calls this with an interim result, which stays on the screen while the progress is redrawn.
     def _so_far(self, message: str) -> None:
+        """Print an interim result, which stays on the screen while the progress is redrawn."""
         if not self._is_quiet:
             with self._hidden():
                 if not sys.stderr.isatty():  # A log keeps each note on one line, for grep.
@@ -208,8 +219,7 @@ class ProgressLine(Observer):
         phase = one_line(f"{self._spec}{describe_phase(self._phase)}")
         clock = seconds_text(time.monotonic() - self._started)
         plan = list(map(one_line, self._plan.splitlines()))
-        # A search within a plan ends at its budget, so only a long one at the plan's end has a forecast.
-        if progress is None or (plan and (progress.elapsed < HEARTBEAT_SECONDS or not plan[-1].startswith("…"))):
+        if progress is None or not _deserves_details(progress, plan):
             return (f"{phase}{f', {progress.distinct:,} states' if progress else self._done}, {clock}", *plan)
         level = f"level {progress.level} with {progress.frontier:,} to go"
         forecast_lines = _forecast_text(progress.forecast) if progress.forecast else ()
@@ -222,7 +232,7 @@ class ProgressLine(Observer):
         )
 
     def lines(self, width: int) -> list[str]:
-        """The same for a terminal with so many columns. A row for each property replaces the stages that do not run."""
+        """Wrap the `parts` for a terminal. Once properties have results, those replace all but the running stage."""
         first, *others = self.parts
         rows = []
         if self._plan and self._results:
@@ -232,14 +242,25 @@ class ProgressLine(Observer):
         return [*wrap(first, width), *(text for part in others for text in wrap(part, width, margin="  ")), *rows]
 
     def _format_percent_done(self, progress: Progress) -> str:
-        """`57 %` if the number of states is known, else a range. The total is at least the number stored, and once
-        levels shrink, they are assumed to keep shrinking."""
+        """Return ", 57 % done" if the total number of states is known, or ", 40 to 60 % done" from a forecast."""
         if self._expected:
             return f", {min(99, 100 * progress.distinct // self._expected)} % done"
         if progress.forecast is None:
             return ""
         least, most = (min(100, 100 * progress.distinct // states) for states in reversed(progress.forecast.states))
         return f", {least} to {most} % done"
+
+
+def _deserves_details(progress: Progress, plan: Sequence[str]) -> bool:
+    """Return whether to show a search's statistics and forecast, and not just its number of states.
+
+    A search in an early stage of a plan stops at its budget, so a forecast of its full size would mislead.
+    """
+    if not plan:
+        return True
+    is_long = progress.elapsed >= HEARTBEAT_SECONDS  # long enough to appear in a log
+    is_last_stage = plan[-1].startswith(_RUNNING)
+    return is_long and is_last_stage
 
 
 def _forecast_text(forecast: Forecast) -> Iterator[str]:

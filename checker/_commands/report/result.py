@@ -4,10 +4,6 @@ Each command has a `…_document` function that returns a dict, which `json_text
 breaks `Durability` in six steps has an entry of that name under `invariants`, with the verdict, `"steps": 6`, and the
 path of the file with those steps (the trace).
 
-The inputs are a `Spec`, which says what to check at which sizes (bounds), and an `Outcome`, which has the verdicts. The
-outcome's `_account` has details of how they were reached, and its `witnesses` are conditions that some run should
-reach.
-
 `docs/result.schema.json` describes each key. A version of a schema may gain keys, but never change or lose any, and all
 values but the times are the same on every run.
 """
@@ -114,9 +110,7 @@ def comparison_document(rows: Sequence[Row], stored: Mapping[str, Mapping[str, P
 
 
 def proof_document(spec: Spec, proof: SymmetryReport, naming: Callable[[Permutation], str]) -> dict[str, Any]:
-    """Return what `prove` found: which renamings of the replicas leave the model unchanged. `naming` words a
-    renaming.
-    """
+    """Return what `prove` found: which renamings of the replicas leave the model unchanged, as worded by `naming`."""
     certificate = proof.certificate
     return {
         "schema": PROOF,
@@ -155,22 +149,21 @@ def _encode_model(spec: Spec, findings: Findings | None = None) -> dict[str, Any
     }
 
 
-# `check` and `compare` share these keys. The findings qualify the verdicts, as assumptions do. Of the optional details,
-# `learned` counts the helper invariants that the checker found, `ruled_out` has smaller bounds at which a complete
-# search found no violation, and `failure` and `counterexample` describe the step on which a proof failed.
 def _encode_result(spec: Spec, outcome: Outcome, stored: Mapping[str, Path]) -> dict[str, Any]:
-    findings = outcome._findings(spec)
+    """Return the keys that `check` and `compare` share."""
+    findings = outcome._findings(spec)  # the assumptions and warnings that qualify the verdicts
     document: dict[str, Any] = {
         **_encode_model(spec, findings),
         "verdict": outcome.verdict.value,
         "method": outcome.method,
+        # Where the model takes several of Kafka's steps as one, which can hide a bug.
         "merged_steps": [caveat.text for caveat in findings.caveats(CaveatKind.MERGED)],
         "warnings": findings.warnings,
         "caveats": [
             {"kind": str(caveat.kind), "name": caveat.name, "text": str(caveat)}
-            for caveat in findings.caveats(*CaveatPlacement)
+            for caveat in findings.caveats(*CaveatPlacement)  # those that any part of a text report would show
         ],
-        **findings.document(),
+        **findings.document(),  # which steps the user's code forbids or changes
         "explored": _encode_explored(outcome),
         "symmetry": {
             "group": outcome.symmetry.group,
@@ -180,43 +173,58 @@ def _encode_result(spec: Spec, outcome: Outcome, stored: Mapping[str, Path]) -> 
         },
         "reductions": reductions_document(outcome.reductions),
         **_encode_properties(spec, outcome, stored),
-        "never_enabled": list(outcome.never_enabled),
-        "not_seen": list(outcome._unseen),
+        "never_enabled": list(outcome.never_enabled),  # actions that are known never to run
+        "not_seen": list(outcome._unseen),  # actions for which that is unknown
         "doubts": [reason.text for reason in outcome.reasons],
     }
     for invariant in outcome.invariants:
-        document["invariants"][invariant.name]["method"] = (
-            None if invariant.verdict is Verdict.INCONCLUSIVE else invariant.method
-        )
-        # Sampling (`QUICK`) and a check for all sizes (`SIZELESS`) may miss a shorter trace.
-        may_be_long = invariant.method == QUICK or outcome.method in (QUICK, SIZELESS)
-        # Of liveness violations, only a run to a state that cannot recover (a stall) gets the key.
-        has_finite_trace = invariant._is_stall or not invariant.is_about_runs
-        if invariant.verdict is Verdict.VIOLATED and may_be_long and has_finite_trace:
-            document["invariants"][invariant.name]["shortest"] = invariant.method != QUICK
-    for name, _, _, failure in outcome._scenarios:
+        document["invariants"][invariant.name] |= _encode_method(outcome, invariant)
+    for name, _trace, _place, failure in outcome._scenarios:  # the test runs that the spec lists
         path = stored.get(f"scenario_{name}")
         document.setdefault("scenarios", {})[name] = {"failure": failure or None, "trace": path and path.as_posix()}
-    if outcome._account.learned:
-        document["learned_lemmas"] = outcome._account.learned
+    return document | _encode_proof_notes(outcome, findings)
+
+
+def _encode_method(outcome: Outcome, invariant: InvariantOutcome) -> dict[str, Any]:
+    """Return how one property was decided, and the key `shortest` wherever a reader cannot take that for granted.
+
+    A quick check and a check for all sizes (`SIZELESS`) promise no shortest trace, but may still find one by
+    breadth-first search. The verdict's own method tells which: it is `QUICK` only if the trace was sampled or replayed.
+    """
+    document: dict[str, Any] = {"method": None if invariant.verdict is Verdict.INCONCLUSIVE else invariant.method}
+    is_shortest = invariant.method != QUICK
+    is_length_in_question = not is_shortest or outcome.method in (QUICK, SIZELESS)
+    # Of liveness violations, only a run to a state that cannot recover (a stall) gets the key.
+    has_finite_trace = invariant._is_stall or not invariant.is_about_runs
+    if invariant.verdict is Verdict.VIOLATED and is_length_in_question and has_finite_trace:
+        document["shortest"] = is_shortest
+    return document
+
+
+def _encode_proof_notes(outcome: Outcome, findings: Findings) -> dict[str, Any]:
+    """Return the optional keys on what a proof needed, or on why it failed and what was tried instead."""
+    notes = outcome._account
+    document: dict[str, Any] = {}
+    if notes.learned:  # the number of lemmas that the checker found by itself
+        document["learned_lemmas"] = notes.learned
     if sizes := findings.text(CaveatKind.SIZES):
         document["sizes"] = sizes
-    if outcome._account.guesses:
-        document["guessed_lemmas"] = outcome._account.guesses
-    if ruled_out := outcome._account.ruled_out:
+    if notes.guesses:  # the Python source of those lemmas, if they came from templates
+        document["guessed_lemmas"] = notes.guesses
+    if ruled_out := notes.ruled_out:  # smaller bounds at which a complete search found no violation
         document["ruled_out"] = {
             "bounds": dict(ruled_out.bounds),
             "states": ruled_out.states,
             "spec": ruled_out.spec or None,
         }
-    if outcome._account.failure:
-        document["induction_failure"] = outcome._account.failure
-    if outcome._account.counterexample:
+    if notes.failure:
+        document["induction_failure"] = notes.failure
+    if notes.counterexample:
         from tidegauge.checker._commands.report.proofs.induction import induction_document
 
-        document["counterexample_to_induction"] = induction_document(outcome._account.counterexample)
-    if outcome._account.sliced:  # how many states were sampled, and at which smaller bounds
-        document["slices"] = asdict(outcome._account.sliced)
+        document["counterexample_to_induction"] = induction_document(notes.counterexample)
+    if notes.sliced:  # how many states were sampled, and at which smaller bounds
+        document["slices"] = asdict(notes.sliced)
     return document
 
 
@@ -313,9 +321,7 @@ def _encode_expectation(expected: Expectation) -> dict[str, Any]:
 
 
 def _encode_attempt(attempt: Attempt, naming: Callable[[Permutation], str]) -> dict[str, Any]:
-    """Encode the proof for one renaming of a set of interchangeable names (a scalarset). Its obligations are its
-    parts.
-    """
+    """Encode the proof for one renaming of a set of interchangeable names (a scalarset), with its obligations."""
     return {
         "permutation": naming(attempt.permutation),
         "scalarset": attempt.permutation.scalarset,

@@ -5,7 +5,8 @@ violated in 6 steps.", and finally `notes`.
 
 The input for each spec is a `SpecResult`, here called `judged`. Its `outcome` has the checker's verdicts, or is None if
 there are none. Its findings compare them with what the spec expects: `surprises` are the mismatches, and `notices` only
-warn. A finding's `fact` is the text that says what was found.
+warn. A finding whose `fact` is "is violated in 6 steps" has the `sentence` "Durability is violated in 6 steps; the spec
+expects: holds".
 """
 
 from __future__ import annotations
@@ -39,6 +40,7 @@ from tidegauge.checker.spec.shipped import shipped_name
 from tidegauge.model.errors import ExitCode, SourceLocation
 
 _AT_A_VIOLATION: Final = (Stopped.REFUTED, Stopped.FAIL_FAST, Stopped.FIRST_FOUND)
+#: Matches the values at the end of "fetch(follower=B), which is disabled by `…` in mine.py:9, where failed = true."
 _WHERE_CLAUSE: Final = re.compile(r", where .*?(?=\. |\.$)")
 
 
@@ -50,8 +52,7 @@ class Item(NamedTuple):
 
 
 class Entry:
-    """One spec's part of the report: a summary (`sentence`), a list of findings (`items`) and counterexamples
-    (`traces`).
+    """One spec's part of the report: a summary (`sentence`), findings (`items`) and counterexamples (`traces`).
 
     A check that stops at a violation leaves other properties open. Those findings are kept apart in `folded`, and share
     the one sentence `undecided`.
@@ -67,8 +68,9 @@ class Entry:
         findings = sorted((*judged.surprises, *judged.notices), key=lambda finding: is_warning(judged, finding))
         self.folded = [finding for finding in findings if _follows_from_violation(judged, finding)]
         self.items = [_make_item(judged, finding, repository) for finding in findings if finding not in self.folded]
-        # Lost data matters more than a stuck state, however short the trace to that.
+        # Lost data matters more than a stuck state (`_stall`), however short the trace to that.
         traces = sorted(judged.counterexamples.values(), key=lambda trace: (bool(trace._stall), len(trace.steps)))
+        # With its spec attached, a trace can be explained by comparing the user's rules with Kafka's.
         self._all_traces = [replace(trace, _spec=judged.spec) for trace in traces]
         # One run may violate several invariants (`same_story`), and is then shown only once.
         self.traces = [
@@ -93,40 +95,43 @@ class Entry:
 
     @property
     def sentence(self) -> str:
-        """The spec's summary: its first violation with the cause, else its first unexpected finding, else what
-        passed.
-        """
+        """The summary: the first violation with its cause, else the first unexpected finding, else what passed."""
         spec = self.judged.spec
         outcome = self.judged.outcome
         violated = [finding.name for finding in self.judged.surprises if finding.kind is Kind.VIOLATED]
         if spec and (
             trace := next((candidate for candidate in self._all_traces if candidate.predicate.name in violated), None)
         ):
-            meaning = gloss(spec, trace.predicate)
-            cause = cause_of(trace)
-            violation = (
-                f"{trace.predicate.name}{meaning and f' ({meaning})'} is violated in {steps_text(len(trace.steps))}"
-            )
-            # A liveness violation also says where the run is stuck. If no disabled step is known (`missing`), the
-            # restrictions that the user's code makes are named instead.
-            if trace.is_about_runs:
-                stuck = [f"Stuck at {_WHERE_CLAUSE.sub('', text)}" for text in trace.reason().missing]
-                stuck = stuck or [
-                    _take_first_sentence(item.finding.fact)
-                    for item in self.items
-                    if item.finding.kind is Kind.RESTRICTED
-                ]
-                cause_lines = cause.sentences if cause else ()
-                # The cause may quote the user's edit as a diff, of which two lines are shown.
-                diff = [f"`{text}`" for text in cause_lines if text[:2] in ("- ", "+ ")]
-                return " ".join((f"{violation}.", _take_first_sentence(trace.ending), *stuck, *diff[:2]))
-            return f"{violation}: {cause.summary}." if cause else f"{violation}."
+            return self._describe_violation(trace, meaning=gloss(spec, trace.predicate))
         # An inconclusive spec says what was decided, and then what was not.
         if self.judged.exit_code is ExitCode.INCONCLUSIVE and (decided := self._describe_expected_results()):
             return f"{decided} {_take_first_sentence(self.items[0].finding.sentence)}"
         if self.judged.surprises or not (spec and outcome):
             return "".join(_take_first_sentence(item.finding.sentence) for item in self.items[:1])
-        return self._describe_expected_results() or "."
+        return self._describe_expected_results() or "."  # an empty sentence, if the spec has no verdict to list
+
+    def _describe_violation(self, trace: Trace, meaning: str) -> str:
+        """Return, for example, "Durability (its meaning) is violated in 6 steps: step 5 truncates m0, …"."""
+        cause = cause_of(trace)
+        violation = f"{trace.predicate.name}{meaning and f' ({meaning})'} is violated in {steps_text(len(trace.steps))}"
+        is_liveness = trace.is_about_runs
+        if not is_liveness:
+            return f"{violation}: {cause.summary}." if cause else f"{violation}."
+        obstacles = self._describe_obstacles(trace)
+        cause_lines = cause.sentences if cause else ()
+        # The cause may quote the user's edit as a diff, of which two lines are shown.
+        diff = [f"`{text}`" for text in cause_lines if text[:2] in ("- ", "+ ")]
+        how_run_continues = _take_first_sentence(trace.ending)
+        return " ".join((f"{violation}.", how_run_continues, *obstacles, *diff[:2]))
+
+    def _describe_obstacles(self, trace: Trace) -> list[str]:
+        """Say why a run makes no progress: "Stuck at fetch(follower=B), which is disabled by `…` in mine.py:9."
+
+        If no such step is known, say which steps the user's code forbids in general.
+        """
+        if disabled_steps := trace.reason().missing:
+            return [f"Stuck at {_WHERE_CLAUSE.sub('', text)}" for text in disabled_steps]
+        return [_take_first_sentence(item.finding.fact) for item in self.items if item.finding.kind is Kind.RESTRICTED]
 
     def select_expected_verdicts(self, outcome: Outcome) -> tuple[InvariantOutcome, ...]:
         unexpected = {finding.name for finding in self.judged.surprises}
@@ -190,8 +195,10 @@ def heading(gate: Gate) -> str:
 
 def notes(gate: Gate, without: Collection[str] = ()) -> Iterator[str]:
     """What was left out, and what qualifies the good verdicts of all specs but those named in `without`."""
-    skip_reasons = "hidden or not a spec", "a machine that no spec names"
-    yield from (f"Skipped ({skip_reasons[file.lower().endswith('.py')]}): {file}" for file in gate.skipped)
+    for file in gate.skipped:
+        # A machine is a model in a Python file. The gate checks it only through a TOML spec that refers to it.
+        why = "a machine that no spec names" if file.lower().endswith(".py") else "hidden or not a spec"
+        yield f"Skipped ({why}): {file}"
     passed = [spec_result.outcome for spec_result in gate.specs if spec_result.outcome and not spec_result.surprises]
     # An invariant is not exercised if no run reaches the situation that it is about, so that it holds trivially.
     if unexercised := [

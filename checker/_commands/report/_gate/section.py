@@ -4,9 +4,8 @@ Suppose that a spec expects Durability and Agreement to hold, and an edit breaks
 name, that failure with its file and line, and the counterexample. Then come Agreement's verdict, if it was decided, and
 the command that explains the saved counterexample.
 
-The `Entry` has the content. Its `judged.outcome` is the raw result of the check, if there is one, and `judged.findings`
-are the gate's statements about that result. `items` are those statements that need attention, failures before warnings.
-`is_shown_in_full` is false for the specs that come with tidegauge, which are too many to list what went well.
+The `Entry` chooses the content, and this module lays it out. Only a user's specs are shown in full. Those that come
+with tidegauge are too many to list what went well.
 """
 
 from __future__ import annotations
@@ -52,9 +51,9 @@ def format_section(entry: Entry, stored: Mapping[str, Path], width: int) -> Iter
     for label, finding, place, is_warning in entry.items:
         if finding.is_inconclusive and finding.name in summarised_names:
             continue
-        # `CHANGED` lists what the user's code changes or restricts on purpose.
-        if finding.kind is Kind.CHANGED and entry.is_shown_in_full:
-            continue  # `_format_expected_results` prints that.
+        is_intended_change = finding.kind is Kind.CHANGED
+        if is_intended_change and entry.is_shown_in_full:
+            continue  # `_format_expected_results` prints the same text as its row "custom code".
         yield from wrapped(f"{label}: {finding.sentence}", width, Style.WARNING if is_warning else Style.BAD, "  ")
         yield line(place, Style.FAINT, "    ")
         if finding.kind is Kind.ERROR and (quotation := quote_source(finding.place)):
@@ -72,22 +71,30 @@ def format_section(entry: Entry, stored: Mapping[str, Path], width: int) -> Iter
 
 
 def _format_expected_results(entry: Entry, spec: Spec, outcome: Outcome, width: int) -> Iterator[Line]:
-    """Yield the verdicts that are as expected, followed by labelled rows that say how far they can be relied on."""
+    """Yield the verdicts that are as expected, followed by labelled rows that say how far they can be relied on.
+
+    The rows look like this, and those with nothing to say are left out:
+
+        assumes      <what the model takes for granted>
+        custom code  Custom code changes the effect of fetch on high_watermark.
+        recovery     <the limits of the verdict that the partition can recover>
+        proof        proved by induction (…): Durability
+    """
     qualifications = outcome._findings(spec)
     if verdicts := entry.select_expected_verdicts(outcome):
         yield from (BLANK, *verdict_lines(spec, replace(outcome, invariants=verdicts), width))
     rows = []
-    # Say under which conditions the invariants hold. A kind of caveat that has a `notice` is left out, since the gate
-    # lists it as an item of its own.
     if any(invariant.verdict is Verdict.HOLDS for invariant in outcome.invariants):
-        caveats = qualifications.caveats(*(kind for kind in CaveatKind if not kind.notice))
-        rows = [*format_conditions(spec, outcome, Findings(tuple(caveats)), width, without=("bounds",))]
-    # List what the user's code does on purpose: the restrictions that the spec declares, and changed effects.
-    rows += labelled(qualifications.subject, qualifications.intended, width)
-    # Add what the verdict on recovery assumes.
-    rows += format_provisos(outcome, width)
-    for finding in entry.judged.findings:
-        if finding.name == "proof" and finding.passed:
-            rows += labelled("proof", finding.fact, width)
+        # "assumes" and similar rows. Two things are printed already: a caveat with a `notice` is among the warnings
+        # above, and each verdict states its bounds.
+        unprinted_kinds = (kind for kind in CaveatKind if not kind.notice)
+        unprinted_caveats = Findings(tuple(qualifications.caveats(*unprinted_kinds)))
+        rows = [*format_conditions(spec, outcome, unprinted_caveats, width, without=("bounds",))]
+    custom_code_label, intended_changes = qualifications.subject, qualifications.intended
+    rows += labelled(custom_code_label, intended_changes, width)
+    rows += format_provisos(outcome, width)  # "recovery"
+    for gate_result in entry.judged.findings:
+        if gate_result.name == "proof" and gate_result.passed:
+            rows += labelled("proof", gate_result.fact, width)
     if rows:
         yield from (BLANK, *rows)

@@ -6,10 +6,7 @@ and then a paragraph such as "Cause: step 5 truncates m0, which B should keep". 
 the record at the end, and `command_lines` says how to see more. `scenario_lines` does the like for the test runs that a
 spec lists.
 
-Other modules do the analysis, and this one chooses what to print. A `Timeline` has a frame for each state, with a
-sentence on the step that led there and the variables that changed. A `Reason` says which part of a property is false at
-the end. A `Cause` blames an earlier step, or the user's edit of the model. `stored` has the files of the saved traces,
-by name.
+Other modules do the analysis, and this one chooses what to print. `stored` always has the saved traces' files, by name.
 """
 
 from __future__ import annotations
@@ -77,19 +74,25 @@ def scenario_lines(spec: Spec, outcome: Outcome, stored: Mapping[str, Path], wid
 
 
 def _format_cause(cause: Cause, width: int) -> list[Line]:
-    """The heading and its paragraphs."""
+    """Return the heading, such as "◆ Cause: step 5 truncates m0, which B should keep.", and the text below it."""
     texts: Sequence[str]
-    # A cause has `steps` if it blames an edit, and then its paragraphs may be lines of a diff. Any other cause is one
-    # paragraph: its sentences if they are clear alone, or else `texts`, which adds the values involved.
-    if cause.steps:
-        texts = cause.paragraphs
+    if _blames_edit(cause):
+        texts = cause.paragraphs  # kept apart, since some are lines of the edit's diff
+    elif cause.is_in_words:  # it is clear without the values of the variables
+        texts = (" ".join(cause.sentences),)
     else:
-        texts = (" ".join(cause.sentences if cause.is_in_words else cause.texts),)
+        sentences_and_values = cause.texts
+        texts = (" ".join(sentences_and_values),)
     lines = wrapped(f"◆ {cause.heading}.", width, Style.WARNING)
     diff = [text for text in texts if text.startswith(("- ", "+ "))]
     for text in texts:
         lines += wrap_cause_paragraph(_without_common_end(text, diff, width - 4), width)
     return lines
+
+
+def _blames_edit(cause: Cause) -> bool:
+    """Return whether the cause is the user's edit of the model. It then lists the steps in which that edit shows."""
+    return bool(cause.steps)
 
 
 def _without_common_end(text: str, diff: Sequence[str], width: int) -> str:
@@ -104,6 +107,7 @@ def _describe_steps(spec: Spec, trace: Trace, timeline: Timeline) -> Iterator[st
     """Yield the text for each step's row in the table."""
     traits = traits_of(spec.protocol_source)
     network_variables = networks(trace.protocol.variables)
+    # A failed attempt to recover may end with an extra frame, "Stuck: … is disabled.", for which `step` is None.
     for frame, step in zip_longest(timeline.frames[1:], trace._with_recovery_attempt.steps):
         if step and trace.protocol.action_named[step.action].describe is None and not trace.protocol._edited_step:
             # Neither the action nor a comparison with the shipped model words this step, so list what it changes.
@@ -114,7 +118,7 @@ def _describe_steps(spec: Spec, trace: Trace, timeline: Timeline) -> Iterator[st
                 if change.path.split(".")[0] not in network_variables
             ]
             yield " → ".join(filter(None, (frame.sentence, ", ".join(changes))))
-        elif timeline.cause and timeline.cause.step == frame.number and not timeline.cause.steps:
+        elif timeline.cause and timeline.cause.step == frame.number and not _blames_edit(timeline.cause):
             # This is the one step that the cause blames, so its sentence stays whole.
             yield frame.sentence
         else:
@@ -122,44 +126,64 @@ def _describe_steps(spec: Spec, trace: Trace, timeline: Timeline) -> Iterator[st
 
 
 def _explain_failure(spec: Spec, trace: Trace, timeline: Timeline, width: int, is_alone: bool) -> Iterator[Line]:
-    """Say which records are lost, or how the run is stuck, or else which condition is false. If the trace
-    `is_alone`, the headline has already named its property.
+    """Say which records are lost, or how the run is stuck, or else which condition is false.
+
+    If the trace `is_alone`, the headline has already named its property.
     """
     name = trace.predicate.name
     reason = trace.reason()
-    # Shorten each replica's phrase, and group equal phrases, as in "each of A and B has m0 e0 at offset 0".
+    timeline = replace(timeline, reason=reason)
+    damage = _summarise_log_damage(timeline, trace)
+    # Only built-in invariants have a stock explanation (`gloss`), and for them the damage says enough.
+    if damage and gloss(spec, trace.predicate):
+        yield from wrapped(f"{damage[0].upper()}{damage[1:]}." if is_alone else f"{name} fails: {damage}.", width)
+    elif trace._stall:  # the last state cannot recover, and `ending` says what can never happen from there
+        yield from wrapped(timeline.ending if is_alone else f"{name} fails. {timeline.ending}", width)
+    else:
+        # For example, "NoGaps fails for replica = B, offset = 1.", with the details below.
+        case = reason.bindings_text and f" for {reason.bindings_text}"
+        yield from wrapped(f"{name} fails{case}{damage and f': {damage}'}. {timeline.ending}", width)
+        for label, text in _list_failure_details(timeline, trace, has_damage=bool(damage)):
+            yield from wrapped(text and f"{label}: {text}", width, Style.FAINT, "  ")
+
+
+def _summarise_log_damage(timeline: Timeline, trace: Trace) -> str:
+    """Return a text such as "each of A and B lacks m0, acknowledged in step 3", or "" if the logs are intact."""
     replicas_by_loss: dict[str, list[str]] = {}
-    for replica, loss in describe_log_damage(replace(timeline, reason=reason), trace):
-        replicas_by_loss.setdefault(loss.replace(", which was ", ", ").replace("diverges:", "has"), []).append(replica)
-    lost = "; ".join(
+    for replica, loss in describe_log_damage(timeline, trace):
+        # Shorten "lacks m0, which was acknowledged in step 3" or "diverges: m0 e0 at offset 0".
+        short_loss = loss.replace(", which was ", ", ").replace("diverges:", "has")
+        replicas_by_loss.setdefault(short_loss, []).append(replica)
+    return "; ".join(
         f"{'each of ' if len(names) > 1 else ''}{listed(names)} {loss}" for loss, names in replicas_by_loss.items()
     )
-    # Only built-in invariants have a stock explanation (`gloss`), and for them the lost records say enough.
-    if lost and gloss(spec, trace.predicate):
-        yield from wrapped(f"{lost[0].upper()}{lost[1:]}." if is_alone else f"{name} fails: {lost}.", width)
-        return
-    # The run ends in a state from which it cannot recover, and `ending` says what can never happen from there.
-    if trace._stall:
-        yield from wrapped(timeline.ending if is_alone else f"{name} fails. {timeline.ending}", width)
-        return
-    # Otherwise name the failing case, such as a replica and an offset, and add labelled rows of detail.
-    case = reason.bindings_text and f" for {reason.bindings_text}"
-    yield from wrapped(f"{name} fails{case}{lost and f': {lost}'}. {timeline.ending}", width)
+
+
+def _list_failure_details(timeline: Timeline, trace: Trace, has_damage: bool) -> Iterator[tuple[str, str]]:
+    """Yield the label and text of each row of detail. Only a user's own property gets its file and line.
+
+    Required: <the property's summary>
+    Failing: <the source of the failing condition> in mine.py:9
+    False: <the one comparison in that condition that is to blame>
+    Values: <the variables that it reads>
+    """
+    reason = timeline.reason
+    assert reason is not None
     values = ", ".join(f"{reading.path}={reading.value}" for reading in reason.readings)
-    is_shipped = trace.predicate.place and trace.predicate.place.is_ours
-    parts = [("Required", trace.predicate.summary)]
-    # Only a user's own property gets its file and line (`where`). If `comparison` already quotes the source with its
-    # values, that one row is enough. Otherwise the condition and its values get separate rows.
-    if reason._is_quoted and not is_shipped:
-        parts += [(reason.where, reason.comparison)]
+    is_builtin = trace.predicate.place and trace.predicate.place.is_ours
+    comparison_has_source_and_values = reason._is_quoted
+    yield "Required", trace.predicate.summary
+    if comparison_has_source_and_values and not is_builtin:
+        yield reason.where, reason.comparison  # one row in place of three
     else:
-        if reason.where and not is_shipped:
-            parts += [("Failing", f"{reason.condition} in {reason.where}")]
-        if not (lost and is_shipped):
-            parts += [("False", reason.condition if reason._is_quoted else reason.comparison), ("Values", values)]
-    # For a deadlock, `missing` says what each action lacks. For liveness, `counterexample_lines` prints it.
-    for label, text in (*parts, *(("Disabled", step) for step in reason.missing if not trace.is_about_runs)):
-        yield from wrapped(text and f"{label}: {text}", width, Style.FAINT, "  ")
+        if reason.where and not is_builtin:
+            yield "Failing", f"{reason.condition} in {reason.where}"
+        if not (has_damage and is_builtin):
+            yield "False", reason.condition if comparison_has_source_and_values else reason.comparison
+            yield "Values", values
+    # For a deadlock, say why each action is disabled. For liveness, `counterexample_lines` does that.
+    if not trace.is_about_runs:
+        yield from (("Disabled", step) for step in reason.missing)
 
 
 def command_lines(spec: Spec, traces: Sequence[Trace], stored: Mapping[str, Path], width: int) -> Iterator[Line]:

@@ -1,17 +1,20 @@
-"""Formats the rows below a verdict of `tidegauge check`, which tell the user what was checked and how. For example:
+"""Formats the rows below a verdict of `tidegauge check`, which tell the user what was checked and how.
 
-    explored     120 states, 480 successors, depth 9: complete
-    symmetry     none
-    not enabled  elect
+`scope_lines` chooses among three layouts for the short report. Typical rows are:
 
-`scope_lines` chooses the rows for the short report, which differ for a trace, a proof, and any other result. The
-`format_` functions each make one group of rows. `labelled(label, text, width)` makes one row, or nothing for an empty
-text, so `"" if … else text` hides a row.
+    after a trace      bounds       <the sizes at which it was found>
+                       method       quick: a shorter trace may exist
+                       not checked  Agreement
 
-The `Spec` is what the user asked for, and the `Outcome` is the result. An outcome's `_findings` are the assumptions and
-warnings that qualify it, and its `_account` says how it was reached. Its `witnesses` are conditions that some run
-should reach, to show that the model does something. Those that the user asked to reach are `sought`, and the outcome
-`is_answered` if all of them were reached and nothing else was asked.
+    after a proof      changed      truncation=none
+                       assumes      <what the model takes for granted>
+
+    otherwise          explored     120 states, 480 successors, depth 9: complete
+                       symmetry     none
+                       not enabled  elect
+
+A trace is a counterexample, or a run to a condition that the user has asked to reach (a `sought` witness).
+`labelled(label, text, width)` makes one row, or nothing for an empty text, so `"" if … else text` hides a row.
 """
 
 from __future__ import annotations
@@ -72,37 +75,43 @@ def scope_lines(spec: Spec, outcome: Outcome, width: int) -> Iterator[Line]:
     """The rows of the short report. `--verbose` has those that it leaves out."""
     findings = outcome._findings(spec)
     has_trace = outcome.is_answered or any(invariant.trace for invariant in outcome.invariants)
-    # First say which model was checked. A proof only lists the rules that were changed from the spec's file.
-    if is_proof(outcome):
-        is_renamed = spec.name != spec.document.name  # then its name has the changed rules
-        yield from labelled("changed", "" if is_renamed else rules_of(spec.changed_features), width)
-    else:
-        title = spec.title + (spec.source and f" ({spec.source})")
-        # A user's edited copy of a shipped model (which has `_edits`) gets no title.
-        yield from labelled("rules", "" if spec._edits else title, width)
-        is_shipped = spec.path is not None and spec.path.resolve() in shipped_specs().values()
-        title_says_enough = has_trace and is_shipped and not spec.changed_features
-        yield from labelled(
-            "built on" if spec.built_on else "changed", "" if title_says_enough else rules_text(spec), width
-        )
-    # Then say under which conditions the result stands. The tuples of labels name the rows to leave out.
+    yield from _format_model(spec, outcome, width, has_trace)
     if has_trace:
         yield from _scope_lines_for_trace(spec, outcome, width)
     elif is_proof(outcome):
         yield from (
-            *format_conditions(spec, outcome, findings, width, ("bounds",)),
+            *format_conditions(spec, outcome, findings, width, without=("bounds",)),
             *_format_vacuity_warnings(outcome, width),
         )
         yield from format_provisos(outcome, width)
         yield from slice_lines(outcome, width, with_count=False)
     else:
-        # The headline of a pass has the assumption, and each of its verdicts has the bounds.
+        # After a pass, the lines above these rows have already stated the assumptions and the bounds.
         omitted: tuple[str, ...] = ()
         if outcome.verdict is Verdict.HOLDS and not outcome.sought:
             omitted = ("fixes", "assumes", "bounds")
         yield from format_conditions(spec, outcome, findings, width, omitted)
         yield from labelled("method", method_text(outcome), width)
         yield from (*slice_lines(outcome, width), *format_statistics(outcome, width, with_time=False))
+
+
+def _format_model(spec: Spec, outcome: Outcome, width: int, has_trace: bool) -> Iterator[Line]:
+    """Say which model was checked. A proof lists only the rules that differ from the spec's file.
+
+    Any other result gets the spec's title, and its rules, as in "built on  brokers/kip-320 with truncation=none".
+    """
+    if is_proof(outcome):
+        name_shows_changes = spec.name != spec.document.name
+        yield from labelled("changed", "" if name_shows_changes else rules_of(spec.changed_features), width)
+        return
+    title = spec.title + (spec.source and f" ({spec.source})")
+    is_edited_copy = bool(spec._edits)
+    yield from labelled("rules", "" if is_edited_copy else title, width)
+    is_shipped = spec.path is not None and spec.path.resolve() in shipped_specs().values()
+    title_says_enough = has_trace and is_shipped and not spec.changed_features
+    yield from labelled(
+        "built on" if spec.built_on else "changed", "" if title_says_enough else rules_text(spec), width
+    )
 
 
 def format_provisos(outcome: Outcome, width: int) -> list[Line]:
@@ -123,10 +132,10 @@ def _scope_lines_for_trace(spec: Spec, outcome: Outcome, width: int) -> Iterator
         for finding in findings.found
         if isinstance(finding, Caveat) and finding.kind is not CaveatKind.UNDECLARED
     ]
-    yield from format_conditions(spec, outcome, Findings((*caveats,)), width, ("fixes", "merges", "assumes"))
+    yield from format_conditions(spec, outcome, Findings((*caveats,)), width, without=("fixes", "merges", "assumes"))
     if any(invariant.verdict is Verdict.HOLDS for invariant in outcome.invariants) and findings.found:
         yield from labelled("assumes", "--verbose lists the assumptions.", width)
-    # The method matters here only if its text warns that a shorter trace may exist.
+    # A trace is valid however it was found. So show the method only if it ends in "a shorter trace may exist".
     if "shorter" in (method := method_text(outcome)):
         yield from labelled("method", method, width)
     yield from slice_lines(outcome, width, with_count=False)
@@ -180,28 +189,39 @@ def format_statistics(outcome: Outcome, width: int, *, with_time: bool) -> Itera
 
 
 def method_text(outcome: Outcome) -> str:
-    """Say how the verdict was reached, and whether a shorter trace may exist. Return "" for a plain search."""
+    """Say how the verdict was reached, and whether a shorter trace may exist.
+
+    `outcome.method` is the method of the whole check:
+
+        SEARCH     breadth-first search, which needs no remark
+        SIZELESS   the check for all sizes
+        QUICK      a check that accepts a counterexample of any length
+        others     induction, with a search for what that leaves open
+    """
     if outcome.method == SEARCH:
         return ""
-    if outcome._account.replayed == KNOWN:  # The user has never seen the shipped run that was replayed.
+    # A check first replays stored runs, one of which may be a counterexample.
+    replayed_run = outcome._account.replayed
+    if replayed_run == KNOWN:  # a shipped run, which is not named, since the user has never seen it
         return "a shorter trace may exist"
-    # `replayed` says where a counterexample came from if it needed no search. `LAST` is the previous check's trace.
-    # Below, `SIZELESS` is the check for all sizes, and `QUICK` samples deep states.
-    if outcome._account.replayed == LAST or (outcome._account.replayed and outcome.method != SIZELESS):
-        return f"replay of {outcome._account.replayed}: a shorter trace may exist"
+    # That the user's last counterexample still fails is always said. A check for all sizes names no other replay.
+    if replayed_run == LAST or (replayed_run and outcome.method != SIZELESS):
+        return f"replay of {replayed_run}: a shorter trace may exist"
     if outcome.method == SIZELESS:
         if any(invariant.trace for invariant in outcome.invariants):
             return f"{SIZELESS}: a shorter trace may exist"
         return f"{SIZELESS}: growing bounds, and induction"
-    # A quick check has found a counterexample to an invariant (`is_about_runs` marks the liveness properties). Each
-    # verdict has its own method, which is `QUICK` only if its trace need not be a shortest one.
-    if outcome.method == QUICK and any(
-        invariant.trace and not invariant.is_about_runs for invariant in outcome.invariants
-    ):
-        is_shortest = all(invariant.method != QUICK for invariant in outcome.invariants)
-        return f"{QUICK}: " + ("the trace is a shortest one" if is_shortest else "a shorter trace may exist")
-    if any(invariant.method == QUICK for invariant in outcome.invariants):
+    # Each verdict also has a method of its own, which is `QUICK` only if its trace need not be a shortest one.
+    may_be_long = any(invariant.method == QUICK for invariant in outcome.invariants)
+    violates_safety = any(invariant.trace and not invariant.is_about_runs for invariant in outcome.invariants)
+    if outcome.method == QUICK and violates_safety:
+        return f"{QUICK}: " + ("a shorter trace may exist" if may_be_long else "the trace is a shortest one")
+    if may_be_long:
         return f"{outcome.method}: a shorter trace may exist"
+    return _describe_induction(outcome)
+
+
+def _describe_induction(outcome: Outcome) -> str:
     proved = sum(invariant.method == PROOF for invariant in outcome.invariants)
     text = f"{outcome.method}: {proved} of {len(outcome.invariants)} proved by induction"
     if outcome._account.learned:
@@ -214,11 +234,15 @@ def method_text(outcome: Outcome) -> str:
 
 
 def slice_lines(outcome: Outcome, width: int, with_count: bool = True) -> Iterator[Line]:
-    """Describe the width search, an incomplete search that samples states to find deep traces, if there was one."""
+    """Describe the sampling for deep traces (width search), if there was any.
+
+    It keeps only states that show something new, and may try smaller bounds than the user's. A trace that is found
+    there is replayed at the user's bounds. If that works, `found_at` has the smaller bounds. If not, `only_smaller` has
+    them, and the user gets a warning in place of a violation.
+    """
     if (sliced := outcome._account.sliced) is None:
         return
     text = f"{count_text(sliced.states, 'states')}, by width search"
-    # `found_at` has the smaller bounds at which the trace was found, if it was not found at the user's own.
     if sliced.found_at:
         text += f". The trace was found with {flags_text(sliced.found_at)}, and replayed at the bounds above."
     yield from labelled("sampled", text if sliced.slices and (with_count or sliced.found_at) else "", width)

@@ -1,5 +1,4 @@
-"""Prints a counterexample as a table in the short report: a row for each step, with its sentence and each replica's
-log.
+"""Prints a counterexample as a table in the short report: a row for each step, with its sentence and the logs.
 
                                 A        B
      1  A appends m0.           m0/e0
@@ -36,52 +35,70 @@ def step_table(timeline: Timeline, sentences: Sequence[str], width: int) -> Iter
     if not any(lane.cells for lane in log_lanes):
         log_lanes = []
     log_widths = {lane.name: max(len(lane.name), *(len(row.get(lane.name, "")) for row in logs)) for lane in log_lanes}
-    # The margin holds the ◆, the step's number and two spaces. The logs get columns only if the sentences still fit.
+    # The margin holds the ◆, the step's number and two spaces.
     margin = " " * (len(str(len(sentences) - 1)) + 3)
-    sentence_width = width - sum(size + 2 for size in log_widths.values())
-    columns, sentence_width = (
-        (log_widths, sentence_width) if sentence_width - len(margin) >= _MIN_SENTENCE_WIDTH else ({}, width)
-    )
     legend = _format_legend(timeline) if log_lanes else ""
-    sentence_width = min(sentence_width, len(margin) + max(_MIN_SENTENCE_WIDTH, len(legend), *map(len, sentences)))
-    # The legend shares the header row with the replicas' names if it fits, and otherwise gets its own lines.
-    if not columns or len(legend) > sentence_width:
-        yield from wrapped(legend, width, Style.FAINT)
-        legend = ""
-    if columns:
-        yield _join_row(
-            [faint(legend)], sentence_width, [(name.ljust(size), Style.HEADING) for name, size in columns.items()]
-        )
-    starts_empty = not any(drawn.lane.cells for drawn in timeline.frames[0].lanes)
-    # Row 0 is skipped if it has neither a record nor a sentence.
-    for number, text in list(enumerate((sentences[0] or START, *sentences[1:])))[starts_empty and not sentences[0] :]:
-        is_cause = timeline.cause and number in (timeline.cause.step, *timeline.cause.steps)
+    columns, left_width = _lay_out_columns(log_widths, [legend, *sentences], margin, width)
+    yield from _format_header(legend, columns, left_width, width)
+
+    starts_with_records = any(drawn.lane.cells for drawn in timeline.frames[0].lanes)
+    first_row = 0 if starts_with_records or sentences[0] else 1
+    texts = (sentences[0] or START, *sentences[1:])
+    for number in range(first_row, len(texts)):
         current_logs = {name: logs[number].get(name, "") for name in log_widths}
-        changed = [name for name in log_widths if current_logs[name] != logs[max(number - 1, 0)].get(name, "")]
-        # If the run starts with records, row 0 highlights every log.
-        if not (number or starts_empty):
-            changed = [*log_widths]
-        # Head the steps that repeat forever, or those that try to recover from a stuck state.
-        if timeline.loop == number - 1 or timeline.attempt == number:
-            yield line(RECOVERY_ATTEMPT_HEADING if timeline.attempt else "Cycle:", Style.HEADING)
-        head, *rest = wrap(text, sentence_width, margin) or [""]
-        label = f"{'◆' if is_cause else ' '}{number:{len(margin) - 3}}  ", Style.WARNING if is_cause else Style.FAINT
+        if number == 0:
+            changed = [*log_widths] if starts_with_records else []
+        else:
+            changed = [name for name in log_widths if current_logs[name] != logs[number - 1].get(name, "")]
         cells = [
             (current_logs[name].ljust(size), Style.CHANGED if name in changed else Style.FAINT)
             for name, size in columns.items()
         ]
-        yield _join_row([label, plain(one_line(head.lstrip()))], sentence_width, cells)
-        yield from map(line, rest)
-        # Without columns, print the logs that a step has changed, and all logs after the last step.
-        logs_below = log_widths if number == len(sentences) - 1 else changed
-        for name in (replica for replica in logs_below if not columns):
-            yield from wrapped(f"{name}  {current_logs[name] or 'empty'}", width, Style.CHANGED, f"{margin}  ")
+        yield from _format_row(timeline, number, texts[number], cells, margin, left_width)
+        if not columns:
+            # Print the logs that this step has changed below it, and all logs after the last step.
+            for name in log_widths if number == len(texts) - 1 else changed:
+                yield from wrapped(f"{name}  {current_logs[name] or 'empty'}", width, Style.CHANGED, f"{margin}  ")
+
+
+def _lay_out_columns(
+    log_widths: dict[str, int], texts: Sequence[str], margin: str, width: int
+) -> tuple[dict[str, int], int]:
+    """Return the widths of the logs' columns, or none if they do not fit, and the width of all that is left of them."""
+    wanted_width = len(margin) + max(_MIN_SENTENCE_WIDTH, *map(len, texts))
+    room_beside_logs = width - sum(size + 2 for size in log_widths.values())
+    if room_beside_logs - len(margin) >= _MIN_SENTENCE_WIDTH:
+        return log_widths, min(room_beside_logs, wanted_width)
+    return {}, min(width, wanted_width)
+
+
+def _format_header(legend: str, columns: dict[str, int], left_width: int, width: int) -> Iterator[Line]:
+    """Yield the legend and the replicas' names, on one line if they fit."""
+    if not columns or len(legend) > left_width:
+        yield from wrapped(legend, width, Style.FAINT)
+        legend = ""
+    if columns:
+        names = [(name.ljust(size), Style.HEADING) for name, size in columns.items()]
+        yield _join_row([faint(legend)], left_width, names)
+
+
+def _format_row(
+    timeline: Timeline, number: int, sentence: str, cells: list[Piece], margin: str, left_width: int
+) -> Iterator[Line]:
+    begins_cycle = timeline.loop == number - 1  # `loop` is the state before the first step that repeats forever
+    begins_recovery = timeline.attempt == number  # `attempt` is the first step that tries to leave a stuck state
+    if begins_cycle or begins_recovery:
+        yield line(RECOVERY_ATTEMPT_HEADING if timeline.attempt else "Cycle:", Style.HEADING)
+    # A cause blames one `step`. If the user's edit is at fault, it also lists all `steps` in which that edit shows.
+    is_cause = timeline.cause and number in (timeline.cause.step, *timeline.cause.steps)
+    label = f"{'◆' if is_cause else ' '}{number:{len(margin) - 3}}  ", Style.WARNING if is_cause else Style.FAINT
+    head, *rest = wrap(sentence, left_width, margin) or [""]
+    yield _join_row([label, plain(one_line(head.lstrip()))], left_width, cells)
+    yield from map(line, rest)
 
 
 def _join_row(sentence: list[Piece], room: int, cells: list[Piece]) -> Line:
-    """Pad the sentence to the width `room`, append the logs, and strip trailing blanks. A piece is a text and its
-    style.
-    """
+    """Pad the sentence to the width `room`, append the logs, and strip trailing blanks. A piece is (text, style)."""
     pieces = [*sentence, plain(" " * (room - sum(len(text) for text, _ in sentence)))]
     pieces += [(f"  {text}", style) for text, style in cells]
     while len(pieces) > 1 and not pieces[-1][0].strip():

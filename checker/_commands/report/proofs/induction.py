@@ -1,7 +1,10 @@
-"""Formats a counterexample to induction as text and as JSON, for `check`, `certify` and `lemmas`.
+"""Formats why a proof by induction has failed, for `check`, `certify` and `lemmas`.
 
-That is a state, possibly unreachable, with a step from it that breaks a claim or causes a model error (`fault`). The
-user reads it to find the missing lemma. `Lanes` draws the replicas' logs before and after the step.
+A counterexample to induction is a state, possibly unreachable, with a step from it that breaks a claim or causes a
+model error (`fault`). The user reads it to find the missing lemma. `induction_lines` prints it, with the replicas' logs
+before and after the step (drawn by `Lanes`), and `induction_document` gives it as JSON.
+
+The checker may also have worked out which lemmas to fix or add. `review_lines` prints that advice.
 """
 
 from __future__ import annotations
@@ -34,7 +37,7 @@ def induction_lines(found: InductionCounterexample, width: int) -> Iterator[Line
     protocol = found.protocol
     margin = "    "
     yield from (BLANK, line("Counterexample to induction (possibly unreachable)", Style.HEADING))
-    place = custom_place(protocol, found.step.action)
+    place = custom_place(protocol, found.step.action)  # as "mine.py:9", or "" if the action runs no user's code
     step = step_text(protocol, found.step) + (f" at {place}" if place else "")
     failure = f"{step} does not preserve {found.predicate.name}" if found.predicate else found.fault
     yield from (*wrapped(f"{failure}.", width), BLANK)
@@ -63,7 +66,10 @@ def induction_lines(found: InductionCounterexample, width: int) -> Iterator[Line
 
 
 def review_lines(texts: Sequence[str], width: int) -> Iterator[Line]:
-    """Each text keeps its margin, and its further lines are indented."""
+    """Wrap the advice on lemmas, with hanging indents. Its unindented texts are headings, and the others their details.
+
+    For example: ["False: NoGaps (yours).", "  Refuted by write(leader=A)."].
+    """
     for text in texts:
         margin = text[: len(text) - len(text.lstrip())]
         first, *rest = wrap(text.strip(), width - 2, margin)
@@ -72,11 +78,15 @@ def review_lines(texts: Sequence[str], width: int) -> Iterator[Line]:
 
 
 def fitted(rows: Sequence[Sequence[tuple[str, Style]]], width: int, margin: str) -> Iterator[Line]:
-    """Two columns; where a row is too wide, its second goes below its first."""
-    for (name, (text, style)), row in zip(rows, grid(rows, margin), strict=True):
-        yield from (
-            [row] if len(row.text) <= width else [line(*name, margin), *wrapped(text, width, style, f"{margin}  ")]
-        )
+    """Print names and values in two columns. If a row is too wide, its value goes below its name."""
+    for (name_cell, value_cell), aligned_row in zip(rows, grid(rows, margin), strict=True):
+        name, name_style = name_cell
+        value, value_style = value_cell
+        if len(aligned_row.text) <= width:
+            yield aligned_row
+        else:
+            yield line(name, name_style, margin)
+            yield from wrapped(value, width, value_style, f"{margin}  ")
 
 
 def induction_document(found: InductionCounterexample) -> dict[str, Any]:
