@@ -55,10 +55,11 @@ def compare(
     observer: Observer = SILENT,
     on_row: _OnRow = lambda _position, _row: None,
     *,
-    _check: _Check | None = None,
+    _check: _Check | None = None,  # in place of `check`; `tidegauge overview` uses it to replay known runs first
 ) -> Comparison:
     """Check every spec, at its quick bounds if it has any. Ctrl-C leaves the specs not finished inconclusive."""
-    # A spec that flags have changed keeps the bounds that the user asked for.
+    # A spec's file may list smaller, "quick" bounds for a fast run. But a spec that flags have changed keeps the bounds
+    # that the user asked for.
     sized_specs = [spec.at_quick_bounds() if spec.is_as_written else spec for spec in specs]
     check_all = _check_in_parallel if processes_for(len(sized_specs), options.processes) > 1 else _check_sequentially
     return Comparison(tuple(check_all(sized_specs, options, observer, on_row, _check or check)))
@@ -84,13 +85,20 @@ def _check_row(spec: Spec, options: Options, observer: Observer, check_spec: _Ch
     """Check one spec. The traces become text, so that the row can be sent to another process."""
     outcome = check_spec(spec, options, observer)
     traces = {invariant.name: render(invariant.trace, spec) for invariant in outcome.invariants if invariant.trace}
-    return Row(outcome._spec or spec, outcome.without_traces(), traces)
+    checked_spec = outcome._spec or spec  # they differ if the check has chosen other bounds or rules
+    return Row(checked_spec, outcome.without_traces(), traces)
 
 
 # Several at a time
 
 
 class _WarningRelay(Stoppable):
+    """The observer in a worker process. It shows no progress, and ends the check when the parent asks for that.
+
+    A check calls `_cannot_hold` with a warning that must not wait, such as "this search can find a trace but cannot end
+    in `holds`". The warning goes to the parent as a `Note`, where `receive_result` hands it to the real observer.
+    """
+
     def _cannot_hold(self, message: str) -> None:
         send_note(message)
 
@@ -111,6 +119,10 @@ def _check_in_parallel(
     errors: dict[int, Exception] = {}
 
     def receive_result(number: int, result: WorkResult) -> None:
+        """Take a worker's warning, or the one final result that `side_by_side` delivers for every spec.
+
+        A spec that never starts, because of Ctrl-C or the deadline, gets a result without a value, and so has a row.
+        """
         if isinstance(result.value, Note):
             warn_cannot_hold(observer, result.value.text)
             return

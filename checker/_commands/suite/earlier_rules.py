@@ -27,30 +27,32 @@ _CHANGED_SPEC_PREFIXES: Final = ("releases/", "kraft/controlled-shutdown", "exer
 
 
 def on_earlier_rules(judged: SpecResult) -> Spec | None:
-    """Return the spec on the earlier rules, or None unless it inherits the later rules from a shipped spec and all
-    its unexpected findings (`surprises`) are excusable.
-    """
+    """Return the spec on the rules of 0.2.0, or None unless the upgrade could explain all its unexpected findings."""
     spec = judged.spec
     differences = _find_excusable_findings(judged)
     if spec is None or judged.outcome is None or not differences or not set(judged.surprises) <= set(differences):
         return None
-    document = spec.document
-    # This is the very same object if the spec's rules have not changed since 0.2.0.
     earlier_spec = spec._before_messages()
-    # Collect the TOML keys that can have switched the new behaviour on: the variant, and the newer features.
-    later_features = traits_of(spec.protocol_source).later_features
-    keys = [(VARIANT,), *((FEATURES, name) for name in document.data.get(FEATURES, ()) if name in later_features)]
-    # Find the first shipped spec among the files from which this spec is merged.
-    base = next(filter(None, map(shipped_name, document.files)), "")
-    # Only shipped specs have a `section`, and their expectations are kept up to date.
-    if earlier_spec is spec or spec.section or not base.startswith(_CHANGED_SPEC_PREFIXES):
+    has_same_rules = earlier_spec is spec
+    if has_same_rules or not _inherits_changed_rules(spec):
         return None
-    # All those keys must come from shipped files. A user who has set one has chosen the change, and not inherited it.
-    if not all(document._is_shipped(*key) for key in keys):
-        return None
-    # Use the earlier method of checking only if the present check has searched all states.
+    # The earlier spec's method is a search of all states, which yields the counts and the actions that never run. That
+    # is needed to match a complete search. If the present check did without one, so does the second check.
     method = earlier_spec.method if judged.outcome.explored.complete else spec.method
     return replace(earlier_spec, expect=spec.expect, counts=spec.counts, method=method)
+
+
+def _inherits_changed_rules(spec: Spec) -> bool:
+    """Return whether this is a user's spec that got the new rules from a shipped spec, without choosing them."""
+    document = spec.document
+    is_shipped = bool(spec.section)  # its expectations are then kept up to date
+    shipped_base = next(filter(None, map(shipped_name, document.files)), "")
+    if is_shipped or not shipped_base.startswith(_CHANGED_SPEC_PREFIXES):
+        return False
+    # The TOML key `variant` or a newer feature can switch the new rules on. The user must have written none of those.
+    later_features = traits_of(spec.protocol_source).later_features
+    keys = [(VARIANT,), *((FEATURES, name) for name in document.data.get(FEATURES, ()) if name in later_features)]
+    return all(document._is_shipped(*key) for key in keys)
 
 
 def excused(judged: SpecResult, earlier: SpecResult) -> SpecResult:
@@ -64,15 +66,13 @@ def excused(judged: SpecResult, earlier: SpecResult) -> SpecResult:
         finding.name in names or finding.kind not in _EXCUSABLE_KINDS for finding in earlier.surprises
     ):
         return judged
-    # The absence of a failure is not enough. Collect the counts and the actions whose expectations were really
-    # confirmed on the earlier rules, leaving out any action that those rules lack.
-    matched = {finding.name for finding in earlier.findings if finding.passed} & {
-        *earlier.spec.vocabulary().actions,
-        # the names of the counts
-        *LEAST_COUNT,
-    }
-    # Each difference needs that confirmation, except for an action that never runs now, which the spec does not list.
-    if any(finding.kind is not Kind.IDLE and finding.name not in matched for finding in differences):
+    # The absence of a failure is not enough: each expectation must have passed on the earlier rules. An action that
+    # those rules lack would pass as "never enabled" for no good reason, so it does not count.
+    count_names = LEAST_COUNT.keys()
+    passed_names = {finding.name for finding in earlier.findings if finding.passed}
+    confirmed_names = passed_names & {*earlier.spec.vocabulary().actions, *count_names}
+    # An `IDLE` action is not listed in the spec, so it has no expectation that could have passed.
+    if any(finding.kind is not Kind.IDLE and finding.name not in confirmed_names for finding in differences):
         return judged
     findings = tuple(finding for finding in judged.findings if finding not in differences)
     notices = (
@@ -84,6 +84,7 @@ def excused(judged: SpecResult, earlier: SpecResult) -> SpecResult:
 
 def _find_excusable_findings(spec_result: SpecResult) -> list[Finding]:
     failing = [finding for finding in spec_result.findings if finding.kind in _EXCUSABLE_KINDS]
+    # If a listed action was seen to run outside a search, that may be only a notice, but `--strict` would fail on it.
     return [*failing, *(finding for finding in spec_result.notices if finding.kind is Kind.NOT_IDLE)]
 
 

@@ -7,8 +7,15 @@ limit, or a model in which nothing can happen, is inconclusive.
 `judge` gives a finding for each invariant, state count, witness (a condition that some run must reach) and idle (never
 enabled) action. `notices_of` gives the warnings, and under `--strict`, `strictly` turns some of those into failures.
 
-Nothing is run or printed here. The `Spec` is the user's TOML file, whose raw keys are in `document.data`. The `Outcome`
-has the check's verdicts, with the statistics of its search in `explored` and notes on its proof in `_account`.
+An idle action can make a pass vacuous, so a spec must list such actions under `never_enabled`:
+
+    the check shows that the action…          if it is listed                             if it is not
+    is idle, by a complete search             passes                                      fails
+    is idle, by a proof                       passes                                      warning
+    is taken in the search                    fails                                       -
+    can run, by other means (`_seen`)         warning, or see `_must_confirm_idle`        -
+
+Nothing is run or printed here. The raw keys of the user's TOML file are in `spec.document.data`.
 """
 
 from __future__ import annotations
@@ -196,6 +203,12 @@ class Gate:
 def strictly(judged: SpecResult) -> SpecResult:
     """Apply `--strict`: fail on some notices, and on each invariant that holds without being exercised, which means
     that the bounds never reach the case that it is about.
+
+    Further notices fail only if the spec opts in by a key, as a new project does. An empty list counts:
+
+        restricts = […]        the user's code forbids a step that is not listed, or that could not be ruled out
+        durable or reliable    the design assumes something of the disk or the network that is not listed
+        strictness = 2         a simplification is not proved safe, or another cluster has a violation
     """
     unexercised_names = (
         {invariant.name for invariant in judged.outcome.invariants if invariant.unexercised}
@@ -274,9 +287,7 @@ def _judge_scenarios(outcome: Outcome) -> Iterator[Finding]:
 
 
 def notices_of(spec: Spec, outcome: Outcome) -> Iterator[Finding]:
-    """Yield the warnings: what qualifies the verdicts, what the user's code forbids, and which actions may never
-    run.
-    """
+    """Yield the warnings: what qualifies the verdicts, what the user's code forbids, and which actions may be idle."""
     findings = outcome._findings(spec)
     # A caveat qualifies a verdict. Those that the gate reports have the value of a `Kind` as their `notice`.
     for kind, text, name, place in findings.caveats(*(kind for kind in CaveatKind if kind.notice)):
@@ -341,7 +352,8 @@ def _describe_stop(outcome: Outcome) -> str:
 
 
 def _has_state_changes(explored: Explored) -> bool:
-    return explored.complete and not explored.single and explored.generated > 0
+    has_only_one_state = explored.single
+    return explored.complete and not has_only_one_state and explored.generated > 0
 
 
 # Invariants
@@ -369,29 +381,46 @@ def _classify_verdict(spec: Spec, outcome: Outcome, invariant: InvariantOutcome)
     is_searched = invariant.method != PROOF and not (invariant.is_about_runs and invariant._bounds)
     if invariant.verdict is Verdict.HOLDS and is_searched and not _has_state_changes(outcome.explored):
         return Kind.INCONCLUSIVE, "is inconclusive: no action changes the state"
-    # Word the result, with the bounds and any limit on messages. From here on, `steps` is None if the property holds.
     steps = None if invariant.verdict is Verdict.HOLDS else invariant.steps
+    text = _describe_verdict(spec, outcome, invariant, steps)
+    return _compare_with_expectation(spec, outcome, invariant, steps), text
+
+
+def _describe_verdict(spec: Spec, outcome: Outcome, invariant: InvariantOutcome, steps: int | None) -> str:
+    """Return "is violated in 9 steps", or "holds" if `steps` is None, followed by the limits of that verdict."""
+    # `exercise` also says whether the bounds reach the case that the invariant is about.
     holds = invariant.exercise.text if invariant.exercise else "holds"
     text = holds if steps is None else f"is violated in {steps_text(steps)}"
     text = text if invariant.unexercised else f"{text} {scope_text(invariant._bounds)}".rstrip()
-    if steps is None and (limits := outcome._findings(spec).text(CaveatKind.IN_FLIGHT)):
-        text += f", with {limits}"
+    if steps is None and (message_limits := outcome._findings(spec).text(CaveatKind.IN_FLIGHT)):
+        text += f", with {message_limits}"
     if invariant.method == PROOF and outcome._account.learned:
         text += ", by learned lemmas"
-    expected = spec.expect.get(invariant.name)
-    if is_sampled := outcome._is_sampled(invariant.name):
+    if outcome._is_sampled(invariant.name):
         text += ", but a shorter trace may exist"
-    # A trace from sampling cannot confirm an expected length, nor supply a new one.
-    if is_sampled and not (expected and (expected.steps is None or expected._run)):
-        return Kind.INCONCLUSIVE, text
+    return text
+
+
+def _compare_with_expectation(spec: Spec, outcome: Outcome, invariant: InvariantOutcome, steps: int | None) -> Kind:
+    """Compare a counterexample of so many `steps`, or None for "holds", with what the spec expects.
+
+    A spec expects "holds", a shortest length as in `{ violated = 9 }`, or a run as in `{ violated_by = […] }`.
+    """
+    expected = spec.expect.get(invariant.name)
+    # A sampled trace may be longer than needed, so it can neither supply a missing length nor confirm an expected one.
+    is_sampled = outcome._is_sampled(invariant.name)
     if expected is None:
-        return Kind.OPEN, text
-    # The length need not match if the spec lists a run in its place, or if the trace ends in a stuck state.
-    if steps == expected.steps or (expected._run and steps is not None) or (expected.steps and invariant._is_stall):
-        return Kind.PASSED, text
+        return Kind.INCONCLUSIVE if is_sampled else Kind.OPEN
+    expects_run = bool(expected._run)
+    expects_length = expected.steps is not None and not expects_run
+    if is_sampled and expects_length:
+        return Kind.INCONCLUSIVE
+    ends_stuck = invariant._is_stall  # no method finds the shortest such trace, so any length will do
+    if steps == expected.steps or (expects_run and steps is not None) or (expected.steps and ends_stuck):
+        return Kind.PASSED
     if steps is None:
-        return Kind.HOLDS, text
-    return Kind.VIOLATED if expected.steps is None else Kind.LENGTH, text
+        return Kind.HOLDS
+    return Kind.VIOLATED if expected.steps is None else Kind.LENGTH
 
 
 # Counts
@@ -475,7 +504,7 @@ def _judge_declared_idle(spec: Spec, outcome: Outcome, name: str) -> Iterator[Fi
         yield Finding(About.ACTION, name, Kind.NOT_IDLE, text, place)
     elif outcome.explored.complete or name in outcome.never_enabled:
         yield Finding(About.ACTION, name, Kind.PASSED, "is never enabled, as declared", place)
-    elif not outcome.explored.is_sufficient:
+    elif not outcome.explored.is_sufficient:  # the search was cut short, and not just made needless by a proof
         text = f"is declared never enabled, but the search is incomplete: {_describe_stop(outcome)}"
         yield Finding(About.ACTION, name, Kind.INCONCLUSIVE, text, place)
     elif _must_confirm_idle(spec) and name in outcome._seen:
@@ -486,10 +515,13 @@ def _judge_declared_idle(spec: Spec, outcome: Outcome, name: str) -> Iterator[Fi
 
 
 def _must_confirm_idle(spec: Spec) -> bool:
-    """Whether a user's spec sets both `method` and `never_enabled` itself. If it inherits either, it gets only a
-    notice.
+    """Return whether `never_enabled` must be confirmed for a pass, even if a proof has replaced the search.
+
+    That is so if the user has written both the list and the `method` that skips the search. A user who inherits either
+    has not chosen that combination, and gets at most a warning.
     """
-    return spec._is_in_own_file("never_enabled") and spec._is_in_own_file("method") and not spec.section
+    is_shipped = bool(spec.section)
+    return spec._is_in_own_file("never_enabled") and spec._is_in_own_file("method") and not is_shipped
 
 
 def _locate_list_entry(spec: Spec, key: str, name: str) -> SourceLocation | None:

@@ -30,6 +30,7 @@ from tidegauge.checker.spec.wording import bounds_text
 from tidegauge.model._internal.seen import snapshot
 from tidegauge.model.errors import ExitCode, TidegaugeError
 
+#: Sets a proof's cache key apart from a search's. It is also the whole entry for a spec without user's code.
 _PROVED: Final = "proved"
 
 
@@ -42,6 +43,7 @@ def judge_proof(spec: Spec, options: Options) -> tuple[Finding, ExitCode]:
     """
     request = spec.proof
     facts = []
+    # The gate already runs each spec's proof in a worker process, so the proof starts no further workers.
     # The third choice of symmetry, "audit", compares two searches, and a proof would refuse it.
     options = replace(options, workers=1, symmetry="off" if options.symmetry == "off" else "on")
     scopes = []  # for each proof, whether it is for all sizes
@@ -62,20 +64,20 @@ def _run_proof(spec: Spec, options: Options, all_sizes: bool) -> tuple[Finding, 
     from tidegauge.checker._decide.proofs.request import choose_proof
 
     # `choose_proof` returns the spec to prove, and the prover for fixed bounds or for all sizes.
-    proof_spec, certify = choose_proof(spec, all_sizes, {})
+    proof_spec, certify = choose_proof(spec, all_sizes, bounds={})  # the gate overrides no bound
     cache = options.kept()
     # These are the bounds for whose every value the proof must hold.
     symbolic_bounds: tuple[str, ...] = ()
     if all_sizes and spec.proof:
-        # `kept` names fault counts that stay fixed
-        symbolic_bounds = lifted_bounds(proof_spec, spec.proof.kept)
+        fixed_fault_counts = spec.proof.kept
+        symbolic_bounds = lifted_bounds(proof_spec, fixed_fault_counts)
     mode = " ".join((_PROVED, options.symmetry, *symbolic_bounds))
     key = cheap_key(proof_spec, mode)
-    # The hash is of the model at one size, and the user's code may do anything at other sizes. So its proof for all
-    # sizes gets an empty fingerprint, which turns caching off.
-    fingerprint = b"" if all_sizes and proof_spec.code else _fingerprint_protocol(proof_spec)
+    # The hash is of the model at one size, and the user's code may do anything at other sizes.
+    may_cache = not (all_sizes and proof_spec.code)
+    fingerprint = _fingerprint_protocol(proof_spec) if may_cache else None
     method_text = "induction"
-    if not fingerprint or recall(cache, key, bytes) != fingerprint:
+    if fingerprint is None or recall(cache, key, bytes) != fingerprint:
         try:
             certification = certify(proof_spec, options, Stoppable(), diagnose=False)
         except TidegaugeError as error:
@@ -92,23 +94,25 @@ def _run_proof(spec: Spec, options: Options, all_sizes: bool) -> tuple[Finding, 
                 certification.stopped.text if certification.stopped else why,
                 sizes_text(proof_spec, symbolic_bounds),
             )
-        # the prover inferred helper invariants, which are proved again on every run
+        # The entry does not record lemmas that the prover found by itself, so a hit would be reported as plain
+        # "induction". Such a proof is made again on every run.
         if certification._learned:
             method_text = "induction with learned lemmas"
-        elif fingerprint:
+        elif fingerprint is not None:
             remember(cache, key, fingerprint)
     fact = f"proved by {method_text} ({sizes_text(proof_spec, symbolic_bounds)}): {listed(proof_spec.invariants)}"
     return Finding(About.SPEC, "proof", Kind.PASSED, fact, spec.place(CERTIFY)), ExitCode.PASSED
 
 
-def _fingerprint_protocol(proof_spec: Spec) -> bytes:
-    """Return what a cached proof must match, or b"" if unknown. Custom code may load files that the key does not
-    cover.
+def _fingerprint_protocol(proof_spec: Spec) -> bytes | None:
+    """Return the cache entry that stands for a successful proof, or None if the model cannot be built.
+
+    With user's code, that is the hash of the model. Without, the key already covers everything, so a constant will do.
     """
     try:
         return (content_of(proof_spec.protocol()) if proof_spec.code else _PROVED).encode()
     except TidegaugeError:  # `certify` reports it
-        return b""
+        return None
 
 
 def unproved(spec: Spec, why: str, sizes: str = "") -> tuple[Finding, ExitCode]:

@@ -75,12 +75,15 @@ def worst_verdict(outcome: Outcome, stretches: Sequence[Stretch]) -> Verdict:
 
 
 def list_stretchable_bounds(spec: Spec) -> list[str]:
-    """The bounds that are raised: all those of a custom protocol."""
+    """Return the bounds that the model offers to raise, except those that the spec already leaves unlimited."""
     return [name for name in traits_of(spec.protocol_source).stretched_bounds() if name not in spec.unbounded]
 
 
 def list_raised_bounds(spec: Spec) -> Iterator[tuple[str, dict[str, int]]]:
-    """Yield each bound with the new values. A bound may have a partner, which is raised too if the two are equal."""
+    """Yield each bound with the new values. A bound may have a partner, which is raised too if the two are equal.
+
+    For example, with `records = 2` and `log_size = 2`, a third record would fit no log, so both become 3.
+    """
     bounds = spec.used_bounds()
     partners = traits_of(spec.protocol_source).stretched_bounds()
     for bound in list_stretchable_bounds(spec):
@@ -106,7 +109,10 @@ class _Stretcher:
             )
 
     def check_larger_bound(self, bound: str, changes: Mapping[str, int]) -> Stretch:
-        """Liveness is checked apart, since it would cost the invariants their reductions."""
+        """Check the invariants at the raised bound, and then the liveness properties.
+
+        A search for invariants alone may skip many states (reductions), which it could not do together with liveness.
+        """
         unknown = {
             invariant.name: InvariantOutcome(invariant.name, Verdict.INCONCLUSIVE) for invariant in self._holding
         }
@@ -126,12 +132,16 @@ class _Stretcher:
                 larger_check = replace(
                     larger_check, spec=larger_check.spec.changed(larger_check.changes, invariants=names)
                 )
-            if larger_check.spec.changed_features != self._spec.changed_features:  # its messages no longer fit
+            # If Kafka's delayed messages do not fit the larger bounds, `changed` switches them to atomic steps. A
+            # verdict would then be about another protocol.
+            if larger_check.spec.changed_features != self._spec.changed_features:
                 return replace(
                     larger_check, reasons=(*larger_check.reasons, "Not checked: these bounds would need other rules.")
                 )
             outcome = decided(larger_check.spec, self._options, self._observer, STRETCH)
         except KeyboardInterrupt as interruption:
+            # Limits are raised as this exception too. Ctrl-C and the time limit end all checks, but after the limit on
+            # memory, the next bound may still fit.
             stopped = reason_of(interruption)
             self._stopped = stopped if stopped in _FINAL_STOP_REASONS else None
             return replace(larger_check, reasons=(*larger_check.reasons, f"Not checked: {stopped.text}."))

@@ -4,9 +4,11 @@ A gate compares verdicts with the spec's `[expect]` table. Say that `check` has 
 writes its verdicts into `[expect]`. The gate need not search again: `keep` has stored the outcome, and `recalled` finds
 it.
 
-That works because a complete search is valid whatever the spec expects. Such a result is called general, and its cache
-key leaves out the expectations. Other results may depend on them, since they steer which searches and proofs run. Only
-a gate stores those, under a key that includes the expectations.
+Expectations steer which searches and proofs run, so a result may depend on them. Such a result is stored only by a
+gate, under a key that includes the expectations. A general result gets a key without them. There are two kinds:
+
+- A plain search of every state, which is the same whatever the spec expects.
+- A pass, as by a proof, for which the check did just what a gate would do that expects every property to hold.
 
 A wrong hit would be a false pass, so a result is not stored if in doubt. `options.kept()` is the cache.
 """
@@ -59,19 +61,21 @@ def keep(spec: Spec, options: Options, outcome: Outcome, by_gate: Result | None 
     if not by_gate and choose_sizes(spec, options, GATE).tries_all_sizes and not outcome._is_sizeless:
         # The gate would try a proof for all sizes, and this check did not.
         return
-    # Only a gate verifies the spec's list of actions that must never run. That is no obstacle if the list is empty, or
-    # comes from a shipped spec.
+
+    # Is the result general? With `never_enabled = ["write"]`, a pass from `check` is not, since only a gate tests that
+    # claim. A list from a shipped spec is no claim of the user's.
     has_tested_idle_actions = bool(by_gate) or not spec.never_enabled or spec.document._is_shipped("never_enabled")
-    # The spec expects no violation. If a search ran to its end, the spec must also list every invariant.
-    has_default_expectations = spec._expects_all_to_hold and (
-        not outcome.explored.complete or len(spec.expect) == len(spec.invariants)
-    )
-    # Two results are general: a complete plain search, and a pass that meets both conditions above.
-    is_general = outcome.method == SEARCH and outcome.explored.complete
-    is_general |= outcome.verdict is Verdict.HOLDS and has_default_expectations and has_tested_idle_actions
-    # A trace from sampling (`QUICK`) need not be a shortest one, so it cannot answer every expectation of a length.
-    is_general &= not any(invariant.method == QUICK for invariant in outcome.invariants)
-    # If the spec demands exact state counts, only a gate's complete result will do.
+    # A check that expects a violation does not look for all idle actions. And if expectations are missing, a check may
+    # complete a search that a gate would skip, and so have findings that the gate would lack.
+    has_no_extra_search = not outcome.explored.complete or len(spec.expect) == len(spec.invariants)
+    ran_like_gate = spec._expects_all_to_hold and has_no_extra_search and has_tested_idle_actions
+    is_general_pass = outcome.verdict is Verdict.HOLDS and ran_like_gate
+    is_complete_search = outcome.method == SEARCH and outcome.explored.complete
+    # A sampled trace need not be a shortest one, so it cannot answer an expectation such as `{ violated = 9 }`.
+    has_sampled_trace = any(invariant.method == QUICK for invariant in outcome.invariants)
+    is_general = (is_complete_search or is_general_pass) and not has_sampled_trace
+
+    # Is it safe to store? If the spec demands exact state counts, only a gate's complete result will do.
     has_required_counts = not spec.exact_counts or (by_gate and by_gate.is_complete)
     # The key covers the spec's own Python files, so a change to any other input would go unnoticed.
     has_unkeyed_inputs = {path for path, _ in READ.get()} - {*spec.code} or any(
@@ -99,24 +103,29 @@ def result_of(spec: Spec, outcome: Outcome) -> Result:
 def _build_cache_key(spec: Spec, options: Options, is_general: bool) -> str | None:
     """Return a key that covers the spec's TOML entries, the specs that it extends, its code and the options.
 
-    It omits the scenarios (scripted test runs), and the items of `restricts` (behaviour that is blocked on purpose).
+    It omits what the gate does anew each time: it runs the scenarios (scripted test runs), and compares the result with
+    the items of `restricts` (behaviour that is blocked on purpose).
     """
-    document, ignored = spec.document, (RESTRICTS, SCENARIOS, EXPECT) if is_general else (RESTRICTS, SCENARIOS)
+    document = spec.document
+    ignored = (RESTRICTS, SCENARIOS, EXPECT) if is_general else (RESTRICTS, SCENARIOS)
     # The gate treats some keys differently if they are inherited from a shipped spec, so that is part of the key too.
     spec_entries = {
         key: (value, document._is_shipped(key)) for key, value in document.data.items() if key not in ignored
     }
     spec_entries.pop(TESTGEN, None)  # no check reads it
-    # Custom code is compared with the rules that it overrides.
+    # The entries lack any rule of an extended spec that this spec overrides. But the check compares the user's code
+    # with that rule, so include the text of every file after the spec's own.
     base_spec_texts = [*map(source_text, document.files[1:])]
-    # `_is_unsized` says that the spec asked for all sizes, and that no bound given since then limits them.
     other_inputs = (
         spec_entries,
+        # With this key, even if its list is empty, the check tests more actions for being blocked.
         RESTRICTS in document.data,
         base_spec_texts,
         spec.queries,
+        # Whether the sizes were left to the checker. A verdict at given sizes does not answer that question.
         spec._is_unsized,
         spec.code,
+        # The findings name the user's files by paths that depend on the working directory.
         spec.code and Path.cwd(),
     )
     if spec.code and spec.path:  # `check mine/machine.py` and `gate mine` give one spec two names

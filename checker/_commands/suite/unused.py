@@ -38,33 +38,45 @@ _UNUSED_CODE_KINDS = (Kind.UNHANDLED, Kind.UNSELECTED, Kind.UNUSED, Kind.UNEXERC
 
 
 def inspected(spec: Spec, outcome: Outcome) -> Outcome:
-    """Return the outcome with further warnings: on the proof's bounds, on ambiguous code and on blocked actions."""
-    traits = traits_of(spec.protocol_source)
-    findings = [*outcome._spec_findings(spec).found]
-    if spec.proof:
-        proof_spec = spec.at_proof_bounds()
-        # If the user's code does not fit delayed messages, the model falls back to atomic steps. Report the features
-        # for which that happens only at the proof's bounds.
-        for name, text in traits_of(proof_spec.protocol_source).fallback_warnings().items():
-            if name not in traits.fallback():
-                findings.append(
-                    Caveat(CaveatKind.FALLBACK, f"At the bounds of [certify]: {text}", name, spec.place("certify"))
-                )
-        # Compare the user's code with Kafka's steps at the proof's bounds too. Bounds that the proof leaves unlimited
-        # are first raised above every constant in the code.
-        symbolic_bounds: tuple[str, ...] = ()
-        if spec.code and spec.proof.all_sizes:
-            symbolic_bounds = lifted_bounds(proof_spec, spec.proof.kept)
-        findings += design_of(proof_spec, outcome.explored.stopped, symbolic_bounds).found
+    """Return the outcome with further warnings: on the proof's bounds, on ambiguous code and on blocked actions.
+
+    These are raw warnings (`Caveat`), which an outcome keeps in a container called `Findings`. `judgement.py` later
+    turns them into notices (`Finding`), like those that the rest of this module makes directly.
+    """
+    warnings = [*outcome._spec_findings(spec).found]
+    warnings += _inspect_proof_bounds(spec, outcome).found
     # Building the model leaves warnings about the user's lines. Repeat those about ambiguous code.
     if spec.code:
         for place, text, is_ambiguity in spec.window().protocol()._cautions:  # `window` makes every bound finite
             if is_ambiguity:
-                findings.append(Caveat(CaveatKind.AMBIGUOUS, text, place.portable, place))
-    # After a complete search, note the actions that are allowed never to run, but that the user's code may block.
+                warnings.append(Caveat(CaveatKind.AMBIGUOUS, text, place.portable, place))
+    # Some actions are allowed never to run, but the user's code may be what blocks them. Record only their names.
+    # `judgement.py` writes a text for those that the search never took.
     if outcome.explored.complete:
-        findings += [Caveat(CaveatKind.RESTRICTED, "", name) for name in traits.restricted_actions()]
-    return replace(outcome, _found=Findings(tuple(dict.fromkeys(findings))))
+        restricted_actions = traits_of(spec.protocol_source).restricted_actions()
+        warnings += [Caveat(CaveatKind.RESTRICTED, "", name) for name in restricted_actions]
+    return replace(outcome, _found=Findings(tuple(dict.fromkeys(warnings))))
+
+
+def _inspect_proof_bounds(spec: Spec, outcome: Outcome) -> Findings:
+    """Return the warnings at the bounds of `[certify]`, where the user's code may act otherwise than in the search."""
+    if not spec.proof:
+        return Findings(())
+    proof_spec = spec.at_proof_bounds()
+    # If the user's code does not fit a feature's delayed messages, the model falls back to atomic steps.
+    new_fallbacks = [
+        Caveat(CaveatKind.FALLBACK, f"At the bounds of [certify]: {text}", feature, spec.place("certify"))
+        for feature, text in traits_of(proof_spec.protocol_source).fallback_warnings().items()
+        if feature not in traits_of(spec.protocol_source).fallback()  # not already at the spec's own bounds
+    ]
+    unlimited_bounds: tuple[str, ...] = ()
+    if spec.code and spec.proof.all_sizes:
+        fixed_fault_counts = spec.proof.kept
+        unlimited_bounds = lifted_bounds(proof_spec, fixed_fault_counts)
+    # Find Kafka's steps that the user's code forbids or changes, as `require(epoch < 5)` does only at large bounds.
+    # `design_of` skips that work if the check was `stopped` by Ctrl-C or the time limit.
+    changed_steps = design_of(proof_spec, outcome.explored.stopped, unlimited_bounds).found
+    return Findings((*new_fallbacks, *changed_steps))
 
 
 def unused_by(spec: Spec) -> list[Finding]:
@@ -150,9 +162,8 @@ def _list_added_variables(spec: Spec) -> Iterator[tuple[Finding, bool]]:
     design = spec.protocol_source.protocol()
     shipped_variables = {cell.path._variable for cell in shipped_source.protocol().cells}
     steps = [step for step in design.steps if step.action not in spec.never_enabled]
-    for name in dict.fromkeys(
-        cell.path._variable for cell in design.cells if cell.path._variable not in shipped_variables
-    ):
+    added_cells = [cell for cell in design.cells if cell.path._variable not in shipped_variables]
+    for name in dict.fromkeys(cell.path._variable for cell in added_cells):
         # A cell is one scalar of the state. Unless it is initialised, it starts at the lowest value of its domain.
         default_values = {
             cell.number: ex.constant(cell.domain.low, cell.domain.sort)
@@ -160,23 +171,22 @@ def _list_added_variables(spec: Spec) -> Iterator[tuple[Finding, bool]]:
             if cell.path._variable == name
         }
         # A read counts if it is in a step's guard, or in a value that is assigned to another variable.
-        uses = (
-            expr
-            for step in steps
-            for expr in (step.enabled, *(update.value for update in step.updates if update.cell not in default_values))
-        )
-        if not default_values.keys() & design._initialised and any(
-            node.op is ex.Op.READ and node.value in default_values for node in ex.walk(uses)
-        ):
+        uses: list[ex.Expr] = []
+        for step in steps:
+            uses += [step.enabled, *(update.value for update in step.updates if update.cell not in default_values)]
+        read_cells = (node.value for node in ex.walk(uses) if node.op is ex.Op.READ)
+        is_uninitialised = not default_values.keys() & design._initialised
+        if is_uninitialised and any(cell in default_values for cell in read_cells):
             assignments = ((step, update) for step in steps for update in step.updates if update.cell in default_values)
+            # For each assignment, the condition "its step is enabled, and it assigns something other than the default".
             changes = (
                 ex.conjunction((step.enabled, ex.negate(ex.equal(update.value, default_values[update.cell]))))
                 for step, update in assignments
             )
+            # If all those are false while the variable has its default value, it keeps that value forever.
+            can_change = substitute_cells(ex.disjunction(changes), default_values) is not ex.FALSE
             text = f"{name} is read, but no step changes it. Change it, or assign it in the initial state."
-            notice = Finding(About.SPEC, name, Kind.UNEXERCISED, text, SourceLocation(str(spec.code[0]), 0))
-            # If no step can change the variable while it has its default value, it keeps that value forever.
-            yield notice, substitute_cells(ex.disjunction(changes), default_values) is not ex.FALSE
+            yield Finding(About.SPEC, name, Kind.UNEXERCISED, text, SourceLocation(str(spec.code[0]), 0)), can_change
 
 
 def _find_uncallable_functions(tree: ast.Module) -> Iterator[tuple[ast.FunctionDef, Kind, str]]:
@@ -192,23 +202,12 @@ def _find_uncallable_functions(tree: ast.Module) -> Iterator[tuple[ast.FunctionD
         nodes_in_bodies = {node for function in functions for part in function.body for node in ast.walk(part)}
         reads = [node for node in ast.walk(scope) if isinstance(node, ast.Name)]
         is_inner = scope is not tree
-        for function in (
-            candidate
-            for candidate in functions
-            if candidate.name != "_" and "overload" not in map(ast.unparse, candidate.decorator_list)
-        ):
+        for function in functions:
+            is_meant_to_repeat = function.name == "_" or "overload" in map(ast.unparse, function.decorator_list)
+            if is_meant_to_repeat:
+                continue
             uses = {read for read in reads if read.id == function.name}
-            # Only a later definition outside any `if` is sure to replace this one.
-            redefinition = next(
-                (
-                    candidate
-                    for candidate in functions
-                    if candidate.name == function.name
-                    and candidate.lineno > function.lineno
-                    and candidate in scope.body
-                ),
-                None,
-            )
+            redefinition = _find_redefinition(function, scope.body)
             # Find the uses between the two definitions. One in a function's body does not count, as it may run later.
             early_uses = {
                 use
@@ -221,3 +220,11 @@ def _find_uncallable_functions(tree: ast.Module) -> Iterator[tuple[ast.FunctionD
                 yield dropped, Kind.MISNAMED, f"line {other.lineno} defines it too. Merge the two, or rename one"
             elif not (uses or function.decorator_list) and isinstance(scope, ast.FunctionDef):
                 yield function, Kind.UNUSED, f"{scope.name} neither uses nor returns it"
+
+
+def _find_redefinition(function: ast.FunctionDef, statements: Sequence[ast.stmt]) -> ast.FunctionDef | None:
+    """Return the next definition of the same name. One under an `if` does not count, since it may not run."""
+    for node in statements:
+        if isinstance(node, ast.FunctionDef) and node.name == function.name and node.lineno > function.lineno:
+            return node
+    return None
