@@ -43,28 +43,36 @@ def export_tla(spec: Spec) -> tuple[Files, list[str]]:
         "witnesses": [witness.name for witness in protocol.witnesses],
         "steps that change nothing, in step invariants": module.step_invariants,
     }
+    left_out = _list_left_out(spec, module, omitted)
+    features = listed([f"{name}={rule}" for name, rule in spec.changed_features.items()])
+    origin = f"Exported by tidegauge from the spec {spec.name}{f' with {features}' if features else ''}."
+    assumptions_text = assuming(spec)
+    introduction = [
+        spec.title,
+        f"{origin} {_OFFSETS_NOTE}{_FIXED_REPLICAS_NOTE if has_fixed_replicas else ''}",
+        assumptions_text,
+        f"Left out: {'; '.join(left_out)}.",
+    ]
+    return module.render_files(spec.name, list(filter(None, introduction)), bounds, has_fixed_replicas), left_out
+
+
+def _list_left_out(spec: Spec, module: Module, omitted: dict[str, list[str]]) -> list[str]:
+    """Return a phrase for each thing that TLC will not check. `omitted` has the names of properties, by category."""
     left_out = [f"{category} ({', '.join(names)})" for category, names in omitted.items() if names]
-    if not protocol.progress:
+    if not omitted["fairness and liveness"]:  # this is said even if there is no such property to name
         left_out.insert(0, "fairness and liveness")
     checked = " and ".join(["TypeOK", *(check.name for check in module.checks)])
     left_out += ["symmetry and reductions", f"checks for model errors other than {checked}"]
     if spec.code and not _compare_translations(spec, module):
         left_out += ["the check that custom code means the same here as in a search"]
     # Some models take two of Kafka's steps as one. The export does too, so it repeats the check's warning.
-    if weakened_text(spec):
+    warns_of_merged_steps = bool(weakened_text(spec))
+    if warns_of_merged_steps:
         left_out += [
             f"separate steps for {merged_step}, which can hide a loss"
             for merged_step in traits_of(spec.protocol_source).merged_steps()
         ]
-    features = listed([f"{name}={rule}" for name, rule in spec.changed_features.items()])
-    origin = f"Exported by tidegauge from the spec {spec.name}{f' with {features}' if features else ''}."
-    introduction = [
-        spec.title,
-        f"{origin} {_OFFSETS_NOTE}{_FIXED_REPLICAS_NOTE if has_fixed_replicas else ''}",
-        assuming(spec),
-    ]
-    introduction += [f"Left out: {'; '.join(left_out)}."]
-    return module.render_files(spec.name, list(filter(None, introduction)), bounds, has_fixed_replicas), left_out
+    return left_out
 
 
 def _build_module(spec: Spec) -> Module:
@@ -76,7 +84,8 @@ def _build_module(spec: Spec) -> Module:
 def _compare_translations(spec: Spec, module: Module) -> bool:
     """Compare the two translations at small bounds, and then at bounds above the constants in the code.
 
-    Raise `ModelError` if they differ, and return False if they cannot be compared in full.
+    Raise `ModelError` if they differ, and return False if an action or an invariant of one state could not be compared.
+    Step invariants are never compared, and that alone does not make the result False.
     """
     from tidegauge.checker._core.prove.all_sizes.audit import LARGEST_CONSTANT, LargerBoundsAudit
     from tidegauge.checker._core.prove.all_sizes.finite import EncodingPair
@@ -88,29 +97,31 @@ def _compare_translations(spec: Spec, module: Module) -> bool:
         protocol = small_spec.protocol()
         system = System(module.form)
         claims = {
-            part.name: system.formula_of(part) for part in module.invariants if part.name not in module.step_invariants
+            prop.name: system.formula_of(prop) for prop in module.invariants if prop.name not in module.step_invariants
         }
     except ModelError:
         return False
+
     # Fill these bounds into the exported form, and prove that each step and invariant equals that of a search.
     small_comparison = EncodingPair(system, protocol, small_spec.all_bounds())
     small_comparison.require_same_steps()
-    for part in (part for part in protocol.invariants if part.name in claims):
-        small_comparison.require_same_claim(part.name, part.place, claims[part.name], part.expr)
-    # These are the names of the bounds that the exported form leaves open.
-    symbolic_bounds = lifted_bounds(small_spec, ())
-    functions: list[Action | Predicate] = [*system.actions, *module.invariants]
+    for prop in protocol.invariants:
+        if prop.name in claims:
+            small_comparison.require_same_claim(prop.name, prop.place, claims[prop.name], prop.expr)
+
     # Code such as `if epoch > 5` never runs at the small bounds, so compare each function again at bounds above the
     # largest number in its code (`largest[0]`). If that number is too large, skip the function.
-    skipped = {part.name for part in functions if part.largest[0] > LARGEST_CONSTANT}
-    larger_audit = LargerBoundsAudit(
-        system,
-        partial(induction_protocol_at, small_spec),
-        {name: small_comparison.sizes[name] for name in symbolic_bounds},
-    )
-    larger_audit.compare_actions(without=skipped)
-    for predicate in (part for part in module.invariants if part.name in claims.keys() - skipped):
-        larger_audit.compare_claim(predicate)
+    raisable_bounds = lifted_bounds(small_spec, kept=())  # the sizes, and every fault count above 0
+    functions: list[Action | Predicate] = [*system.actions, *module.invariants]
+    skipped = {function.name for function in functions if function.largest[0] > LARGEST_CONSTANT}
+    # At such bounds a state may be too large for a search, so build the protocol as a proof does, which stores none.
+    build_protocol_at = partial(induction_protocol_at, small_spec)
+    small_sizes = {name: small_comparison.sizes[name] for name in raisable_bounds}
+    larger_comparison = LargerBoundsAudit(system, build_protocol_at, small_sizes)
+    larger_comparison.compare_actions(without=skipped)
+    for invariant in module.invariants:
+        if invariant.name in claims and invariant.name not in skipped:
+            larger_comparison.compare_claim(invariant)
     return not skipped
 
 

@@ -58,9 +58,15 @@ def list_read_conditions(read: Term) -> tuple[Term, ...]:
     return ()
 
 
+def _can_substitute_into(term: Term) -> bool:
+    """Return whether a term has no quantifier or other binder, whose variable could clash with one in an argument."""
+    return term.level == 0
+
+
 class Facts:
-    """The conditions that are `true` at one place, which is inside `depth` quantifiers or other constructs that
-    bind a variable. `variables` has the domain of each state variable.
+    """The conditions that are `true` at one place. `variables` has the domain of each state variable.
+
+    `depth` counts the quantifiers around the place. `rewriting.py` uses it to give each one's variable its own number.
     """
 
     def __init__(self, variables: Mapping[str, Domain], true: frozenset[Term] = frozenset(), depth: int = 0) -> None:
@@ -82,7 +88,7 @@ class Facts:
         if not is_unconditional:
             facts.unconditional = self.unconditional
         elif self.unconditional is not self:
-            facts.unconditional = self.unconditional.assuming(condition, True, binders)
+            facts.unconditional = self.unconditional.assuming(condition, is_unconditional=True, binders=binders)
         return facts
 
     def _derive_consequences(self, term: Term) -> Iterator[Term]:
@@ -91,9 +97,10 @@ class Facts:
         implied = list(term.args if term.op is Op.AND else ())
         inner = term.args[0] if term.op is Op.NOT else term
         if term.op is CALL:
-            # The conjuncts of the helper's body are true of the arguments. Skip those that bind a variable (`level`).
+            # The conjuncts of the helper's body are true of the arguments.
             values = dict(zip(term.value.parameters, term.args, strict=True))
-            implied = [replace_terms(part, values) for part in split_conjuncts(term.value.body) if not part.level]
+            conjuncts = filter(_can_substitute_into, split_conjuncts(term.value.body))
+            implied = [replace_terms(conjunct, values) for conjunct in conjuncts]
         elif term.op is Op.HAS:
             # The term is `item in members`. A member of a part of a set is in the whole set too, and so is within that
             # set's range or type.
@@ -103,14 +110,16 @@ class Facts:
             domain = self.infer_domain(members)
             if members.op is Op.RANGE or isinstance(domain, Set):
                 implied = [build_domain_test(domain.element, item) if isinstance(domain, Set) else t.has(members, item)]
-        elif inner.op is Op.EQUAL:
-            pairs = [inner.args, inner.args[::-1]]
-            flipped = t.equal(*pairs[1])
-            yield flipped if inner is term else t.negate(flipped)
-            # a = b gives a <= b and b <= a, whereas a != b sharpens a known a <= b to a < b.
-            order = Op.AT_MOST if inner is term else Op.LESS
-            if inner.args[0].domain is t.INTEGER:
-                implied = [t.compare(order, *pair) for pair in pairs if inner is term or self.at_most(pair[0], pair[1])]
+        elif term.op is Op.EQUAL:
+            a, b = term.args
+            yield t.equal(b, a)
+            if a.domain is t.INTEGER:
+                implied = [t.compare(Op.AT_MOST, a, b), t.compare(Op.AT_MOST, b, a)]
+        elif term.op is Op.NOT and inner.op is Op.EQUAL:
+            a, b = inner.args
+            yield t.negate(t.equal(b, a))
+            if a.domain is t.INTEGER:  # a != b sharpens a known a <= b to a < b
+                implied = [t.compare(Op.LESS, low, high) for low, high in ((a, b), (b, a)) if self.at_most(low, high)]
         elif term.op is Op.NOT and inner.op in (Op.OR, Op.LESS, Op.AT_MOST):
             # `not (a or b)` gives `not a` and `not b`, and `not (a < b)` gives `b <= a`.
             implied = [negate_condition(part) for part in (inner.args if inner.op is Op.OR else [inner])]
@@ -129,11 +138,11 @@ class Facts:
         # domain of the whole.
         if term.op in (*t.READS, Op.FILTER, Op.MINUS, Op.TAKE, Op.DROP) and (outer := self.infer_domain(term.args[0])):
             return t.part_domain(term, outer) if term.op in t.READS else outer
-        # Look into a helper's body, unless that binds a variable.
-        if term.op is CALL and not term.value.body.level:
+        if term.op is CALL and _can_substitute_into(term.value.body):
             return self.infer_domain(
                 replace_terms(term.value.body, dict(zip(term.value.parameters, term.args, strict=True)))
             )
+        # Two domains of numbers cannot be compared, since their limits may be unknown bounds, such as the log size.
         if term.op is Op.UNION and term.domain.element.sort != INT:
             first_domain, second_domain = map(self.infer_domain, term.args)
             return first_domain if first_domain == second_domain else None
@@ -147,7 +156,7 @@ class Facts:
             return True
         if op in (Op.LESS, Op.AT_MOST):
             # Among integers, a < b means a <= b - 1.
-            return self.at_most(args[0], args[1], slack=-(op is Op.LESS))
+            return self.at_most(args[0], args[1], slack=-1 if op is Op.LESS else 0)
         if op is Op.NOT and args[0].op is Op.EQUAL:
             lhs, rhs = args[0].args
             if lhs.domain is t.INTEGER:
@@ -171,34 +180,49 @@ class Facts:
         slack += rhs_offset - lhs_offset
         if lhs_base is rhs_base or not steps:
             return lhs_base is rhs_base and slack >= 0
-        # min(x, y) <= z needs only one of x and y to be at most z, whereas max and IF need both.
-        for side, weaker, stronger in ((lhs_base, Op.MINIMUM, Op.MAXIMUM), (rhs_base, Op.MAXIMUM, Op.MINIMUM)):
-            if side.op in (weaker, stronger, Op.IF):
-                pairs = [(arg, rhs_base) if side is lhs_base else (lhs_base, arg) for arg in side.args[-2:]]
-                if (any if side.op is weaker else all)(self._at_most(*pair, slack, steps - 1) for pair in pairs):
-                    return True
+        # min(x, y) <= z needs only one of x and y to be at most z, whereas max(x, y) and IF c THEN x ELSE y need both.
+        if lhs_base.op in (Op.MINIMUM, Op.MAXIMUM, Op.IF):
+            *_, x, y = lhs_base.args
+            combine = any if lhs_base.op is Op.MINIMUM else all
+            if combine(self._at_most(value, rhs_base, slack, steps - 1) for value in (x, y)):
+                return True
+        # On the right, it is z <= max(x, y) that needs only one.
+        if rhs_base.op in (Op.MINIMUM, Op.MAXIMUM, Op.IF):
+            *_, x, y = rhs_base.args
+            combine = any if rhs_base.op is Op.MAXIMUM else all
+            if combine(self._at_most(lhs_base, value, slack, steps - 1) for value in (x, y)):
+                return True
         # Replace the left side by an upper limit, or the right side by a lower limit, and try again.
-        return any(
-            self._at_most(high, rhs_base, slack + gap, steps - 1) for high, gap in self._find_limits(lhs_base, 1)
-        ) or any(self._at_most(lhs_base, low, slack + gap, steps - 1) for low, gap in self._find_limits(rhs_base, 0))
+        if any(self._at_most(high, rhs_base, slack + gap, steps - 1) for high, gap in self._upper_limits(lhs_base)):
+            return True
+        return any(self._at_most(lhs_base, low, slack + gap, steps - 1) for low, gap in self._lower_limits(rhs_base))
 
-    def _find_limits(self, term: Term, side: int) -> Iterator[tuple[Term, int]]:
-        """Yield the lower (`side` 0) or upper (`side` 1) limits of a number, each with its least distance from the
-        number.
-
-        For example, the fact `x + 1 < y` gives x the upper limit y, at distance 2.
-        """
+    def _upper_limits(self, term: Term) -> Iterator[tuple[Term, int]]:
+        """Yield each (limit, gap) with `term + gap <= limit`. For x, the fact `x + 1 < y` gives (y, 2)."""
         if term is t.ZERO:
             return
         for inequality in self._inequalities:
-            base, offset = t.split_offset(inequality.args[1 - side])
+            smaller, larger = inequality.args
+            base, offset = t.split_offset(smaller)
             if base is term:
-                yield inequality.args[side], (inequality.op is Op.LESS) + (offset if side else -offset)
-        # Types give limits too: a declared range, the least value of a model's bound such as the log size, 0 below any
-        # length or size, and a sequence's capacity above its length.
+                yield larger, offset + 1 if inequality.op is Op.LESS else offset
         if isinstance(domain := self.infer_domain(term), Scalar):
-            yield term_of(domain.high if side else domain.low), 0
-        elif not side and term.op in (Op.BOUND, Op.LENGTH, Op.SIZE):
-            yield t.constant(term.value.least if term.op is Op.BOUND else 0), 0
+            yield term_of(domain.high), 0
         elif term.op is Op.LENGTH and (log := self.infer_domain(term.args[0])):
             yield term_of(log.capacity), 0  # type: ignore[union-attr]  # it is a sequence
+
+    def _lower_limits(self, term: Term) -> Iterator[tuple[Term, int]]:
+        """Yield each (limit, gap) with `limit + gap <= term`. For x, the fact `y < x + 1` gives (y, 0)."""
+        if term is t.ZERO:
+            return
+        for inequality in self._inequalities:
+            smaller, larger = inequality.args
+            base, offset = t.split_offset(larger)
+            if base is term:
+                yield smaller, 1 - offset if inequality.op is Op.LESS else -offset
+        if isinstance(domain := self.infer_domain(term), Scalar):
+            yield term_of(domain.low), 0
+        elif term.op is Op.BOUND:  # a bound of the model, such as the log size
+            yield t.constant(term.value.least), 0
+        elif term.op in (Op.LENGTH, Op.SIZE):
+            yield t.ZERO, 0

@@ -32,9 +32,13 @@ from tidegauge.model.language._symbolic import terms as t
 from tidegauge.model.language._symbolic.scalars import Value
 from tidegauge.model.language.domains import INT, Scalar, Set
 
-#: Operations that only the export has. CALL applies the `Helper` in its value. EXCEPT has a container, then the keys
-#: and new value of each change; its value has their paths, with None for a key. OLD is `@`. TYPED says that a container
-#: is in its domain.
+#: Operations that only the export has:
+#:
+#:     op       example                     args       value
+#:     CALL     IsTrueLeader(r)             r          the `Helper`
+#:     EXCEPT   [f EXCEPT ![r].epoch = 1]   f, r, 1    each change's path, with None for a key: ((None, "epoch"),)
+#:     OLD      the @ in `!.epoch = @ + 1`
+#:     TYPED    "log has its declared type" log
 _EXPORT_OPS: Final = cast("Iterable[Any]", enum.Enum("Added", "CALL EXCEPT OLD TYPED"))
 CALL, EXCEPT, OLD, TYPED = _EXPORT_OPS
 INTEGER_SET: Final = Set(t.INTEGER)
@@ -58,7 +62,10 @@ def replace_terms(root: Term, values: Mapping[Term, Term]) -> Term:
 
 
 def is_in_scope(binder: Term, position: int) -> bool:
-    """Whether this argument sees the binder's variable: the body does, and so does the value that FIRST selects."""
+    """Whether this argument sees the binder's variable: the body (1) does, and the set (0) does not.
+
+    FIRST is Python's `next((value for x in set if body), default)`, so its value (2) sees the variable too.
+    """
     return binder.op in BINDERS and (position == 1 or (position == 2 and binder.op is Op.FIRST))
 
 
@@ -89,7 +96,10 @@ class Helper:
     size: int
 
     def adds_nothing_to(self, other: Helper) -> bool:
-        """Whether it only calls the other, and has no name, description or operation of its own to show for it."""
+        """Whether this helper's body is just a call of the other, and deserves no operator of its own.
+
+        `f(x) = g(x)` is an alias, and never does. `f(x) = g(x + 1)` does only if `f` has a docstring to show.
+        """
         is_alias = self.size == other.size and len(self.parameters) == len(other.parameters)
         return (is_alias or not self.summary) and other.match_call(self.body) is not None
 
@@ -125,7 +135,10 @@ class Helper:
 
 
 class Helpers:
-    """The helpers seen so far, the largest first in `ranked`. `labels` has the Python names of some terms."""
+    """The helpers seen so far, the largest first in `ranked`.
+
+    `labels` has the Python variable that held a term. After `end = len(log) - 1`, the export can write `LET end == …`.
+    """
 
     def __init__(self, skipped: Collection[str]) -> None:
         self.ranked: list[Helper] = []
@@ -162,8 +175,10 @@ class Helpers:
             return
         self.labels |= {term: name for name, term in local_terms}
         arguments = self._arguments.pop(frame, [])
-        # Updates of an argument would become part of the pattern, which the function's name would then misdescribe.
-        if code.co_name not in self._skipped and not any(term.op in (Op.WITH, Op.PUT) for _, term in arguments):
+        # An argument may be a record (WITH) or a map (PUT) that the caller has just updated. The caller's update would
+        # become part of the pattern, which the function's name would then misdescribe.
+        has_updated_argument = any(term.op in (Op.WITH, Op.PUT) for _, term in arguments)
+        if code.co_name not in self._skipped and not has_updated_argument:
             for name, term in _extract_terms(code.co_name.strip("_"), result):
                 self._record_pattern(name, code, arguments, term)
 
@@ -173,7 +188,7 @@ class Helpers:
             return
         # Each argument that is not constant becomes a parameter. A term that is passed twice gets its first name.
         parameters = {
-            term: rebuild_term(t.node(Op.VARIABLE, term.domain, value=t.Name(text, 0)))
+            term: rebuild_term(t.node(Op.VARIABLE, term.domain, value=t.Name(text, level=0)))  # bound by no binder
             for text, term in reversed(dict(arguments).items())
             if _is_variable(term)
         }
@@ -218,7 +233,7 @@ class Helpers:
 
 
 def _match_in_junction(junction: Term, helper: Helper) -> Term:
-    """Staging flattens conjunctions and disjunctions, so a helper's may be any run of the parts."""
+    """Insert calls into an AND or OR. `p and helper()` is stored flat, as `p and q and r`, so try each run of parts."""
     parts = list(junction.args)
     size = len(helper.body.args)
     for index in range(len(parts)):
@@ -228,20 +243,20 @@ def _match_in_junction(junction: Term, helper: Helper) -> Term:
 
 
 def _is_variable(term: Term) -> bool:
-    """Return whether the term's value can vary, because it reads a free variable or the state before or after a
-    step.
-    """
+    """Return whether the term's value can vary: it reads a free variable, or the state before or after a step."""
     return bool(term.free) or any(node.op in (Op.STATE, Op.NEXT) for node in walk([term]))
 
 
 def _extract_terms(name: str, value: Any) -> Iterator[tuple[str, Term]]:
     """A value's term, or those of its fields."""
     if isinstance(value, Value) and (draft := symbolic_draft()):
-        # The draft, the step being staged, remembers a refused read. Merely watching must not make the step fail.
+        # A local may refer to a part of the state that has since been overwritten. Reading it may raise `Refused`, and
+        # mark the action that is being translated (`draft`) as failed. The model may never read that local again,
+        # and merely watching must not fail the action, so undo the mark.
         refusal = draft.refusal
         try:
             yield name, value._term
-        except Refused:  # a stale reference, which the model itself does not read
+        except Refused:
             draft.refusal = refusal
     else:
         for field in getattr(type(value), "_fields" if isinstance(value, tuple) else "__dataclass_fields__", ()):

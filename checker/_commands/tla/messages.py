@@ -1,9 +1,9 @@
 """Makes the sending and discarding of messages readable and safe in a model that is exported to TLA+.
 
 The model stores each `Kind` of message in a table of nested maps. Some fields of a message are its `keys`, which select
-a slot, and the slot holds the other fields, its `payload`. So sending a `vote` is a long update of the slot
-`[sender][receiver]`. The export can write `send_vote(votes, sender, receiver, term)` in its place. If a kind sets
-`per_pair`, each sender and receiver have a queue of that many slots.
+a slot, and the slot holds the other fields, its `payload`, with the number of copies that are in flight. So sending a
+`vote` is a long update of the slot `[sender][receiver]`. The export writes `send_vote(votes, sender, receiver, term)`
+in its place. If a kind sets `per_pair`, each sender and receiver have a queue of that many slots.
 
 `build_message_operators` defines such an operator (a `Helper`) to send, to discard and to test for each kind.
 `build_send_checks` adds invariants, so that TLC, the model checker of TLA+, notices a send that tidegauge would report
@@ -47,7 +47,8 @@ def list_message_kinds(variables: Mapping[str, Domain]) -> list[tuple[str, Kind]
 
 def _make_variables(domains: Mapping[str, Domain]) -> list[Term]:
     """Return a placeholder for each name and type, such as an operator needs for its parameters."""
-    return [rebuild_term(t.node(Op.VARIABLE, domain, value=t.Name(name, 0))) for name, domain in domains.items()]
+    # Level 0 means that no quantifier binds the variable.
+    return [rebuild_term(t.node(Op.VARIABLE, domain, value=t.Name(name, level=0))) for name, domain in domains.items()]
 
 
 def _read_slot(table: Term, keys: Sequence[Term]) -> Term:
@@ -67,7 +68,7 @@ def build_generic_message(variables: Mapping[str, Domain], variable: str, kind: 
 def build_message_operators(variables: Mapping[str, Domain]) -> list[Helper]:
     """Return the operators of each kind with keys. A kind without a key is one record, which is clear as it is."""
     # The model's functions for messages expect to run inside an action, so set one up on a dummy state.
-    draft: Any = Draft(t.lowest(Record(**variables)), {}, ())
+    draft: Any = Draft(t.lowest(Record(**variables)), mechanisms={}, unrolled=())
     with being_staged(draft):
         return list(_generate_operators(kind for _, kind in list_message_kinds(variables) if kind.keys))
 
@@ -108,8 +109,16 @@ def _build_queue_updates(kind: Kind, table: Term, keys: list[Term], payload: lis
 
 
 def build_send_checks(actions: Sequence[Action], taken_names: set[str]) -> list[Predicate]:
-    """Return up to two invariants, where they could fail. Without `SendsFit`, TLC would overwrite a message
-    silently. `Faithful` states an assumption of the translation that was checked only at small sizes.
+    """Turn the assertions inside the actions into two invariants, and leave out one that cannot fail.
+
+    `SendsFit` rules out the sends that a table cannot store, and that TLC would otherwise accept silently:
+
+    - A sends B a vote for term 2, while its vote for term 1 still occupies their slot.
+    - A field that must name someone, such as a replica, is none.
+    - The slot already has as many copies of the message as it may hold.
+
+    `Faithful` is not about messages, but is built in the same way. The translation may have to assume that a step
+    commits at most one offset, which was checked only at small sizes.
     """
     sends = "No step sends a second payload under an occupied key, none for an individual, or a copy too many."
     presumed = "Where this fails, a step commits several offsets, and this module commits only the first."
@@ -119,9 +128,9 @@ def build_send_checks(actions: Sequence[Action], taken_names: set[str]) -> list[
 
 
 def _build_invariant(
-    actions: Sequence[Action], kind: type, name: str, summary: str, taken_names: set[str]
+    actions: Sequence[Action], assertion_type: type, name: str, summary: str, taken_names: set[str]
 ) -> list[Predicate]:
-    """Return an invariant that the actions' assertions of this `kind` pass for all arguments, unless it is trivial.
+    """Return an invariant that the actions' assertions of this type pass for all arguments, unless it is trivial.
 
     A `Misuse` assertion guards against a faulty send, and a `Presumed` one states an assumption of the translation.
     """
@@ -129,7 +138,7 @@ def _build_invariant(
     for action in actions:
         # A case is the action's translation for some of its arguments. Its `checks` are its assertions.
         for case in action.cases:
-            holds = t.both(*(check.holds for check in case.checks if isinstance(check.what, kind)))
+            holds = t.both(*(check.holds for check in case.checks if isinstance(check.what, assertion_type)))
             # An invariant has no parameters, so put "for all" around each argument that the assertions mention.
             for parameter, argument in reversed(list(zip(action.parameters, case.arguments, strict=True))):
                 if argument in holds.free:
@@ -138,12 +147,14 @@ def _build_invariant(
     term = t.both(*parts)
     if term is t.TRUE:
         return []
-    # The arguments other than name, summary and term are placeholders, since this invariant has no Python source.
-    return [Predicate(claim_identifier(name, taken_names), summary, None, term, t.TRUE, (0, None))]
+    # This invariant has no Python source, and so no place, no read that may fail, and no largest constant.
+    identifier = claim_identifier(name, taken_names)
+    return [Predicate(identifier, summary, place=None, term=term, is_defined=t.TRUE, largest=(0, None))]
 
 
 def _for_all(domain: Scalar, variable: Term, holds: Term) -> Term:
-    """Return "for all `variable` in `domain`, `holds`". If the values are sets, write a conjunct for each set."""
+    """Return "for all `variable` in `domain`, `holds`"."""
+    # No term stands for "all subsets of the replicas", so a parameter such as an ISR gets a conjunct for each subset.
     if isinstance(domain, Subsets):
         return t.both(*(t.substitute(holds, {variable: member(domain, code)}) for code in domain.codes()))
     return t.bind(Op.ALL, t.BOOLEAN, variable, variable.value.text, every(domain), holds)

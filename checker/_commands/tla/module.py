@@ -86,7 +86,11 @@ class Files:
 
 
 class Module:
-    """`least` has the least value of each unknown bound. Raises `ModelError` for code without a symbolic form."""
+    """A model as TLA+ definitions. Creating it runs phases 1 and 2, and `render_files` then gives the text.
+
+    `least` has the least value of each bound that becomes a TLA+ constant, such as the log size. Raises `ModelError`
+    for code that cannot be translated without knowing those bounds.
+    """
 
     def __init__(self, form: Form, least: Mapping[str, int], invariants: Sequence[PredicateFunction]) -> None:
         self.form = form
@@ -111,8 +115,14 @@ class Module:
         self.scope = Scope(self.globals, self.globals.taken)
         self.sorts = self._collect_sorts()
         self._name_globals()
-        start, actions, terms, helpers = self.rewritten = self._rewrite()
-        self.sections = {
+        # Rewriting names the helpers that are called, so it must end before printing picks any local name.
+        self.rewritten = self._rewrite()
+        self.sections = self._print_sections()
+
+    def _print_sections(self) -> dict[str, list[str]]:
+        form = self.form
+        start, actions, terms, helpers = self.rewritten
+        return {
             "Types": [self._print_type_ok()],
             "Messages": [self._print_message_set(*message_kind) for message_kind in list_message_kinds(form.variables)],
             "Helpers": [self._print_helper(*definition) for definition in helpers.items()],
@@ -147,7 +157,8 @@ class Module:
             declare(("domain", sort), to_camel_case(sort))
             for code in domain.codes() if isinstance(domain, d.Scalarset) else ():
                 declare(("member", sort, code), domain.show(code))
-        # Let an integer range be printed by the model's name for it. It is looked up by its two limits.
+        # Let an integer range be printed by the model's name for it. It is looked up by its two limits. A range from
+        # -1 gets no name, since -1 stands for none, and is printed as {Nil} added to the named range from 0.
         for source_name, domain in self.form.domains.items():
             if isinstance(domain, d.Range) and term_of(domain.low) is not t.constant(-1):
                 self.globals.ranges.setdefault(
@@ -196,26 +207,25 @@ class Module:
         """Rewrite an invariant, or the body of the helper `within`. `facts` are the conditions known to hold there."""
         with_calls = self.helpers.insert_calls(term, within)
         self.rewriter.note_shared_terms([with_calls])
+        # What a helper's callers guarantee serves only to omit the range tests that `lower` would add. The tests that
+        # the helper's author wrote stay, so its body is simplified with no conditions known (`self.facts`).
         simplified = self.rewriter.simplify(with_calls, self.facts if within else facts)
         self.rewriter.note_shared_terms([simplified])
         return self.rewriter.lower(simplified, facts)
 
     def _rewrite_case(self, action: Action, case: Case) -> _Step:
-        """Rewrite a guard and its updates. Each conjunct may assume the earlier ones, and the updates the whole
-        guard.
-        """
+        """Rewrite a guard and its updates. Each conjunct may assume the earlier ones, and the updates all of them."""
         facts = self.facts
         rewriter = self.rewriter
         guard = []
         for parameter, argument in zip(action.parameters, case.arguments, strict=True):
-            variable = rebuild_term(variable_of(parameter))
+            variable = _normalise(variable_of(parameter))
             domain = parameter.domain
-            # A case may cover just one value of a parameter. Otherwise the parameter's domain becomes a fact, which
-            # `True` marks as valid in all branches.
+            # A case may cover just one value of a parameter. Otherwise the parameter's domain becomes a fact.
             if argument.op is not Op.VARIABLE:
                 guard.append(t.equal(variable, argument))
             elif not isinstance(domain, Subsets):
-                facts = facts.assuming(build_domain_test(domain, variable), True)
+                facts = facts.assuming(build_domain_test(domain, variable), is_unconditional=True)
         conditions = split_conjuncts(self.helpers.insert_calls(t.both(*case.guard)))
         values = {name: self.helpers.insert_calls(value) for name, value in case.updates.items()}
         # Mark the large terms that occur several times, so that all their uses are rewritten alike.
@@ -223,7 +233,7 @@ class Module:
         for condition in conditions:
             for conjunct in split_conjuncts(rewriter.simplify(condition, facts)):
                 guard.append(rewriter.lower(conjunct, facts))
-                facts = facts.assuming(conjunct, True)
+                facts = facts.assuming(conjunct, is_unconditional=True)
         values = {name: rewriter.simplify(value, facts) for name, value in values.items()}
         rewriter.note_shared_terms(values.values())
         values = {name: rewriter.lower(value, facts) for name, value in values.items()}
@@ -237,9 +247,8 @@ class Module:
         assumed = self.rewriter.assumed
         for helper in self.helpers.ranked:  # callers first, so that what they guarantee is known
             if helper in assumed:
-                bodies[helper] = self._rewrite_term(
-                    helper.body, self.facts.assuming(t.both(*assumed[helper]), True), helper
-                )
+                guaranteed = self.facts.assuming(t.both(*assumed[helper]), is_unconditional=True)
+                bodies[helper] = self._rewrite_term(helper.body, guaranteed, within=helper)
         ordered: dict[Helper, Term] = {}
 
         def visit(terms: list[Term]) -> None:
@@ -291,7 +300,7 @@ class Module:
 
     def _bind_parameters(self, action: Action) -> tuple[Scope, dict[str, Box]]:
         """The scope in an action, and the set that each parameter ranges over."""
-        variables = {rebuild_term(variable_of(parameter)): parameter for parameter in action.parameters}
+        variables = {_normalise(variable_of(parameter)): parameter for parameter in action.parameters}
         scope = self.scope.bind_names({term: parameter.name for term, parameter in variables.items()})
         return scope, {scope.named[term]: self._print_type(parameter.domain) for term, parameter in variables.items()}
 
@@ -363,7 +372,7 @@ class Module:
                     self._print_type(element),
                     self.scope.print_term(term_of(capacity)),
                 )
-        return self.scope.print_term(replace_terms(every(domain), {}))
+        return self.scope.print_term(_normalise(every(domain)))
 
     def _print_type_ok(self) -> str:
         names = self.globals.names
@@ -399,9 +408,7 @@ class Module:
         return ["\n".join(lines)]
 
     def _assign_constants(self, bounds: Mapping[str, int]) -> dict[str, str]:
-        """Return each constant's value in the configuration. A constant that equals its own name is a TLC model
-        value.
-        """
+        """Return each constant's value in the configuration. One that equals its own name is a TLC model value."""
         names = self.globals.names
         constants: dict[str, str] = {}
         for sort in (sort for sort, domain in self.sorts.items() if isinstance(domain, d.Scalarset)):
@@ -444,6 +451,14 @@ class Module:
         }
         blocks = ["\n  ".join([title, *lines]) for title, lines in sections.items() if lines]
         return "\n\n".join([f"{_DEADLOCK}\nSPECIFICATION Spec", *blocks]) + "\n"
+
+
+def _normalise(term: Term) -> Term:
+    """Return a term of the model as it occurs in rewritten formulas, so that it can be looked up by identity.
+
+    Rebuilding a term changes one thing: all sets of numbers get the same type, whatever their ranges.
+    """
+    return replace_terms(term, {}) if term.args else rebuild_term(term)
 
 
 def _translate_invariant(form: Form, invariant: PredicateFunction) -> Predicate:

@@ -11,8 +11,11 @@ passes keep track of what is already known. For example, where `0 <= i` and `i <
 `lower` also turns updates of records (WITH) and maps (PUT) into TLA+'s EXCEPT.
 
 A `Term` is a tree node with an operation `op`, children `args` and a type `domain`. Equal terms are one object, and
-`rebuild_term` copies a node with other children. A binder is a node that introduces a variable, as a quantifier does.
-Its `value` is that variable, and its first two children are a set and a body.
+`rebuild_term` copies a node with other children. It also gives all sets of numbers one type, so that equal sets are one
+object too. `rebuild_term(x)` and `replace_terms(x, {})` are called only for that effect.
+
+A binder is a node that introduces a variable, as a quantifier does. Its `value` is that variable, and its first two
+children are a set and a body.
 
 `Facts` has the conditions known at one place in a formula. `assuming` adds a condition, and `holds` and `at_most` are
 true only for what they can prove.
@@ -100,16 +103,15 @@ class Rewriter:
         return new_args
 
     def _open_binder(self, binder: Term, members: Term, facts: Facts) -> tuple[Term, list[Term], Facts]:
-        """Prepare to rewrite a binder's body. Return a fresh variable, the children in terms of it, and the facts
-        inside.
+        """Prepare to rewrite a binder's body. Return a fresh variable, the children that use it, and the facts inside.
 
         The variable is numbered by its depth of nesting, so a substitution cannot confuse it with another.
         """
         variable = t.node(Op.VARIABLE, binder.value.domain, value=t.Name("", -1 - facts.depth))
         args = [t.substitute(arg, {binder.value: variable}) for arg in binder.args]
         self.note_shared_terms(args)
-        # The variable is in the set. That holds in every branch (True), and we are 1 binder deeper.
-        return variable, args, facts.assuming(t.node(Op.HAS, t.BOOLEAN, members, variable), True, 1)
+        is_member = t.node(Op.HAS, t.BOOLEAN, members, variable)
+        return variable, args, facts.assuming(is_member, is_unconditional=True, binders=1)
 
     # Simplification
 
@@ -121,74 +123,86 @@ class Rewriter:
             simplified = self._apply_identities(
                 rebuild_term(term, *self._rewrite_arguments(term, facts, self.simplify)), facts
             )
-        # The facts can decide only a Boolean.
-        if simplified.domain != t.BOOLEAN if isinstance(simplified.domain, Scalar) else True:
+        is_condition = isinstance(simplified.domain, Scalar) and simplified.domain == t.BOOLEAN
+        if not is_condition:
             return simplified
         if facts.holds(simplified):
             return t.TRUE
         return t.FALSE if facts.holds(negate_condition(simplified)) else simplified
 
-    # Each case is an algebraic identity. For example, the ENTRY of a PUT, [f EXCEPT ![k] = v][b], becomes
-    # IF b = k THEN v ELSE f[b]. `t.choose` builds an IF and `t.both` an AND. HAS is `b in a`, MAPPED constructs a
-    # function, and a term's `level` is 0 if it contains no binder.
     def _apply_identities(self, term: Term, facts: Facts) -> Term:
+        """Apply the first rule that matches a node with the operands a, b and c, which are already simplified.
+
+        A rule without a comment builds the node anew, which folds constants. `t.choose` builds an IF, `t.both` an AND.
+        """
         op = term.op
-        a, b, c, *_ = (*term.args, term, term, term)  # the operands, padded to three
+        a, b, c, *_ = (*term.args, term, term, term)  # padded to three
         match op:
             case Op.LOWEST:
                 return build_lowest_value(term.domain)
             case Op.NOT:
                 return negate_condition(a)
-            case Op.OR if len(term.args) == 2 and a.op is Op.NOT:
+            case Op.OR if len(term.args) == 2 and a.op is Op.NOT:  # not p or b  →  p => b
                 return self.simplify(t.implies(a.args[0], b), facts)
             case Op.AND | Op.OR:
                 return t.junction(op, term.args)
-            case Op.IMPLIES if b.op is Op.IMPLIES:
+            case Op.IMPLIES if b.op is Op.IMPLIES:  # a => (p => q)  →  a and p => q
                 return t.implies(t.both(a, b.args[0]), b.args[1])
-            case Op.WITH if a.op is Op.RECORD:
-                return rebuild_term(a, *(t.field(term, name) for name in a.domain.fields))
             case Op.IMPLIES:
                 return negate_condition(a) if b is t.FALSE else t.implies(a, b)
-            case Op.IF if b.op is c.op is Op.RECORD:
+            case Op.IF if b.op is c.op is Op.RECORD:  # IF a THEN [x: 1] ELSE [x: 2]  →  [x: IF a THEN 1 ELSE 2]
                 return self.simplify(rebuild_term(b, *(t.field(term, name) for name in b.domain.fields)), facts)
             case Op.IF if (
                 isinstance(b.domain, Record) and a.op is Op.EQUAL and a.args[0].op is a.args[1].op is Op.VARIABLE
             ):
-                return t.choose(a, t.substitute(b, {a.args[1]: a.args[0]}), c)  # so that both update the same entry
+                # In `IF r = s THEN (f[s], updated) ELSE f[r]`, write r for s. Both branches are then versions of f[r],
+                # so an EXCEPT need list only the fields that change.
+                r, s = a.args
+                return t.choose(a, t.substitute(b, {s: r}), c)
             case Op.IF:
                 return _merge_conditionals(a, b, c)
-            case Op.EQUAL:
+            case Op.EQUAL:  # 1 = b  →  b = 1
                 return t.equal(b, a) if a.op is Op.CONSTANT else t.equal(a, b)
             case Op.MINIMUM | Op.MAXIMUM:
                 return _simplify_min_max(term, facts)
             case Op.ADD | Op.SUBTRACT | Op.MULTIPLY:
                 return t.arithmetic(op, a, b)
-            case Op.FIELD:
+        return self._apply_container_identities(term, facts)
+
+    def _apply_container_identities(self, term: Term, facts: Facts) -> Term:
+        """Do the same for an operation on the record, map, set or sequence a."""
+        a, b, *_ = (*term.args, term, term)  # padded to two
+        match term.op:
+            case Op.WITH if a.op is Op.RECORD:  # [x: 1, y: 2] with x = b  →  [x: b, y: 2]
+                return rebuild_term(a, *(t.field(term, name) for name in a.domain.fields))
+            case Op.FIELD:  # [x: 1].x  →  1, and likewise through an update or an IF
                 part = t.field(a, term.value)
-                if part.op is not Op.FIELD or part.args[0] is not a:
+                is_same_read = part.op is Op.FIELD and part.args[0] is a
+                if not is_same_read:  # or the recursion would never end
                     return self.simplify(part, facts)
-            case Op.ENTRY if a.op is Op.PUT:
-                old_entry = rebuild_term(term, a.args[0], b)
-                return self.simplify(t.choose(t.equal(b, a.args[1]), a.args[2], old_entry), facts)
-            case Op.ENTRY if a.op is Op.MAPPED and not b.level and all(map(facts.holds, list_read_conditions(term))):
-                return self.simplify(t.substitute(a.args[1], {a.value: b}), facts)
-            case Op.HAS if a.op in (Op.UNION, Op.MINUS):
+            case Op.ENTRY if a.op is Op.PUT:  # [table EXCEPT ![key] = new][b]  →  IF b = key THEN new ELSE table[b]
+                table, key, new = a.args
+                old_entry = rebuild_term(term, table, b)
+                return self.simplify(t.choose(t.equal(b, key), new, old_entry), facts)
+            case Op.ENTRY if a.op is Op.MAPPED:  # [x in S |-> e(x)][b]  →  e(b), if b is known to be in S
+                key_has_binder = b.level > 0  # its variable could clash with one in e
+                if not key_has_binder and all(map(facts.holds, list_read_conditions(term))):
+                    return self.simplify(t.substitute(a.args[1], {a.value: b}), facts)
+            case Op.HAS if a.op in (Op.UNION, Op.MINUS):  # test b in each of the two sets, if that decides one test
                 in_first, in_second = (self.simplify(rebuild_term(term, operand, b), facts) for operand in a.args)
                 if Op.CONSTANT in (in_first.op, in_second.op):
-                    return (
-                        t.junction(Op.OR, (in_first, in_second))
-                        if a.op is Op.UNION
-                        else t.both(in_first, negate_condition(in_second))
-                    )
-            case Op.HAS if a.op is Op.SET and len(a.args) < 2:
+                    if a.op is Op.UNION:
+                        return t.junction(Op.OR, (in_first, in_second))
+                    return t.both(in_first, negate_condition(in_second))
+            case Op.HAS if a.op is Op.SET and len(a.args) < 2:  # b in {x}  →  b = x
                 return t.has(a, b)
-            case Op.MINUS if a is b:
+            case Op.MINUS if a is b:  # a - a  →  {}
                 return build_lowest_value(term.domain)
-            case Op.UNION | Op.MINUS if b.op is Op.SET and not b.args:
+            case Op.UNION | Op.MINUS if b.op is Op.SET and not b.args:  # b is {}
                 return a
-            case Op.TAKE if facts.at_most(t.length(a), b):
+            case Op.TAKE if facts.at_most(t.length(a), b):  # a[:b]  →  a
                 return a
-            case Op.LENGTH if a.op is Op.TAKE and facts.at_most(t.ZERO, a.args[1]):
+            case Op.LENGTH if a.op is Op.TAKE and facts.at_most(t.ZERO, a.args[1]):  # len(s[:n])  →  min(n, len(s))
                 return self.simplify(t.arithmetic(Op.MINIMUM, a.args[1], t.length(a.args[0])), facts)
         return term
 
@@ -201,8 +215,9 @@ class Rewriter:
         members = self.simplify(term.args[0], facts)
         variable, args, inner_facts = self._open_binder(term, members, facts)
         body = self.simplify(args[1], inner_facts)
-        # FIRST's value is left for later, since it may also assume that the body is true.
-        rest = [self.simplify(arg, facts) for arg in args[2 + (op is Op.FIRST) :]]
+        # FIRST's value, `args[2]`, is left for later, since it may also assume that the body is true.
+        outer_args = args[3:] if op is Op.FIRST else args[2:]
+        rest = [self.simplify(arg, facts) for arg in outer_args]
         # The first x with x = e can only be e.
         if op is Op.FIRST and body.op is Op.EQUAL and body.args[0] is variable and variable not in body.args[1].free:
             value = t.substitute(args[2], {variable: body.args[1]})
@@ -307,9 +322,7 @@ class Rewriter:
         return t.node(EXCEPT, term.domain, *args, value=tuple(paths)) if paths else args[0]
 
     def _list_changes(self, new: Term, old: Term, path: _Path, facts: Facts) -> Iterator[_Change]:
-        """Yield the parts in which `new` differs from `old`, so that EXCEPT can say `![r].epoch = 1` and omit the
-        rest.
-        """
+        """Yield the parts in which `new` differs from `old`, so that EXCEPT need only say `![r].epoch = 1`."""
         if new is old:
             return
         # Compare two versions of a record field by field, and a map update by update. Anything else is replaced whole.
@@ -365,9 +378,11 @@ def _narrow_range(members: Term, variable: Term, condition: Term, facts: Facts) 
     """Move conjuncts `x < limit` and `x in limit` into a quantifier's set. Return that set and the other conjuncts."""
     rest = []
     for conjunct in split_conjuncts(condition):
-        # The limit is the second child of LESS, and the first of HAS. Other conjuncts get the variable itself, so that
-        # the next test keeps them. A limit can replace the set or its end only if that adds no member.
-        limit = conjunct.args[conjunct.op is Op.LESS] if conjunct.op in (Op.LESS, Op.HAS) else variable
+        if conjunct.op not in (Op.LESS, Op.HAS):
+            rest.append(conjunct)
+            continue
+        limit = conjunct.args[1] if conjunct.op is Op.LESS else conjunct.args[0]  # LESS(x, limit) or HAS(limit, x)
+        # A limit can replace the set or its end only if that adds no member.
         if variable in limit.free or variable not in conjunct.args:
             rest.append(conjunct)
         elif conjunct.op is Op.LESS and members.op is Op.RANGE and facts.at_most(limit, members.args[1]):
