@@ -153,12 +153,24 @@ def _emit_sort_by_key(
     keys_by_sorting = [(sorting, [key_writer.key(key) for key in sorting.keys]) for sorting in orbits.sortings]
     for sorting, key_values in keys_by_sorting:
         words = SwapWriter(builder).sort(words, sorting, key_values)
+        # `sort` has also sorted `key_values` in place, so these are the keys of neighbours in the sorted state.
         ties += [builder.icmp_unsigned("==", *pair) for pair in pairwise(key_values)]
     return words, ties
 
 
 class KeyWriter:
-    """Emits the code that computes the members' sort keys from the packed `words` of a state."""
+    """Emits the code that computes the members' sort keys from the packed `words` of a state.
+
+    The key of replica A must stay the same if B and C exchange names. So it may be made of:
+
+        the bits of A's own log                 copied from a word of the state
+        whether the leader is A                 copied from a mask of the fields that name A (a `Naming`)
+        how many others are in A's ISR          counted in a word of the state, since which ones depends on names
+        how many others take A for the leader   counted in such a mask
+
+    A `KeyWord` is the plan for 64 bits of the key. It lists the parts to copy (`gathered`) and those to count
+    (`counted`). Each part is moved to its own bits of the key, a copy by its `distance` and a count by its `shift`.
+    """
 
     def __init__(self, builder: ir.IRBuilder, orbits: Orbits, words: Sequence[ir.Value]) -> None:
         self.builder = builder
@@ -204,9 +216,7 @@ class KeyWriter:
         return reduce(builder.add, bit_counts)
 
     def _get_source_word(self, source: Source) -> ir.Value:
-        """Return the word that a part of a key reads. That is a word of the state, or a mask from
-        `_emit_naming_mask`.
-        """
+        """Return the word that a part of a key reads: a word of the state, or a mask from `_emit_naming_mask`."""
         if not isinstance(source, Naming):
             return self.words[source]
         if source not in self._namings:
@@ -214,19 +224,18 @@ class KeyWriter:
         return self._namings[source]
 
     def _emit_naming_mask(self, naming: Naming) -> ir.Value:
-        """Emit a word in which the lowest bit of each field is set if that field names the member, as in `leader ==
-        A`.
-        """
-        # Each entry describes bit fields of one word, which store their value minus `low`. The member -1 means none, so
-        # fields that cannot be none are left out for it.
+        """Emit a word in which each field's lowest bit says whether it names the member, as in `leader == A`."""
+        # Keep the fields that can have this value. The member -1 means none, and a field's smallest value, `low`, is
+        # -1 only if it can be none.
         fields = [
             field
             for field in self.orbits.fields[naming.scalarset]
             if field.word == naming.word and field.low <= naming.member
         ]
         state_word = self.words[naming.word]
-        # `differing` marks the fields that name anything else. XOR with the `lowest` bits of all fields inverts that.
+        # `differing` sets the lowest bit of each field that names anything else, so invert those bits.
         differing_masks = [differing(self.builder, state_word, field, naming.member) for field in fields]
+        lowest_bit_of_each_field = sum(field.lowest for field in fields)
         return self.builder.xor(
-            reduce(self.builder.or_, differing_masks), self._word_constant(sum(field.lowest for field in fields))
+            reduce(self.builder.or_, differing_masks), self._word_constant(lowest_bit_of_each_field)
         )

@@ -3,7 +3,7 @@
 The visited set is divided by hash into shards, one for each thread of each member. Say that member 0 generates a state
 whose hash belongs to member 1. It takes three calls from the coordinator, together a round, to deal with that:
 
-    expand     0 generates the state, and sends it to 1 in a parcel.
+    expand     0 generates the state, puts it in its outbox's bucket for that shard, and sends that to 1 in a parcel.
     insert     1 adds it to its shard, and answers that it was new.
     arrange    0 appends it to its own queue for the next level (its frontier), with its parent and step.
 
@@ -13,12 +13,13 @@ something to expand while parcels travel. In this file, states have the member's
 
 Results must be exactly those of one thread, which is why so much here keeps track of order. A round is a list of
 pieces: `((0, 500), (1, 300))` means member 0's next 500 states, and then member 1's next 300. A member splits its
-pieces into parts for its threads. A thread's number across the cluster is its lane, so (piece, lane) orders all parts.
-If a step is faulty, by assigning a value outside its range, the search ends and later parts do not count.
+pieces into parts for its threads. A thread's number across the cluster is its lane. With two threads each:
 
-A `Worker` runs compiled code for one thread, and sorts successors into its outbox, which has a bucket for each shard. A
-`Column` is an array in a file, with a row for each state. A `Mark` is a record of progress that can be saved as a
-checkpoint.
+    piece 0, member 0     a part of 250 states in lane 0, then a part of 250 states in lane 1
+    piece 1, member 1     a part of 150 states in lane 2, then a part of 150 states in lane 3
+
+Every shard inserts the parts' successors in that order. If a step is faulty, by assigning a value outside its range,
+the search ends and later parts do not count.
 """
 
 from __future__ import annotations
@@ -143,11 +144,11 @@ class Member:
         while next_row < len(states):
             # `expand` returns the row at which its outbox was full. Parents do not matter here, so they count from 0.
             next_row = worker.expand(self._identity_functions, states.ctypes.data, range(next_row, len(states)), 0)
-            for shard, number in zip(self._shards, self._own_lanes, strict=True):
-                self._insert_buckets(shard, [worker.bucket(number)], unseen=0)
+            for shard, shard_number in zip(self._shards, self._own_lanes, strict=True):
+                self._insert_buckets(shard, [worker.bucket(shard_number)], unseen=0)
 
     def _open_files(self, progress: Mark) -> None:
-        """Open the files, and continue from a mark."""
+        """Open the files, each an array with a row for each state (a `Column`), and continue from a mark."""
         words = self._native.words
         storage = self._storage
         columns = [storage.column(f"states-{shard}", WORD, words) for shard in range(self._settings.threads)]
@@ -173,9 +174,7 @@ class Member:
 
     @property
     def _identity_functions(self) -> Functions:
-        """Functions with which each state is its own only successor, so that expanding just sorts states into
-        buckets.
-        """
+        """Functions that make each state its own only successor, so that expanding just sorts states into buckets."""
         return self._functions._replace(expand=0, canonical=0)
 
     @property
@@ -183,18 +182,19 @@ class Member:
         return tuple(map(len, self._shards))
 
     def _get_worker(self, slot: int, thread: int, capacity: int) -> Worker:
-        """Return a thread's worker for a slot, creating it if needed. Overlapping rounds use different slots."""
+        """Return the object that runs a thread's compiled code and holds its outbox, creating it if needed.
+
+        An outbox is in use until its round is arranged, so each of the overlapping rounds has its own `slot`.
+        """
         if (slot, thread) not in self._workers:
             shards = self._settings.members * self._settings.threads
             self._workers[slot, thread] = Worker(self._native, shards, capacity, self._cache)
         return self._workers[slot, thread]
 
-    # Marks
+    # Marks: records of progress that are saved as checkpoints
 
     def marks(self) -> tuple[tuple[int, str], ...]:
-        """Return the marks to which it can roll back, each as its number and the coordinator's progress at that
-        time.
-        """
+        """Return the marks to which it can roll back, each as its number and the coordinator's progress then."""
         return self._storage.within_reach
 
     def go_back(self, mark: int) -> str:
@@ -205,9 +205,7 @@ class Member:
         return progress.whole
 
     def next_level(self, whole: str) -> None:
-        """Turn to the next level. If the coordinator sends its progress as `whole`, save a checkpoint with that
-        text.
-        """
+        """Turn to the next level. If the coordinator sends its progress as `whole`, save a checkpoint with it."""
         progress = self._progress
         self._progress = Mark(
             levels=(*progress.levels, progress.end),
@@ -239,7 +237,8 @@ class Member:
         for shard, old_rows in zip(self._shards, self._recent_shard_sizes[0], strict=True):
             shard.words.cool(0, old_rows)
 
-    # The three tasks of a round
+    # The three tasks of round `number`. `expand` creates its `MemberRound`, with what this member has generated.
+    # `insert` adds what its shards have stored, and `arrange` adds where the new states went.
 
     def expand(self, number: int, pieces: Pieces, most: int) -> tuple[tuple[Parcel, ...] | None, ...]:
         """Expand this member's pieces of a round. `most` is an estimate of each thread's successors.
@@ -254,9 +253,9 @@ class Member:
         # Give each thread an equal range of rows, even if that splits a piece.
         bounds = [first + (end - first) * thread // threads for thread in range(threads + 1)]
         shares = [clip_pieces(own_pieces, *ends) for ends in pairwise(bounds)]
-        lanes = list(self._parallel_map(partial(self._expand_on_thread, slot, most), range(threads), shares))
+        parts_by_thread = list(self._parallel_map(partial(self._expand_on_thread, slot, most), range(threads), shares))
         workers = [self._workers[slot, thread] for thread in range(threads)]
-        current_round = MemberRound(workers, lanes)
+        current_round = MemberRound(workers, parts_by_thread)
         self._rounds[slot] = current_round
         self._cursor = end
         members = range(self._settings.members)
@@ -301,18 +300,17 @@ class Member:
         """Return each local thread's successors for the shards of a member."""
         all_shards = self._settings.members * self._settings.threads
         shards = range(member * self._settings.threads, (member + 1) * self._settings.threads)
-        # `ends` tells the receiver where each part ends in each of its buckets, so that it can insert the parts in
-        # order.
+        # `ends[part, shard]` says where a part ends in a bucket, so that the receiver can insert the parts in order.
         return tuple(
             Parcel(
-                pieces=tuple(part.piece for part in lane),
-                ends=np.array([part.bucket_ends for part in lane], np.uint64).reshape(-1, all_shards)[
+                pieces=tuple(part.piece for part in parts),
+                ends=np.array([part.bucket_ends for part in parts], np.uint64).reshape(-1, all_shards)[
                     :, shards.start : shards.stop
                 ],
                 faulty=worker.faulty_step is not None,
                 buckets=tuple(map(worker.words_for, shards)),
             )
-            for worker, lane in zip(current_round.workers, current_round.parts_by_thread, strict=True)
+            for worker, parts in zip(current_round.workers, current_round.parts_by_thread, strict=True)
         )
 
     def insert(self, number: int, unseen: int, *parcels: tuple[Parcel, ...] | None) -> tuple[Answers, ...]:
@@ -323,39 +321,40 @@ class Member:
         """
         current_round = self._rounds[number % ROUNDS]
         threads = self._settings.threads
-        lanes: list[Parcel] = []
+        parcel_by_lane: list[Parcel] = []
         for member_parcels in parcels:
             # This member's own parcels were not sent.
-            lanes += (
+            parcel_by_lane += (
                 self._build_parcels(current_round, self._member_number) if member_parcels is None else member_parcels
             )
         current_round.shard_sizes_before = self._shard_sizes
-        current_round.parts, faulty_part = in_order(lanes)
+        current_round.parts, faulty_part = in_order(parcel_by_lane)
         if self._has_faulty_step:  # nothing counts after a faulty step
             current_round.parts.clear()
         self._has_faulty_step |= faulty_part is not None
         shard_results = self._parallel_map(
-            partial(self._insert_on_thread, lanes, current_round.parts, unseen), range(threads)
+            partial(self._insert_on_thread, parcel_by_lane, current_round.parts, unseen), range(threads)
         )
+        # `indices_by_shard[shard][lane]` lists the new states of a bucket. `counts_by_shard[shard][part]` counts them.
         indices_by_shard, counts_by_shard, hits_by_shard = zip(*shard_results, strict=True)
         current_round.new_counts = list(counts_by_shard)
         hits = tuple(chain(*hits_by_shard))
-        # The round has counts by shard and part. A sender needs the sum over the shards, for each part of its lane.
-        new_counts = [[0] * len(lane.pieces) for lane in lanes]
-        for part, *counts in zip(current_round.parts, *current_round.new_counts, strict=True):
-            new_counts[part.lane][part.place] = sum(counts)
+        # A sender needs the sum over the shards, for each part of its lane.
+        new_counts = [[0] * len(parcel.pieces) for parcel in parcel_by_lane]
+        for (_piece, lane, index_in_lane), *counts in zip(current_round.parts, *current_round.new_counts, strict=True):
+            new_counts[lane][index_in_lane] = sum(counts)
         answers = [
-            Answer(tuple(new_indices[lane] for new_indices in indices_by_shard), tuple(new_counts[lane]))
-            for lane in range(len(lanes))
+            Answer(news=tuple(new_indices[lane] for new_indices in indices_by_shard), new=tuple(new_counts[lane]))
+            for lane in range(len(parcel_by_lane))
         ]
         # Group the answers by the member whose threads they go to.
         return tuple(
-            Answers(tuple(answers[first : first + threads]), hits, faulty_part)
-            for first in range(0, len(lanes), threads)
+            Answers(tuple(answers[first : first + threads]), met=hits, last=faulty_part)
+            for first in range(0, len(parcel_by_lane), threads)
         )
 
     def _insert_on_thread(
-        self, lanes: Sequence[Parcel], parts: Sequence[Part], unmet_mask: int, shard_index: int
+        self, parcel_by_lane: Sequence[Parcel], parts: Sequence[Part], unmet_mask: int, shard_index: int
     ) -> tuple[list[NDArray[np.uint32]], list[int], list[tuple[int, tuple[int, ...]]]]:
         """Insert one local shard's buckets.
 
@@ -364,15 +363,15 @@ class Member:
         """
         shard = self._shards[shard_index]
         width = self._native.words
-        new_indices = [np.empty(len(lane.buckets[shard_index]) // width + 1, np.uint32) for lane in lanes]
-        new_counts = np.zeros(len(lanes), np.uint64)
+        new_indices = [np.empty(len(parcel.buckets[shard_index]) // width + 1, np.uint32) for parcel in parcel_by_lane]
+        new_counts = np.zeros(len(parcel_by_lane), np.uint64)
         buckets = []
         # Each part is a range of its lane's bucket. The shard appends the indices of the new states at the address
         # `news`, and counts them in the lane's 8-byte entry of `new_counts`.
         for _, lane, part_index in parts:
-            ends = lanes[lane].ends[:, shard_index]
+            ends = parcel_by_lane[lane].ends[:, shard_index]
             bucket = Bucket(
-                words=lanes[lane].buckets[shard_index].ctypes.data,
+                words=parcel_by_lane[lane].buckets[shard_index].ctypes.data,
                 first=int(ends[part_index - 1]) if part_index else 0,
                 end=int(ends[part_index]),
                 news=new_indices[lane].ctypes.data,
@@ -403,37 +402,24 @@ class Member:
     def arrange(self, number: int, *answers: Answers) -> Arranged:
         """Append this member's new states to the next level, and report the result of the round."""
         current_round = self._rounds[number % ROUNDS]
-        progress = self._progress
+        first_new_state = self._progress.states
         # Every member has seen the same parts, so all answers name the same faulty part.
         faulty_part = answers[0].last
-        # For each own thread and each of its parts, the new states that all members together have found in it.
-        new_by_lane = [
-            [sum(by_member) for by_member in zip(*(answer.to_lanes[thread].new for answer in answers), strict=True)]
-            for thread in range(self._settings.threads)
-        ]
-        # Thread t writes the states from `bounds[t]` up to `bounds[t + 1]`.
-        bounds = list(accumulate(map(sum, new_by_lane), initial=progress.states))
-        self._next_frontier.make_room(bounds[-1] - progress.end)
-        self._parents.make_room(bounds[-1])
-        self._steps.make_room(bounds[-1])
-        # Kernels index rows by a state's number, so they get the address that state 0 would have.
-        address = self._next_frontier.address - progress.end * self._next_frontier.row_bytes
-        rows = Rows(address, self._parents.address, self._steps.address, 2**32 - 1)  # no limit on rows
-        list(
-            self._parallel_map(
-                partial(self._arrange_on_thread, current_round, answers, rows, bounds), range(self._settings.threads)
-            )
-        )
-        self._progress = replace(progress, states=bounds[-1])
+        # `new_by_thread[thread][part]` counts the new states that all members together have found in an own part.
+        new_by_thread = []
+        for thread in range(self._settings.threads):
+            counts_by_member = [answer.to_lanes[thread].new for answer in answers]
+            new_by_thread.append([sum(counts) for counts in zip(*counts_by_member, strict=True)])
+        self._append_new_states(current_round, answers, new_by_thread)
         self._release_old_rows()
         # The coordinator counts by piece, and a piece may be spread over several threads.
         new_by_piece: dict[int, int] = {}
-        for lane, new_by_part in zip(current_round.parts_by_thread, new_by_lane, strict=True):
-            for part, count in zip(lane, new_by_part, strict=True):
+        for parts, new_by_part in zip(current_round.parts_by_thread, new_by_thread, strict=True):
+            for part, count in zip(parts, new_by_part, strict=True):
                 new_by_piece[part.piece] = new_by_piece.get(part.piece, 0) + count
         # `_locate_hits` and `cut` need the number of each piece's first new state.
         current_round.first_new_by_piece = dict(
-            zip(new_by_piece, accumulate(new_by_piece.values(), initial=progress.states), strict=False)
+            zip(new_by_piece, accumulate(new_by_piece.values(), initial=first_new_state), strict=False)
         )
         return Arranged(
             new=new_by_piece,
@@ -442,6 +428,7 @@ class Member:
                 self._locate_hits(current_round, new_by_piece, (hit for answer in answers for hit in answer.met))
             ),
             faulty=self._locate_faulty_step(current_round, faulty_part),
+            # The shards' sizes as of this round. A later round may already have inserted more.
             kept=tuple(
                 before + sum(new_by_part)
                 for before, new_by_part in zip(current_round.shard_sizes_before, current_round.new_counts, strict=True)
@@ -449,6 +436,22 @@ class Member:
             sent=self._count_bytes_sent(current_round, answers),
             resident=resident_memory(),
         )
+
+    def _append_new_states(
+        self, current_round: MemberRound, answers: Sequence[Answers], new_by_thread: Sequence[Sequence[int]]
+    ) -> None:
+        progress = self._progress
+        # Thread t writes the states from `bounds[t]` up to `bounds[t + 1]`.
+        bounds = list(accumulate(map(sum, new_by_thread), initial=progress.states))
+        self._next_frontier.make_room(bounds[-1] - progress.end)
+        self._parents.make_room(bounds[-1])
+        self._steps.make_room(bounds[-1])
+        # Compiled code indexes rows by a state's number, so it gets the address that state 0 would have.
+        address = self._next_frontier.address - progress.end * self._next_frontier.row_bytes
+        rows = Rows(address, self._parents.address, self._steps.address, 2**32 - 1)  # no limit on rows
+        arrange_on_thread = partial(self._arrange_on_thread, current_round, answers, rows, bounds)
+        list(self._parallel_map(arrange_on_thread, range(self._settings.threads)))
+        self._progress = replace(progress, states=bounds[-1])
 
     def _count_bytes_sent(self, current_round: MemberRound, answers: Sequence[Answers]) -> int:
         """Return the bytes of the states that went from here to other members, and of their answers."""
@@ -458,7 +461,7 @@ class Member:
         remote_states = sum(map(sum, bucket_sizes)) - local_states
         remote_answers = (answer for member, answer in enumerate(answers) if member != self._member_number)
         response_bytes = sum(
-            indices.nbytes for answer in remote_answers for lane in answer.to_lanes for indices in lane.news
+            indices.nbytes for answer in remote_answers for reply in answer.to_lanes for indices in reply.news
         )
         return remote_states * 8 * self._native.words + response_bytes
 
@@ -486,9 +489,7 @@ class Member:
     def _locate_hits(
         self, current_round: MemberRound, new_by_piece: dict[int, int], hits: Iterable[tuple[int, tuple[int, ...]]]
     ) -> Iterator[tuple[int, int, int]]:
-        """For each local state that met a predicate, yield the predicate, the piece and its index among the new
-        states.
-        """
+        """For each own state that met a predicate, yield the predicate, the piece and its index among the new ones."""
         # A shard reports only the state's content, so look for it among the states that this round has appended.
         for predicate, words in hits:
             for piece, count in new_by_piece.items():
@@ -517,7 +518,7 @@ class Member:
         """
         current_round = self._rounds[number % ROUNDS]
         step_counts = np.zeros(self._native.steps, np.int64)
-        for part in (part for lane in current_round.parts_by_thread for part in lane if part.piece < piece):
+        for part in (part for parts in current_round.parts_by_thread for part in parts if part.piece < piece):
             step_counts += part.step_counts
         shard_sizes = np.zeros(self._settings.members * self._settings.threads, np.int64)
         uncut_parts = [part_index for part_index, part in enumerate(current_round.parts) if part.piece < piece]
