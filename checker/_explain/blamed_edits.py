@@ -4,12 +4,13 @@ Suppose that a user copies a shipped protocol (the original), makes several edit
 would have refused step 4, and without that step nothing is lost. The result then says "allows step 4", with a diff of
 the edited lines that this step runs.
 
-An `Edits` object compares the two protocols. It quotes diffs, and lists the deviations: the steps of the trace that the
-original would refuse, or take with another effect. `_is_needed` tests a deviation by replaying the rest of the trace
-from the original's result, `_blame_steps` orders the culprits, and `_describe_step` words each one.
+Step 4 is a deviation: a step that the original would refuse, or take with another effect. An `Edits` object lists the
+deviations and quotes diffs. `_blame_steps` keeps the deviations that the harm needs, `_describe_in_order` puts the
+likeliest culprit first, and `_describe_step` words each one.
 
-A trace may instead end stuck, in a state from which the system cannot recover (`trace._stall` is then set). The line
-that blocks recovery is then blamed first, and `_find_writers` adds the steps that wrote the variables it tests.
+A trace may instead end stuck, as when step 3 sets a new flag and a new `require(not flag)` then disables elections for
+good. An `Obstacle` has the step that recovery needs. Either the user's line at `place` has `disabled` it, or an edit
+has `changed` it so that it no longer helps. Here the `require` is blamed first, and then step 3, which wrote the flag.
 """
 
 from __future__ import annotations
@@ -48,7 +49,7 @@ def find_blamed_edits(trace: Trace) -> list[BlamedEdit]:
     with suppress(TidegaugeError):  # the file may have changed since
         # Compare the copy with its original at the bounds of the trace. `_stall` is set if the trace ends stuck.
         edits = trace._spec._resized(dict(trace.bounds))._edits if trace._spec else None
-        obstacle = trace._obstacle if trace._stall else Obstacle("")
+        obstacle = trace._obstacle if trace._stall else Obstacle(text="")
         return [*_blame_steps(trace, obstacle, edits)]
     return []
 
@@ -56,22 +57,14 @@ def find_blamed_edits(trace: Trace) -> list[BlamedEdit]:
 def _blame_steps(trace: Trace, obstacle: Obstacle, edits: Edits | None) -> Iterator[BlamedEdit]:
     """Yield the line that disables recovery, if there is one, and then the edits of each blamed step.
 
-    For a stuck trace, `obstacle` has the step that recovery needs, and the line (`place`) that is in its way. That step
-    is either `disabled`, or so `changed` that taking it is futile. The steps of a failed attempt to recover are
-    numbered after the trace's own. `edits` is None unless the protocol is an edited copy.
+    `obstacle` is empty unless the trace is stuck, and `edits` is None unless the protocol is an edited copy.
     """
     # The helpers add what they quote to this set, so that no edit is shown twice.
     quoted: set[object] = set()
     trace_length = len(trace.steps)
+    # A stuck trace is extended by the steps of a failed attempt to recover, since those may run edits too.
     trace = trace._with_recovery_attempt
-    if obstacle.place and obstacle.disabled:
-        step = obstacle.disabled
-        texts = [f"Stuck at {obstacle.text}"]
-        if edits and not enabled(step, trace.states[-1]):
-            sentence, diff = _describe_disabled_step(trace, step, edits, quoted)
-            texts = [sentence + obstacle.remarks, *(diff or edits.diff(obstacle.place))]
-        # The disabled step is never taken, so it gets the number after the last step.
-        yield BlamedEdit(len(trace.states), [obstacle.place.portable], texts, f"disables {step.action}")
+    yield from _blame_disabling_line(trace, obstacle, edits, quoted)
     if edits is None:
         return
     deviations = [*edits.find_deviations(trace.steps, trace.states)]
@@ -87,33 +80,57 @@ def _blame_steps(trace: Trace, obstacle: Obstacle, edits: Edits | None) -> Itera
             yield BlamedEdit(len(trace.steps), [place.portable], [text], f"disables {lacking}")
             return
         blamed = deviations  # no single one explains the harm
-    # Order the steps: those that wrote what blocks recovery, the last futile one, and then the trace's blamed steps
-    # from last to first. A line that several steps run is quoted with the values of the first in this order.
-    numbers = [deviation.number for deviation in futile[-1:]]
-    numbers += [deviation.number for deviation in reversed(blamed) if deviation.number <= trace_length]
-    writers: dict[int, str] = {}
-    if obstacle.disabled:
-        writers = _find_writers(trace, obstacle.disabled)
-    if obstacle.place:
-        numbers = [*writers, *numbers]
-    if trace._stall:  # a new step that ignores a message is not needed for the stall, and may still be what is wrong
+    main_steps = [deviation.number for deviation in futile[-1:]]
+    main_steps += [deviation.number for deviation in reversed(blamed) if deviation.number <= trace_length]
+    # A new step may ignore the message that recovery awaits. The trace is stuck without that step too, and yet the step
+    # may be the bug. So a stuck trace also shows each step that the original refuses.
+    if trace._stall:
         blamed = [deviation for deviation in deviations if deviation in blamed or deviation.is_refused]
-    # The steps in `numbers` are always reported, and the others only if they have something to add.
-    other_numbers = [deviation.number for deviation in reversed(blamed)]
+    yield from _describe_in_order(trace, obstacle, main_steps, blamed, edits, quoted)
+
+
+def _describe_in_order(
+    trace: Trace, obstacle: Obstacle, main_steps: list[int], blamed: list[Deviation], edits: Edits, quoted: set[object]
+) -> Iterator[BlamedEdit]:
+    """Describe the main steps, and then any other blamed step that has something to add.
+
+    The order matters, because a line that several steps run is quoted only once, with the values of the first.
+    """
+    writers = _find_writers(trace, obstacle.disabled) if obstacle.disabled else {}
+    # The user's disabling line has just been reported, so go on with the steps that made it false.
+    if obstacle.place:
+        main_steps = [*writers, *main_steps]
+    other_steps = [deviation.number for deviation in reversed(blamed)]
+    # Without such a line the writers are only background. Alone, they would be reported as if an edit were to blame.
     if blamed:
-        other_numbers += writers
-    for number in dict.fromkeys(numbers + other_numbers):
+        other_steps += writers
+    for number in dict.fromkeys(main_steps + other_steps):
         step_deviations = [deviation for deviation in blamed if deviation.number == number]
         edit = _describe_step(trace, number, step_deviations, writers.get(number, ""), edits, quoted)
-        if edit.texts or number in numbers:
+        if edit.texts or number in main_steps:
             yield edit
+
+
+def _blame_disabling_line(
+    trace: Trace, obstacle: Obstacle, edits: Edits | None, quoted: set[object]
+) -> Iterator[BlamedEdit]:
+    """Yield the user's line that disables a step of recovery, if there is one."""
+    if obstacle.place and obstacle.disabled:
+        step = obstacle.disabled
+        texts = [f"Stuck at {obstacle.text}"]
+        if edits and not enabled(step, trace.states[-1]):
+            sentence, diff = _describe_disabled_step(trace, step, edits, quoted)
+            texts = [sentence + obstacle.remarks, *(diff or edits.diff(obstacle.place))]
+        # The disabled step is never taken, so it gets the number after the last step.
+        yield BlamedEdit(len(trace.states), [obstacle.place.portable], texts, f"disables {step.action}")
 
 
 def _describe_disabled_step(trace: Trace, step: Step, edits: Edits, quoted: set[object]) -> tuple[str, list[str]]:
     """Return a sentence, and the edits that the step runs. The false condition is in just one of the two."""
     state = trace.states[-1]
     sentence = f"Stuck at {step_text(trace.protocol, step)}."
-    # This runs the step's Python again, and gives the values that each line reads, up to the first false `require`.
+    # Run the step's Python again, up to the first false `require`, whose line is `place`. `execution.lines` maps each
+    # line to the values that it has read, such as `[("own.leader_epoch", "1")]`.
     execution = Execution(trace.protocol, step, state)
     place, *_ = execution.false_argument or (None,)
     if place and edits.is_edited(place):
@@ -175,11 +192,11 @@ def _describe_step(
 def _is_needed(trace: Trace, deviation: Deviation) -> bool:
     """Whether the other steps would do no harm if the original had taken this one, or refused it.
 
-    The second result of the replay says whether the harm remains. If the replay cannot tell, the step is blamed.
+    If the replay cannot tell, the step is blamed.
     """
     with suppress(ModelFault, UndecidedTraceError):
-        return (
-            deviation.original_successor is None
-            or not replay_remaining_steps(trace, deviation.number, deviation.original_successor)[1]
-        )
+        if deviation.original_successor is None:  # even the initial state differs
+            return True
+        _, harm_remains = replay_remaining_steps(trace, deviation.number, deviation.original_successor)
+        return not harm_remains
     return True

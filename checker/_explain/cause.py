@@ -5,9 +5,15 @@ A record may be lost in step 9 because a follower truncated too far in step 5. T
 
 `_blame_edits` applies if the user has edited a copy of a shipped protocol. It names an edit that the trace needs.
 
-`_blame_departure` uses a replay of the trace under other rules that prevent it, such as a known fix. A `Departure` is
-the step `number` at which the two differ. It has the other rules' version of that `step` (None if they have none),
-their states `before` and `after` it (the latter None if they refuse it), and any later step that is then `blocked`.
+`_blame_other_rules` replays the trace under other rules that prevent it, such as a known fix. A step at which the two
+differ is a `Departure`. What the other rules do there decides the wording:
+
+    they have no such step              "step 5 cannot happen with …"
+    they refuse the step                "step 5 skips a check that … makes"
+    they give it another effect         "step 5 leaves x = 0 instead of 1"
+    that effect would disable step 8    the same, or "step 8 relies on what step 5 should have changed"
+
+A mistake that the model can put into words gets those words instead.
 
 `_blame_broken_lemmas` uses the helper invariants (lemmas) of the safety proof. A lemma may be false for a while without
 harm, as while a response is in flight, so it blames the earliest step that breaks one for the rest of the trace.
@@ -138,7 +144,7 @@ def cause_of(trace: Trace) -> Cause | None:
                 if names_obstacle
                 else replace(edit_cause, sentences=(*edit_cause.sentences, *stuck_sentences))
             )
-        return Cause(step, fault, stuck_sentences, (), is_in_words=True) if step else None
+        return Cause(step, fault, stuck_sentences, values=(), is_in_words=True) if step else None
     # `is_about_runs` marks a liveness property. A query, which the user gives as text, has no source line.
     if trace.is_about_runs or not trace.is_counterexample or predicate.name == NO_DEADLOCK or predicate.place is None:
         return None
@@ -147,52 +153,56 @@ def cause_of(trace: Trace) -> Cause | None:
     departures = find_departures(trace, trace._spec) if trace._spec else []
     if not departures:
         lemma_cause = _blame_broken_lemmas(trace)
-        return lemma_cause and _with_user_line(lemma_cause, trace, None)
-    # No second opinion is needed for a known fix, an effect that blocks no later step, or a lone known mistake.
-    # `rules.rule` is the sentence that states a known fix, and is empty for other rules. `blocked` is the number of a
-    # later step that the other rules' effect would disable.
-    if (
-        departures[0].rules.rule
-        or not departures[0].blocked
-        or (len(departures) == 1 and _describe_mistake(trace, departures[0])[0])
-    ):
-        return _with_user_line(_blame_departure(trace, departures[0], is_sure=True), trace, departures[0])
-    # The harm may be done by the step that differs or by the one that it enables, so the lemmas decide if they can.
+        return lemma_cause and _with_user_line(lemma_cause, trace, departure=None)
+    return _blame_other_rules(trace, departures)
+
+
+def _blame_other_rules(trace: Trace, departures: Sequence[Departure]) -> Cause:
+    """Blame the first departure, unless it is in doubt and the lemmas point to another."""
+    first = departures[0]
+    is_sure = _is_known_fix(first) or not first.blocked
+    if not is_sure and len(departures) == 1:
+        known_mistake, _ = _describe_mistake(trace, first)
+        is_sure = bool(known_mistake)
+    if is_sure:
+        return _with_user_line(_blame_departure(trace, first, is_sure=True), trace, first)
+    # The other rules' effect would have disabled a later step, number `blocked`. Either step may do the harm, so look
+    # for a departure that also breaks a lemma.
     lemma_cause = _blame_broken_lemmas(trace)
-    confirmed_departure = next(
+    confirmed = next(
         (departure for departure in departures if lemma_cause and departure.number == lemma_cause.step), None
     )
-    return _with_user_line(
-        _blame_departure(trace, confirmed_departure or departures[0], is_sure=confirmed_departure is not None),
-        trace,
-        confirmed_departure or departures[0],
-    )
+    blamed = confirmed or first
+    return _with_user_line(_blame_departure(trace, blamed, is_sure=confirmed is not None), trace, blamed)
+
+
+def _is_known_fix(departure: Departure) -> bool:
+    """Only the fix of a known bug has sentences for what it does (`rule`) and for what the bug does (`fault`)."""
+    return bool(departure.rules.rule)
 
 
 def _with_user_line(cause: Cause, trace: Trace, departure: Departure | None) -> Cause:
-    """Where a user's code extends Kafka, cite the user's line in place of Kafka's guard, unless the bug is a known
-    one.
-    """
+    """Where a user's code extends Kafka, cite the user's line, unless the bug is a known one."""
     spec = trace._spec
     number = departure.number if departure else cause.step
-    # This applies to the built-in model with files of the user's (`spec.code`), if no known fix explains the trace.
-    if spec and spec.code and traits_of(spec.protocol_source).is_shipped and not (departure and departure.rules.rule):
+    is_known_bug = departure is not None and _is_known_fix(departure)
+    if spec and spec.code and traits_of(spec.protocol_source).is_shipped and not is_known_bug:
         step = trace.steps[number - 1]
         before, after = trace.states[number - 1 : number + 1]
         # Record what each function returns in this step under both sets of rules. `blame_lines` compares the results
         # and yields the likeliest line first, which is the only one used.
         other_calls = (
-            CallRecorder(departure.replay.other, departure.step, departure.before, ())
+            CallRecorder(departure.replay.other, departure.step, departure.before, files=())
             if departure and departure.step
             else None
         )
         other_subject = f"with {departure.rules.name}, it" if departure and departure.rules.source.code else ""
         # This is the state that the other rules would have left. Without other rules, compare with the previous state.
         correct_state = departure.replay.as_own(departure.after or departure.before, after) if departure else before
-        for line, text in CallRecorder(trace.protocol, step, before, spec.code).blame_lines(
-            after, correct_state, other_calls, other_subject
-        ):
-            # A sentence on what the user's function returns takes the place of the sentence on the failing guard.
+        calls = CallRecorder(trace.protocol, step, before, files=spec.code)
+        for line, text in calls.blame_lines(after, correct_state, other_calls, other_subject):
+            # A text such as "may_join (policy.py:7) returns True; Kafka's rule returns False" already says why the
+            # other rules refuse the step. Then drop the sentence from `unmet_requirement`, which quotes their guard.
             other_sentences = (
                 old_sentence
                 for old_sentence in cause.sentences
@@ -204,14 +214,18 @@ def _with_user_line(cause: Cause, trace: Trace, departure: Departure | None) -> 
 
 
 def _blame_edits(trace: Trace) -> Cause | None:
-    """Blame the user's edits. The last step that the violation needs comes first, since earlier steps mostly
-    prepare it.
+    """Blame the user's edits, as in "the edit at machine.py:40 allows step 6, after step 2".
+
+    Each entry of `edits` is about one step, and the main one comes first. There are three kinds:
+
+    - A step whose edited lines are quoted has their `places`, and `texts`.
+    - A step whose edited lines are already quoted for another step has neither.
+    - A step that only wrote what a stuck step tests has a remark in `texts`, and no places.
     """
     if not (edits := find_blamed_edits(trace)):
         return None
     main_edit = edits[0]
     texts = [text for edit in edits for text in edit.texts]
-    # An entry has no texts of its own if its edit is already quoted for another step.
     if not all(edit.texts for edit in edits):
         texts.append("The other marked steps run edits that are quoted above.")
     subject = f"the edit at {listed(main_edit.places)}"
@@ -222,21 +236,16 @@ def _blame_edits(trace: Trace) -> Cause | None:
         main_edit.step,
         f"depends on {subject}",
         tuple(texts),
-        (),
+        values=(),
         is_in_words=True,
         title=title,
-        # An unedited step that only wrote what a false condition reads is named, but not marked.
+        # Only the first two kinds are marked in the trace.
         steps=tuple(sorted(edit.step for edit in edits if edit.places or not edit.texts)),
     )
 
 
-def _blame_departure(trace: Trace, departure: Departure, *, is_sure: bool) -> Cause:
-    """Say what the other rules would have done at the departure.
-
-    Unless `is_sure`, the blame may go to the later step that those rules would have blocked.
-    """
-    rules = departure.rules
-    other_protocol = departure.replay.other
+def _list_differing_values(trace: Trace, departure: Departure) -> tuple[InvolvedValue, ...]:
+    """Return the values after the step that would be different under the other rules."""
     number = departure.number
     trace_state = trace.states[departure.number]
     # `as_own` copies the other rules' values into the trace's state, so that the two can be compared. In each change,
@@ -253,14 +262,23 @@ def _blame_departure(trace: Trace, departure: Departure, *, is_sure: bool) -> Ca
         shown_state = dict(show_state(trace.protocol, trace_state))
         guard_variables = {find_enclosing_path(path, shown_state) for path in guard_paths}
         values = tuple(value for value in values if value.path in guard_variables) or values
+    return values
+
+
+def _blame_departure(trace: Trace, departure: Departure, *, is_sure: bool) -> Cause:
+    """Word the departure by the table at the top of this file. Its last wording is used only if not `is_sure`."""
+    rules = departure.rules
+    other_protocol = departure.replay.other
+    number = departure.number
+    values = _list_differing_values(trace, departure)
     fault, instead = _describe_mistake(trace, departure)
     if departure.step is None:
-        # A fix replaces an action of its bug: an operator can still stop a broker, but with another effect.
+        # The other rules have no such step. Say "with this effect", since they may have another action in its place.
         explanation = rules.rule or "Those rules have no step with this effect."
         return Cause(
             number, fault or f"cannot happen with {rules.name}", (explanation,), values, is_in_words=bool(fault)
         )
-    if departure.after is None:
+    if departure.after is None:  # the other rules refuse the step
         explanation = (
             f"With {rules.name}: {instead}"
             if instead
@@ -272,7 +290,8 @@ def _blame_departure(trace: Trace, departure: Departure, *, is_sure: bool) -> Ca
         sentence(other_protocol, departure.step, departure.before, departure.after), trace.sentences()[number - 1]
     )
     if departure.blocked and not (is_sure or instead):
-        # A model refuses a stale message by dropping it when it becomes stale. The reader looks for its arrival.
+        # Suppose that the other rules silently drop a message in step 5, when it becomes stale, and that the trace
+        # accepts it in step 8. A reader sees the mistake in step 8, so blame that.
         explanation = f"With {rules.name}, step {number} would have left other values, which rule it out."
         return Cause(departure.blocked, f"relies on what step {number} should have changed", (explanation,), values)
     consequence = (

@@ -8,9 +8,8 @@ result for the user.
 `_replay_for_departures` compares the trace with one version, step by step, and `_select_departures` picks the steps to
 report.
 
-A version is an `OtherRules`: a name, and the `source` from which its model is built. Only a known fix also has a
-`rule`, the sentence that says what it does. A `CrossReplay` pairs the trace with that `other` model. The two may have
-different variables, so only those that both have (`shared`) are compared. A cell is one integer of a state.
+A `CrossReplay` pairs the trace with the `other` version. The two may have different variables, so it compares only the
+`shared` ones.
 """
 
 from __future__ import annotations
@@ -58,16 +57,17 @@ class Departure:
 def find_departures(trace: Trace, spec: Spec) -> list[Departure]:
     """Return the departures from the first rules that prevent the trace, in the order of its steps, or an empty list.
 
-    Rules that merely lack several steps cannot tell which does the harm, so another choice of a custom feature is
-    preferred.
+    Suppose that the trace takes three actions that the user has added. The base lacks all three, so it prevents the
+    trace but cannot tell which does the harm. That answer is only a fallback, because the user's code with another
+    setting may have those actions and differ in just one.
     """
     fallback: list[Departure] = []
     with suppress(TidegaugeError):  # a file of custom code may have changed since
         # Use the bounds at which the trace was found, which may not be the spec's own.
         trace_spec = spec._resized(dict(trace.bounds))
         for rules in islice(_propose_other_rules(trace, trace_spec), _MAX_RULE_SETS):
-            # Once there is a fallback, skip the known fixes.
-            if fallback and rules.rule:
+            # A fallback shows that the user's actions are involved, so do not go on to blame a known bug of Kafka's.
+            if fallback and _is_known_fix(rules):
                 continue
             with suppress(TidegaugeError):
                 other_spec = replace(trace_spec, protocol_source=rules.source, invariants=(trace.predicate.name,))
@@ -80,18 +80,26 @@ def find_departures(trace: Trace, spec: Spec) -> list[Departure]:
                     and not replay.violates_too()
                     and (departures := _select_departures(rules, replay))
                 ):
-                    # The blame is clear if this is a known fix, if there is only one suspect step, or if the other
-                    # model has one of the suspect steps too.
-                    if rules.rule or len(departures) == 1 or any(departure.step for departure in departures):
+                    has_suspect_step = any(departure.step for departure in departures)
+                    if _is_known_fix(rules) or len(departures) == 1 or has_suspect_step:
                         return departures
                     fallback = fallback or departures
     return fallback
 
 
-def _propose_other_rules(trace: Trace, spec: Spec) -> Iterator[OtherRules]:
-    """Yield the versions of the model to try.
+def _is_known_fix(rules: OtherRules) -> bool:
+    """Only the fix of a known bug has a `rule`, the sentence that says what it does."""
+    return bool(rules.rule)
 
-    Those that undo the spec's own changes come first, so an inherited bug is blamed only if these changes are innocent.
+
+def _propose_other_rules(trace: Trace, spec: Spec) -> Iterator[OtherRules]:
+    """Yield the versions to try, so that an inherited bug is blamed only if the spec's own changes are innocent.
+
+    1. The spec without flags such as `--set`, and then its base.
+    2. The known fixes of the bugs that the base has too.
+    3. The user's code with each other value of a setting that it declares (`other_choices`).
+    4. Kafka without the user's code.
+    5. The spec without the faulty settings that it inherits.
     """
     # `traits` answers questions that depend on the kind of model, such as which fixes are known for it.
     traits = traits_of(spec.protocol_source)
@@ -99,7 +107,7 @@ def _propose_other_rules(trace: Trace, spec: Spec) -> Iterator[OtherRules]:
     fixes = list(traits.known_fixes(actions))
     # These settings make one atomic step out of several. The base gets them too, so that they are not blamed.
     merged_features = traits.merged_features()
-    # A spec can be changed after loading, as by `--set`.
+    # `written_source` is the protocol as the spec's file has it. If that is unknown, assume that it differs.
     is_changed = spec.written_source is None or spec.changed_features
     # File 0 is the spec as written, which differs only if it was changed after loading. File 1 is its base.
     for file in spec.document.files[0 if is_changed else 1 : 2]:
@@ -112,18 +120,19 @@ def _propose_other_rules(trace: Trace, spec: Spec) -> Iterator[OtherRules]:
                 fixes = [fix for fix in fixes if fix.name in inherited_fixes]
                 yield OtherRules(f"{base.name} as written" if base.name == spec.name else base.name, source)
     yield from (*fixes, *traits.other_choices())
-    # Try Kafka without the user's code.
     if plain_kafka := traits.without_code(spec.document):
         yield OtherRules("Kafka", plain_kafka)
     yield from _undo_inherited_changes(spec)
 
 
 def _undo_inherited_changes(spec: Spec) -> Iterator[OtherRules]:
-    """For a faulty base, yield the spec's rules without what its bases have changed since the nearest safe base."""
+    """Yield the spec with its inherited settings reset to those of a safe ancestor, which expects no violation.
+
+    Suppose that the spec extends B, which extends the safe A and turns a fix off. This turns the fix on again.
+    """
     changed_names: set[str] = set()
-    # Walk up the chain of extended specs, and collect the settings that each one makes. At a safe spec, which expects
-    # no violation, propose its values for those settings.
     for child, base in pairwise(map(load_spec, spec.document.files[1:])):
+        # An ancestor without any expectations is worth trying, but only one that claims to be safe ends the search.
         if child.expect and _is_safe(child):
             return
         changed_names.update(child.own_features)
@@ -156,14 +165,16 @@ def _select_departures(rules: OtherRules, replay: CrossReplay) -> list[Departure
         return [
             departure
             for departure in departures
-            if rules.rule or is_user_step(trace.protocol, trace.steps[departure.number - 1])
+            if _is_known_fix(rules) or is_user_step(trace.protocol, trace.steps[departure.number - 1])
         ]
-    # Of consecutive steps that could each have stopped the same later one, the last does the harm.
+    # If the other rules' effect in step 4 would disable step 9, and so would their effect in step 5, keep only step 5.
+    # It was the last chance to prevent the harm.
     blocking_pairs = {(departure.number, departure.blocked) for departure in in_shared_actions if departure.blocked}
     earliest, *later = (
         departure for departure in in_shared_actions if (departure.number + 1, departure.blocked) not in blocking_pairs
     )
-    # If the rules refuse some step before the blocked one, report that step as the first that cannot happen.
+    # The report normally describes the earliest departure, and would say "Step 9 could then not happen". If the other
+    # rules already refuse step 7, it should name step 7.
     refused_steps = (
         departure.number for departure in departures if departure.after is None and departure.number > earliest.number
     )

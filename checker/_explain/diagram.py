@@ -8,8 +8,9 @@ and lost otherwise. It is marked late if another message from B to A overtook it
 Each action may also draw arrows and notes for its own step. Those are matched with the flights, so that no message
 appears twice. An `Event` is the appearance of a flight in one step's row of the diagram.
 
-For each step, `follow` ends the delivered flights (`_end_flights`), pairs the listed messages with old or new flights
-(`_match_flights`), and builds the row (`_order_events`). `diagram_of` adds the participants.
+For each step, `_follow_listed_messages` ends the delivered flights, pairs the listed messages with old or new flights,
+and builds the row. A model may also keep messages in real variables (`Messages`). `flights.py` follows those, `follow`
+merges the two sources, and `diagram_of` adds the participants.
 """
 
 from __future__ import annotations
@@ -77,6 +78,16 @@ def diagram_of(
 
 def follow(trace: Trace) -> tuple[list[Flight], list[tuple[Event | Note, ...]]]:
     """Return all messages in the order of sending, and the events of each step."""
+    listed, rows = _follow_listed_messages(trace)
+    declared, events = declared_flights(trace)
+    for flight in declared:
+        flight.is_late = any(_overtakes(other, flight) for other in (*listed, *declared))
+    rows = [(*receipts, *row, *later_events) for row, (receipts, later_events) in zip(rows, events, strict=True)]
+    return sorted((*listed, *declared), key=lambda flight: flight.sent), rows
+
+
+def _follow_listed_messages(trace: Trace) -> tuple[list[Flight], list[tuple[Event | Note, ...]]]:
+    """Return the flights and the rows for the messages that the model lists or draws."""
     flights: dict[Flight, None] = {}
     rows: list[tuple[Event | Note, ...]] = []
     # Each open flight is kept with the model's entry for it, which can tell whether a step receives the message.
@@ -84,19 +95,10 @@ def follow(trace: Trace) -> tuple[list[Flight], list[tuple[Event | Note, ...]]]:
     for number, state in enumerate(trace.states):
         step = trace.steps[number - 1] if number else None
         step_drawing = drawn_step(trace.protocol, step, trace.states[number - 1], state) if step else ()
-        # Both calls run the model's display code, which may fail. `telling.answer(label, function, check, arguments)`
-        # calls the function and checks its result. After an error, keep the open flights and show a note.
         try:
-            telling.answer(
-                "following the messages",
-                _end_flights,
-                telling.anything,
-                (),
-                {"trace": trace, "number": number, "in_flight": in_flight},
-            )
-            network = trace.protocol._in_flight or (lambda _: ())
-            pending_messages = telling.answer("listing the messages", network, list, (snapshot(trace.protocol, state),))
+            pending_messages = _deliver_and_list(trace, number, in_flight)
         except ModelError as error:
+            # The model's display code has failed. Keep the open flights, and show the error as a note.
             pending_messages = [pending for flight, pending in in_flight.items() if flight.ended is None]
             step_drawing = (*step_drawing, Note((), telling.remark(error)))
         ended_flights = [flight for flight in in_flight if flight.ended is not None]
@@ -112,22 +114,28 @@ def follow(trace: Trace) -> tuple[list[Flight], list[tuple[Event | Note, ...]]]:
         rows.append(tuple(_order_events(step_drawing, ended_flights, new_flights, number)))
         # Collect the flights in an ordered set, including those that begin and end within this step.
         flights |= dict.fromkeys((*(event.flight for event in rows[-1] if isinstance(event, Event)), *new_flights))
-        # A lost message is not late if later messages are expected to make it obsolete.
-        for flight in (
-            flight for flight in ended_flights if not (flight.is_lost and previous_flights[flight].may_be_skipped)
-        ):
-            flight.is_late = any(_overtakes(other, flight) for other in flights)
-    # A model may also declare network variables (`Messages`), whose flights another module finds. Merge those in, with
-    # a step's receipts before its other events.
-    declared, events = declared_flights(trace)
-    for flight in declared:
-        flight.is_late = any(_overtakes(other, flight) for other in (*flights, *declared))
-    rows = [(*receipts, *row, *later_events) for row, (receipts, later_events) in zip(rows, events, strict=True)]
-    return sorted((*flights, *declared), key=lambda flight: flight.sent), rows
+        for flight in ended_flights:
+            # It is normal for some messages, such as metadata, to be skipped in favour of a newer one.
+            is_skipped = flight.is_lost and previous_flights[flight].may_be_skipped
+            if not is_skipped:
+                flight.is_late = any(_overtakes(other, flight) for other in flights)
+    return list(flights), rows
+
+
+def _deliver_and_list(trace: Trace, number: int, in_flight: dict[Flight, InFlight]) -> list[InFlight]:
+    """End the flights that a step delivers, and return the messages that the model lists after it.
+
+    Both run the model's display code, so they go through `telling.answer`, which turns any failure into a `ModelError`.
+    """
+    arguments = {"trace": trace, "number": number, "in_flight": in_flight}
+    telling.answer("following the messages", _end_flights, form=telling.anything, snapshots=(), parameters=arguments)
+    list_messages = trace.protocol._in_flight or (lambda _: ())
+    state = snapshot(trace.protocol, trace.states[number])
+    return telling.answer("listing the messages", list_messages, form=list, snapshots=(state,))
 
 
 def _end_flights(trace: Trace, number: int, in_flight: dict[Flight, InFlight]) -> None:
-    """End the flights that a step receives or replaces."""
+    """End the flights that a step receives, or replaces by an equal message, which the list alone would not show."""
     if not in_flight:
         return
     step = trace.steps[number - 1]
@@ -156,24 +164,26 @@ def _match_flights(
                 for old in before
                 if old.ended and before[old].has_parts and _channel(old.message) == _channel(pending.message)
             ]
-        # For an uncertain message, the state does not say whether it was sent. So it starts a flight only if the step
-        # draws a message between the same participants.
         if waiting := [old for old in matches if old.ended is None]:
             in_flight[waiting[0]] = pending
-        elif not pending.is_uncertain or _channel(pending.message) in channels:
-            # A message that stays listed after its receipt may arrive again, and was not sent again.
-            in_flight[Flight(pending.message, next((old.sent for old in matches if not old.is_lost), number))] = pending
+            continue
+        # A state may show that a leader wants an ISR change, but not whether its request is on the way. Such an
+        # uncertain message starts a flight only if the step draws an arrow between the same participants.
+        if pending.is_uncertain and _channel(pending.message) not in channels:
+            continue
+        # A message that was just received and is still listed can arrive again. Its second arrow starts with the first.
+        sent = next((old.sent for old in matches if not old.is_lost), number)
+        in_flight[Flight(pending.message, sent)] = pending
     return in_flight
 
 
 def _order_events(
     step_drawing: Sequence[Message | Note], ends: list[Flight], starts: list[Flight], number: int
 ) -> Iterator[Event | Note]:
-    """Yield a step's events. A message that the step draws is matched to a flight, or else is taken to arrive at
-    once.
-    """
+    """Yield a step's events. An arrow that the step draws is matched to a flight, or else arrives at once."""
     arrived = [flight for flight in ends if not flight.is_lost]
-    # These flights arrive or leave in this step. Each drawn arrow claims the first with its sender and receiver.
+    # Each drawn arrow claims the first of these flights that has its sender and receiver. Unclaimed arrivals are shown
+    # before the drawing, so claiming the last of several arrivals keeps them in order.
     undrawn_flights = [*reversed(arrived), *(flight for flight in starts if flight.sent == number)]
     drawn_events: list[Event | Note] = []
     for element in step_drawing:

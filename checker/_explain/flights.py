@@ -1,8 +1,10 @@
-"""Follows each message of a protocol's `Messages` variables through a trace, so that `diagram.py` can draw it as an
-arrow.
+"""Follows each message of a protocol's `Messages` variables through a trace, for `diagram.py` to draw as an arrow.
 
-A `Letter` is the content of a message in such a variable. A `Flight` is the journey of one copy, from the step that
-sends it to the step that receives or loses it.
+Suppose that step 2 puts a vote from A to B into such a variable, and that B handles it in step 5. The vote's content is
+a `Letter`. Its journey is a `Flight`, sent at 2 and ended at 5, and each of the two steps gets an `Event` for it.
+
+A step can use a message in two ways, which both count as its arrival. It has `received` a message that is one of its
+arguments, and `read` any other message that it depends on, as when it counts votes. Neither need remove the message.
 """
 
 from __future__ import annotations
@@ -18,13 +20,13 @@ from tidegauge.model.language.sequence_diagram import Message, Note
 
 @dataclass(eq=False, slots=True)
 class Flight:
-    """One message. Step 0 is the initial state. It is late if it was overtaken between the same two participants."""
+    """One copy of a message, with the numbers of the steps that send and end it. Step 0 is the initial state."""
 
     message: Message
     sent: int
     ended: int | None = None
     is_lost: bool = False
-    is_late: bool = False
+    is_late: bool = False  # `diagram.py` sets this if another message between the same participants overtakes it
 
     @property
     def fate(self) -> str:
@@ -53,7 +55,7 @@ def declared_flights(trace: Trace) -> tuple[list[Flight], list[tuple[_Row, _Row]
             letter for letter, copies in count_messages(protocol, trace.states[0]).items() for _ in range(copies)
         ]
         # Step 0 sends the messages that are in the network initially, and does nothing else.
-        tracker.record_step(0, Traffic([], [], initial, [], ""), ())
+        tracker.record_step(0, Traffic(received=[], read=[], sent=initial, removed=[], fault=""), actors=())
         for number, step in enumerate(trace.steps, start=1):
             transition = protocol, step, trace.states[number - 1], trace.states[number]
             # `traffic` lists what the step receives, reads, sends and removes, and `actors` names who takes it.
@@ -62,14 +64,16 @@ def declared_flights(trace: Trace) -> tuple[list[Flight], list[tuple[_Row, _Row]
 
 
 class _FlightTracker:
-    """Collects flights step by step. A missing sender or receiver is the step's first actor, or else the variable's
-    name.
+    """Collects flights step by step.
+
+    If a message names no sender or receiver, the step's first actor stands in, or else the name of the variable.
     """
 
     def __init__(self, trace: Trace) -> None:
         self._protocol = trace.protocol
-        # For each step, item 0 has its receipts, and item 1 has its losses and sends.
-        self.rows: list[tuple[_Row, _Row]] = [([], []) for _ in trace.states]
+        self._receipts: list[_Row] = [[] for _ in trace.states]
+        self._losses_and_sends: list[_Row] = [[] for _ in trace.states]
+        self.rows = list(zip(self._receipts, self._losses_and_sends, strict=True))
         self._in_network: dict[Letter, list[Flight]] = {}  # one for each copy, the oldest first
         self._flights: list[Flight] = []
 
@@ -78,7 +82,10 @@ class _FlightTracker:
         delivered = () if step_traffic.fault else (*step_traffic.received, *step_traffic.read)
         for letter in delivered:
             receiver = name_endpoint(self._protocol, letter, RECEIVER)
-            if not receiver or receiver in actors or RECEIVER in letter.kind.ends:  # others only look at it
+            # If a step of C's only tests a message to B, the message has not arrived. That doubt does not arise if it
+            # is addressed to nobody, or if its kind has one fixed receiver, such as the controller.
+            has_fixed_receiver = RECEIVER in letter.kind.ends
+            if not receiver or receiver in actors or has_fixed_receiver:
                 self._receive(number, letter, receiver or [*actors, letter.variable][0])
         # Receipts have ended their flights above, so a removed message whose flight is still open was lost.
         for letter in step_traffic.removed:
@@ -87,7 +94,7 @@ class _FlightTracker:
                 flight.ended = number
                 flight.is_lost = True
                 if flight.message.receiver:
-                    self.rows[number][1].append(Event(flight))
+                    self._losses_and_sends[number].append(Event(flight))
         for letter in step_traffic.sent:
             text = message_text(letter.kind, shown_message(letter.kind, letter.codes), without=(SENDER, RECEIVER))
             sender = name_endpoint(self._protocol, letter, SENDER) or [*actors, letter.variable][0]
@@ -99,14 +106,15 @@ class _FlightTracker:
             self._flights.append(flight)
 
     def _receive(self, number: int, letter: Letter, receiver: str) -> None:
-        """A message that stays after its receipt may arrive again, and was not sent again."""
+        """End the flight of the message's oldest copy at this step."""
         flight = self._in_network[letter][0]
+        # An earlier step has received this copy and left it in the network. Draw a second arrow from the same start.
         if flight.ended is not None:
             flight = Flight(flight.message, flight.sent)
             self._flights.append(flight)
         flight.message = Message(flight.message.sender, receiver, flight.message.text)
         flight.ended = number
-        self.rows[number][0].append(Event(flight))
+        self._receipts[number].append(Event(flight))
 
     def finish_flights(self) -> list[Flight]:
         """Add the event that starts each flight, and return the flights that have a receiver.
@@ -115,7 +123,7 @@ class _FlightTracker:
         """
         for flight in self._flights:
             message = flight.message
-            row = self.rows[flight.sent][1]
+            row = self._losses_and_sends[flight.sent]
             if not message.receiver:
                 row.append(Note((message.sender,), f"sends {message.text}"))
             else:

@@ -7,6 +7,8 @@ Each replica has a line, its lane:
 Here A has just appended record m0 of epoch 0. Each record is a block, `|` marks an offset such as the high watermark,
 `·` is an empty slot, and the words on the right are badges. The record that the violation is about is in brackets from
 its write to its loss. Whatever a colour shows, a character shows as well.
+
+`Lanes` chooses the lanes to show after each step, and `_Row` draws one. `tell_in_full` prints a whole trace with them.
 """
 
 from __future__ import annotations
@@ -25,7 +27,7 @@ from tidegauge.checker._explain.story import PLAIN, Telling, nothing_else
 from tidegauge.checker._explain.turning_point import TurningPoint, turning_text
 from tidegauge.model.language.drawing import Badge, CellText, Lane, Role
 
-#: The signs of the lines across a lane, in the order in which lanes have them.
+#: The characters for a lane's first, second and third marked offset.
 MARKS: Final = "|:!"
 BLOCKS: Final = (Style.BLOCK_0, Style.BLOCK_1, Style.BLOCK_2, Style.BLOCK_3, Style.BLOCK_4, Style.BLOCK_5)
 BADGES: Final = {
@@ -44,6 +46,7 @@ class Lanes:
 
     def __init__(self, trace: Trace | Timeline, width: int, full: bool = False) -> None:
         self._timeline = trace if isinstance(trace, Timeline) else without_diagram(trace, "")
+        # Frame 0 is the initial state. A trace's lanes stand below its steps, so they begin at frame 1 if it has any.
         self._first_drawn_frame = 0 if isinstance(trace, Timeline) or not trace.steps else 1
         self._affected_records = followed(self._timeline)
         self._full = full
@@ -74,21 +77,22 @@ class Lanes:
         ]
 
     def legend(self) -> Iterator[Line]:
-        """What the signs mean, as far as they occur."""
+        """Explain the symbols that occur in this trace."""
         drawn = [drawn for frame in self._timeline.frames for drawn in frame.lanes if drawn.lane.cells is not None]
         if not drawn:
             return
-        signs = [f"{sign} {name}" for sign, (_, name) in zip(MARKS, self._timeline.marks, strict=False)]
+        entries = [f"{symbol} {name}" for symbol, (_, name) in zip(MARKS, self._timeline.marks, strict=False)]
         if any(lane.fresh_cells for lane in drawn):
-            signs.append("+ new")
+            entries.append("+ new")
         if self._timeline.has_dropped:
-            signs.append("- removed")
-        if any(lane.width < self._timeline.width for lane in drawn):
-            signs.append("· empty")
-        signs += [f"{sign} {meaning}" for sign, meaning in self._timeline.signs]
+            entries.append("- removed")
+        slot_count = self._timeline.width
+        if any(lane.width < slot_count for lane in drawn):
+            entries.append("· empty")
+        entries += [f"{suffix} {meaning}" for suffix, meaning in self._timeline.signs]
         names = sorted(self._affected_records)
         affected_entry = [f"[ ] affected: {listed(names)}"] if 0 < len(names) <= NAMED else []
-        text = ", ".join((*signs, *affected_entry))
+        text = ", ".join((*entries, *affected_entry))
         yield from wrapped(f"Legend: {text}." if text else "", self._sizes.width, Style.FAINT)
         yield BLANK
 
@@ -107,14 +111,13 @@ def _is_leader(drawn: DrawnLane) -> bool:
 
 @dataclass(frozen=True, slots=True)
 class _Sizes:
-    """The widths in columns of the screen, a name and a block's text; how many blocks fit in a lane; and how many signs
-    are between two blocks."""
+    """The measures that all lanes share, so that they line up."""
 
-    width: int
-    name: int
-    block: int
-    slots: int
-    signs: int
+    width: int  # columns of the screen
+    name: int  # columns for a replica's name
+    block: int  # columns for a record's text
+    slots: int  # records in the longest lane
+    signs: int  # columns for `MARKS` between two records
 
 
 def _measure_lanes(timeline: Timeline, width: int) -> _Sizes:
@@ -129,7 +132,9 @@ def _measure_lanes(timeline: Timeline, width: int) -> _Sizes:
 
 
 def _format_block(cell: CellText) -> str:
-    return f"{identity(cell)}{cell.mark}"
+    """Return a record's text, such as `m0 e0`. A special record has a symbol as a suffix, which the legend explains."""
+    suffix = cell.mark
+    return f"{identity(cell)}{suffix}"
 
 
 @dataclass(frozen=True, slots=True)
@@ -179,6 +184,7 @@ class _Row:
             style = Style.BAD
         else:
             sign = "+" if self._is_new(position, cell) else " "
+            # The note, such as `e0`, says what the colour means. A colour without one would be unexplained.
             style = BLOCKS[cell.colour % len(BLOCKS)] if cell.note else Style.PLAIN
         left, right = ("[", "]") if identity(cell) in self.affected_records else ("", "")
         bracket_style = Style.FOLLOWED if left else Style.PLAIN
@@ -187,18 +193,18 @@ class _Row:
         yield right or " ", bracket_style
 
     def _is_new(self, position: int, cell: CellText) -> bool:
-        """Whether the step put the record there. A record that has only gained a mark is not new."""
+        """Whether the step put the record there. A record that has only gained a suffix is not new."""
         old = (self.before.cells or ())[position : position + 1]
         return position in self.drawn.fresh_cells and [identity(old_cell) for old_cell in old] != [identity(cell)]
 
-    def _with_badges(self, track: list[Piece], indent: str) -> Iterator[Line]:
+    def _with_badges(self, log_pieces: list[Piece], indent: str) -> Iterator[Line]:
         badges = list(self._badges())
-        length = sum(len(text) for text, _ in (*track, *badges)) + 2
+        length = sum(len(text) for text, _ in (*log_pieces, *badges)) + 2
         if not badges or length <= self.sizes.width:
             gap = [plain("  ")] if badges else []
-            yield _join_pieces([*track, *gap, *badges])
+            yield _join_pieces([*log_pieces, *gap, *badges])
             return
-        yield _join_pieces(track)
+        yield _join_pieces(log_pieces)
         badge_text = "".join(text for text, _ in badges)
         if len(indent + badge_text) <= self.sizes.width:
             yield Line((plain(indent), *badges))
@@ -233,7 +239,11 @@ def _join_pieces(pieces: list[Piece]) -> Line:
 def tell_in_full(
     traces: Sequence[Trace], about: str, within: str = "", telling: Telling = PLAIN, lanes: bool = True
 ) -> Iterator[Line]:
-    """The steps as `tell` prints them, with lanes, the cause and a summary."""
+    """Yield a counterexample's steps with their lanes, then its cause and a summary.
+
+    The traces have the same steps, and differ only in the invariant that they violate. For the heading, `about` names
+    the spec and `within` its bounds. `telling` has the options for printing.
+    """
     drawn = Lanes(traces[0], telling.width, telling.full) if lanes else nothing_else
     cause = next(filter(None, map(cause_of, traces)), None)
     yield from tell_with_cause(traces, about, within, telling, cause, drawn)
